@@ -25,7 +25,7 @@ struct HelpShown
 /// --duration becomes the verb's own flag before the parser sees it. As one more option, it would
 /// make abbreviations ambiguous that people use: `host --du`.
 options::parsed_options parseArguments(options::command_line_parser& parser,
-                                    const std::string& duration)
+                                       const std::string& duration)
 {
     const auto isDuration = [&](const std::string& word) {
         return !duration.empty() && word.substr(0, word.find('=')) == "--duration";
@@ -51,7 +51,7 @@ options::parsed_options parseArguments(options::command_line_parser& parser,
 
 /// Writes out the abbreviations of earlier options that also fit a later one.
 Arguments withFullNames(Arguments arguments, const options::options_description& earlier,
-                    const options::options_description& later)
+                        const options::options_description& later)
 {
     for (auto word = arguments.begin(); word != arguments.end() && *word != "--"; ++word) {
         if (!word->starts_with("--")) {
@@ -122,7 +122,8 @@ void Options::parse(const Arguments& arguments)
         options::store(parsed, m_values);
         options::notify(m_values);
     } catch (const options::unknown_option& error) {
-        refuse("unrecognised option '" + redactUnknownArgument(error.get_option_name()) + "'" + usage);
+        refuse("unrecognised option '" + redactUnknownArgument(error.get_option_name()) + "'"
+               + usage);
     } catch (const options::error& error) {
         refuse(error.what() + usage);
     }
@@ -197,7 +198,8 @@ Duration durationOf(const Options& given, const std::string& option)
     return *duration;
 }
 
-void refuseIfOutputIsInput(const std::string& output, std::string_view purpose, const Arguments& inputs)
+void refuseIfOutputIsInput(const std::string& output, std::string_view purpose,
+                           const Arguments& inputs)
 {
     for (const auto& input : inputs) {
         if (isSameFile(output, input)) {
@@ -209,7 +211,7 @@ void refuseIfOutputIsInput(const std::string& output, std::string_view purpose, 
 }
 
 void refuseIfOutputIsScenario(const std::string& output, const std::string& purpose,
-                     const std::string& scenario)
+                              const std::string& scenario)
 {
     if (isSameFile(output, scenario)) {
         refuse("is the scenario itself: expected another file for " + purpose, output);

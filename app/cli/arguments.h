@@ -21,7 +21,8 @@ namespace options = boost::program_options;
 
 /// Does the work of a verb, or its work on one of several files. Returns the work's exit status,
 /// or `refusal` after it has reported what was refused.
-int runReportingErrors(std::string_view verb, const std::function<int()>& work, int refusal = exitBadInput);
+int runReportingErrors(std::string_view verb, const std::function<int()>& work,
+                       int refusal = exitBadInput);
 
 /// The options of one verb, including --help.
 class Options
@@ -89,11 +90,12 @@ Duration durationOf(const Options&, const std::string& option);
 
 /// Refuses an output that is one of the inputs, by whatever name. The error names the purpose:
 /// "-o".
-void refuseIfOutputIsInput(const std::string& output, std::string_view purpose, const Arguments& inputs);
+void refuseIfOutputIsInput(const std::string& output, std::string_view purpose,
+                           const Arguments& inputs);
 
 /// Refuses an output that is the scenario's own file.
 void refuseIfOutputIsScenario(const std::string& output, const std::string& purpose,
-                     const std::string& scenario);
+                              const std::string& scenario);
 
 /// Prints what there is to say about a file to stderr, if there is anything.
 void warnOfFile(const std::string& file, const std::optional<std::string>& text);

@@ -62,8 +62,10 @@ void ProgressLine::report(const std::string& soFar)
 }
 
 InterruptGuard::InterruptGuard(SecondSignal second)
-    : m_onInterrupt(std::signal(SIGINT, second == SecondSignal::IsCaught ? &interrupt : &interruptOnce))
-    , m_onTerminate(std::signal(SIGTERM, second == SecondSignal::IsCaught ? &interrupt : &interruptOnce))
+    : m_onInterrupt(
+        std::signal(SIGINT, second == SecondSignal::IsCaught ? &interrupt : &interruptOnce))
+    , m_onTerminate(
+          std::signal(SIGTERM, second == SecondSignal::IsCaught ? &interrupt : &interruptOnce))
 {
 }
 

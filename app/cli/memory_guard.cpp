@@ -104,8 +104,8 @@ void checkResidentMemory(std::size_t requested)
         return;
     }
     const auto resident = numberAfter("/proc/self/status", "VmRSS:").value_or(0);
-    const auto left =
-        resident + requested >= guarded.nextCheckBytes ? session::residentMemoryLeft() : std::nullopt;
+    const auto left = resident + requested >= guarded.nextCheckBytes ? session::residentMemoryLeft()
+                                                                     : std::nullopt;
     if (left) {
         const auto reserve = 16 * mebibyte + resident / 128; // for code and page tables
         if (*left < reserve || *left - reserve < requested) {

@@ -22,7 +22,8 @@ bool isNamedAsOurs(const std::string& path)
 }
 
 /// A pipe can be read only once, so its first byte decides.
-std::variant<std::vector<real::logs::InputFile>, session::Recording> logsOrRun(const std::string& path)
+std::variant<std::vector<real::logs::InputFile>, session::Recording>
+logsOrRun(const std::string& path)
 {
     std::error_code ignored;
     if (std::filesystem::is_directory(path, ignored)) {
@@ -62,9 +63,10 @@ session::Recording recordingIn(std::string bytes, const std::string& name)
 session::Recording openTraceOrScenario(const std::string& path)
 {
     const ProgressLine shown(path);
-    return required(path == standardInputPath && hasExtension(path, ".scenario")
-                        ? session::recordScenario(required(session::loadPlan(path)), shown.progress())
-                        : session::openRecording(path, shown.progress()));
+    return required(
+        path == standardInputPath && hasExtension(path, ".scenario")
+            ? session::recordScenario(required(session::loadPlan(path)), shown.progress())
+            : session::openRecording(path, shown.progress()));
 }
 
 session::Recording joinLogs(const Arguments& paths, const Options& given)
@@ -95,8 +97,8 @@ session::Recording openAnyRun(const std::string& path, const Options& given,
         refuse(noLog);
     }
     if (isProtocol || !overrides.empty()) {
-        return required(
-            session::recordScenario(planFor(given, path, overrides), ProgressLine(path).progress()));
+        return required(session::recordScenario(planFor(given, path, overrides),
+                                                ProgressLine(path).progress()));
     }
     if (isNamedAsOurs(path)) {
         try {

@@ -73,8 +73,8 @@ EventPredicate whereFilterOf(const Options& options, const trace::TracePtr& trac
         }
     };
     const bool mayFail = question->mayFail();
-    const auto checked =
-        std::make_shared<CachedFilter>(CachedFilter{analysis::query::EventFilter(std::move(*question), trace)});
+    const auto checked = std::make_shared<CachedFilter>(
+        CachedFilter{analysis::query::EventFilter(std::move(*question), trace)});
     if (mayFail) {
         checked->upTo(trace->size()); // before anything is written
     }
@@ -93,8 +93,9 @@ EventId eventOf(const Options& given, const std::string& option, const trace::Tr
     const auto text = given.get<std::string>(option);
     if (parseDuration(text)) {
         const Instant time(durationOf(given, option));
-        return which == TimeRounding::LastUpTo ? eventAt(trace, time)
-                                         : EventId(eventAt(trace, time - Duration(1)).value + 1);
+        return which == TimeRounding::LastUpTo
+            ? eventAt(trace, time)
+            : EventId(eventAt(trace, time - Duration(1)).value + 1);
     }
     const auto event = trace::parsedNumber<std::uint64_t>(
         text.substr(text.starts_with('#') || text.starts_with('+') ? 1 : 0));
@@ -126,7 +127,7 @@ std::string requestNameOf(const Options& given, const session::Recording& record
     explain::episodes::EpisodeFinder finder(recording.trace, nullptr);
     finder.grow(EventId(recording.trace->size()));
     const auto slowest = finder.explainRequest({.to = Instant::max()},
-                                             recording.run ? recording.run->now() : Instant{});
+                                               recording.run ? recording.run->now() : Instant{});
     return slowest ? analysis::requests::nameOf(slowest->request.id, recording.trace->about())
                    : name;
 }

@@ -10,7 +10,7 @@ namespace lightcone::cli {
 
 constexpr int exitSuccess = 0;
 constexpr int exitFailed = 1; ///< an expectation failed, a replay differed, or a history is not
-                          ///< linearizable
+                              ///< linearizable
 constexpr int exitBadInput = 2; ///< wrong usage or input
 constexpr int exitUndecided = 3; ///< not judged within the time or memory that was given
 constexpr int exitTestBadInput = 254; ///< `wrong` of `maelstrom test`

@@ -31,7 +31,8 @@ private:
     std::ostream& m_stream;
     const PasswordRedactor& m_passwords;
     std::streambuf* m_target;
-    std::string m_incomplete; ///< the beginning of a character or of "\r\n", which waits for its end
+    std::string
+        m_incomplete; ///< the beginning of a character or of "\r\n", which waits for its end
 };
 
 } // namespace lightcone

@@ -50,8 +50,9 @@ std::vector<panels::library::LessonGroup> libraryGroups(const QString& language)
         const auto& card = protocol->card();
         const auto own = QString::fromStdString(modules::lessonFolderOf(card.id).string());
         const auto path = std::ranges::find(paths, card.id, &session::LearningPath::id);
-        auto shelf = window::lessonGroupOf(path != paths.end() ? *path : session::LearningPath{card.id},
-                                     own.isEmpty() ? folder : own, language);
+        auto shelf =
+            window::lessonGroupOf(path != paths.end() ? *path : session::LearningPath{card.id},
+                                  own.isEmpty() ? folder : own, language);
         shelf.family = QString::fromStdString(card.family);
         shelf.title = common::run::ProtocolTranslations::text(card.id, card.title);
         shelf.summary = common::run::ProtocolTranslations::text(card.id, card.summary);

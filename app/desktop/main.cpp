@@ -104,8 +104,8 @@ struct Options
                        ".svg), and quit. Needs no display."),
         QStringLiteral("OUT")};
     const QCommandLineOption theme{QStringLiteral("theme"),
-                                  QStringLiteral("Colour theme: light or dark."),
-                                  QStringLiteral("NAME")};
+                                   QStringLiteral("Colour theme: light or dark."),
+                                   QStringLiteral("NAME")};
     const QCommandLineOption size{
         QStringLiteral("size"), QStringLiteral("Size of the picture in pixels, such as 1680x1050."),
         QStringLiteral("WxH")};
@@ -206,8 +206,8 @@ public:
             QStringLiteral("A .scenario or .lightcone file to open, a cluster.toml to connect to, "
                            "or log files or folders with an optional .mapping file."),
             QStringLiteral("[FILE...]"));
-        parser.addOptions({options.picture, options.theme, options.size, options.at, options.request,
-                           options.episode, options.language, options.module});
+        parser.addOptions({options.picture, options.theme, options.size, options.at,
+                           options.request, options.episode, options.language, options.module});
     }
 
     /// Only a window needs a display. Pictures, help texts and error messages do not.

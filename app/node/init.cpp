@@ -96,7 +96,8 @@ private:
 
     void makeNode(const real::cluster::MemberAddress& member)
     {
-        addSummaryLine(member.name, fmt::format("peer port {}, control port {}", member.peer, member.control));
+        addSummaryLine(member.name,
+                       fmt::format("peer port {}, control port {}", member.peer, member.control));
         required(m_folders.writeNode(member));
     }
 
@@ -202,8 +203,8 @@ std::vector<real::cluster::MemberAddress> membersOn(const std::vector<Machine>& 
     return members;
 }
 
-void describeTimeouts(const InitOptions& requested, const node::Card& card, const node::Setup& setup,
-                      Duration written, InitReport& made)
+void describeTimeouts(const InitOptions& requested, const node::Card& card,
+                      const node::Setup& setup, Duration written, InitReport& made)
 {
     if (!requested.roundTrip && !hasRemoteHost(requested.hosts)) {
         return;
@@ -237,21 +238,23 @@ InitReport makeCluster(const InitOptions& asked)
     if (requested.nodes != 0) {
         requested.parameters.emplace_back("nodes", std::to_string(requested.nodes));
     }
-    const bool followsHosts = hasSeveralMachines(requested.hosts) && !names(requested.parameters, "nodes");
+    const bool followsHosts =
+        hasSeveralMachines(requested.hosts) && !names(requested.parameters, "nodes");
     if (followsHosts) {
         countNodesFromHosts(protocol, requested);
     }
     const auto roundTrip = requested.roundTrip.value_or(
-        hasRemoteHost(requested.hosts) ? roundTripBeside(protocol, requested.parameters) : Duration());
+        hasRemoteHost(requested.hosts) ? roundTripBeside(protocol, requested.parameters)
+                                       : Duration());
     const auto setup = required(setupAt(protocol, requested.parameters, roundTrip));
     const auto machines = assignMachines(requested, *setup, followsHosts);
     requested.parameters = completed(card, requested.parameters, roundTrip);
     InitReport made{ClusterWriter(requested, membersOn(machines, *setup)).make(),
-                     placementWarnings(*setup, machines)};
+                    placementWarnings(*setup, machines)};
     if (requested.hosts.size() > setup->members.size()) {
-        made.warnings.push_back(
-            fmt::format("there are {} hosts for {}, so the extra hosts are unused",
-                        requested.hosts.size(), language::counted(setup->members.size(), "member")));
+        made.warnings.push_back(fmt::format(
+            "there are {} hosts for {}, so the extra hosts are unused", requested.hosts.size(),
+            language::counted(setup->members.size(), "member")));
     }
     describeTimeouts(requested, card, *setup, roundTrip, made);
     if (asked.id.empty()) { // the nodes of an existing cluster run already

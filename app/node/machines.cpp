@@ -128,8 +128,8 @@ void addRemoteCommands(const InitOptions& requested, const Machine& machine, Lin
         pack += " " + shellQuoted(member.name);
     }
     for (const auto& module : ownModules()) {
-        pack +=
-            fmt::format(" -C {} {}", shellQuoted(module.parent_path()), shellQuoted(module.filename()));
+        pack += fmt::format(" -C {} {}", shellQuoted(module.parent_path()),
+                            shellQuoted(module.filename()));
     }
     lines.push_back(portsComment(machine));
     lines.push_back(fmt::format("{0} | ssh {1} 'mkdir -p {2} && tar -xof - -C {2}'", pack,
@@ -139,7 +139,7 @@ void addRemoteCommands(const InitOptions& requested, const Machine& machine, Lin
         lines.push_back(
             fmt::format("ssh {} {} {}", requested.asService ? "-t" : "-n", machine.host,
                         shellQuoted(requested.asService ? serviceCommand(folder, member.name)
-                                                   : backgroundCommand(folder, member.name))));
+                                                        : backgroundCommand(folder, member.name))));
     }
 }
 
@@ -174,7 +174,8 @@ bool hasRemoteHost(const std::vector<std::string>& hosts)
     });
 }
 
-std::vector<Machine> assignMachines(const InitOptions& requested, const node::Setup& setup, bool spread)
+std::vector<Machine> assignMachines(const InitOptions& requested, const node::Setup& setup,
+                                    bool spread)
 {
     using real::cluster::controlOffset;
     const auto count = setup.members.size();
@@ -215,7 +216,7 @@ std::vector<Machine> assignMachines(const InitOptions& requested, const node::Se
 }
 
 std::vector<std::string> placementWarnings(const node::Setup& setup,
-                                       const std::vector<Machine>& machines)
+                                           const std::vector<Machine>& machines)
 {
     const auto counted = countedMembers(setup);
     if ((machines.size() == 1 && machines.front().isLoopback) || counted.size() < 2) {
@@ -266,7 +267,8 @@ std::vector<std::string> startCommands(const InitOptions& requested,
             continue;
         }
         for (const auto& member : machine.members) {
-            lines.push_back(fmt::format("{} --config {} &", localProgram(requested, "lightcone-node"),
+            lines.push_back(fmt::format("{} --config {} &",
+                                        localProgram(requested, "lightcone-node"),
                                         fileIn(requested, member.name, "node.toml")));
         }
     }

@@ -195,15 +195,16 @@ void takeFlags(const options::variables_map& given, RawSettings& requested)
           std::pair("cluster-id", &requested.clusterId), std::pair("id", &requested.id),
           std::pair("peer", &requested.peer), std::pair("control", &requested.control),
           std::pair("metrics", &requested.metrics), std::pair("data", &requested.data),
-          std::pair("token-file", &requested.tokenFile), std::pair("log-level", &requested.logLevel),
+          std::pair("token-file", &requested.tokenFile),
+          std::pair("log-level", &requested.logLevel),
           std::pair("log-format", &requested.logFormat)}) {
         if (given.count(name) != 0) {
             *into = RawSetting{given[name].as<std::string>()};
         }
     }
-    for (const auto& [name, into] :
-         {std::pair("authority", &requested.tls.authority),
-          std::pair("certificate", &requested.tls.certificate), std::pair("key", &requested.tls.key)}) {
+    for (const auto& [name, into] : {std::pair("authority", &requested.tls.authority),
+                                     std::pair("certificate", &requested.tls.certificate),
+                                     std::pair("key", &requested.tls.key)}) {
         if (given.count(name) != 0) {
             *into = given[name].as<std::string>();
         }
@@ -425,7 +426,8 @@ int serve(const Settings& settings, const std::string& again, const PasswordReda
 }
 
 /// `verb`: nullptr runs the node.
-int run(const options::variables_map& given, const RepairCommand* verb, const PasswordRedactor& passwords)
+int run(const options::variables_map& given, const RepairCommand* verb,
+        const PasswordRedactor& passwords)
 {
     RawSettings requested;
     if (given.count("config") != 0) {
@@ -531,7 +533,8 @@ bool needsWholeValue(const std::string& option, const std::string& value)
 }
 
 /// An error may repeat only a part of a value, in which no filter would know the password.
-options::variables_map readOptions(const Arguments& arguments, const options::options_description& known)
+options::variables_map readOptions(const Arguments& arguments,
+                                   const options::options_description& known)
 {
     options::variables_map given;
     try {

@@ -115,8 +115,8 @@ OfflineDirectory readOffline(const RepairOptions& repair)
     offline.footing = valueOf(real::cluster::storedFooting(files, directory))
                           .value_or(real::cluster::FolderFooting{});
     const auto roster = valueOf(real::cluster::loadRoster(files, directory));
-    const auto members =
-        real::cluster::mergeRoster(*settings.protocol, {settings.setup, settings.members, {}}, roster);
+    const auto members = real::cluster::mergeRoster(*settings.protocol,
+                                                    {settings.setup, settings.members, {}}, roster);
     offline.setup = members ? members->setup : settings.setup;
     offline.members = members ? members->members : settings.members;
     offline.configured = real::cluster::fixedMembersOf(*settings.protocol, settings.setup,
@@ -182,8 +182,8 @@ std::string unprovenEndText(const OfflineDirectory& offline)
 /// After readmit(), so that an interruption does not let the node start as if it had all its data.
 Result<void> acceptUnprovenEnd(const RepairOptions& repair, const OfflineDirectory& offline)
 {
-    return offline.data.unprovenEnd ? acceptLogEnd(real::cluster::posixFilesystem(),
-                                                repair.settings.directory, offline.data.recovered)
+    return offline.data.unprovenEnd ? acceptLogEnd(
+               real::cluster::posixFilesystem(), repair.settings.directory, offline.data.recovered)
                                     : Result<void>();
 }
 
@@ -222,7 +222,8 @@ void printRow(std::string_view name, const std::string& text)
 /// The log of a protocol that changes its members names them itself, whatever is configured.
 bool needsAlone(const RepairOptions& repair, const OfflineDirectory& offline)
 {
-    return offline.before && real::cluster::supportsMembershipChanges(repair.settings.protocol->card());
+    return offline.before
+        && real::cluster::supportsMembershipChanges(repair.settings.protocol->card());
 }
 
 void printRepairChoices(const RepairOptions& repair, const OfflineDirectory& offline, bool hasKeys)
@@ -391,12 +392,13 @@ void replace(const RepairOptions& repair)
 
 /// Fails if the cluster can serve without this member. Returns the names of the members that run
 /// with their data nevertheless.
-std::vector<std::string> checkOthersAreDown(const RepairOptions& repair, const OfflineDirectory& offline)
+std::vector<std::string> checkOthersAreDown(const RepairOptions& repair,
+                                            const OfflineDirectory& offline)
 {
     const auto& settings = repair.settings;
     const auto& card = settings.protocol->card();
     const auto tls = settings.tlsFiles.isConfigured() ? real::cluster::openTls(settings.tlsFiles)
-                                               : real::cluster::TlsPtr();
+                                                      : real::cluster::TlsPtr();
     if (!tls) {
         refuse("cannot check whether the other members are running: " + tls.error().text());
     }
@@ -512,8 +514,8 @@ std::string keysText(const node::Rescue::Contents& contents)
 }
 
 /// Names the keys that are at risk, and saves them once the operator has agreed.
-void agreeAndCopyKeys(const RepairOptions& repair, const OfflineDirectory& offline, std::string_view verb,
-                      std::string loss, const std::string& advice)
+void agreeAndCopyKeys(const RepairOptions& repair, const OfflineDirectory& offline,
+                      std::string_view verb, std::string loss, const std::string& advice)
 {
     const auto& settings = repair.settings;
     const auto& stored = offline.data.recovered;
@@ -583,7 +585,8 @@ void unmark(const RepairOptions& repair)
               << commandFor(repair, "") << '\n';
 }
 
-std::string otherMembersText(const RepairOptions& repair, const real::cluster::FolderMembers& before,
+std::string otherMembersText(const RepairOptions& repair,
+                             const real::cluster::FolderMembers& before,
                              const real::cluster::FolderMembers& now)
 {
     auto text =
@@ -632,19 +635,20 @@ void reset(const RepairOptions& repair)
                         "Members that still have data will refuse this node. If its old data is "
                         "restored later, all writes from now on will be lost.",
                         settings.name));
-    required(real::cluster::prepareForNewCluster(real::cluster::posixFilesystem(), settings.directory));
+    required(
+        real::cluster::prepareForNewCluster(real::cluster::posixFilesystem(), settings.directory));
     std::cout << "Start the node:\n  " << commandFor(repair, "") << '\n';
 }
 
 constexpr std::array repairVerbs{
     RepairCommand{"inspect", "shows the contents of the data directory, and the recovery options",
-               inspect},
+                  inspect},
     RepairCommand{"snapshot", "saves the keys in the data directory to a file", snapshot},
     RepairCommand{"replace", "prepares an empty data directory in place of a lost one", replace},
     RepairCommand{"recover", "restarts the cluster from this member's data alone", recover},
     RepairCommand{"unmark", "lets the node start on data that is, or may be, outdated", unmark},
     RepairCommand{"reconfigure", "lets the node start with changed members or parameters",
-               reconfigure},
+                  reconfigure},
     RepairCommand{"reset", "prepares an empty data directory for a new, empty cluster", reset},
 };
 

@@ -47,7 +47,8 @@ void readParameters(TomlTable& root, const std::string& file, RawSettings& reque
 {
     auto table = required(root.table("parameters"));
     for (const auto& key : table.keys()) {
-        requested.parameters.emplace_back(key, rawSettingOf(required(table.scalarText(key)).value(), file));
+        requested.parameters.emplace_back(
+            key, rawSettingOf(required(table.scalarText(key)).value(), file));
     }
 }
 
@@ -121,8 +122,8 @@ void understandLog(const RawSettings& requested, Settings& settings)
     if (requested.logFormat) {
         const auto& format = requested.logFormat->text;
         if (format != "text" && format != "json") {
-            refuse(requested.logFormat->error("expected a log format (text or json), found '" + format
-                                           + "'"));
+            refuse(requested.logFormat->error("expected a log format (text or json), found '"
+                                              + format + "'"));
         }
         settings.logFormat = format == "json" ? LogFormat::Json : LogFormat::Text;
     }
@@ -136,7 +137,8 @@ void resolveIdAndAddresses(const RawSettings& requested, Settings& settings)
         refuse("expected the member's name: id = \"n1\" in the file, or --id n1");
     }
     const auto mine = std::ranges::find_if(settings.members, [&](const auto& member) {
-        return member.name == requested.id->text || std::to_string(member.id.value) == requested.id->text;
+        return member.name == requested.id->text
+            || std::to_string(member.id.value) == requested.id->text;
     });
     if (mine == settings.members.end()) {
         refuse(requested.id->error(
@@ -157,14 +159,16 @@ void resolveIdAndAddresses(const RawSettings& requested, Settings& settings)
 /// Checks before opening any port that only authorised parties can connect.
 void checkSafety(const RawSettings& requested, const Settings& settings)
 {
-    const auto open = [&](const real::cluster::Address& address, const std::optional<RawSetting>& at,
-                          std::string_view what) {
+    const auto open = [&](const real::cluster::Address& address,
+                          const std::optional<RawSetting>& at, std::string_view what) {
         if (!settings.tlsFiles.isConfigured() && !real::cluster::isLoopback(address)) {
-            refuse(at.value_or(RawSetting{}).error(
-                "the " + std::string(what) + " would listen on " + address.text()
-                + " without TLS, where anybody could connect: give [tls] authority, certificate "
-                  "and "
-                  "key ('lightcone-node init' creates them), or listen on 127.0.0.1"));
+            refuse(
+                at.value_or(RawSetting{})
+                    .error("the " + std::string(what) + " would listen on " + address.text()
+                           + " without TLS, where anybody could connect: give [tls] authority, "
+                             "certificate "
+                             "and "
+                             "key ('lightcone-node init' creates them), or listen on 127.0.0.1"));
         }
     };
     open(settings.peer, requested.peer, "peer port");
@@ -202,8 +206,11 @@ RawSettings readNodeFile(const std::string& path)
         requested.allowFaults = faults->value;
     }
     readTable(root, "listen", path,
-              {{"peer", &requested.peer}, {"control", &requested.control}, {"metrics", &requested.metrics}});
-    readTable(root, "log", path, {{"level", &requested.logLevel}, {"format", &requested.logFormat}});
+              {{"peer", &requested.peer},
+               {"control", &requested.control},
+               {"metrics", &requested.metrics}});
+    readTable(root, "log", path,
+              {{"level", &requested.logLevel}, {"format", &requested.logFormat}});
     readParameters(root, path, requested);
     requested.members = required(real::cluster::readMembers(root));
     requested.tls = required(real::cluster::readTlsFiles(root, file));

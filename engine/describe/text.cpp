@@ -253,8 +253,9 @@ private:
             + joined(children, step,
                      [&](std::size_t i) {
                          const auto first = of(children[i], RecordNameStyle::Command);
-                         return step == 2 ? first + ":" + of(children[i + 1], RecordNameStyle::Command)
-                                          : first;
+                         return step == 2
+                             ? first + ":" + of(children[i + 1], RecordNameStyle::Command)
+                             : first;
                      })
             + close;
     }
@@ -265,7 +266,8 @@ private:
             return {};
         }
         const auto& held = value.children().front();
-        const auto inner = of(held, naming == RecordNameStyle::Alone ? RecordNameStyle::Message : naming);
+        const auto inner =
+            of(held, naming == RecordNameStyle::Alone ? RecordNameStyle::Message : naming);
         return showsItsName(value) ? inner : std::string(value.name()) + " " + inner;
     }
 
@@ -368,13 +370,15 @@ private:
         const bool isEntry = term != nullptr && (inside != nullptr || !subject.empty());
         if (isEntry && naming != RecordNameStyle::Message) {
             return epochLetter(value) + epoch(*term) + " "
-                + (subject.empty() ? of(*inside, RecordNameStyle::Command) : subject) + rest(value, true);
+                + (subject.empty() ? of(*inside, RecordNameStyle::Command) : subject)
+                + rest(value, true);
         }
         if (term == nullptr && subject.empty() && startsWithEnum(value)) {
             const auto text = rest(value, false);
             return text.empty() ? text : text.substr(1);
         }
-        const bool isCommand = naming == RecordNameStyle::Command || (term == nullptr && !subject.empty());
+        const bool isCommand =
+            naming == RecordNameStyle::Command || (term == nullptr && !subject.empty());
         const auto name = value.shape()->name;
         std::string out = isCommand ? enumeratorName(name) : name;
         if (term != nullptr) {

@@ -20,16 +20,18 @@ struct ForeignFileType
 
 constexpr std::array foreigners{
     ForeignFileType{"\x1F\x8B", "this file is compressed with gzip: decompress it first (gunzip)"},
-    ForeignFileType{"\x28\xB5\x2F\xFD", "this file is compressed with zstd: decompress it first (unzstd)"},
+    ForeignFileType{"\x28\xB5\x2F\xFD",
+                    "this file is compressed with zstd: decompress it first (unzstd)"},
     ForeignFileType{"\xFD"
-            "7zXZ",
-            "this file is compressed with xz: decompress it first (unxz)"},
+                    "7zXZ",
+                    "this file is compressed with xz: decompress it first (unxz)"},
     ForeignFileType{"BZh", "this file is compressed with bzip2: decompress it first (bunzip2)"},
     ForeignFileType{"PK\x03\x04", "this is a zip archive: extract it first"},
     ForeignFileType{"JEPSEN", "this is Jepsen's binary test file: use the history.edn next to it"},
     ForeignFileType{std::string_view("\xFF\xFE\0\0", 4), "this file is UTF-32: save it as UTF-8"},
     ForeignFileType{std::string_view("\0\0\xFE\xFF", 4), "this file is UTF-32: save it as UTF-8"},
-    ForeignFileType{std::string_view("\0\0\0\0", 4), "this is not a text file: it begins with zero bytes"},
+    ForeignFileType{std::string_view("\0\0\0\0", 4),
+                    "this is not a text file: it begins with zero bytes"},
 };
 
 } // namespace

@@ -10,7 +10,8 @@ struct LeadByte
 {
     std::size_t length;
     std::uint32_t bits;
-    std::uint32_t minCodePoint; ///< the smallest code point of this length; smaller ones would be overlong
+    std::uint32_t
+        minCodePoint; ///< the smallest code point of this length; smaller ones would be overlong
 };
 
 LeadByte leadOf(unsigned char byte)

@@ -12,11 +12,13 @@
 namespace lightcone::lessons {
 namespace {
 
-std::string formatChoice(const AttemptFormatter& formatter, const scenario::parser::LessonControl& control,
-                          const scenario::parser::ControlChoice& choice)
+std::string formatChoice(const AttemptFormatter& formatter,
+                         const scenario::parser::LessonControl& control,
+                         const scenario::parser::ControlChoice& choice)
 {
-    return translateAndFill(formatter.vocabulary, "{control}: {choice}",
-                   {formatter.translate(control.label), formatter.translate(choice.label)});
+    return translateAndFill(
+        formatter.vocabulary, "{control}: {choice}",
+        {formatter.translate(control.label), formatter.translate(choice.label)});
 }
 
 /// The first of these lines.
@@ -38,8 +40,9 @@ std::string solutionStep(const AttemptFormatter& formatter, std::span<const std:
             return scenario::parser::isLineOf<scenario::parser::Expect>(each);
         });
         return translateAndFill(words,
-                       isLast || line.starts_with("until replied") ? "Wait for the result"
-                                                                   : "Wait for the right moment");
+                                isLast || line.starts_with("until replied")
+                                    ? "Wait for the result"
+                                    : "Wait for the right moment");
     }
     const auto [word, arguments] = faults::actions::splitVerb(line);
     const auto* card = faults::actions::findVerb(word);
@@ -62,23 +65,25 @@ std::string formatMetricValue(const render::Vocabulary& vocabulary, const Metric
             return fmt::format("{:.3g}", number);
         }
         const auto whole = std::llround(number);
-        return value.isTime
-            ? lightcone::toText(roundedToTwoDigits(Duration(whole)))
-            : (whole < 0 ? "-" : "") + render::withThousandsSeparators(static_cast<std::uint64_t>(std::abs(whole)));
+        return value.isTime ? lightcone::toText(roundedToTwoDigits(Duration(whole)))
+                            : (whole < 0 ? "-" : "")
+                + render::withThousandsSeparators(static_cast<std::uint64_t>(std::abs(whole)));
     };
     if (!value.number) {
         return "–";
     }
-    return value.whole
-        ? translateAndFill(vocabulary, "{part} of {whole}", {textOf(*value.number), textOf(*value.whole)})
-        : textOf(*value.number);
+    return value.whole ? translateAndFill(vocabulary, "{part} of {whole}",
+                                          {textOf(*value.number), textOf(*value.whole)})
+                       : textOf(*value.number);
 }
 
 ComparedMetric comparedFigure(const AttemptFormatter& formatter, const MetricDefinition& measure,
-                              std::size_t index, const std::optional<std::array<ChoiceMetrics, 2>>& all)
+                              std::size_t index,
+                              const std::optional<std::array<ChoiceMetrics, 2>>& all)
 {
-    auto title = measure.label.empty() ? translateAndFill(formatter.vocabulary, labelOf(measure.kind))
-                                       : formatter.translate(measure.label);
+    auto title = measure.label.empty()
+        ? translateAndFill(formatter.vocabulary, labelOf(measure.kind))
+        : formatter.translate(measure.label);
     if (measure.label.empty() && title[0] >= 'a' && title[0] <= 'z') {
         title[0] = static_cast<char>(title[0] - 'a' + 'A');
     }
@@ -102,23 +107,25 @@ ComparedMetric comparedFigure(const AttemptFormatter& formatter, const MetricDef
     return figure;
 }
 
-std::string formatMeasuringTime(const render::Vocabulary& vocabulary, const scenario::parser::LessonControl& control)
+std::string formatMeasuringTime(const render::Vocabulary& vocabulary,
+                                const scenario::parser::LessonControl& control)
 {
     const auto read = measuringTimeOf(control);
     const auto span = read ? *read : Duration{};
-    return translateAndFill(vocabulary,
-                   control.setting.empty()
-                       ? "Both runs are measured for {time} after this choice, with the same seed."
-                       : span == Duration{}
-                       ? "Both runs are measured in full, with the same seed."
-                       : "Both runs are measured in full plus {time}, with the same seed.",
-                   {lightcone::toText(span)});
+    return translateAndFill(
+        vocabulary,
+        control.setting.empty()
+            ? "Both runs are measured for {time} after this choice, with the same seed."
+            : span == Duration{}
+            ? "Both runs are measured in full, with the same seed."
+            : "Both runs are measured in full plus {time}, with the same seed.",
+        {lightcone::toText(span)});
 }
 
 } // namespace
 
 std::string translateAndFill(const render::Vocabulary& vocabulary, std::string_view pattern,
-                    std::initializer_list<std::string_view> values)
+                             std::initializer_list<std::string_view> values)
 {
     auto text = vocabulary.phrases ? (*vocabulary.phrases)(pattern) : std::string(pattern);
     std::size_t at = 0;
@@ -135,26 +142,30 @@ std::string AttemptFormatter::statusText() const
 {
     const auto& status = attempt.status;
     if (!attempt.problem.empty()) {
-        return translateAndFill(vocabulary, "This task cannot be checked: {why}", {attempt.problem});
+        return translateAndFill(vocabulary, "This task cannot be checked: {why}",
+                                {attempt.problem});
     }
     if (!attempt.counts) {
-        return translateAndFill(vocabulary,
-                       "This run does not count: it continues an example or a solution, or changes "
-                       "earlier events.");
+        return translateAndFill(
+            vocabulary,
+            "This run does not count: it continues an example or a solution, or changes "
+            "earlier events.");
     }
     const bool failed = status.state == TaskStatus::State::Failed;
     const auto why = status.holdsSince && !failed
-        ? translateAndFill(vocabulary, "Keep it that way for {time}.", {lightcone::toText(status.holdsFor)})
+        ? translateAndFill(vocabulary, "Keep it that way for {time}.",
+                           {lightcone::toText(status.holdsFor)})
         : !status.reason.empty() ? translate(status.reason)
         : status.part.empty()
         ? std::string()
-        : translateAndFill(vocabulary, failed ? "Not allowed: {part}" : "Still missing: {part}", {status.part});
+        : translateAndFill(vocabulary, failed ? "Not allowed: {part}" : "Still missing: {part}",
+                           {status.part});
     const auto headline =
         translateAndFill(vocabulary,
-                failed                ? "Not solved"
-                    : status.step > 0 ? "Not solved yet: {step} of {steps} steps done"
-                                      : "Not solved yet",
-                {std::to_string(status.step), std::to_string(status.steps)});
+                         failed                ? "Not solved"
+                             : status.step > 0 ? "Not solved yet: {step} of {steps} steps done"
+                                               : "Not solved yet",
+                         {std::to_string(status.step), std::to_string(status.steps)});
     return why.empty() ? headline : headline + "\n" + why;
 }
 
@@ -183,11 +194,11 @@ std::optional<ComparedChoices> AttemptFormatter::comparison() const
     }
     const auto& [number, choices, figures] = *attempt.comparison;
     const auto& control = offers.controls[number];
-    ComparedChoices compared{
-        .title = formatChoice(*this, control, control.choices[choices[1]]),
-        .names = {translate(control.choices[choices[0]].label), translate(control.choices[choices[1]].label)},
-        .isLessonsOwn = !control.metrics.empty(),
-        .notes = {formatMeasuringTime(vocabulary, control)}};
+    ComparedChoices compared{.title = formatChoice(*this, control, control.choices[choices[1]]),
+                             .names = {translate(control.choices[choices[0]].label),
+                                       translate(control.choices[choices[1]].label)},
+                             .isLessonsOwn = !control.metrics.empty(),
+                             .notes = {formatMeasuringTime(vocabulary, control)}};
     const auto measures = metricDefinitionsOf(control);
     for (std::size_t i = 0; measures && i < measures->size(); ++i) {
         auto figure = comparedFigure(*this, (*measures)[i], i, figures);
@@ -199,17 +210,18 @@ std::optional<ComparedChoices> AttemptFormatter::comparison() const
     for (std::size_t side = 0; figures && side < 2; ++side) {
         const auto& name = compared.names.at(side);
         if (const auto& failure = figures->at(side).failure; !failure.empty()) {
-            compared.failures.push_back(
-                translateAndFill(vocabulary, "With “{choice}” the lesson cannot run: {why}", {name, failure}));
+            compared.failures.push_back(translateAndFill(
+                vocabulary, "With “{choice}” the lesson cannot run: {why}", {name, failure}));
         } else if (side == 1 && figures->at(side).missesAWait) {
-            compared.notes.push_back(
-                translateAndFill(vocabulary, "With “{choice}”, the run differs from the lesson.", {name}));
+            compared.notes.push_back(translateAndFill(
+                vocabulary, "With “{choice}”, the run differs from the lesson.", {name}));
         }
     }
     return compared;
 }
 
-std::string nodeDisplayName(const trace::RunInfo& about, NodeId node, const render::Vocabulary& vocabulary)
+std::string nodeDisplayName(const trace::RunInfo& about, NodeId node,
+                            const render::Vocabulary& vocabulary)
 {
     const auto& names = render::stagingOf(vocabulary).nodeNames;
     return names.contains(node) ? names.at(node) : about.nameOf(node);

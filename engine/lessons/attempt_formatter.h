@@ -8,7 +8,7 @@ namespace lightcone::lessons {
 /// Translates the pattern, then fills its places in order. They have names, because a template
 /// with {} would also match the texts of people's lessons.
 std::string translateAndFill(const render::Vocabulary& vocabulary, std::string_view pattern,
-                    std::initializer_list<std::string_view> values = {});
+                             std::initializer_list<std::string_view> values = {});
 
 /// The name that the pictures give a node.
 std::string nodeDisplayName(const trace::RunInfo&, NodeId, const render::Vocabulary&);

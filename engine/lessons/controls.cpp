@@ -36,7 +36,8 @@ Result<MetricDefinition> measureOf(const scenario::parser::ComparedMetric& figur
         words.erase(words.begin(), words.begin() + (isThere ? 1 : 0));
         return isThere;
     };
-    MetricDefinition measure{MetricDefinition::Kind::State, MetricDefinition::BetterDirection::Neither, figure.label};
+    MetricDefinition measure{MetricDefinition::Kind::State,
+                             MetricDefinition::BetterDirection::Neither, figure.label};
     if (take("less")) {
         measure.better = MetricDefinition::BetterDirection::Less;
     } else if (take("more")) {
@@ -47,8 +48,10 @@ Result<MetricDefinition> measureOf(const scenario::parser::ComparedMetric& figur
         measure.kind = static_cast<MetricDefinition::Kind>(plain - plainFigures.begin());
         if (measure.better == MetricDefinition::BetterDirection::Neither) {
             const auto* row = tableRowOf(measure.kind);
-            const bool isMore = row != nullptr && row->better == analysis::metrics::BetterDirection::More;
-            measure.better = isMore ? MetricDefinition::BetterDirection::More : MetricDefinition::BetterDirection::Less;
+            const bool isMore =
+                row != nullptr && row->better == analysis::metrics::BetterDirection::More;
+            measure.better = isMore ? MetricDefinition::BetterDirection::More
+                                    : MetricDefinition::BetterDirection::Less;
         }
         return measure;
     }
@@ -108,7 +111,7 @@ private:
             return MetricValue{static_cast<double>(violatedInvariants())};
         }
         return measure.kind == MetricDefinition::Kind::State ? amountOf(measure.query)
-                                                    : eventsOf(measure.query);
+                                                             : eventsOf(measure.query);
     }
 
     [[nodiscard]] std::size_t violatedInvariants() const
@@ -128,16 +131,18 @@ private:
         const auto amount = analysis::query::Query::evaluateNumber(
             text,
             analysis::query::QueryContext::forRun(m_recording.trace->about(),
-                                         analysis::query::Scope::Cluster),
+                                                  analysis::query::Scope::Cluster),
             m_recording.run->cluster());
-        return amount ? Result<MetricValue>(MetricValue{amount->number, amount->isTime}) : amount.error();
+        return amount ? Result<MetricValue>(MetricValue{amount->number, amount->isTime})
+                      : amount.error();
     }
 
     [[nodiscard]] Result<MetricValue> eventsOf(const std::string& text) const
     {
         const auto& trace = m_recording.trace;
         auto parsed = analysis::query::Query::parse(
-            text, analysis::query::QueryContext::forRun(trace->about(), analysis::query::Scope::Events));
+            text,
+            analysis::query::QueryContext::forRun(trace->about(), analysis::query::Scope::Events));
         if (!parsed) {
             return parsed.error();
         }
@@ -154,8 +159,9 @@ private:
     analysis::metrics::RunTotals m_totals;
 };
 
-Result<ChoiceMetrics> measureRun(const std::string& text, const scenario::parser::LessonControl& control,
-                           const Progress& work)
+Result<ChoiceMetrics> measureRun(const std::string& text,
+                                 const scenario::parser::LessonControl& control,
+                                 const Progress& work)
 {
     const auto measures = metricDefinitionsOf(control);
     const auto span = measures ? measuringTimeOf(control) : measures.error();
@@ -178,8 +184,8 @@ Result<ChoiceMetrics> measureRun(const std::string& text, const scenario::parser
         if (lines[i].status == scenario::interpreter::LineReport::Status::Failed) {
             return fail(lines[i].verdict.sentence());
         }
-        figures.missesAWait =
-            figures.missesAWait || lines[i].status == scenario::interpreter::LineReport::Status::NotChecked;
+        figures.missesAWait = figures.missesAWait
+            || lines[i].status == scenario::interpreter::LineReport::Status::NotChecked;
     }
     // The choice's lines were executed just before the span.
     const MetricReader reader(*recording,
@@ -202,8 +208,10 @@ Result<void> checkClaim(const session::Recording& lesson, scenario::parser::Less
 {
     auto name = ranking.metric;
     std::erase(name, '"');
-    const auto own = std::ranges::find(control.metrics, name, &scenario::parser::ComparedMetric::label);
-    control.metrics = {own != control.metrics.end() ? *own : scenario::parser::ComparedMetric{{}, name}};
+    const auto own =
+        std::ranges::find(control.metrics, name, &scenario::parser::ComparedMetric::label);
+    control.metrics = {own != control.metrics.end() ? *own
+                                                    : scenario::parser::ComparedMetric{{}, name}};
     const auto measure = measureOf(control.metrics.front());
     if (!measure || measure->better == MetricDefinition::BetterDirection::Neither) {
         return fail(fmt::format("expected 'better: A than B in FIGURE' with {}, or the label of a "
@@ -220,9 +228,9 @@ Result<void> checkClaim(const session::Recording& lesson, scenario::parser::Less
         if (seed > 0) {
             before.settings.push_back({"seed", std::to_string(seed)});
         }
-        const auto figures =
-            measureChoice(lesson.run->plan().scenario, {lesson.run->last(), lesson.run->now()}, before,
-                      control, static_cast<std::size_t>(choice - control.choices.begin()), work);
+        const auto figures = measureChoice(
+            lesson.run->plan().scenario, {lesson.run->last(), lesson.run->now()}, before, control,
+            static_cast<std::size_t>(choice - control.choices.begin()), work);
         return figures.values.empty() ? MetricValue{} : figures.values.front();
     };
     int held = 0;
@@ -245,16 +253,17 @@ Result<void> checkClaim(const session::Recording& lesson, scenario::parser::Less
         held += seed > 0 && holds ? 1 : 0;
     }
     if (held < claimSeeds - 1) {
-        return fail(
-            fmt::format("{} is better than {} in {} for {} of {} seeds, expected at least {}",
-                        ranking.better, ranking.worse, ranking.metric, held, claimSeeds, claimSeeds - 1));
+        return fail(fmt::format(
+            "{} is better than {} in {} for {} of {} seeds, expected at least {}", ranking.better,
+            ranking.worse, ranking.metric, held, claimSeeds, claimSeeds - 1));
     }
     return {};
 }
 
 } // namespace
 
-Result<std::vector<MetricDefinition>> metricDefinitionsOf(const scenario::parser::LessonControl& control)
+Result<std::vector<MetricDefinition>>
+metricDefinitionsOf(const scenario::parser::LessonControl& control)
 {
     static const std::vector<scenario::parser::ComparedMetric> usual{
         {"", "broken"}, {"", "p50"}, {"", "p99"}, {"", "done"}, {"", "failed"}};
@@ -291,8 +300,9 @@ bool isBetter(const MetricDefinition& measure, const MetricValue& value, const M
         return false;
     }
     return !than.number
-        || (measure.better == MetricDefinition::BetterDirection::Less ? *value.number < *than.number
-                                                    : *value.number > *than.number);
+        || (measure.better == MetricDefinition::BetterDirection::Less
+                ? *value.number < *than.number
+                : *value.number > *than.number);
 }
 
 std::optional<std::size_t> firstTextOf(const scenario::parser::Scenario& lesson,
@@ -313,8 +323,8 @@ std::optional<std::size_t> firstTextOf(const scenario::parser::Scenario& lesson,
     return control.from.empty() ? newest : std::nullopt;
 }
 
-LessonVariation withChoice(LessonVariation variation, const scenario::parser::LessonControl& control,
-                     std::size_t choice)
+LessonVariation withChoice(LessonVariation variation,
+                           const scenario::parser::LessonControl& control, std::size_t choice)
 {
     const auto& value = control.choices.at(choice).value;
     std::erase_if(variation.settings,
@@ -329,8 +339,9 @@ LessonVariation withChoice(LessonVariation variation, const scenario::parser::Le
 }
 
 ChoiceMetrics measureChoice(const scenario::parser::Scenario& lesson, const LessonEnd& end,
-                  const LessonVariation& before, const scenario::parser::LessonControl& control,
-                  std::size_t choice, const Progress& work)
+                            const LessonVariation& before,
+                            const scenario::parser::LessonControl& control, std::size_t choice,
+                            const Progress& work)
 {
     auto figures =
         measureRun(scenarioOf(lesson, end, withChoice(before, control, choice)), control, work);
@@ -338,7 +349,7 @@ ChoiceMetrics measureChoice(const scenario::parser::Scenario& lesson, const Less
 }
 
 Result<void> checkMetricSyntax(const scenario::parser::Scenario& lesson,
-                              const scenario::parser::LessonControl& control)
+                               const scenario::parser::LessonControl& control)
 {
     if (!control.from.empty() && !firstTextOf(lesson, control)) {
         return fail(fmt::format("expected words of one of the lesson's texts after 'from:', found "

@@ -57,16 +57,18 @@ std::optional<std::size_t> firstTextOf(const scenario::parser::Scenario&,
                                        const scenario::parser::LessonControl&);
 
 /// A setting counts from the beginning; lines are executed at the variation's end.
-LessonVariation withChoice(LessonVariation, const scenario::parser::LessonControl&, std::size_t choice);
+LessonVariation withChoice(LessonVariation, const scenario::parser::LessonControl&,
+                           std::size_t choice);
 
 /// Runs a choice on for the control's span. A setting is measured over the whole run, and lines
 /// over the span alone.
 ChoiceMetrics measureChoice(const scenario::parser::Scenario& lesson, const LessonEnd&,
-                  const LessonVariation& before, const scenario::parser::LessonControl&, std::size_t choice,
-                  const Progress& = {});
+                            const LessonVariation& before, const scenario::parser::LessonControl&,
+                            std::size_t choice, const Progress& = {});
 
 /// What is wrong in `from:`, `figure:` and `span:` without a run.
-Result<void> checkMetricSyntax(const scenario::parser::Scenario&, const scenario::parser::LessonControl&);
+Result<void> checkMetricSyntax(const scenario::parser::Scenario&,
+                               const scenario::parser::LessonControl&);
 
 /// Runs each choice after a recording of the whole lesson, and each claim for ten more seeds.
 Result<void> checkControl(const session::Recording& lesson, const scenario::parser::LessonControl&,

@@ -12,10 +12,10 @@ namespace {
 session::BranchTree onlyBranchOf(const scenario::parser::PlanPtr& plan)
 {
     session::BranchTree branches;
-    branches.add(
-        "main",
-        std::make_unique<session::SimulatedSource>(std::make_unique<session::TracedSimulation>(plan),
-                                                   session::SimulatedSource::InheritedState{}));
+    branches.add("main",
+                 std::make_unique<session::SimulatedSource>(
+                     std::make_unique<session::TracedSimulation>(plan),
+                     session::SimulatedSource::InheritedState{}));
     return branches;
 }
 
@@ -124,7 +124,8 @@ void LessonDriver::applySetting(const scenario::parser::Setting& setting)
         return;
     }
     const auto& choices = control->choices;
-    const auto choice = std::ranges::find(choices, setting.value, &scenario::parser::ControlChoice::value);
+    const auto choice =
+        std::ranges::find(choices, setting.value, &scenario::parser::ControlChoice::value);
     if (choice != choices.end()) {
         m_machine.choose(static_cast<std::size_t>(control - controls.begin()),
                          static_cast<std::size_t>(choice - choices.begin()));

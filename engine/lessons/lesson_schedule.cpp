@@ -50,7 +50,8 @@ ScheduledText presentTextOf(const LessonMachine& machine, const trace::Trace& tr
 {
     const auto& translate = machine.translations().translate;
     const auto& line = *machine.currentLine();
-    ScheduledText text{machine.currentStop()->kind, translate(line.text), machine.eventShownFor(machine.currentStop()->at)};
+    ScheduledText text{machine.currentStop()->kind, translate(line.text),
+                       machine.eventShownFor(machine.currentStop()->at)};
     text.displayTime = machine.readingTime();
     text.focus = machine.focus();
     text.coveredFields = machine.coveredFields();
@@ -67,7 +68,7 @@ ScheduledText presentTextOf(const LessonMachine& machine, const trace::Trace& tr
 
 /// Goes through the lesson as a reader does.
 std::vector<ScheduledText> textsOf(const session::Recording& recording,
-                              const scenario::parser::ScenarioTranslation& narration)
+                                   const scenario::parser::ScenarioTranslation& narration)
 {
     LessonMachine machine;
     machine.setAnimated(false);
@@ -77,7 +78,8 @@ std::vector<ScheduledText> textsOf(const session::Recording& recording,
     std::vector<ScheduledText> texts;
     while (machine.isOnLessonPath() && !machine.hasEnded()) {
         texts.push_back(presentTextOf(machine, *recording.trace));
-        machine.isAwaitingAnswer() ? machine.answer(machine.currentLine()->choices.at(0)) : machine.goForward();
+        machine.isAwaitingAnswer() ? machine.answer(machine.currentLine()->choices.at(0))
+                                   : machine.goForward();
     }
     return texts;
 }

@@ -38,6 +38,7 @@ struct LessonSchedule
 };
 
 /// The recording must come from recordScenario() or a real system. The texts are translated.
-LessonSchedule scheduleOf(const session::Recording&, const scenario::parser::ScenarioTranslation& = {});
+LessonSchedule scheduleOf(const session::Recording&,
+                          const scenario::parser::ScenarioTranslation& = {});
 
 } // namespace lightcone::lessons

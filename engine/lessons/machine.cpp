@@ -77,7 +77,8 @@ std::optional<std::string> LessonMachine::latestAnswer(std::size_t line) const
     if (again != m_repeatedAnswers.end()) {
         return again->second;
     }
-    return line < lines().size() && lines()[line].userAnswer != "" ? lines()[line].userAnswer : std::nullopt;
+    return line < lines().size() && lines()[line].userAnswer != "" ? lines()[line].userAnswer
+                                                                   : std::nullopt;
 }
 
 bool LessonMachine::isAwaitingAnswer() const
@@ -132,8 +133,8 @@ Bookmark LessonMachine::bookmark() const
     }
     Bookmark mark{.isEnd = m_phase == Phase::Over};
     if (currentLine() != nullptr) {
-        mark = {m_outline.textIndexOf(*currentStop()), currentLine()->text, currentStop()->kind == StopPoint::Kind::Verdict,
-                mark.isEnd};
+        mark = {m_outline.textIndexOf(*currentStop()), currentLine()->text,
+                currentStop()->kind == StopPoint::Kind::Verdict, mark.isEnd};
     }
     for (const auto text : m_outline.texts()) {
         if (const auto choice = latestAnswer(text)) {
@@ -163,8 +164,10 @@ void LessonMachine::skipTo(Bookmark to)
 
 bool LessonMachine::isAt(const Bookmark& mark) const
 {
-    return !mark.isEnd && currentLine() != nullptr && m_outline.textIndexOf(*currentStop()) == mark.number
-        && (!mark.isVerdict || !currentLine()->isDecidedByEvent || currentStop()->kind == StopPoint::Kind::Verdict);
+    return !mark.isEnd && currentLine() != nullptr
+        && m_outline.textIndexOf(*currentStop()) == mark.number
+        && (!mark.isVerdict || !currentLine()->isDecidedByEvent
+            || currentStop()->kind == StopPoint::Kind::Verdict);
 }
 
 void LessonMachine::continueSkipping()
@@ -213,7 +216,8 @@ void LessonMachine::goForward()
         checkTask();
         return;
     }
-    if (m_transition || !isOnLessonPath() || m_phase == Phase::Over || isReturning() || isAwaitingAnswer()) {
+    if (m_transition || !isOnLessonPath() || m_phase == Phase::Over || isReturning()
+        || isAwaitingAnswer()) {
         return;
     }
     const auto& stops = m_outline.stops();
@@ -333,7 +337,8 @@ std::optional<render::ReplayMoment> LessonMachine::replay() const
         return std::nullopt;
     }
     const auto& pacing = m_display.repeat.value();
-    return render::ReplayMoment{pacing.eventAt(m_display.repeated), pacing.instantAt(m_display.repeated)};
+    return render::ReplayMoment{pacing.eventAt(m_display.repeated),
+                                pacing.instantAt(m_display.repeated)};
 }
 
 const scenario::pacing::Focus& LessonMachine::focus() const
@@ -343,8 +348,9 @@ const scenario::pacing::Focus& LessonMachine::focus() const
 
 bool LessonMachine::needsTime() const
 {
-    return m_transition ? m_transition->pacing.has_value()
-                 : m_phase == Phase::Reading && (m_autoplay || m_display.repeat) && !m_display.peeked;
+    return m_transition
+        ? m_transition->pacing.has_value()
+        : m_phase == Phase::Reading && (m_autoplay || m_display.repeat) && !m_display.peeked;
 }
 
 void LessonMachine::advance(Duration time)
@@ -394,8 +400,9 @@ void LessonMachine::enterStop(std::size_t place)
     m_stopIndex = place;
     // A recording has no open question, so each is asked like one that is asked again.
     const auto asked = currentStop()->line;
-    if (!branch().abilities.grow && isOnLessonPath() && !m_asked && currentStop()->kind == StopPoint::Kind::Question
-        && lines()[asked].isDecidedByEvent && !latestAnswer(asked)) {
+    if (!branch().abilities.grow && isOnLessonPath() && !m_asked
+        && currentStop()->kind == StopPoint::Kind::Question && lines()[asked].isDecidedByEvent
+        && !latestAnswer(asked)) {
         m_asked = asked;
         hideAfter(eventShownFor(currentStopEvent()), timeOf(currentStopEvent()));
         rebuildOutline();
@@ -446,7 +453,8 @@ EventId LessonMachine::eventShownFor(EventId text) const
 
 void LessonMachine::peek(EventId event)
 {
-    if (m_transition || !isOnLessonPath() || currentStop() == nullptr || event > currentStopEvent()) {
+    if (m_transition || !isOnLessonPath() || currentStop() == nullptr
+        || event > currentStopEvent()) {
         return;
     }
     if (!event) {
@@ -471,7 +479,7 @@ void LessonMachine::showCurrentStop()
         m_display.focus = currentStop()->kind == StopPoint::Kind::Verdict
             ? scenario::pacing::focusOn(trace, {&at, 1}, at)
             : reported->about.empty() ? scenario::pacing::focusOf(trace, before, at)
-                                  : reported->about;
+                                      : reported->about;
         m_display.refusal = scenario::pacing::refusalOf(trace, before, at, m_display.focus);
     }
     m_elapsed = {};
@@ -564,7 +572,9 @@ void LessonMachine::askAgain(std::size_t line)
 
 Duration LessonMachine::readingTime() const
 {
-    return currentLine() != nullptr ? timeToRead(*currentLine(), currentStop()->kind, m_translations.translate) : Duration{};
+    return currentLine() != nullptr
+        ? timeToRead(*currentLine(), currentStop()->kind, m_translations.translate)
+        : Duration{};
 }
 
 double LessonMachine::readingProgress() const
@@ -578,7 +588,8 @@ double LessonMachine::readingProgress() const
 
 std::optional<Duration> LessonMachine::skippedIdleTime() const
 {
-    return m_transition && m_transition->pacing ? m_transition->pacing->skippedAt(m_elapsed) : std::nullopt;
+    return m_transition && m_transition->pacing ? m_transition->pacing->skippedAt(m_elapsed)
+                                                : std::nullopt;
 }
 
 } // namespace lightcone::lessons

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "engine/lessons/output.h"
 #include "engine/lessons/outline.h"
+#include "engine/lessons/output.h"
 #include "engine/render/topology/replay.h"
 #include "engine/scenario/pacing/pacing.h"
 
@@ -174,7 +174,10 @@ public:
     /// Whether the story's branch is awaited.
     [[nodiscard]] bool isReturning() const { return m_resumePoint && m_resumePoint->returns; }
     /// Whether the picture moves at the lesson's pace towards a known end, or is about to.
-    [[nodiscard]] bool isInTransition() const { return m_transition || m_variant != PendingVariant::Nothing; }
+    [[nodiscard]] bool isInTransition() const
+    {
+        return m_transition || m_variant != PendingVariant::Nothing;
+    }
     [[nodiscard]] bool isRepeating() const
     {
         return m_display.repeat && m_display.repeated >= Duration{};

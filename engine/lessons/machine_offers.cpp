@@ -60,8 +60,8 @@ void LessonMachine::startTry(std::size_t index)
     resetAttempt();
     m_attempt.mode = AttemptState::Mode::Try;
     m_attempt.tryIndex = index;
-    showVariant(lessonWithLines(*m_lesson, tried.lines, tried.outcomeText), m_translations.translate(tried.button),
-                PendingVariant::FromWhereItParts);
+    showVariant(lessonWithLines(*m_lesson, tried.lines, tried.outcomeText),
+                m_translations.translate(tried.button), PendingVariant::FromWhereItParts);
 }
 
 void LessonMachine::showOtherRun(std::string scenario, std::string name)
@@ -150,7 +150,8 @@ bool LessonMachine::isOffered(std::size_t control) const
     }
     const auto texts = lessonEnd().texts;
     return hasEnded()
-        || (!isAwaitingAnswer() && texts > 0 && texts > firstTextOf(*m_lesson, which).value_or(texts));
+        || (!isAwaitingAnswer() && texts > 0
+            && texts > firstTextOf(*m_lesson, which).value_or(texts));
 }
 
 void LessonMachine::choose(std::size_t control, std::size_t choice)
@@ -186,8 +187,8 @@ void LessonMachine::choose(std::size_t control, std::size_t choice)
     } else if (const auto& waiting = *m_attempt.comparison; waiting.control != control) {
         m_compared = withChoice(m_compared, offers().controls[waiting.control], waiting.choices[1]);
     }
-    const bool isDone =
-        m_attempt.mode == AttemptState::Mode::Solution || m_attempt.status.state == TaskStatus::State::Solved;
+    const bool isDone = m_attempt.mode == AttemptState::Mode::Solution
+        || m_attempt.status.state == TaskStatus::State::Solved;
     m_attempt.task = isDone ? std::nullopt : m_attempt.task;
     m_attempt.mode = AttemptState::Mode::FreePlay;
     m_attempt.comparison = {control, {std::exchange(m_attempt.chosen[control], choice), choice}};
@@ -195,11 +196,12 @@ void LessonMachine::choose(std::size_t control, std::size_t choice)
     // Without a load, all that a setting changes has happened by now. So it is shown again.
     // A task needs the end at once, because its acts follow there.
     const bool goesOn = which.setting.empty() || hasLoad(text) || m_attempt.task;
-    showVariant(std::move(text),
-                render::fillPlaceholders(m_translations.choice,
-                             {m_translations.translate(which.label),
-                              m_translations.translate(which.choices.at(choice).label)}),
-                goesOn ? PendingVariant::FromItsEnd : PendingVariant::FromWhereItParts);
+    showVariant(
+        std::move(text),
+        render::fillPlaceholders(m_translations.choice,
+                                 {m_translations.translate(which.label),
+                                  m_translations.translate(which.choices.at(choice).label)}),
+        goesOn ? PendingVariant::FromItsEnd : PendingVariant::FromWhereItParts);
     compareChoices();
 }
 
@@ -246,7 +248,7 @@ void LessonMachine::createChecker()
     const auto variation = variationIn(*m_lesson, lessonEnd(), *trace, {}, {});
     const auto end = lessonEndIn(*m_lesson, lessonEnd(), *trace, all);
     auto made = end ? TaskChecker::create(offers().tasks[m_attempt.task.value()], trace, end->event,
-                                    !variation.settings.empty())
+                                          !variation.settings.empty())
                     : fail("a line of the lesson fails with these choices");
     m_taskCheck.trace = trace;
     m_attempt.status = {};
@@ -308,16 +310,16 @@ void LessonMachine::checkTask()
     if (m_taskCheck.trace && m_taskCheck.trace != branch().trace) {
         dropChecker();
     }
-    if (!m_attempt.task || m_attempt.mode != AttemptState::Mode::FreePlay || m_taskCheck.isBusy || m_waits
-        || !branch().states) {
+    if (!m_attempt.task || m_attempt.mode != AttemptState::Mode::FreePlay || m_taskCheck.isBusy
+        || m_waits || !branch().states) {
         return;
     }
     if (!m_taskCheck.trace) {
         createChecker();
     }
     const auto& checked = m_taskCheck.checkedUpTo;
-    const bool isNew =
-        !checked || lastEvent() > checked->first || (m_attempt.status.holdsSince && now() > checked->second);
+    const bool isNew = !checked || lastEvent() > checked->first
+        || (m_attempt.status.holdsSince && now() > checked->second);
     if (!m_taskCheck.checker || m_attempt.status.state != TaskStatus::State::Open
         || lastEvent() < m_taskCheck.after) {
         return;
@@ -328,8 +330,8 @@ void LessonMachine::checkTask()
     }
     m_taskCheck.isBusy = true;
     m_taskCheck.checkedUpTo = {lastEvent(), now()};
-    const auto advance = [checker = m_taskCheck.checker, states = branch().states, last = lastEvent(),
-                          now = now()](const Progress& progress) {
+    const auto advance = [checker = m_taskCheck.checker, states = branch().states,
+                          last = lastEvent(), now = now()](const Progress& progress) {
         checker->advance(*states, last, progress, now);
         return LessonJob::Outcome(checker->status());
     };
@@ -358,7 +360,9 @@ void LessonMachine::jobDone(const LessonJob& job, const LessonJob::Outcome& outc
             // The grader needs this run, which an undo or the next choice would take away.
             send({.kind = Command::Fork,
                   .event = lastEvent(),
-                  .text = "✓ " + render::fillPlaceholders(m_translations.task, {std::to_string(*m_attempt.task + 1)})});
+                  .text = "✓ "
+                      + render::fillPlaceholders(m_translations.task,
+                                                 {std::to_string(*m_attempt.task + 1)})});
             send({.kind = Command::SwitchTo, .number = m_snapshot.current.value});
         }
     }

@@ -129,7 +129,7 @@ void LessonMachine::forgetResumePoint()
 }
 
 void LessonMachine::updateSnapshot(const session::Snapshot& snapshot,
-                        const std::optional<LessonCursor>& cursor)
+                                   const std::optional<LessonCursor>& cursor)
 {
     const auto trace = branch().trace;
     const auto story = branch().scenarioRoot;
@@ -212,7 +212,8 @@ void LessonMachine::handleBranchChange()
     rebuildOutline();
     if (hasLeftScript()) {
         m_wantsPlay = m_plays;
-        m_resumePoint->changed = m_resumePoint->changed || m_resumePoint->branch == m_snapshot.current;
+        m_resumePoint->changed =
+            m_resumePoint->changed || m_resumePoint->branch == m_snapshot.current;
         return;
     }
     if (isReturning()) {
@@ -234,8 +235,8 @@ void LessonMachine::selectStopAtCursor()
     }
     const auto place = m_outline.stopIndexAt(m_cursor.event);
     const bool stays = isNarrating() && currentStop() != nullptr && m_cursor.event == m_stopCursor;
-    const bool same =
-        currentStop() != nullptr && place < m_outline.stops().size() && m_outline.stops()[place].at == currentStopEvent();
+    const bool same = currentStop() != nullptr && place < m_outline.stops().size()
+        && m_outline.stops()[place].at == currentStopEvent();
     if (!same && !stays) {
         m_stopCursor = {};
         m_stopIndex = place;

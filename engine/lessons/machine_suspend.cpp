@@ -33,7 +33,8 @@ const session::Branch* LessonMachine::lessonBranch() const
 
 bool LessonMachine::hasEnded() const
 {
-    return m_phase == Phase::Over || (m_phase == Phase::Trying && m_resumePoint && m_resumePoint->bookmark.isEnd);
+    return m_phase == Phase::Over
+        || (m_phase == Phase::Trying && m_resumePoint && m_resumePoint->bookmark.isEnd);
 }
 
 LessonEnd LessonMachine::lessonEnd() const
@@ -60,7 +61,8 @@ void LessonMachine::saveResumePoint()
     m_display = {};
     m_skip.reset();
     if (!m_resumePoint) {
-        m_resumePoint = ResumePoint{m_snapshot.current, currentStopEvent(), EventId(branch().events), lessonEnd(), bookmark()};
+        m_resumePoint = ResumePoint{m_snapshot.current, currentStopEvent(),
+                                    EventId(branch().events), lessonEnd(), bookmark()};
     }
     m_resumePoint->returns = false;
 }
@@ -106,7 +108,8 @@ void LessonMachine::handleUserAct()
         suspendLesson();
         m_waits = m_plays = m_wantsPlay = true;
         // A solution that the reader goes on from is not the reader's own.
-        m_attempt.task = m_attempt.mode == AttemptState::Mode::Solution ? std::nullopt : m_attempt.task;
+        m_attempt.task =
+            m_attempt.mode == AttemptState::Mode::Solution ? std::nullopt : m_attempt.task;
         m_attempt.mode = AttemptState::Mode::FreePlay;
     }
     if (m_resumePoint && m_resumePoint->branch == m_snapshot.current) {

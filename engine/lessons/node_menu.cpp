@@ -26,14 +26,16 @@ std::vector<faults::actions::MenuAction> actsOnLinks(const trace::RunInfo& about
         const bool cut = isCut(state, node, other.id);
         links.push_back(
             {(cut ? "heal " : "cut ") + about.nameOf(node) + " " + other.name,
-             translateAndFill(vocabulary, cut ? "Heal the link to {node}" : "Cut the link to {node}", {shown})});
+             translateAndFill(
+                 vocabulary, cut ? "Heal the link to {node}" : "Cut the link to {node}", {shown})});
         render::PartitionSides sides;
         for (const auto& each : about.members) {
             sides.at(each.id == node || each.id == other.id ? 0 : 1).push_back(each.id);
         }
         if (!sides[1].empty()) {
-            pairs.push_back({render::partitionLine(about, sides),
-                             translateAndFill(vocabulary, "Isolate together with {node}", {shown})});
+            pairs.push_back(
+                {render::partitionLine(about, sides),
+                 translateAndFill(vocabulary, "Isolate together with {node}", {shown})});
         }
     }
     links.insert(links.end(), pairs.begin(), pairs.end());
@@ -58,7 +60,8 @@ std::vector<MenuGroup> nodeMenuOf(const trace::RunInfo& about, const trace::Clus
         about.nameOf(node), known != nullptr ? known->life : trace::Life::NotStarted,
         nodeDisplayName(about, node, vocabulary)};
     const auto of = [&](faults::actions::MenuSection menu) {
-        return menuActions(menu, target, faults::actions::Frontend::Window, vocabulary.phrases.get());
+        return menuActions(menu, target, faults::actions::Frontend::Window,
+                           vocabulary.phrases.get());
     };
     // A load takes the first free client, so the last one is the least likely to hang in a request.
     const auto from =
@@ -73,20 +76,24 @@ std::vector<MenuGroup> nodeMenuOf(const trace::RunInfo& about, const trace::Clus
         }
     }
     MenuGroup requests{Kind::Requests};
-    if (!about.card.requests.empty() && !vocabulary.staging) { // the sample is not in a lesson's words
+    if (!about.card.requests.empty()
+        && !vocabulary.staging) { // the sample is not in a lesson's words
         const auto& sample = about.card.requests.front().sample;
         requests.acts.push_back({"request " + sample + " to " + target.arguments,
                                  translateAndFill(vocabulary, "Request {sample}", {sample})});
     }
-    return {{Kind::Bar, of(faults::actions::MenuSection::NodeBar)},
-            {Kind::Life, of(faults::actions::MenuSection::Life)},
-            protocol,
-            {Kind::Network, of(faults::actions::MenuSection::Node)},
-            {Kind::Links, actsOnLinks(about, state, node, vocabulary), translateAndFill(vocabulary, "Links")},
-            {Kind::Clock, of(faults::actions::MenuSection::Clock), translateAndFill(vocabulary, "Clock")},
-            {Kind::Disk, of(faults::actions::MenuSection::Disk), translateAndFill(vocabulary, "Disk")},
-            {Kind::Cpu, of(faults::actions::MenuSection::Cpu), translateAndFill(vocabulary, "CPU")},
-            requests};
+    return {
+        {Kind::Bar, of(faults::actions::MenuSection::NodeBar)},
+        {Kind::Life, of(faults::actions::MenuSection::Life)},
+        protocol,
+        {Kind::Network, of(faults::actions::MenuSection::Node)},
+        {Kind::Links, actsOnLinks(about, state, node, vocabulary),
+         translateAndFill(vocabulary, "Links")},
+        {Kind::Clock, of(faults::actions::MenuSection::Clock),
+         translateAndFill(vocabulary, "Clock")},
+        {Kind::Disk, of(faults::actions::MenuSection::Disk), translateAndFill(vocabulary, "Disk")},
+        {Kind::Cpu, of(faults::actions::MenuSection::Cpu), translateAndFill(vocabulary, "CPU")},
+        requests};
 }
 
 } // namespace lightcone::lessons

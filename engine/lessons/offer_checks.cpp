@@ -16,7 +16,8 @@ namespace {
 Result<session::Recording> recordWith(const scenario::parser::Scenario& lesson,
                                       const std::vector<std::string>& lines, const Progress& work)
 {
-    const auto own = static_cast<std::size_t>(std::ranges::count(lessonWithLines(lesson, {}), '\n'));
+    const auto own =
+        static_cast<std::size_t>(std::ranges::count(lessonWithLines(lesson, {}), '\n'));
     auto scenario = scenario::parser::parseScenario(lessonWithLines(lesson, lines));
     const auto plan = scenario ? preparePlan(std::move(*scenario)) : scenario.error();
     auto recording = plan ? session::recordScenario(*plan, work) : plan.error();
@@ -56,7 +57,7 @@ Result<void> checkSolutionSyntax(const scenario::parser::Plan& plan, std::vector
 }
 
 Result<void> checkControlSyntax(const scenario::parser::Plan& plan,
-                               const scenario::parser::LessonControl& control)
+                                const scenario::parser::LessonControl& control)
 {
     for (const auto& choice : control.choices) {
         if (!control.setting.empty()) {
@@ -90,7 +91,9 @@ public:
     with(std::vector<scenario::parser::ExerciseDiagnostic> others = {}) const
     {
         for (const auto& diagnostic : m_diagnostics) {
-            if (std::ranges::count(others, diagnostic.line, &scenario::parser::ExerciseDiagnostic::line) == 0) {
+            if (std::ranges::count(others, diagnostic.line,
+                                   &scenario::parser::ExerciseDiagnostic::line)
+                == 0) {
                 others.push_back(diagnostic);
             }
         }
@@ -140,16 +143,16 @@ Result<void> checkSolution(const scenario::parser::Scenario& lesson,
 } // namespace
 
 Result<TaskStatus> checkTaskAfterLines(const scenario::parser::Scenario& lesson,
-                              const scenario::parser::Task& task,
-                              const std::vector<std::string>& lines, const Progress& work)
+                                       const scenario::parser::Task& task,
+                                       const std::vector<std::string>& lines, const Progress& work)
 {
     auto choices = lines;
     std::erase_if(choices, [](const auto& line) { return !settingIn(line); });
     const auto before = recordWith(lesson, choices, work);
     const auto run = before ? recordWith(lesson, lines, work) : before;
     auto checker = run ? TaskChecker::create(task, run->trace, before->run->last(),
-                                     run->run->plan().scenario.cluster != lesson.cluster)
-                     : run.error();
+                                             run->run->plan().scenario.cluster != lesson.cluster)
+                       : run.error();
     if (!checker) {
         return checker.error();
     }
@@ -165,9 +168,11 @@ std::vector<scenario::parser::ExerciseDiagnostic> typosInOffers(const scenario::
         diagnostics.add(checkSyntax(plan, each.lines), each.line, "try", each.text);
     }
     for (const auto& task : offers.tasks) {
-        const auto checker = TaskChecker::create(task, std::make_shared<trace::Trace>(plan.about), {});
+        const auto checker =
+            TaskChecker::create(task, std::make_shared<trace::Trace>(plan.about), {});
         diagnostics.add(checker, checker ? 0 : checker.error().line, "task", task.text);
-        diagnostics.add(checkSolutionSyntax(plan, task.solution), task.solutionLine, "task", task.text);
+        diagnostics.add(checkSolutionSyntax(plan, task.solution), task.solutionLine, "task",
+                        task.text);
         for (const auto& button : task.buttons) {
             for (const auto& line : button.lines) {
                 diagnostics.add(readAct(plan, line), button.line, "button", button.label);
@@ -180,8 +185,8 @@ std::vector<scenario::parser::ExerciseDiagnostic> typosInOffers(const scenario::
     return diagnostics.with(offers.typos);
 }
 
-std::vector<scenario::parser::ExerciseDiagnostic> diagnoseOffers(const scenario::parser::PlanPtr& plan,
-                                                       const Progress& work)
+std::vector<scenario::parser::ExerciseDiagnostic>
+diagnoseOffers(const scenario::parser::PlanPtr& plan, const Progress& work)
 {
     if (auto typos = typosInOffers(*plan); !typos.empty()) {
         return typos;
@@ -200,11 +205,13 @@ std::vector<scenario::parser::ExerciseDiagnostic> diagnoseOffers(const scenario:
     for (const auto& task : lesson.exercises.tasks) {
         diagnostics.add(checkWaiting(lesson, task, work), task.line, "task", task.text);
         if (!task.solution.empty()) {
-            diagnostics.add(checkSolution(lesson, task, work), task.solutionLine, "task", task.text);
+            diagnostics.add(checkSolution(lesson, task, work), task.solutionLine, "task",
+                            task.text);
         }
     }
     for (const auto& control : lesson.exercises.controls) {
-        diagnostics.add(checkControl(*recording, control, work), control.line, "control", control.label);
+        diagnostics.add(checkControl(*recording, control, work), control.line, "control",
+                        control.label);
     }
     return diagnostics.with();
 }

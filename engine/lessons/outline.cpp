@@ -69,7 +69,8 @@ QuizScore scoreOf(const LessonOutline::Lines& lines, const Answers& answers)
     return score;
 }
 
-Duration timeToRead(const session::LineResult& line, StopPoint::Kind kind, const Translate& translate)
+Duration timeToRead(const session::LineResult& line, StopPoint::Kind kind,
+                    const Translate& translate)
 {
     if (kind == StopPoint::Kind::Verdict) {
         return scenario::pacing::readingTime(translate(line.correctAnswer.value_or("")) + " "
@@ -101,8 +102,8 @@ Duration roundedToTwoDigits(Duration time)
     return Duration((time.count() + step / 2) / step * step);
 }
 
-Duration timeLeft(const LessonOutline& outline, const LessonOutline::Lines& lines, std::size_t reported,
-                  const Translate& translate)
+Duration timeLeft(const LessonOutline& outline, const LessonOutline::Lines& lines,
+                  std::size_t reported, const Translate& translate)
 {
     Duration left{};
     for (auto i = reported; i < outline.texts().size(); ++i) {

@@ -75,8 +75,8 @@ private:
 QuizScore scoreOf(const LessonOutline::Lines& lines, const Answers& answers);
 
 /// The time that the texts after the first `told` texts take at the automatic pace.
-Duration timeLeft(const LessonOutline& outline, const LessonOutline::Lines& lines, std::size_t reported,
-                  const Translate& translate);
+Duration timeLeft(const LessonOutline& outline, const LessonOutline::Lines& lines,
+                  std::size_t reported, const Translate& translate);
 
 /// The pace between two events of a lesson. A message that its stage lines hide takes no time,
 /// unless a board shows what it does.

@@ -2,8 +2,8 @@
 
 #include "engine/core/ascii.h"
 #include "engine/language/pairs.h"
-#include "engine/scenario/parser/scenario_translation.h"
 #include "engine/scenario/parser/scenario.h"
+#include "engine/scenario/parser/scenario_translation.h"
 
 #include <algorithm>
 #include <array>
@@ -51,9 +51,9 @@ int rankOfPhrase(const std::string& phrase, const std::vector<SearchTerm>& terms
     int rank = 0;
     for (const auto& [text, whole, part] : terms) {
         rank = std::max(rank,
-                        whole > part && joined(text) == joined(phrase)       ? whole
+                        whole > part && joined(text) == joined(phrase)          ? whole
                             : (" " + text).find(requested) != std::string::npos ? part
-                                                                             : 0);
+                                                                                : 0);
     }
     return rank;
 }
@@ -77,7 +77,8 @@ std::string narrationIn(const std::filesystem::path& file, std::string_view lang
     const auto reported = scenario::parser::ScenarioTranslation::loadFor(file, language);
     std::string all;
     for (const auto& text : texts) {
-        all += text + " " + (reported && reported->hasTranslation(text) ? (*reported)(text) + " " : "");
+        all += text + " "
+            + (reported && reported->hasTranslation(text) ? (*reported)(text) + " " : "");
     }
     return all;
 }

@@ -36,7 +36,8 @@ public:
         : m_machine(machine)
         , m_host(host)
         , m_attempt(machine.attempt())
-        , m_formatter{machine.offers(), m_attempt, machine.translations().translate, host.vocabulary}
+        , m_formatter{machine.offers(), m_attempt, machine.translations().translate,
+                      host.vocabulary}
     {
     }
 
@@ -47,7 +48,8 @@ public:
         } else if (m_machine.hasEnded()) {
             addEnd();
         } else if (const auto* line = m_machine.currentLine()) {
-            m_machine.currentStop()->kind == StopPoint::Kind::Verdict ? addVerdict(*line) : addStopText(*line);
+            m_machine.currentStop()->kind == StopPoint::Kind::Verdict ? addVerdict(*line)
+                                                                      : addStopText(*line);
             addRefusal();
         }
         return std::move(m_sidebar);
@@ -56,7 +58,10 @@ public:
 private:
     using Kind = SidebarEntry::Kind;
 
-    [[nodiscard]] std::string translated(const std::string& text) const { return m_formatter.translate(text); }
+    [[nodiscard]] std::string translated(const std::string& text) const
+    {
+        return m_formatter.translate(text);
+    }
     [[nodiscard]] const trace::Trace& run() const { return *m_machine.snapshot().branch().trace; }
     [[nodiscard]] std::string own(std::string_view pattern,
                                   std::initializer_list<std::string_view> values = {}) const
@@ -108,7 +113,8 @@ private:
             const auto& before = m_machine.outline().stops()[m_machine.stopIndex() - 1];
             const auto& earlier = m_machine.lines()[before.line];
             add(Kind::Earlier,
-                translated(before.kind == StopPoint::Kind::Verdict ? earlier.because : earlier.text));
+                translated(before.kind == StopPoint::Kind::Verdict ? earlier.because
+                                                                   : earlier.text));
         }
         addText(translated(line.text));
         if (m_machine.isAwaitingAnswer()) {
@@ -147,7 +153,8 @@ private:
             return;
         }
         if (const auto reason = render::reasonOf(run(), refusal)) {
-            add(Kind::Alarm, own("{node} refused: {why}", {who, m_host.vocabulary.translate(reason->text)}));
+            add(Kind::Alarm,
+                own("{node} refused: {why}", {who, m_host.vocabulary.translate(reason->text)}));
         }
         add(Kind::Link, own("Return to this step"), "now");
     }
@@ -251,8 +258,8 @@ private:
     void addSolution(const scenario::parser::Task& task)
     {
         add(Kind::Earlier, translated(task.text));
-        addText(
-            own(m_machine.isInTransition() ? "Watch one way to do it." : "That is one way to do it."));
+        addText(own(m_machine.isInTransition() ? "Watch one way to do it."
+                                               : "That is one way to do it."));
         addList("The steps", m_formatter.solutionSteps());
         add(Kind::Link, own("Now do it yourself"), "task");
     }
@@ -268,7 +275,8 @@ private:
         if (m_machine.isSolved(m_attempt.task.value_or(0))) {
             add(Kind::Right, own("You solved it before, and that counts. In this attempt:"));
         }
-        const bool isLost = !m_attempt.counts || m_attempt.status.state == TaskStatus::State::Failed;
+        const bool isLost =
+            !m_attempt.counts || m_attempt.status.state == TaskStatus::State::Failed;
         // The standing changes its height with each click, so the buttons come first.
         for (std::size_t i = 0; !isLost && i < task.buttons.size(); ++i) {
             add(Kind::Button, translated(task.buttons[i].label), fmt::format("taskButton {}", i));
@@ -295,7 +303,8 @@ private:
 
     void addHint(const scenario::parser::Task& task)
     {
-        add(Kind::Note, task.hint.empty() ? task.hint : own("Hint: {hint}", {translated(task.hint)}));
+        add(Kind::Note,
+            task.hint.empty() ? task.hint : own("Hint: {hint}", {translated(task.hint)}));
         for (int i = 0; const auto& line : requestsOf(task)) {
             add(Kind::Link,
                 own(scenario::parser::isLineOf<scenario::parser::Load>(line)
@@ -358,10 +367,12 @@ std::vector<OfferGroup> offersOf(const LessonMachine& machine, const render::Voc
         }
     }
     groups.push_back(
-        {Kind::Tasks, translateAndFill(vocabulary, language::plural(all.tasks.size(), "Task", "Tasks")), isIdle});
+        {Kind::Tasks,
+         translateAndFill(vocabulary, language::plural(all.tasks.size(), "Task", "Tasks")),
+         isIdle});
     for (std::size_t i = 0; i < all.tasks.size(); ++i) {
-        add((machine.isSolved(i) ? "✓  " : "") + reported(all.tasks[i].text), fmt::format("task {}", i),
-            trial.task == i);
+        add((machine.isSolved(i) ? "✓  " : "") + reported(all.tasks[i].text),
+            fmt::format("task {}", i), trial.task == i);
     }
     for (std::size_t i = 0; i < all.controls.size(); ++i) {
         const auto& control = all.controls[i];
@@ -383,7 +394,8 @@ std::vector<std::string> handleSidebarInput(LessonMachine& machine, std::string_
     auto index = std::string::npos;
     auto choice = std::string::npos;
     std::istringstream(std::string(input)) >> verb >> index >> choice;
-    if (verb == "answer" && machine.isAwaitingAnswer() && index < machine.currentLine()->choices.size()) {
+    if (verb == "answer" && machine.isAwaitingAnswer()
+        && index < machine.currentLine()->choices.size()) {
         machine.answer(std::string(machine.currentLine()->choices[index]));
     } else if (verb == "askAgain" && machine.latestAnswer(index)) {
         machine.askAgain(index);

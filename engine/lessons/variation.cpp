@@ -89,19 +89,20 @@ std::string lessonUpTo(const scenario::parser::Scenario& lesson, const LessonEnd
 }
 
 /// The choices of the lesson's controls in a cluster line, if they are not the lesson's.
-std::vector<scenario::parser::Setting> settingsChosenIn(const scenario::parser::Scenario& lesson,
-                                                        const scenario::parser::ClusterLine& cluster)
+std::vector<scenario::parser::Setting>
+settingsChosenIn(const scenario::parser::Scenario& lesson,
+                 const scenario::parser::ClusterLine& cluster)
 {
     auto settings = cluster.settings;
     std::erase_if(settings, [&](const scenario::parser::Setting& setting) {
         return std::ranges::count(lesson.cluster.settings, setting) > 0
-            || std::ranges::none_of(lesson.exercises.controls,
-                                    [&](const scenario::parser::LessonControl& control) {
-                                        return control.setting == setting.key
-                                            && std::ranges::count(control.choices, setting.value,
-                                                                  &scenario::parser::ControlChoice::value)
-                                            > 0;
-                                    });
+            || std::ranges::none_of(
+                   lesson.exercises.controls, [&](const scenario::parser::LessonControl& control) {
+                       return control.setting == setting.key
+                           && std::ranges::count(control.choices, setting.value,
+                                                 &scenario::parser::ControlChoice::value)
+                           > 0;
+                   });
     });
     return settings;
 }
@@ -173,7 +174,7 @@ std::optional<scenario::parser::Setting> settingIn(std::string_view line)
 }
 
 std::string lessonWithLines(const scenario::parser::Scenario& scenario,
-                       const std::vector<std::string>& lines, const std::string& then)
+                            const std::vector<std::string>& lines, const std::string& then)
 {
     std::vector<scenario::parser::Setting> settings;
     std::string added;
@@ -240,7 +241,7 @@ std::vector<TimedAct> actsAfter(const trace::Trace& trace, const LessonEnd& end,
 }
 
 LessonVariation variationIn(const scenario::parser::Scenario& lesson, const LessonEnd& own,
-                      const trace::Trace& trace, EventId last, Instant now)
+                            const trace::Trace& trace, EventId last, Instant now)
 {
     LessonVariation variation;
     if (const auto run = scenario::parser::parseScenario(trace.about().scenario)) {

@@ -41,8 +41,8 @@ struct LessonVariation
 /// The lesson, then the lines, then a text that says `then` unless that is empty. Its run has the
 /// events of the lesson, and more. A line `set KEY=VALUE` changes the cluster line instead, as in
 /// scenarioOf().
-std::string lessonWithLines(const scenario::parser::Scenario&, const std::vector<std::string>& lines,
-                       const std::string& then = {});
+std::string lessonWithLines(const scenario::parser::Scenario&,
+                            const std::vector<std::string>& lines, const std::string& then = {});
 
 /// The setting of a line `set KEY=VALUE`; nothing for any other line.
 std::optional<scenario::parser::Setting> settingIn(std::string_view line);
@@ -64,7 +64,7 @@ std::vector<TimedAct> actsAfter(const trace::Trace&, const LessonEnd&, EventId l
 /// What such a run adds to the lesson, up to `last` and `now`. Only a choice of one of the lesson's
 /// controls counts as a setting.
 LessonVariation variationIn(const scenario::parser::Scenario& lesson, const LessonEnd& own,
-                      const trace::Trace&, EventId last, Instant now);
+                            const trace::Trace&, EventId last, Instant now);
 
 /// Whether a scenario gives its clients a load.
 bool hasLoad(std::string_view text);

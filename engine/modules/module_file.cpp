@@ -116,7 +116,8 @@ Result<const void*> callEntryPoint(const std::filesystem::path& file, const char
     return reinterpret_cast<const void* (*)()>(function)();
 }
 
-Result<void> unpackFiles(std::span<const node::CarriedFile> files, const std::filesystem::path& folder)
+Result<void> unpackFiles(std::span<const node::CarriedFile> files,
+                         const std::filesystem::path& folder)
 {
     std::error_code error;
     std::filesystem::create_directories(folder, error);

@@ -264,7 +264,8 @@ Result<const void*> load(std::string_view name, const char* entry)
     const std::lock_guard lock(all.mutex);
     auto& known = all.entries[{std::string(name), entry}];
     if (known == nullptr) {
-        const auto entered = all.isBuilt(name) ? callEntryPoint(all.fileOf(name), entry) : notBuiltError(name);
+        const auto entered =
+            all.isBuilt(name) ? callEntryPoint(all.fileOf(name), entry) : notBuiltError(name);
         if (!entered) {
             return entered.error();
         }

@@ -8,7 +8,7 @@
 namespace lightcone::render {
 
 StageLayout layOutPictures(const trace::RunInfo& about, double width, double height,
-                          const Staging* staging)
+                           const Staging* staging)
 {
     constexpr double margin = 8;
     const Rect all{0, 0, width, height};
@@ -32,7 +32,7 @@ StageLayout layOutPictures(const trace::RunInfo& about, double width, double hei
 }
 
 StageLayout layOutStage(const trace::RunInfo& about, double width, double height,
-                       const Staging* staging)
+                        const Staging* staging)
 {
     const double band = staging != nullptr ? std::min(gaugeBandHeight(*staging), height) : 0;
     auto places = layOutPictures(about, width, height - band, staging);
@@ -43,7 +43,8 @@ StageLayout layOutStage(const trace::RunInfo& about, double width, double height
 }
 
 Drawing drawStage(const trace::RunInfo& about, const trace::ClusterState& state,
-              const trace::Trace* trace, const TopologyOptions& options, const TextMeasure& measure)
+                  const trace::Trace* trace, const TopologyOptions& options,
+                  const TextMeasure& measure)
 {
     const auto places =
         layOutStage(about, options.width, options.height, options.vocabulary.staging.get());
@@ -56,9 +57,10 @@ Drawing drawStage(const trace::RunInfo& about, const trace::ClusterState& state,
     part.width = places.board.width;
     part.height = places.board.height;
     drawing.addDrawing(drawBoard(about, state, trace, part, measure).drawing,
-                  {places.board.x, places.board.y});
-    drawing.addDrawing(drawGaugeBand(options.gauges, stagingOf(options.vocabulary), options.width, measure),
-                  {places.gauges.x, places.gauges.y});
+                       {places.board.x, places.board.y});
+    drawing.addDrawing(
+        drawGaugeBand(options.gauges, stagingOf(options.vocabulary), options.width, measure),
+        {places.gauges.x, places.gauges.y});
     drawing.width = options.width;
     drawing.height = options.height;
     return drawing;

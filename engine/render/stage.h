@@ -15,13 +15,13 @@ struct StageLayout
 /// The places depend on the run and the size alone, so they stay while it plays. A lesson's
 /// staging may leave `nodes` or `board` empty.
 StageLayout layOutStage(const trace::RunInfo&, double width, double height,
-                       const Staging* staging = nullptr);
+                        const Staging* staging = nullptr);
 
 /// The same for a window, which has a place of its own for the gauges.
 StageLayout layOutPictures(const trace::RunInfo&, double width, double height, const Staging*);
 
 /// The nodes, their main board and a lesson's gauges in one drawing.
 Drawing drawStage(const trace::RunInfo&, const trace::ClusterState&, const trace::Trace*,
-              const TopologyOptions&, const TextMeasure&);
+                  const TopologyOptions&, const TextMeasure&);
 
 } // namespace lightcone::render

@@ -29,8 +29,9 @@ LineResult questionResult(const ScenarioRunner& run, const Answers& answers, std
     }
     if (state.status == scenario::interpreter::LineState::Status::NotReached
         || state.status == scenario::interpreter::LineState::Status::Failed) {
-        result.state =
-            state.status == scenario::interpreter::LineState::Status::NotReached ? State::NotReached : State::Failed;
+        result.state = state.status == scenario::interpreter::LineState::Status::NotReached
+            ? State::NotReached
+            : State::Failed;
         return result;
     }
     const bool isOpen = result.isDecidedByEvent && !state.decidedAt && !run.isOver();
@@ -58,8 +59,8 @@ std::vector<LineResult> lineResultsOf(const ScenarioRunner& run, const Answers& 
         } else if (const auto* say =
                        scenario::interpreter::statementOf<scenario::parser::Say>(planned)) {
             all.push_back({reports[i].line, say->text,
-                           state.at ? LineResult::State::Narrated : LineResult::State::NotReached, state.at,
-                           LineResult::Kind::Say,
+                           state.at ? LineResult::State::Narrated : LineResult::State::NotReached,
+                           state.at, LineResult::Kind::Say,
                            state.about ? *state.about : scenario::pacing::Focus{}});
         } else if (auto result = resultOf(reports[i])) {
             all.push_back(std::move(*result));
@@ -76,10 +77,10 @@ std::optional<LineResult> resultOf(const scenario::interpreter::LineReport& line
         return std::nullopt;
     }
     const auto state = line.status == LineStatus::Passed ? State::Passed
-        : line.status == LineStatus::Failed            ? State::Failed
-        : line.status == LineStatus::NotChecked         ? State::NotChecked
-        : line.status == LineStatus::Waiting           ? State::Waiting
-                                           : State::NotReached;
+        : line.status == LineStatus::Failed              ? State::Failed
+        : line.status == LineStatus::NotChecked          ? State::NotChecked
+        : line.status == LineStatus::Waiting             ? State::Waiting
+                                                         : State::NotReached;
     return LineResult{.line = line.line,
                       .text = line.text,
                       .state = state,
@@ -88,14 +89,14 @@ std::optional<LineResult> resultOf(const scenario::interpreter::LineReport& line
 }
 
 void addLineResults(const std::vector<scenario::interpreter::LineReport>& lines,
-                   const std::vector<scenario::interpreter::RunWarning>& remarks, EventId shown,
-                   Snapshot& snapshot)
+                    const std::vector<scenario::interpreter::RunWarning>& remarks, EventId shown,
+                    Snapshot& snapshot)
 {
     for (const auto& line : lines) {
         if (auto result =
-                resultOf(line.at > shown
-                             ? scenario::interpreter::LineReport{line.line, line.text, line.isExpectation}
-                             : line)) {
+                resultOf(line.at > shown ? scenario::interpreter::LineReport{line.line, line.text,
+                                                                             line.isExpectation}
+                                         : line)) {
             snapshot.lineResults.push_back(std::move(*result));
         }
     }

@@ -22,6 +22,7 @@ std::optional<LineResult> resultOf(const scenario::interpreter::LineReport&);
 
 /// Adds these, and the remarks, as far as they were known at an event.
 void addLineResults(const std::vector<scenario::interpreter::LineReport>&,
-                   const std::vector<scenario::interpreter::RunWarning>&, EventId shown, Snapshot&);
+                    const std::vector<scenario::interpreter::RunWarning>&, EventId shown,
+                    Snapshot&);
 
 } // namespace lightcone::session

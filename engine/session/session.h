@@ -52,7 +52,8 @@ struct Branch
     std::uint64_t events = 0; ///< the number of published events
     Instant now{}; ///< its current virtual time
     Abilities abilities{};
-    BranchId scenarioRoot{}; ///< equal for branches of the same scenario; none for the one that was opened
+    BranchId scenarioRoot{}; ///< equal for branches of the same scenario; none for the one that was
+                             ///< opened
 
     /// The states at its events; nullptr if unknown. They belong to this trace even after an undo.
     std::shared_ptr<const trace::StateSource> states{};
@@ -85,7 +86,7 @@ struct LineResult
     bool isDecidedByEvent = false; ///< the question has a `when`: an event decides it
     EventId decidedAt{}; ///< the deciding event; none yet
     std::vector<std::string> hiddenFields{}; ///< the state fields that decide it ("role",
-                                        ///< "commitIndex"): hidden while the question is open
+                                             ///< "commitIndex"): hidden while the question is open
 };
 
 /// A question to the user. The run pauses until it is answered.

@@ -183,12 +183,13 @@ struct Annotation
     std::uint16_t tag = 0;
 };
 
-using Action = std::variant<Request, Load, StopLoad, Crash, Restart, StartNode, Pause, Resume, Cut,
-                            Heal, Partition, Isolate, Rejoin, HealAll, ChangeNetwork, ChangeLink,
-                            ResetLink, ResetNetwork, AddRule, RemoveRule, ClearRules, SetClock,
-                            SetDisk, DeliverMessage, DropMessage, DuplicateMessage, DelayMessage,
-                            FireTimer, FinishSync, WakeClient, StartArrival, Annotation, CloseConnection,
-                            ReplaceDisk, RegionAction, Reseed, SaveDisk, RestoreDisk, SetCpu>;
+using Action =
+    std::variant<Request, Load, StopLoad, Crash, Restart, StartNode, Pause, Resume, Cut, Heal,
+                 Partition, Isolate, Rejoin, HealAll, ChangeNetwork, ChangeLink, ResetLink,
+                 ResetNetwork, AddRule, RemoveRule, ClearRules, SetClock, SetDisk, DeliverMessage,
+                 DropMessage, DuplicateMessage, DelayMessage, FireTimer, FinishSync, WakeClient,
+                 StartArrival, Annotation, CloseConnection, ReplaceDisk, RegionAction, Reseed,
+                 SaveDisk, RestoreDisk, SetCpu>;
 
 /// The verb of an action that has only a node, or only the ends of a link. Such an action is bound
 /// and printed by its members.

@@ -26,7 +26,10 @@ public:
     [[nodiscard]] Instant now() const { return m_simulation.instant(); }
     [[nodiscard]] Slot slotOf(NodeId id) const { return m_simulation.slotOf(id); }
     [[nodiscard]] std::string nameOf(NodeId id) const { return m_simulation.nameOf(id); }
-    [[nodiscard]] std::span<const trace::Region> regions() const { return m_simulation.m_config->regions; }
+    [[nodiscard]] std::span<const trace::Region> regions() const
+    {
+        return m_simulation.m_config->regions;
+    }
 
     /// Numbers the next event. `make` is called only if the run is recorded.
     template <class Make>

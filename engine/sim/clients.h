@@ -4,8 +4,8 @@
 #include "engine/core/time.h"
 #include "engine/node/client.h"
 #include "engine/node/protocol.h"
-#include "engine/sim/event_queue.h"
 #include "engine/sim/closed_loop.h"
+#include "engine/sim/event_queue.h"
 #include "engine/sim/packet.h"
 #include "engine/sim/settings.h"
 
@@ -79,7 +79,10 @@ public:
     void wake(const ClientPort&, Slot);
 
     /// Agenda::confirmTop() for the client's alarm.
-    bool validateTop(EventQueue& agenda, Slot slot) { return agenda.validateTop(mutableAt(slot).alarm); }
+    bool validateTop(EventQueue& agenda, Slot slot)
+    {
+        return agenda.validateTop(mutableAt(slot).alarm);
+    }
 
     /// The entry of the client's alarm has been taken from the agenda.
     void onAlarm(const ClientPort&, Slot);

@@ -41,7 +41,8 @@ std::vector<DetachedNode::LocalEvent> DetachedNode::localEvents() const
 {
     std::vector<LocalEvent> wakes;
     if (m_client && m_client->alarm.armed()) {
-        wakes.push_back({m_client->alarm.due, WakeClient{m_client->client.self(), EventTiming::Due}});
+        wakes.push_back(
+            {m_client->alarm.due, WakeClient{m_client->client.self(), EventTiming::Due}});
     }
     if (!m_machine || life() != trace::Life::Up) {
         return wakes;
@@ -88,14 +89,15 @@ DetachedNodeRunner::DetachedNodeRunner(const Simulation& world)
     m_simulation.m_processors.clear();
 }
 
-std::optional<DetachedNodeRunner::StepResult> DetachedNodeRunner::run(const DetachedNode& site, Instant now,
-                                                   const Action& action)
+std::optional<DetachedNodeRunner::StepResult>
+DetachedNodeRunner::run(const DetachedNode& site, Instant now, const Action& action)
 {
     install(site, now);
     return perform(site.m_slot, action);
 }
 
-std::optional<DetachedNodeRunner::StepResult> DetachedNodeRunner::run(const DetachedNode& site, Instant now, Packet arriving)
+std::optional<DetachedNodeRunner::StepResult> DetachedNodeRunner::run(const DetachedNode& site,
+                                                                      Instant now, Packet arriving)
 {
     install(site, now);
     const auto name = arriving.id;
@@ -119,7 +121,8 @@ void DetachedNodeRunner::install(const DetachedNode& site, Instant now)
     }
 }
 
-std::optional<DetachedNodeRunner::StepResult> DetachedNodeRunner::perform(Slot place, const Action& action)
+std::optional<DetachedNodeRunner::StepResult> DetachedNodeRunner::perform(Slot place,
+                                                                          const Action& action)
 {
     if (!m_simulation.apply(action, {}, nullptr)) {
         return std::nullopt;

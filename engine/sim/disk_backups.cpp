@@ -91,11 +91,11 @@ void DiskBackups::save(const RecoveryPort& port, Slot slot, EventId act, Recover
 {
     auto& member = m_members[slot];
     member.copy = SavedDisk{act,
-                       port.now(),
-                       CopyOnWrite<node::Disk>(port.storageOf(slot).disk().clone()),
-                       recordsOf(port, slot),
-                       member.stored,
-                       std::move(recovery)};
+                            port.now(),
+                            CopyOnWrite<node::Disk>(port.storageOf(slot).disk().clone()),
+                            recordsOf(port, slot),
+                            member.stored,
+                            std::move(recovery)};
     port.recordNote(slot, act, "a copy of its disk is saved");
 }
 
@@ -104,7 +104,7 @@ RecoveryState DiskBackups::restore(const RecoveryPort& port, Slot slot, EventId 
     auto& member = m_members[slot];
     const auto& copy = *member.copy;
     port.recordNote(slot, act,
-              fmt::format("gets its disk back as it was at {}", lightcone::toText(copy.at)));
+                    fmt::format("gets its disk back as it was at {}", lightcone::toText(copy.at)));
     swapDisk(port, slot, act, copy.act, copy.disk);
     port.installDisk(slot, copy.disk->clone());
     member.stored = copy.stored;
@@ -123,7 +123,7 @@ void DiskBackups::replace(const RecoveryPort& port, Slot slot, EventId act)
 
 /// Messages of the old disk are lost, as on closed connections. They would pass for the new one's.
 void DiskBackups::swapDisk(const RecoveryPort& port, Slot slot, EventId act, EventId saved,
-                   CopyOnWrite<node::Disk> next)
+                           CopyOnWrite<node::Disk> next)
 {
     port.dropMessagesIf([&](const Packet& packet) { return packet.from == slot; });
     DiskSwap swap{act, slot, saved};
@@ -166,15 +166,16 @@ bool DiskBackups::admitMessage(const RecoveryPort& port, const Packet& packet)
         return false;
     }
     updateRecordCount(port, packet.from, packet.to);
-    if (std::ranges::none_of(m_swaps, [](const DiskSwap& each) { return each.saved != EventId{}; })) {
+    if (std::ranges::none_of(m_swaps,
+                             [](const DiskSwap& each) { return each.saved != EventId{}; })) {
         return true; // The contradiction would be the protocol's own, which people want to watch.
     }
     const auto index =
         node::rescueOf(port.protocol()).contradicted(port.nodeOf(packet.to), *packet.payload);
     if (index != 0) {
         stopMember(port, packet.to,
-             fmt::format("it is ahead of its leader {}, which lacks the committed entry {}",
-                         port.nameOf(port.idOf(packet.from)), index));
+                   fmt::format("it is ahead of its leader {}, which lacks the committed entry {}",
+                               port.nameOf(port.idOf(packet.from)), index));
     }
     return index == 0;
 }
@@ -239,9 +240,10 @@ void DiskBackups::handshake(const RecoveryPort& port, Slot from, Slot to)
     link.checkedVersion = m_members[from].version;
     const auto forked = mergeKnowledge(port, from, to);
     if (!std::exchange(link.isIgnored, forked != NodeId{}) && forked) {
-        port.recordNote(to, causeFor(port.slotOf(forked)),
-                  fmt::format("ignores {}, which has worked with another copy of the disk of {}",
-                              port.nameOf(port.idOf(from)), port.nameOf(forked)));
+        port.recordNote(
+            to, causeFor(port.slotOf(forked)),
+            fmt::format("ignores {}, which has worked with another copy of the disk of {}",
+                        port.nameOf(port.idOf(from)), port.nameOf(forked)));
     }
 }
 
@@ -256,7 +258,8 @@ NodeId DiskBackups::mergeKnowledge(const MemberView& view, Slot from, Slot to)
         return {};
     }
     auto& sender = m_members[from].stored.guard;
-    sender.updateRecordCount(view.idOf(from), sender.ownAncestry().boots.back().id, recordsOf(view, from));
+    sender.updateRecordCount(view.idOf(from), sender.ownAncestry().boots.back().id,
+                             recordsOf(view, from));
     const auto heard = receiver.stored.guard.merge(sender.knowledge());
     if (heard.hasNewBoots) {
         receiver.version = ++m_lastNumber;
@@ -290,8 +293,8 @@ std::string DiskBackups::refusalOf(const MemberView& view, Slot from, Slot to) c
     const auto name = view.nameOf(view.idOf(from));
     const auto& checker = m_members[to].stored;
     const auto known = checker.counts.find(from);
-    const auto why = !m_comparesCounts
-        ? checker.guard.whyRefused(name, view.idOf(from), m_members[from].stored.guard.ownAncestry())
+    const auto why = !m_comparesCounts ? checker.guard.whyRefused(
+                         name, view.idOf(from), m_members[from].stored.guard.ownAncestry())
         : known != checker.counts.end()
         ? faults::disk_guard::whyOutdated(name, known->second, countsOf(from))
         : std::string();

@@ -3,9 +3,9 @@
 #include "engine/faults/disk_guard/guard.h"
 #include "engine/node/discarding.h"
 #include "engine/node/node.h"
+#include "engine/sim/copy_on_write.h"
 #include "engine/sim/packet.h"
 #include "engine/sim/recovery_state.h"
-#include "engine/sim/copy_on_write.h"
 
 #include <cstdint>
 #include <map>

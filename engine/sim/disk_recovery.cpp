@@ -61,7 +61,8 @@ void DiskRecovery::replaceDisk(const RecoveryPort& port, Slot member, EventId ac
     const auto id = port.idOf(member);
     const auto boots = port.bootCountOf(member);
     m_members.resize(port.memberCount());
-    m_members[member].rejoin = CopyOnWrite<RejoiningMember>(std::make_unique<RejoiningMember>(declaredAfter(boots)));
+    m_members[member].rejoin =
+        CopyOnWrite<RejoiningMember>(std::make_unique<RejoiningMember>(declaredAfter(boots)));
     m_members[member].notices = {{id, boots, act, before, true}};
     addReplaced(id);
     if (ran) {
@@ -315,8 +316,8 @@ bool DiskRecovery::prepareDiskForBoot(const RecoveryPort& port, Slot member)
                 peers += (peers.empty() ? "" : ", ") + port.nameOf(peer);
             }
             const auto what = opening.why.empty() ? "the data of " : opening.why + ": ";
-            rejoin.cause =
-                port.recordNote(member, rejoin.cause, "does not boot yet, and waits for " + what + peers);
+            rejoin.cause = port.recordNote(member, rejoin.cause,
+                                           "does not boot yet, and waits for " + what + peers);
         }
         return false;
     }
@@ -345,7 +346,8 @@ void DiskRecovery::advanceRejoins(const RecoveryPort& port)
         auto& rejoin = m_members[member].rejoin.detach();
         if (rejoin.stage == RejoiningMember::Stage::CatchingUp) {
             watchCatchUp(port, member);
-        } else if (rejoin.stage == RejoiningMember::Stage::Waiting && prepareDiskForBoot(port, member)) {
+        } else if (rejoin.stage == RejoiningMember::Stage::Waiting
+                   && prepareDiskForBoot(port, member)) {
             rejoin.stage = RejoiningMember::Stage::Booting;
             rejoin.order = port.scheduleBoot(member);
         }

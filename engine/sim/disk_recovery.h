@@ -3,9 +3,9 @@
 #include "engine/core/ids.h"
 #include "engine/node/effects.h"
 #include "engine/node/node.h"
+#include "engine/sim/copy_on_write.h"
 #include "engine/sim/packet.h"
 #include "engine/sim/recovery_state.h"
-#include "engine/sim/copy_on_write.h"
 
 #include <cstdint>
 #include <optional>

@@ -35,7 +35,8 @@ struct ActionFormatter
     [[nodiscard]] std::string fire(NodeId node, std::string timer, EventTiming when,
                                    std::uint64_t about = 0) const
     {
-        return toText(faults::actions::TimerAction{of(node), std::move(timer), about, when == EventTiming::Due});
+        return toText(faults::actions::TimerAction{of(node), std::move(timer), about,
+                                                   when == EventTiming::Due});
     }
 
     static std::vector<faults::actions::Setting> settings(const LinkChange& change)
@@ -122,14 +123,17 @@ struct ActionFormatter
     }
     std::string operator()(const ChangeLink& act) const
     {
-        return toText(
-            faults::actions::ConfigureLink{of(act.from), of(act.to), isOneWay(act), settings(act.change)});
+        return toText(faults::actions::ConfigureLink{of(act.from), of(act.to), isOneWay(act),
+                                                     settings(act.change)});
     }
     std::string operator()(const ResetLink& act) const
     {
         return toText(faults::actions::ConfigureLink{of(act.from), of(act.to), isOneWay(act)});
     }
-    std::string operator()(const ResetNetwork&) const { return toText(faults::actions::ConfigureLink{}); }
+    std::string operator()(const ResetNetwork&) const
+    {
+        return toText(faults::actions::ConfigureLink{});
+    }
     std::string operator()(const AddRule& act) const
     {
         const auto& rule = act.rule;
@@ -180,7 +184,8 @@ struct ActionFormatter
     }
     std::string operator()(const DeliverMessage& act) const
     {
-        return onMessage(act.when == EventTiming::Now ? Verb::DeliverMessage : Verb::Pick, act.message);
+        return onMessage(act.when == EventTiming::Now ? Verb::DeliverMessage : Verb::Pick,
+                         act.message);
     }
     std::string operator()(const DropMessage& act) const
     {

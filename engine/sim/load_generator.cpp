@@ -15,7 +15,8 @@ void LoadGenerator::start(const ClientPort& port, Clients& clients, const Load& 
     const auto now = port.now();
     const LoadPlan plan{std::make_shared<const std::vector<node::PayloadPtr>>(load.bodies),
                         load.workload, load.interval,
-                        load.duration == Duration::zero() ? Instant::max() : now + load.duration, act};
+                        load.duration == Duration::zero() ? Instant::max() : now + load.duration,
+                        act};
     std::vector<Slot> slots;
     for (const auto client : load.clients) {
         slots.push_back(port.slotOf(client));
@@ -95,7 +96,7 @@ std::optional<std::size_t> LoadGenerator::findOpenLoop(Slot client) const
 }
 
 Slot LoadGenerator::representativeOf(std::size_t index, const Clients& clients,
-                             std::span<const trace::Region> regions) const
+                                     std::span<const trace::Region> regions) const
 {
     const auto& loop = m_openLoops[index];
     return loop.findFreeClient(clients, regions).value_or(loop.clients.front());
@@ -148,8 +149,9 @@ bool LoadGenerator::OpenLoop::includes(Slot client) const
     return std::ranges::find(clients, client) != clients.end();
 }
 
-std::optional<Slot> LoadGenerator::OpenLoop::findFreeClient(const Clients& all,
-                                                    std::span<const trace::Region> regions) const
+std::optional<Slot>
+LoadGenerator::OpenLoop::findFreeClient(const Clients& all,
+                                        std::span<const trace::Region> regions) const
 {
     const auto isFree = [&](Slot client) { return all.at(client).client.open() == 0; };
     // The regions take turns. Otherwise the first client's region would send almost all requests.

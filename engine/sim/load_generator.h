@@ -4,8 +4,8 @@
 #include "engine/core/ids.h"
 #include "engine/core/time.h"
 #include "engine/sim/actions.h"
-#include "engine/sim/event_queue.h"
 #include "engine/sim/closed_loop.h"
+#include "engine/sim/event_queue.h"
 #include "engine/sim/packet.h"
 #include "engine/trace/region.h"
 

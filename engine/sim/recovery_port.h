@@ -25,13 +25,19 @@ public:
     [[nodiscard]] Instant now() const { return m_simulation.instant(); }
     [[nodiscard]] EventId lastEvent() const { return m_simulation.last(); }
 
-    [[nodiscard]] Slot memberCount() const { return static_cast<Slot>(m_simulation.m_machines.size()); }
+    [[nodiscard]] Slot memberCount() const
+    {
+        return static_cast<Slot>(m_simulation.m_machines.size());
+    }
     [[nodiscard]] NodeId idOf(Slot member) const { return machine(member).id; }
     [[nodiscard]] Slot slotOf(NodeId id) const { return m_simulation.slotOf(id); }
     [[nodiscard]] std::string nameOf(NodeId id) const { return m_simulation.nameOf(id); }
 
     [[nodiscard]] trace::Life lifeOf(Slot member) const { return machine(member).life; }
-    [[nodiscard]] const SimulatedDisk& storageOf(Slot member) const { return machine(member).storage; }
+    [[nodiscard]] const SimulatedDisk& storageOf(Slot member) const
+    {
+        return machine(member).storage;
+    }
     [[nodiscard]] std::uint32_t bootCountOf(Slot member) const { return machine(member).boots; }
     [[nodiscard]] EventId lastStepOf(Slot member) const { return machine(member).lastStep; }
 
@@ -106,7 +112,8 @@ public:
     {
         for (const auto& packet : m_simulation.packets()) {
             if (packet.channel == trace::Channel::Message && matches(packet)) {
-                m_simulation.drop(*m_simulation.findPacket(packet.id), trace::DropReason::Down, m_sink);
+                m_simulation.drop(*m_simulation.findPacket(packet.id), trace::DropReason::Down,
+                                  m_sink);
             }
         }
     }

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "engine/core/ids.h"
-#include "engine/sim/rejoining_member.h"
 #include "engine/sim/copy_on_write.h"
+#include "engine/sim/rejoining_member.h"
 
 #include <cstdint>
 #include <vector>
@@ -22,7 +22,8 @@ struct ReplacementNotice
 /// What one member stores about replaced disks. A backup of its disk and a Site include it.
 struct RecoveryState
 {
-    CopyOnWrite<RejoiningMember> rejoin{}; ///< only from a replaced disk until the member has caught up
+    CopyOnWrite<RejoiningMember>
+        rejoin{}; ///< only from a replaced disk until the member has caught up
     std::vector<ReplacementNotice> notices{};
 };
 

@@ -39,7 +39,8 @@ struct SettingSpec
 };
 
 template <class T>
-SettingSpec wholeNumber(std::string_view name, std::string_view text, T Settings::*member, T minimum, T maximum)
+SettingSpec wholeNumber(std::string_view name, std::string_view text, T Settings::*member,
+                        T minimum, T maximum)
 {
     return {name, text,
             [=](Settings& settings, std::string_view words) -> Result<void> {
@@ -59,7 +60,7 @@ SettingSpec wholeNumber(std::string_view name, std::string_view text, T Settings
 
 template <class T, class Parse, class Write>
 SettingSpec parsed(std::string_view name, std::string_view text, T Settings::*member, Parse parse,
-           Write write)
+                   Write write)
 {
     return {name, text,
             [=](Settings& settings, std::string_view words) -> Result<void> {
@@ -170,8 +171,8 @@ const std::vector<SettingSpec>& rows()
 const SettingSpec* findRow(std::string_view name)
 {
     const auto& all = rows();
-    const auto found =
-        std::find_if(all.begin(), all.end(), [&](const SettingSpec& row) { return row.name == name; });
+    const auto found = std::find_if(all.begin(), all.end(),
+                                    [&](const SettingSpec& row) { return row.name == name; });
     return found == all.end() ? nullptr : &*found;
 }
 

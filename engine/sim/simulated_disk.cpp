@@ -41,7 +41,8 @@ void SimulatedDisk::write(Instant now, node::PayloadPtr record, EventId event, n
     }
 }
 
-std::optional<Instant> SimulatedDisk::planSync(Instant now, const LatencyModel& latency, Duration idle)
+std::optional<Instant> SimulatedDisk::planSync(Instant now, const LatencyModel& latency,
+                                               Duration idle)
 {
     if (m_durable == m_written) {
         return std::nullopt;
@@ -69,7 +70,8 @@ std::vector<node::PayloadPtr> SimulatedDisk::recordsOfSync() const
 
 EventId SimulatedDisk::finishSync(Instant now)
 {
-    check(m_lastWriteOfSync > m_durable && m_lastWriteOfSync <= m_written, "a sync that covers something");
+    check(m_lastWriteOfSync > m_durable && m_lastWriteOfSync <= m_written,
+          "a sync that covers something");
     // A user can finish it before it would have begun.
     m_begin = std::min(m_begin, now);
     const auto count = static_cast<std::ptrdiff_t>(m_lastWriteOfSync - m_durable);

@@ -3,9 +3,9 @@
 #include "engine/core/dice.h"
 #include "engine/node/effects.h"
 #include "engine/node/node.h"
+#include "engine/sim/copy_on_write.h"
 #include "engine/sim/faults.h"
 #include "engine/sim/settings.h"
-#include "engine/sim/copy_on_write.h"
 
 #include <cstdint>
 #include <optional>
@@ -79,8 +79,8 @@ private:
     std::uint64_t m_written = 0;
     std::uint64_t m_durable = 0;
     std::uint64_t m_forced = 0;
-    std::uint64_t m_lastWriteOfSync = 0; ///< the last write that the planned sync covers; 0: no sync is
-                                ///< planned
+    std::uint64_t m_lastWriteOfSync = 0; ///< the last write that the planned sync covers; 0: no
+                                         ///< sync is planned
     Instant m_begin{}; ///< when the planned sync begins; in the future for lazy writes
     Instant m_due{};
 

@@ -2,8 +2,8 @@
 
 #include "engine/core/check.h"
 #include "engine/faults/actions/regions.h"
-#include "engine/sim/disk_backups.h"
 #include "engine/sim/client_port.h"
+#include "engine/sim/disk_backups.h"
 #include "engine/sim/recovery_port.h"
 
 #include <algorithm>
@@ -39,7 +39,7 @@ std::vector<Slot> memberSlotsOf(const std::vector<node::Member>& members)
 }
 
 std::vector<CopyOnWrite<node::Node>> unstartedNodes(const node::Protocol& protocol,
-                                               const node::SetupPtr& setup)
+                                                    const node::SetupPtr& setup)
 {
     std::vector<CopyOnWrite<node::Node>> nodes;
     nodes.reserve(setup->members.size());
@@ -67,10 +67,11 @@ std::vector<trace::Region> checkedRegions(const node::Setup& setup, const Settin
 
 } // namespace
 
-Simulation::Simulation(const node::Protocol& protocol, node::SetupPtr setup, const Settings& settings)
-    : m_config(std::make_shared<const Config>(Config{&protocol, setup, settings, memberSlotsOf(setup->members),
-                                               unstartedNodes(protocol, setup),
-                                               checkedRegions(*setup, settings)}))
+Simulation::Simulation(const node::Protocol& protocol, node::SetupPtr setup,
+                       const Settings& settings)
+    : m_config(std::make_shared<const Config>(
+        Config{&protocol, setup, settings, memberSlotsOf(setup->members),
+               unstartedNodes(protocol, setup), checkedRegions(*setup, settings)}))
     , m_clients(protocol, *setup, settings)
     , m_network(endsOf(*setup, settings.clients), settings.link(),
                 diceFor(settings, DiceStream::Network))
@@ -97,9 +98,9 @@ Simulation::Simulation(const node::Protocol& protocol, node::SetupPtr setup, con
     }
 }
 
-Simulation::Simulation(const node::Protocol& protocol, node::SetupPtr setup, const Settings& settings,
-             std::vector<ResumedMember> survivors, const faults::network::Network& network,
-             EventId last, Instant now)
+Simulation::Simulation(const node::Protocol& protocol, node::SetupPtr setup,
+                       const Settings& settings, std::vector<ResumedMember> survivors,
+                       const faults::network::Network& network, EventId last, Instant now)
     : Simulation(protocol, std::move(setup), settings)
 {
     m_network.copyFaultsFrom(network);
@@ -115,7 +116,7 @@ Simulation::Simulation(const node::Protocol& protocol, node::SetupPtr setup, con
         machine.clock.set(now, survivor.clock);
         if (survivor.disk) {
             machine.storage = SimulatedDisk(std::move(survivor.disk),
-                                      diceFor(settings, DiceStream::Disk, survivor.id.value));
+                                            diceFor(settings, DiceStream::Disk, survivor.id.value));
         }
         machine.storage.setCondition(survivor.diskCondition);
         if (survivor.node) {

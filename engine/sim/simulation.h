@@ -8,15 +8,15 @@
 #include "engine/node/invariant.h"
 #include "engine/node/protocol.h"
 #include "engine/sim/actions.h"
-#include "engine/sim/event_queue.h"
 #include "engine/sim/clients.h"
+#include "engine/sim/copy_on_write.h"
 #include "engine/sim/disk_recovery.h"
+#include "engine/sim/event_queue.h"
 #include "engine/sim/faults.h"
 #include "engine/sim/limits.h"
 #include "engine/sim/load_generator.h"
 #include "engine/sim/packet.h"
 #include "engine/sim/settings.h"
-#include "engine/sim/copy_on_write.h"
 #include "engine/sim/simulated_disk.h"
 #include "engine/trace/sink.h"
 #include "engine/trace/state.h"
@@ -72,7 +72,7 @@ public:
     /// Continues another run after event `last`, on its network. Members that are not listed never
     /// started. Messages under way and writes that were not durable are lost.
     Simulation(const node::Protocol&, node::SetupPtr, const Settings&, std::vector<ResumedMember>,
-          const faults::network::Network&, EventId last, Instant now);
+               const faults::network::Network&, EventId last, Instant now);
 
     Simulation(const Simulation&);
     Simulation(Simulation&&) noexcept;
@@ -101,7 +101,7 @@ public:
     [[nodiscard]] std::optional<Instant> nextDue() const
     {
         return m_eventQueue.empty() ? std::nullopt
-                                : std::optional(std::max(m_instant, m_eventQueue.top().at));
+                                    : std::optional(std::max(m_instant, m_eventQueue.top().at));
     }
 
     /// Executes the next event with its immediate consequences, which makes at least one trace

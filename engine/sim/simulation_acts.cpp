@@ -43,7 +43,7 @@ Result<void> Simulation::apply(const Action& action, std::string_view text, trac
 
 template <class T>
 void Simulation::ActionHandler::recordEvent(Kind kind, const T& payload, NodeId node, NodeId peer,
-                                std::uint8_t detail) const
+                                            std::uint8_t detail) const
 {
     simulation.record(sink, [&] {
         Event event{act, simulation.m_instant, node, peer, kind};
@@ -55,8 +55,8 @@ void Simulation::ActionHandler::recordEvent(Kind kind, const T& payload, NodeId 
 
 void Simulation::ActionHandler::operator()(const Request& request) const
 {
-    simulation.m_clients.submit({simulation, sink}, simulation.slotOf(request.client), request.body, request.to,
-                           act);
+    simulation.m_clients.submit({simulation, sink}, simulation.slotOf(request.client), request.body,
+                                request.to, act);
 }
 
 void Simulation::ActionHandler::operator()(const Load& load) const
@@ -160,7 +160,8 @@ void Simulation::ActionHandler::operator()(const SaveDisk& save) const
 
 void Simulation::ActionHandler::operator()(const RestoreDisk& restore) const
 {
-    const bool ran = simulation.m_recovery.restoreDisk({simulation, sink}, simulation.slotOf(restore.node), act);
+    const bool ran =
+        simulation.m_recovery.restoreDisk({simulation, sink}, simulation.slotOf(restore.node), act);
     if (ran && !simulation.whyNot(Restart{restore.node})) {
         (*this)(Restart{restore.node});
     }

@@ -62,7 +62,7 @@ private:
     [[nodiscard]] Reason checkClient(NodeId) const;
     [[nodiscard]] Reason checkRequestBody(const node::PayloadPtr&) const;
     [[nodiscard]] Reason checkLife(NodeId, std::initializer_list<trace::Life> allowed,
-                              std::string_view otherwise) const;
+                                   std::string_view otherwise) const;
     [[nodiscard]] bool isWaitingToBoot(NodeId) const;
     [[nodiscard]] Reason checkEndpoints(NodeId from, NodeId to) const;
     [[nodiscard]] Reason checkMessage(EventId name) const;
@@ -107,7 +107,8 @@ private:
     friend class Simulation;
     void advanceIfDue(EventTiming, Instant due) const;
     template <class T>
-    void recordEvent(trace::Kind, const T& payload, NodeId node, NodeId peer, std::uint8_t detail) const;
+    void recordEvent(trace::Kind, const T& payload, NodeId node, NodeId peer,
+                     std::uint8_t detail) const;
 };
 
 } // namespace lightcone::sim

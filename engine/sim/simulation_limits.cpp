@@ -52,7 +52,7 @@ bool Simulation::isStillDue(const QueueEntry& due) const
 {
     return due.order
         == (due.kind == EntryKind::Timer ? m_timers[due.index].alarm.order
-                                       : m_packets[due.index].order);
+                                         : m_packets[due.index].order);
 }
 
 /// Whether the receiver turns this message away, because it is new work for a client that would
@@ -233,7 +233,8 @@ void Simulation::reportUtilisation(trace::EventSink* sink)
     m_nextReport = end + trace::utilisationPeriod;
     auto* marks = sink != nullptr ? sink->markerOf(m_last) : nullptr;
     const auto report = [&](BusyTime& busy, Resource resource, NodeId node, NodeId peer) {
-        const auto percent = static_cast<std::uint32_t>(busy.takeBusyTime(end) / ((end - from) / 100));
+        const auto percent =
+            static_cast<std::uint32_t>(busy.takeBusyTime(end) / ((end - from) / 100));
         if (marks != nullptr && percent >= trace::busyPercent) {
             trace::markUtilisation(*marks, {resource, node, peer, from, percent});
         }

@@ -31,7 +31,7 @@ faults::network::DeliveryOutcome Simulation::transmit(Packet& packet)
     }
     const auto linkFree = std::max(m_instant, m_network.queueEndOf(from, to));
     const auto outcome = m_network.send(from, to, packet.payload->name(), m_instant, bytes.size(),
-                                     packet.lastByte - m_instant);
+                                        packet.lastByte - m_instant);
     if (isNarrow) {
         const auto linkDone = m_network.queueEndOf(from, to);
         markLinkBusy(packet.from, packet.to, linkDone);
@@ -135,7 +135,7 @@ void Simulation::notifyLeaderLost(Slot place, NodeId lost, EventId cause)
     const auto leader = m_sights[place].node->field("leader");
     if (leader.exists() && leader.kind() == describe::ShapeKind::Node && leader.asNode() == lost) {
         armTimer(place, {static_cast<std::uint16_t>(timer - timers.begin()), 0}, Duration::zero(),
-            cause);
+                 cause);
     }
 }
 

@@ -12,7 +12,8 @@ using trace::Kind;
 using trace::Life;
 
 template <class Handler>
-void Simulation::makeStep(Slot place, EventId event, bool boots, trace::EventSink* sink, Handler handler)
+void Simulation::makeStep(Slot place, EventId event, bool boots, trace::EventSink* sink,
+                          Handler handler)
 {
     auto& machine = m_machines[place];
     if (auto* marks = m_cpuWait && sink != nullptr ? sink->markerOf(event) : nullptr) {
@@ -168,7 +169,8 @@ void Simulation::performEffects(Slot place, EventId step, trace::EventSink* sink
     }
 }
 
-void Simulation::performSend(Slot place, Packet packet, EventId step, WriteBarrier barrier, trace::EventSink* sink)
+void Simulation::performSend(Slot place, Packet packet, EventId step, WriteBarrier barrier,
+                             trace::EventSink* sink)
 {
     auto& machine = m_machines[place];
     packet.from = place;
@@ -181,7 +183,8 @@ void Simulation::performSend(Slot place, Packet packet, EventId step, WriteBarri
 }
 
 /// Returns false if the disk is full; the node has then stopped.
-bool Simulation::performWrite(Slot place, const node::Write& write, EventId step, trace::EventSink* sink)
+bool Simulation::performWrite(Slot place, const node::Write& write, EventId step,
+                              trace::EventSink* sink)
 {
     auto& machine = m_machines[place];
     if (machine.storage.condition().kind == DiskKind::Full) {

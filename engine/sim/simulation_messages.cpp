@@ -42,8 +42,8 @@ EventId Simulation::sendPacket(Packet packet, EventId cause, trace::EventSink* s
         drop(*findPacket(name), DropReason::Down, sink);
         return name;
     }
-    const auto outcome =
-        settings().nodeBandwidth != faults::network::unlimited || m_network.hasBandwidthLimit(from, to)
+    const auto outcome = settings().nodeBandwidth != faults::network::unlimited
+            || m_network.hasBandwidthLimit(from, to)
         ? transmit(packet)
         : m_network.send(from, to, packet.payload->name(), m_instant);
     packet.due = outcome.due;

@@ -59,16 +59,18 @@ std::vector<Action> Simulation::expandRegionAction(const RegionAction& act) cons
 
 bool Simulation::isRestartingRegion() const
 {
-    return !m_config->regions.empty() && std::ranges::any_of(m_machines, [this](const Machine& each) {
-        return each.bootCause && !isRejoining(each.id);
-    });
+    return !m_config->regions.empty()
+        && std::ranges::any_of(m_machines, [this](const Machine& each) {
+               return each.bootCause && !isRejoining(each.id);
+           });
 }
 
-Simulation::ActionValidator::Reason Simulation::ActionValidator::operator()(const RegionAction& act) const
+Simulation::ActionValidator::Reason
+Simulation::ActionValidator::operator()(const RegionAction& act) const
 {
-    return simulation.expandRegionAction(act).empty() ? Reason(fmt::format("{} has nothing to {}", act.region,
-                                                           faults::actions::cardOf(act.verb).word))
-                                      : std::nullopt;
+    return simulation.expandRegionAction(act).empty() ? Reason(fmt::format(
+               "{} has nothing to {}", act.region, faults::actions::cardOf(act.verb).word))
+                                                      : std::nullopt;
 }
 
 void Simulation::ActionHandler::operator()(const RegionAction& whole) const
@@ -82,7 +84,8 @@ void Simulation::ActionHandler::operator()(const RegionAction& whole) const
         // Each boot is a step of its own, so that the invariants see it.
         const auto place = simulation.slotOf(restart->node);
         simulation.m_machines[place].bootCause = act;
-        simulation.m_eventQueue.push({simulation.m_instant, simulation.nextOrder(), place, EntryKind::Boot});
+        simulation.m_eventQueue.push(
+            {simulation.m_instant, simulation.nextOrder(), place, EntryKind::Boot});
     }
 }
 

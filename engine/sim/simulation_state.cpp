@@ -94,9 +94,9 @@ ClusterState Simulation::networkState() const
     state.now = m_instant;
     for (const auto& packet : m_packets) {
         if (packet.id) {
-            state.flights.push_back({packet.id, idOf(packet.from), idOf(packet.to),
-                                     packet.channel, packet.payload, packet.requestAtNodes(),
-                                     packet.sent, packet.due, packet.heldBy != 0});
+            state.flights.push_back({packet.id, idOf(packet.from), idOf(packet.to), packet.channel,
+                                     packet.payload, packet.requestAtNodes(), packet.sent,
+                                     packet.due, packet.heldBy != 0});
         }
     }
     std::sort(state.flights.begin(), state.flights.end(), [](const auto& a, const auto& b) {
@@ -153,7 +153,8 @@ std::vector<PendingEvent> Simulation::pendingEvents() const
     }
     for (const auto& each : m_clients.all()) {
         if (each.alarm.armed()) {
-            add({PendingEvent::Kind::Client, each.alarm.due, {}, each.client.self()}, each.alarm.order);
+            add({PendingEvent::Kind::Client, each.alarm.due, {}, each.client.self()},
+                each.alarm.order);
         }
     }
     for (std::size_t loop = 0; loop < m_loads.openLoopCount(); ++loop) {

@@ -56,14 +56,14 @@ Reason Simulation::ActionValidator::checkNodeExists(NodeId node) const
     if (simulation.findSlot(node)) {
         return std::nullopt;
     }
-    return isClient(node)
-        ? fmt::format("there is no client {}: this run has {} (clients={})", simulation.nameOf(node),
-                      simulation.m_clients.size(), simulation.m_clients.size())
-        : checkMember(node);
+    return isClient(node) ? fmt::format("there is no client {}: this run has {} (clients={})",
+                                        simulation.nameOf(node), simulation.m_clients.size(),
+                                        simulation.m_clients.size())
+                          : checkMember(node);
 }
 
 Reason Simulation::ActionValidator::checkLife(NodeId node, std::initializer_list<Life> allowed,
-                             std::string_view otherwise) const
+                                              std::string_view otherwise) const
 {
     if (auto reason = checkMember(node)) {
         return reason;
@@ -92,13 +92,15 @@ Reason Simulation::ActionValidator::checkEndpoints(NodeId from, NodeId to) const
 
 Reason Simulation::ActionValidator::checkMessage(EventId name) const
 {
-    return simulation.findPacket(name) ? std::nullopt
-                                  : Reason(fmt::format("message #{} is not in flight", name.value));
+    return simulation.findPacket(name)
+        ? std::nullopt
+        : Reason(fmt::format("message #{} is not in flight", name.value));
 }
 
 Reason Simulation::ActionValidator::checkClient(NodeId node) const
 {
-    return isClient(node) ? checkNodeExists(node) : Reason(simulation.nameOf(node) + " is not a client");
+    return isClient(node) ? checkNodeExists(node)
+                          : Reason(simulation.nameOf(node) + " is not a client");
 }
 
 Reason Simulation::ActionValidator::checkRequestBody(const node::PayloadPtr& asked) const
@@ -137,18 +139,21 @@ Reason Simulation::ActionValidator::operator()(const Load& act) const
     if (act.loop != Loop::Closed && act.interval == Duration::zero()) {
         return "an open loop needs an interval";
     }
-    return isTime(act.interval) && isTime(act.duration) ? std::nullopt
-                                                     : Reason("expected a time from 0 to 24 hours");
+    return isTime(act.interval) && isTime(act.duration)
+        ? std::nullopt
+        : Reason("expected a time from 0 to 24 hours");
 }
 
 Reason Simulation::ActionValidator::operator()(const Crash& act) const
 {
-    return isWaitingToBoot(act.node) ? std::nullopt : checkLife(act.node, {Life::Up, Life::Paused}, "is not up");
+    return isWaitingToBoot(act.node) ? std::nullopt
+                                     : checkLife(act.node, {Life::Up, Life::Paused}, "is not up");
 }
 
 Reason Simulation::ActionValidator::operator()(const Restart& act) const
 {
-    if (const auto* backups = simulation.m_recovery.backups(); backups != nullptr && !checkMember(act.node)
+    if (const auto* backups = simulation.m_recovery.backups(); backups != nullptr
+        && !checkMember(act.node)
         && !backups->whyMustNotStart(simulation.slotOf(act.node)).empty()) {
         return fmt::format(
             "{} has marked its disk as unusable and cannot start on it: replace the disk",
@@ -318,7 +323,8 @@ Reason Simulation::ActionValidator::operator()(const SetCpu& act) const
     if (!(factor >= 1 && factor <= 1e6) || !isTime(time)) {
         return "expected a factor from 1 to 1000000, or a step time from 0 to 24 hours";
     }
-    if (factor != 1 && time == Duration::zero() && simulation.settings().cpuTime == Duration::zero()) {
+    if (factor != 1 && time == Duration::zero()
+        && simulation.settings().cpuTime == Duration::zero()) {
         return "steps take no time in this cluster: expected a duration such as slow=5ms, or the "
                "setting cpuTime";
     }
@@ -334,7 +340,8 @@ Reason Simulation::ActionValidator::operator()(const ReplaceDisk& act) const
     const auto& rescue = node::rescueOf(simulation.protocol());
     const auto [kind, text] = rescue.replacement(*simulation.setup(), act.node);
     if (kind == node::Replacement::Kind::Breaks) {
-        return fmt::format("{} cannot be replaced, because it {}", simulation.nameOf(act.node), text);
+        return fmt::format("{} cannot be replaced, because it {}", simulation.nameOf(act.node),
+                           text);
     }
     return RejoiningMember::supportsRules(rescue)
         ? std::nullopt
@@ -366,7 +373,8 @@ Reason Simulation::ActionValidator::operator()(const DeliverMessage& act) const
     const auto& packet = simulation.m_packets[*simulation.findPacket(act.message)];
     const bool paused =
         simulation.isMember(packet.to) && simulation.m_machines[packet.to].life == Life::Paused;
-    return paused ? Reason(simulation.nameOf(simulation.idOf(packet.to)) + " is paused") : std::nullopt;
+    return paused ? Reason(simulation.nameOf(simulation.idOf(packet.to)) + " is paused")
+                  : std::nullopt;
 }
 
 Reason Simulation::ActionValidator::operator()(const DropMessage& act) const

@@ -181,7 +181,7 @@ bool CardEvaluator::holdsForNode(std::string_view condition, NodeId node) const
 }
 
 const node::WordsCard* CardEvaluator::firstMatching(std::span<const node::WordsCard> cards,
-                                         std::string_view name) const
+                                                    std::string_view name) const
 {
     for (const auto& card : cards) {
         if ((card.name.empty() || card.name == name) && holds(card.when)) {

@@ -42,7 +42,7 @@ public:
 
     /// The first of the cards that has this name or none, and whose condition holds.
     [[nodiscard]] const node::WordsCard* firstMatching(std::span<const node::WordsCard>,
-                                                std::string_view name) const;
+                                                       std::string_view name) const;
 
 private:
     [[nodiscard]] bool holdsTerm(std::string_view term) const;

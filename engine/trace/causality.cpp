@@ -122,7 +122,8 @@ ClockPtr Causality::cachedClockOf(EventId id)
     return clock;
 }
 
-std::vector<std::pair<NodeId, std::uint32_t>> Causality::clockEntries(const VectorClock& clock) const
+std::vector<std::pair<NodeId, std::uint32_t>>
+Causality::clockEntries(const VectorClock& clock) const
 {
     std::vector<std::pair<NodeId, std::uint32_t>> entries;
     for (std::size_t slot = 0; slot < clock.size(); ++slot) {
@@ -261,7 +262,8 @@ void Causality::forEachClock(EventId first, EventId last, const ClockVisitor& vi
     auto walk = walkFrom(checkpoint);
     forEach(*m_trace, EventId(checkpoint * stride + 1), last, [&](EventId at, const Event& event) {
         const bool requested = at >= first;
-        const auto known = requested && !isLocal(event) ? walk.inheritedClock(event.cause) : nullptr;
+        const auto known =
+            requested && !isLocal(event) ? walk.inheritedClock(event.cause) : nullptr;
         const auto* clock = walk.advance(at, event);
         if (requested) {
             visit(at, clockEntries(clock != nullptr ? *clock : known ? *known : VectorClock{}));

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "engine/core/ids.h"
-#include "engine/trace/vector_clocks.h"
 #include "engine/trace/trace.h"
+#include "engine/trace/vector_clocks.h"
 
 #include <cstdint>
 #include <functional>
@@ -89,7 +89,8 @@ private:
     [[nodiscard]] EventId localCause(EventId) const;
     void readUpTo(std::uint64_t);
     void addEvent(EventId, const Event&);
-    [[nodiscard]] std::vector<std::pair<NodeId, std::uint32_t>> clockEntries(const VectorClock&) const;
+    [[nodiscard]] std::vector<std::pair<NodeId, std::uint32_t>>
+    clockEntries(const VectorClock&) const;
     [[nodiscard]] bool happenedBefore(EventId, EventId later);
     [[nodiscard]] EventSet pastOf(EventId, EventId first) const;
     [[nodiscard]] EventSet futureOf(EventId, EventId last) const;

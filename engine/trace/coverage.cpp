@@ -22,8 +22,8 @@ bool isRemoval(const RunInfo& about, const Event& event)
 bool isRemoved(const Trace& trace, NodeId node, EventId now)
 {
     const auto& lanes = trace.lanes();
-    for (auto count = capabilitiesOf(trace.about()).seesStart ? 0 : lanes.firstIndexAfter(now); count > 0;
-         --count) {
+    for (auto count = capabilitiesOf(trace.about()).seesStart ? 0 : lanes.firstIndexAfter(now);
+         count > 0; --count) {
         if (const auto& change = lanes[count - 1]; change.node == node && change.event) {
             return isRemoval(trace.about(), trace[change.event]);
         }
@@ -63,7 +63,8 @@ bool StepCoverage::update(const Event& event)
     } else if (event.kind == Kind::Crash || isRemoval(*m_about, event)) {
         m_members[event.node] = {.isDown = true};
     } else if (const auto contact = contactOf(*m_about, event)) {
-        m_members[event.node].isSilent = contact == ContactState::Closed || contact == ContactState::Silent;
+        m_members[event.node].isSilent =
+            contact == ContactState::Closed || contact == ContactState::Silent;
     } else if (const auto known = isStep(event) ? m_members.find(event.node) : m_members.end();
                known != m_members.end()) {
         known->second.isInGap = known->second.isDown = false;

@@ -99,7 +99,8 @@ std::uint64_t EventIndex::positionOf(NodeId node, EventId event) const
     return low;
 }
 
-std::vector<std::uint64_t> EventIndex::positionsOf(NodeId node, std::span<const EventId> sorted) const
+std::vector<std::uint64_t> EventIndex::positionsOf(NodeId node,
+                                                   std::span<const EventId> sorted) const
 {
     std::vector<std::uint64_t> positions(sorted.size());
     const auto* lane = find(node);

@@ -74,7 +74,8 @@ private:
     TracePtr m_trace;
     std::atomic<std::uint64_t> m_size{0};
     AppendOnlyArray<std::atomic<std::uint32_t>> m_newestEffect; ///< by cause - 1; 0: none
-    AppendOnlyArray<std::uint32_t> m_olderEffect; ///< by effect - 1: the previous effect of the same cause
+    AppendOnlyArray<std::uint32_t>
+        m_olderEffect; ///< by effect - 1: the previous effect of the same cause
     mutable std::shared_mutex m_lanesMutex;
     std::map<NodeId, std::unique_ptr<Lane>> m_lanes;
     std::array<Lane*, 64> m_nearLanes{}; ///< the writing thread's cache for small node numbers

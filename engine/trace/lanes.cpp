@@ -84,7 +84,7 @@ void LaneRecorder::put(const LaneChange& change)
 }
 
 void LaneRecorder::recordStep(EventId event, NodeId node, const describe::Value& role,
-                           const describe::Value& epoch)
+                              const describe::Value& epoch)
 {
     const auto known = m_newest.find(node);
     auto change = known != m_newest.end() ? known->second : LaneChange{};

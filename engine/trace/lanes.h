@@ -90,7 +90,7 @@ public:
 
     /// Call this after a step of the node. Values that do not exist change nothing.
     void recordStep(EventId event, NodeId node, const describe::Value& role,
-                 const describe::Value& epoch);
+                    const describe::Value& epoch);
 
     /// Call this after Start, Crash, Restart, Pause and Resume; other kinds change nothing.
     void recordLifeChange(EventId event, NodeId node, Kind kind);

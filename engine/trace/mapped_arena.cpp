@@ -85,7 +85,8 @@ BytesView MappedArena::StoredPayload::bytes() const
     return {reinterpret_cast<const char*>(this) + aligned(sizeof(Slot)), m_size};
 }
 
-std::shared_ptr<MappedArena> MappedArena::open(std::filesystem::path folder, std::size_t segmentBytes)
+std::shared_ptr<MappedArena> MappedArena::open(std::filesystem::path folder,
+                                               std::size_t segmentBytes)
 {
     return std::shared_ptr<MappedArena>(new MappedArena(std::move(folder), segmentBytes));
 }
@@ -187,8 +188,8 @@ node::PayloadPtr MappedArena::storePayload(const node::PayloadPtr& payload)
     auto* slot = new (place) Slot;
     slot->arena = shared_from_this();
     std::memcpy(place + aligned(sizeof(Slot)), m_buffer.data(), m_buffer.size());
-    const node::PayloadPtr kept(
-        new (slot->storage) StoredPayload(&shape, payload->tag(), static_cast<std::uint32_t>(m_buffer.size())));
+    const node::PayloadPtr kept(new (slot->storage) StoredPayload(
+        &shape, payload->tag(), static_cast<std::uint32_t>(m_buffer.size())));
     recent = {payload, kept};
     return kept;
 }

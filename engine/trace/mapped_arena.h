@@ -23,7 +23,7 @@ class MappedArena : public std::enable_shared_from_this<MappedArena>
 public:
     /// segmentBytes: the allocation unit. The newest two segments stay in memory.
     static std::shared_ptr<MappedArena> open(std::filesystem::path folder = defaultFolder(),
-                                       std::size_t segmentBytes = std::size_t{16} << 20);
+                                             std::size_t segmentBytes = std::size_t{16} << 20);
 
     /// TMPDIR, or the system's folder for large temporary files.
     static std::filesystem::path defaultFolder();

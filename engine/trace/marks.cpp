@@ -64,7 +64,8 @@ std::uint32_t MarkLog::numberOf(std::span<const NodeId> peers)
 void MarkLog::push(const Entry& entry)
 {
     const auto count = size();
-    if (count < maxCount && entry.step > 0 && (count == 0 || m_entries[count - 1].step <= entry.step)) {
+    if (count < maxCount && entry.step > 0
+        && (count == 0 || m_entries[count - 1].step <= entry.step)) {
         m_entries.push(entry);
     }
 }

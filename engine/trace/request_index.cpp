@@ -71,7 +71,8 @@ bool carries(const Event& event)
 
 constexpr std::size_t recentAnswers = 4096;
 
-bool followCauses(const Trace& trace, EventId id, RequestId request, const RequestMatchCache* recent)
+bool followCauses(const Trace& trace, EventId id, RequestId request,
+                  const RequestMatchCache* recent)
 {
     Bytes bytes;
     std::vector<RequestId> found;

@@ -70,7 +70,8 @@ void RuleMarks::add(EventId step, std::string_view rule, std::span<const node::R
 void RuleMarks::push(std::uint32_t step, std::uint8_t rule, std::span<const node::RuleValue> values)
 {
     const auto marks = size();
-    if (rule == maxRules || marks == maxCount || step < (marks > 0 ? m_entries[marks - 1].step : 1U)) {
+    if (rule == maxRules || marks == maxCount
+        || step < (marks > 0 ? m_entries[marks - 1].step : 1U)) {
         return;
     }
     auto form = values.size();

@@ -56,7 +56,7 @@ void StateLog::recordLink(EventId event, const LinkState& link)
 }
 
 void StateLog::recordNetwork(EventId event, const std::vector<LinkState>& links,
-                       std::vector<std::string> rules)
+                             std::vector<std::string> rules)
 {
     const std::lock_guard lock(m_mutex);
     for (auto& [ends, changes] : m_links) {
@@ -259,7 +259,8 @@ void LoggedStates::replayChanges(EventId first, EventId last, StateRecorder& rec
 {
     enum class ChangeKind : std::uint8_t { Node, Arrival, Links };
     const EventId before(first.value - 1);
-    std::vector<std::tuple<EventId, ChangeKind, std::size_t>> changes{{before, ChangeKind::Links, 0}};
+    std::vector<std::tuple<EventId, ChangeKind, std::size_t>> changes{
+        {before, ChangeKind::Links, 0}};
     const auto add = [&](const auto& log, ChangeKind what, std::size_t which) {
         for (const auto& change : log.between(before, last)) {
             changes.emplace_back(change.first, what, which);
@@ -311,7 +312,7 @@ void LoggedStates::replayChanges(EventId first, EventId last, StateRecorder& rec
             reportNode(event, node, recorder);
         } else if (what == ChangeKind::Arrival) {
             recorder.recordFlight(event, arrivals[which].message, arrivals[which].due,
-                            arrivals[which].held);
+                                  arrivals[which].held);
         } else {
             recorder.recordLinks(event, linksAt(event));
             recorder.recordRules(event, rules.at(event));

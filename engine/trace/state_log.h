@@ -30,7 +30,10 @@ public:
     }
 
     /// A node's whole state; empty if it has none.
-    void recordState(EventId event, NodeId node, Bytes bytes) { recordStatePart(event, node, 0, std::move(bytes)); }
+    void recordState(EventId event, NodeId node, Bytes bytes)
+    {
+        recordStatePart(event, node, 0, std::move(bytes));
+    }
 
     /// A state is its parts in a row, so one that changes field by field costs only what changes.
     void recordStatePart(EventId, NodeId, std::size_t part, Bytes);

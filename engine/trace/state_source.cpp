@@ -37,14 +37,14 @@ private:
 
 } // namespace
 
-void StateRecorder::recordPatch(EventId id, const NodeState& condition, const describe::ShapePtr& shape,
-                            BytesView state, describe::Pieces)
+void StateRecorder::recordPatch(EventId id, const NodeState& condition,
+                                const describe::ShapePtr& shape, BytesView state, describe::Pieces)
 {
     recordNode(id, condition, shape, state);
 }
 
-void StateRecorder::recordMachine(EventId id, const NodeState& condition, const describe::ShapePtr& shape,
-                            describe::Object state)
+void StateRecorder::recordMachine(EventId id, const NodeState& condition,
+                                  const describe::ShapePtr& shape, describe::Object state)
 {
     Bytes bytes;
     ByteWriter writer(bytes);

@@ -30,15 +30,17 @@ public:
 
     /// The current condition of a node. Its `state` and `lastStep` are ignored: the state is passed
     /// as the bytes of node::Node::encode() with the card's shape (nullptr: it has no state yet).
-    virtual void recordNode(EventId, const NodeState&, const describe::ShapePtr&, BytesView state) = 0;
+    virtual void recordNode(EventId, const NodeState&, const describe::ShapePtr&,
+                            BytesView state) = 0;
 
     /// Like node(), for a source that knows how the state follows from the node's previous one.
     virtual void recordPatch(EventId, const NodeState&, const describe::ShapePtr&, BytesView state,
-                         describe::Pieces);
+                             describe::Pieces);
 
     /// Like node(), for a source that has the state machine itself. A recorder can then read only
     /// what it needs.
-    virtual void recordMachine(EventId, const NodeState&, const describe::ShapePtr&, describe::Object);
+    virtual void recordMachine(EventId, const NodeState&, const describe::ShapePtr&,
+                               describe::Object);
 
     /// When a message under way is expected to arrive, and whether it is held. Without a call, a
     /// message arrives when the trace says so.

@@ -15,7 +15,7 @@ namespace {
 
 /// The levels, and then the two ends.
 constexpr std::array<std::string_view, 5> symptomLabels{"alarm", "warning", "unwatched", "over",
-                                                       "unseen"};
+                                                        "unseen"};
 constexpr std::size_t lastSymptomLevel = 2;
 
 template <class Symptoms>
@@ -88,8 +88,8 @@ void SymptomNote::applyTo(std::vector<Symptom>& lasting) const
 
 std::optional<SymptomNote> symptomNoteIn(std::string_view text)
 {
-    const auto word = static_cast<std::size_t>(std::ranges::find(symptomLabels, takeUpTo(text, ": "))
-                                               - symptomLabels.begin());
+    const auto word = static_cast<std::size_t>(
+        std::ranges::find(symptomLabels, takeUpTo(text, ": ")) - symptomLabels.begin());
     const auto open = text.rfind(" [");
     if (word == symptomLabels.size() || open == std::string_view::npos || !text.ends_with(']')) {
         return std::nullopt;

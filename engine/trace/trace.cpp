@@ -2,8 +2,8 @@
 
 #include "engine/core/check.h"
 #include "engine/trace/losses.h"
-#include "engine/trace/marks.h"
 #include "engine/trace/mapped_arena.h"
+#include "engine/trace/marks.h"
 
 #include <algorithm>
 #include <charconv>

@@ -85,7 +85,10 @@ public:
     /// event's.
     void record(EventId id, Event event) override;
 
-    void recordReason(EventId step, const node::Reason& reason) override { m_reasons.add(step, reason); }
+    void recordReason(EventId step, const node::Reason& reason) override
+    {
+        m_reasons.add(step, reason);
+    }
     [[nodiscard]] const RefusalReasons& reasons() const { return m_reasons; }
     [[nodiscard]] RefusalReasons& reasons() { return m_reasons; }
 
@@ -105,7 +108,8 @@ public:
 
     /// Storage for analysis::requests::Model, which all readers of this trace share. The first call
     /// makes it. A fork has its own.
-    [[nodiscard]] std::shared_ptr<void> sharedModel(std::shared_ptr<void> (*make)(const Trace&)) const;
+    [[nodiscard]] std::shared_ptr<void>
+        sharedModel(std::shared_ptr<void> (*make)(const Trace&)) const;
 
     /// A new trace that begins with the first `last` events of this one.
     [[nodiscard]] std::shared_ptr<Trace> fork(EventId last, std::string origin) const;

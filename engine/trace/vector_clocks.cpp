@@ -55,7 +55,8 @@ std::uint32_t ProcessSlots::add(NodeId node)
     return slot;
 }
 
-VectorClockTracker::VectorClockTracker(ProcessSlots& processes, EventLookup lookup, ClockLookup elsewhere)
+VectorClockTracker::VectorClockTracker(ProcessSlots& processes, EventLookup lookup,
+                                       ClockLookup elsewhere)
     : m_processes(&processes)
     , m_lookup(std::move(lookup))
     , m_clockLookup(std::move(elsewhere))

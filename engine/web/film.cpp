@@ -60,7 +60,8 @@ std::vector<Track> tracksOf(const Storyboard& storyboard)
 }
 
 /// The room of a track's picture. One that a lesson shows alone gets that of the others too.
-render::Rect trackRectOf(const Track& track, const Storyboard& storyboard, const render::Staging* staged)
+render::Rect trackRectOf(const Track& track, const Storyboard& storyboard,
+                         const render::Staging* staged)
 {
     const render::Staging everything;
     const auto& staging = staged != nullptr ? *staged : everything;
@@ -106,8 +107,8 @@ KeyframePlan scriptOf(const Storyboard& storyboard, bool onlyStills)
     // A story opens on its first step, so there is no way to it.
     auto from = storyboard.steps.front().at;
     for (const auto& step : storyboard.steps) {
-        whole +=
-            ways.emplace_back(lessons::stagedPacing(storyboard.recording.trace, from, step.at)).length();
+        whole += ways.emplace_back(lessons::stagedPacing(storyboard.recording.trace, from, step.at))
+                     .length();
         from = step.at;
     }
     const auto beat = std::max(defaultKeyframeGap, whole / maxKeyframes);
@@ -123,17 +124,18 @@ KeyframePlan scriptOf(const Storyboard& storyboard, bool onlyStills)
             const auto now = way.instantAt(elapsed);
             const bool stands = number == beats;
             const SceneState moving{way.eventAt(elapsed),
-                                now,
-                                now - way.instantAt(elapsed - fallingTime),
-                                {},
-                                step.coveredFields,
-                                step.text.empty()};
+                                    now,
+                                    now - way.instantAt(elapsed - fallingTime),
+                                    {},
+                                    step.coveredFields,
+                                    step.text.empty()};
             script.moments.push_back(stands ? SceneState::at(storyboard, step) : moving);
             script.keyframes.push_back({i, number, stands});
             const auto skipped = way.skippedAt(elapsed);
-            clock.emplace_back(skipped
-                                   ? storyboard.translations.pageTexts(trace::durationText(*skipped) + " later")
-                                   : trace::durationText(script.moments.back().now - Instant{}));
+            clock.emplace_back(
+                skipped
+                    ? storyboard.translations.pageTexts(trace::durationText(*skipped) + " later")
+                    : trace::durationText(script.moments.back().now - Instant{}));
         }
         script.steps.push_back(
             boost::json::object{{"moves", jumps ? 0 : beats * beat / milliseconds(1)},
@@ -177,23 +179,23 @@ Result<std::string> filmOf(const Storyboard& storyboard, const Progress& progres
     auto script = scriptOf(storyboard, onlyStills);
     auto tracks = tracksOf(storyboard);
     FrameStore frameStore;
-    const auto filmed =
-        forEachScene(storyboard, script.moments, render::SvgMeasure(), progress,
-                     [&](std::size_t i, const Scene& scene) {
-                         const auto& beat = script.keyframes[i];
-                         const bool same = beat.number > 2 && !beat.stands
-                             && script.moments[i - 2].event == script.moments[i].event;
-                         for (auto& track : tracks) {
-                             if (track.kind != Track::Kind::Nodes && beat.number % 2 != 0) {
-                                 continue;
-                             }
-                             if (!same || track.ages) {
-                                 resize(track, beat.step, trackRectOf(track, storyboard, scene.staging()));
-                                 track.newest = frameStore.add(drawingOf(scene, track));
-                             }
-                             track.steps[beat.step].push_back(track.newest);
-                         }
-                     });
+    const auto filmed = forEachScene(
+        storyboard, script.moments, render::SvgMeasure(), progress,
+        [&](std::size_t i, const Scene& scene) {
+            const auto& beat = script.keyframes[i];
+            const bool same = beat.number > 2 && !beat.stands
+                && script.moments[i - 2].event == script.moments[i].event;
+            for (auto& track : tracks) {
+                if (track.kind != Track::Kind::Nodes && beat.number % 2 != 0) {
+                    continue;
+                }
+                if (!same || track.ages) {
+                    resize(track, beat.step, trackRectOf(track, storyboard, scene.staging()));
+                    track.newest = frameStore.add(drawingOf(scene, track));
+                }
+                track.steps[beat.step].push_back(track.newest);
+            }
+        });
     if (!filmed) {
         return filmed.error();
     }

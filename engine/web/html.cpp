@@ -25,16 +25,18 @@ Result<std::string> coloursOf(const std::filesystem::path& resources, render::Co
     if (!palette) {
         return Error{palette.error().message, file.string()};
     }
-    std::string css = shade == render::ColorScheme::Dark ? "color-scheme:dark;" : "color-scheme:light;";
+    std::string css =
+        shade == render::ColorScheme::Dark ? "color-scheme:dark;" : "color-scheme:light;";
     for (std::size_t i = 0; i < render::colorRoleCount; ++i) {
         const auto rgb = palette->colors.at(i);
         css += fmt::format("--i{}:#{:02X}{:02X}{:02X};", i, rgb.red, rgb.green, rgb.blue);
     }
-    constexpr std::array named{std::pair("ground", ColorRole::Background), std::pair("panel", ColorRole::Panel),
-                               std::pair("line", ColorRole::Line),     std::pair("text", ColorRole::Text),
-                               std::pair("muted", ColorRole::Muted),   std::pair("faint", ColorRole::Faint),
-                               std::pair("cursor", ColorRole::Cursor), std::pair("calm", ColorRole::Calm),
-                               std::pair("good", ColorRole::Good),     std::pair("bad", ColorRole::Bad)};
+    constexpr std::array named{
+        std::pair("ground", ColorRole::Background), std::pair("panel", ColorRole::Panel),
+        std::pair("line", ColorRole::Line),         std::pair("text", ColorRole::Text),
+        std::pair("muted", ColorRole::Muted),       std::pair("faint", ColorRole::Faint),
+        std::pair("cursor", ColorRole::Cursor),     std::pair("calm", ColorRole::Calm),
+        std::pair("good", ColorRole::Good),         std::pair("bad", ColorRole::Bad)};
     for (const auto& [name, color] : named) {
         css += fmt::format("--{}:var(--i{});", name, static_cast<int>(color));
     }

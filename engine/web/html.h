@@ -38,6 +38,7 @@ struct HtmlDocument
 };
 
 /// The whole file, with the style and the colours of both themes. It may load nothing else.
-Result<std::string> html(const HtmlDocument&, const PageTranslations&, const std::filesystem::path& resources);
+Result<std::string> html(const HtmlDocument&, const PageTranslations&,
+                         const std::filesystem::path& resources);
 
 } // namespace lightcone::web

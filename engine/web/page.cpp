@@ -63,7 +63,8 @@ std::string sectionOf(const Storyboard& storyboard, std::size_t number)
 }
 
 /// notice: markup below the title.
-std::string bodyOf(const Storyboard& storyboard, const SiteNavigation& neighbours, const std::string& notice)
+std::string bodyOf(const Storyboard& storyboard, const SiteNavigation& neighbours,
+                   const std::string& notice)
 {
     const auto& own = storyboard.translations.pageTexts;
     const auto label = [&](std::string_view text) {
@@ -75,7 +76,8 @@ std::string bodyOf(const Storyboard& storyboard, const SiteNavigation& neighbour
         dots += fmt::format(R"(<a href="#{}"{}></a>)", i + 1, label(fmt::format("Step {}", i + 1)));
         sections += sectionOf(storyboard, i)
             + element("p", storyboard.paperOf(storyboard.steps[i]), R"( class="paper")")
-            + (i + 1 == storyboard.steps.size() ? closingOf(storyboard, neighbours) : "") + "</section>\n";
+            + (i + 1 == storyboard.steps.size() ? closingOf(storyboard, neighbours) : "")
+            + "</section>\n";
     }
     const auto& card = storyboard.trace().about().card;
     const auto place = neighbours.index.empty()
@@ -110,7 +112,8 @@ std::string bodyOf(const Storyboard& storyboard, const SiteNavigation& neighbour
 }
 
 /// Why people cannot act in the page. A playable page shows this only if its engine fails.
-std::string noticeOf(const ExportSource& source, const PageTranslations& translations, const SiteNavigation& neighbours)
+std::string noticeOf(const ExportSource& source, const PageTranslations& translations,
+                     const SiteNavigation& neighbours)
 {
     if (!source.play) {
         return {};
@@ -121,8 +124,9 @@ std::string noticeOf(const ExportSource& source, const PageTranslations& transla
     }
     return why ? element("p", translations.pageTexts(why->sentence), R"( class="paper")")
                : element("p",
-                         translations.pageTexts("The simulator does not run in this browser, or has stopped. "
-                                     "The page shows a static picture of each step."),
+                         translations.pageTexts(
+                             "The simulator does not run in this browser, or has stopped. "
+                             "The page shows a static picture of each step."),
                          R"( id="failure" role="alert" hidden)");
 }
 

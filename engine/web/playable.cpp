@@ -29,13 +29,15 @@ std::optional<NotPlayableReason> whyNotPlayable(const ExportSource& source)
     const auto parsed = scenario::parser::parseScenario(scenarioToPlay(source));
     if (!parsed || parsed->cluster.protocol == scenario::parser::programCluster
         || scenario::parser::isRealSystem(*parsed)) {
-        return NotPlayableReason{"This page is not interactive, because only a simulated run can continue "
-                         "in a browser."};
+        return NotPlayableReason{
+            "This page is not interactive, because only a simulated run can continue "
+            "in a browser."};
     }
     if (!modules::isShipped(parsed->cluster.protocol)) {
-        return NotPlayableReason{"This page is not interactive, because its protocol is a native module, "
-                         "which a browser cannot run.",
-                         true};
+        return NotPlayableReason{
+            "This page is not interactive, because its protocol is a native module, "
+            "which a browser cannot run.",
+            true};
     }
     return std::nullopt;
 }

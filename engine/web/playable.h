@@ -26,6 +26,7 @@ Result<std::string> engineScript(const std::filesystem::path& resources, std::st
 std::string playerConfigOf(const ExportSource&, const SiteNavigation&);
 
 /// The elements that the player fills, its engine and its scripts.
-Result<std::string> playerMarkup(const ExportSource&, const PageTranslations&, const SiteNavigation&);
+Result<std::string> playerMarkup(const ExportSource&, const PageTranslations&,
+                                 const SiteNavigation&);
 
 } // namespace lightcone::web

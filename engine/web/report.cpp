@@ -1,10 +1,10 @@
 #include "engine/web/report.h"
 
 #include "engine/analysis/checkers/checks.h"
+#include "engine/explain/episodes/episode_text.h"
 #include "engine/explain/episodes/figure/provenance.h"
 #include "engine/explain/episodes/focus.h"
 #include "engine/explain/episodes/overview.h"
-#include "engine/explain/episodes/episode_text.h"
 #include "engine/explain/incidents/incident_text.h"
 #include "engine/language/pairs.h"
 #include "engine/render/drawing/label.h"
@@ -36,8 +36,8 @@ constexpr std::array verdictLabels{"not checked", "holds", "suspect", "violated"
 class ReportWriter
 {
 public:
-    ReportWriter(const Storyboard& run, const explain::episodes::FigureBuilder& figures, const ExportSource& source,
-                 const render::Palette& palette)
+    ReportWriter(const Storyboard& run, const explain::episodes::FigureBuilder& figures,
+                 const ExportSource& source, const render::Palette& palette)
         : m_run(run)
         , m_figures(figures)
         , m_source(source)
@@ -75,10 +75,11 @@ public:
             return fail("cancelled");
         }
         out += element("h2", m_own("At the end"))
-            + element(
-                   "p",
-                   fmt::format(
-                       "{}", fmt::join(explain::episodes::formatClusterStatus(episodeLog, m_about, m_vocabulary), " ")))
+            + element("p",
+                      fmt::format("{}",
+                                  fmt::join(explain::episodes::formatClusterStatus(
+                                                episodeLog, m_about, m_vocabulary),
+                                            " ")))
             + checksOf(episodeLog.last) + scenarioSection();
         return Result<std::string>(boost::system::in_place_value, out + "</body>");
     }
@@ -105,7 +106,8 @@ private:
     [[nodiscard]] std::string scenarioSection() const
     {
         const auto& given = m_source.scenario.empty() ? m_about.scenario : m_source.scenario;
-        const auto scenario = explain::episodes::provenanceOf(m_about, given, {}, m_vocabulary).scenario;
+        const auto scenario =
+            explain::episodes::provenanceOf(m_about, given, {}, m_vocabulary).scenario;
         return scenario.empty() ? scenario
                                 : element("h2", m_own("Repeat this run"))
                 + element("p",
@@ -123,7 +125,8 @@ private:
             return toSvg(scene.timeline({0, 0, reportWidth, 260}), m_palette, m_own("Timeline"));
         }
         std::string out;
-        for (const auto& band : explain::episodes::drawWrappedDiagram(figure.diagram, reportWidth, m_measure)) {
+        for (const auto& band :
+             explain::episodes::drawWrappedDiagram(figure.diagram, reportWidth, m_measure)) {
             out += toSvg(band, m_palette, m_own("Timeline"));
         }
         return out + element("p", figure.legend, R"( class="place")");
@@ -144,14 +147,17 @@ private:
                 + (event.kind == Is::Drop ? " · " + m_vocabulary.translate("lost") : "");
         }
         if (event.kind == Is::Timer) {
-            return m_vocabulary.translate(fmt::format("The timer {} of {} fires.",
-                                            trace::formats::EventTextFormatter(m_about).tag(event),
-                                            m_about.nameOf(event.node)));
+            return m_vocabulary.translate(fmt::format(
+                "The timer {} of {} fires.", trace::formats::EventTextFormatter(m_about).tag(event),
+                m_about.nameOf(event.node)));
         }
         const bool explains = event.kind == Is::Violation || event.kind == Is::Gap;
-        const auto landmark = explains ? "" : render::landmarkLabel(m_about, event, 1, m_vocabulary);
+        const auto landmark =
+            explains ? "" : render::landmarkLabel(m_about, event, 1, m_vocabulary);
         return landmark.empty()
-            ? node + m_vocabulary.translate(trace::formats::EventTextFormatter(m_about).sentence(event))
+            ? node
+                + m_vocabulary.translate(
+                    trace::formats::EventTextFormatter(m_about).sentence(event))
             : (event.kind == Is::Cut || event.kind == Is::Heal ? "" : node) + landmark;
     }
 
@@ -173,14 +179,16 @@ private:
         return text + explain::episodes::instantText(episode.from, m_about);
     }
 
-    [[nodiscard]] std::string overviewOf(const explain::episodes::EpisodeLog& episodeLog, Instant from) const
+    [[nodiscard]] std::string overviewOf(const explain::episodes::EpisodeLog& episodeLog,
+                                         Instant from) const
     {
         render::OverviewOptions options{.now = episodeLog.now, .vocabulary = m_vocabulary};
         showInOverview(episodeLog, m_about, options);
         const auto height =
             130 + 34 * static_cast<double>(std::min<std::size_t>(m_about.members.size(), 10));
-        return toSvg(render::drawOverview(m_run.recording.trace, {from, episodeLog.now, reportWidth, height},
-                                      options, m_measure),
+        return toSvg(render::drawOverview(m_run.recording.trace,
+                                          {from, episodeLog.now, reportWidth, height}, options,
+                                          m_measure),
                      m_palette, m_own("Overview"));
     }
 
@@ -304,7 +312,8 @@ private:
             const auto& episode = episodeLog.episodes[index];
             if (episode.kind != explain::episodes::EpisodeKind::Outage) {
                 out += "<h3>"
-                    + escaped(explain::episodes::formatEpisode(episode, m_about, m_vocabulary).title)
+                    + escaped(
+                           explain::episodes::formatEpisode(episode, m_about, m_vocabulary).title)
                     + element("time", timeOf(episode)) + "</h3>\n";
             }
             out += evidenceOf(episode) + pictures[index];
@@ -321,9 +330,10 @@ private:
             const auto& verdict = check.verdict;
             items += element(
                 "li",
-                fmt::format("{}: {}{}", m_vocabulary.translate(check.card.name),
-                            m_own(verdictLabels.at(static_cast<std::size_t>(verdict.status()))),
-                            verdict.text.empty() ? "" : " (" + m_vocabulary.translate(verdict.text) + ")"));
+                fmt::format(
+                    "{}: {}{}", m_vocabulary.translate(check.card.name),
+                    m_own(verdictLabels.at(static_cast<std::size_t>(verdict.status()))),
+                    verdict.text.empty() ? "" : " (" + m_vocabulary.translate(verdict.text) + ")"));
         }
         return items.empty() ? items
                              : element("h2", m_own("Checks")) + "<ul>\n" + items + "</ul>\n";
@@ -349,14 +359,16 @@ Result<std::string> report(const ExportSource& source, const Progress& progress)
         return run.error();
     }
     const auto tokens = source.resources / "theme" / "tokens.json";
-    const auto palette = render::Palette::read(language::readText(tokens), render::ColorScheme::Light);
+    const auto palette =
+        render::Palette::read(language::readText(tokens), render::ColorScheme::Light);
     if (!palette) {
         return Error{palette.error().message, tokens.string()};
     }
     const auto last = source.last ? source.last : EventId(run->trace().size());
     const auto from = source.first.value > 1 ? run->instantOf(source.first) : Instant{};
-    const explain::episodes::FigureBuilder figures(run->recording.trace, run->recording.states, last,
-                                             run->instantOf(last), run->translations.pictures, progress);
+    const explain::episodes::FigureBuilder figures(run->recording.trace, run->recording.states,
+                                                   last, run->instantOf(last),
+                                                   run->translations.pictures, progress);
     if (progress.cancelled()) {
         return fail("cancelled");
     }

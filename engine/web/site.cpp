@@ -89,8 +89,8 @@ ExportSource sourceOf(const SiteOptions& options, const std::filesystem::path& f
 
 Result<std::vector<ListedLesson>> lessonsOf(const SiteOptions& options)
 {
-    const auto paths =
-        scenario::parser::ScenarioTranslation::loadFor(options.scenarios / "courses.txt", options.language);
+    const auto paths = scenario::parser::ScenarioTranslation::loadFor(
+        options.scenarios / "courses.txt", options.language);
     if (!paths) {
         return paths.error();
     }
@@ -102,7 +102,8 @@ Result<std::vector<ListedLesson>> lessonsOf(const SiteOptions& options)
             ? (*paths)(path.title)
             : formatter.translate(protocol != nullptr ? protocol->card().title : path.id);
         for (auto entry : path.lessons) {
-            auto narration = scenario::parser::ScenarioTranslation::loadFor(entry.file, options.language);
+            auto narration =
+                scenario::parser::ScenarioTranslation::loadFor(entry.file, options.language);
             if (!narration) {
                 return narration.error();
             }
@@ -136,7 +137,8 @@ Result<std::vector<ListedLesson>> lessonsOf(const SiteOptions& options)
 }
 
 /// Those that get an engine and a playground.
-std::set<std::string> playedProtocols(const SiteOptions& options, std::span<const ListedLesson> lessons)
+std::set<std::string> playedProtocols(const SiteOptions& options,
+                                      std::span<const ListedLesson> lessons)
 {
     std::set<std::string> protocols;
     for (const auto& lesson : lessons) {
@@ -155,7 +157,8 @@ std::string pageOfPlayground(const std::string& protocol)
 std::string titleOfPlayground(const SiteOptions& options, const std::string& protocol)
 {
     const auto formatter = PageTranslations::load(sourceOf(options, {}), protocol).value();
-    return formatter.pageTexts("Playground: " + formatter.translate(node::findProtocol(protocol)->card().title));
+    return formatter.pageTexts("Playground: "
+                               + formatter.translate(node::findProtocol(protocol)->card().title));
 }
 
 /// The lessons of one path, and the playgrounds of the protocols that have not been listed yet.
@@ -190,13 +193,13 @@ std::string listOfPath(const SiteOptions& options, std::span<const ListedLesson>
 }
 
 Result<HtmlDocument> indexOf(const SiteOptions& options, std::span<const ListedLesson> lessons,
-                         const PageTranslations& translations)
+                             const PageTranslations& translations)
 {
     const auto& own = translations.pageTexts;
     HtmlDocument index{own("Distributed protocols, step by step"),
-                   own("Short animated lessons. Each one shows a run of the protocol."),
-                   {},
-                   options.play};
+                       own("Short animated lessons. Each one shows a run of the protocol."),
+                       {},
+                       options.play};
     std::string links;
     std::string paths;
     std::set<std::string> listed;
@@ -242,8 +245,8 @@ SiteNavigation neighboursOf(const std::vector<ListedLesson>& lessons, std::size_
     const auto before =
         static_cast<std::size_t>(std::ranges::find_if(lessons, same) - lessons.begin());
     SiteNavigation neighbours{up + "index.html",
-                          fmt::format("{} · {} / {}", lesson.pathTitle, number - before + 1,
-                                      std::ranges::count_if(lessons, same))};
+                              fmt::format("{} · {} / {}", lesson.pathTitle, number - before + 1,
+                                          std::ranges::count_if(lessons, same))};
     if (number + 1 < lessons.size()) {
         neighbours.next = up + lessons[number + 1].page;
         neighbours.nextTitle = lessons[number + 1].entry.title;

@@ -1,9 +1,9 @@
 #include "engine/web/slides.h"
 
+#include "engine/explain/episodes/episode_text.h"
 #include "engine/explain/episodes/figure/figure.h"
 #include "engine/explain/episodes/focus.h"
 #include "engine/explain/episodes/overview.h"
-#include "engine/explain/episodes/episode_text.h"
 #include "engine/render/drawing/fitting.h"
 #include "engine/render/drawing/gauges.h"
 #include "engine/render/timeline/overview.h"
@@ -56,7 +56,8 @@ std::vector<Paragraph> paragraphsOf(const Storyboard& storyboard, std::size_t nu
     }
     const auto heading = [&](bool requested, std::string_view text) {
         if (requested) {
-            all.push_back({storyboard.translations.pageTexts(text), 15, ColorRole::Muted, Typeface::UiBold});
+            all.push_back(
+                {storyboard.translations.pageTexts(text), 15, ColorRole::Muted, Typeface::UiBold});
         }
     };
     heading(!storyboard.learned.empty(), "What you have learned");
@@ -180,8 +181,8 @@ public:
 
 private:
     static constexpr Rect pictureArea{columnWidth + slideMargin, slideMargin,
-                               slideWidth - columnWidth - 2 * slideMargin,
-                               slideHeight - 2 * slideMargin};
+                                      slideWidth - columnWidth - 2 * slideMargin,
+                                      slideHeight - 2 * slideMargin};
 
     struct Topic
     {
@@ -202,9 +203,10 @@ private:
     [[nodiscard]] EventId shownAt(const explain::episodes::Episode& episode) const
     {
         const auto focus = explain::episodes::focusOf(episode, m_run.trace()).event;
-        const bool isRepaired = episode.kind == explain::episodes::EpisodeKind::Fault && !episode.open
-            && episode.to > episode.from;
-        return isRepaired ? std::min(focus, eventAt(m_run.trace(), episode.to - Duration(1))) : focus;
+        const bool isRepaired = episode.kind == explain::episodes::EpisodeKind::Fault
+            && !episode.open && episode.to > episode.from;
+        return isRepaired ? std::min(focus, eventAt(m_run.trace(), episode.to - Duration(1)))
+                          : focus;
     }
 
     [[nodiscard]] Topic opening() const
@@ -213,9 +215,9 @@ private:
         OverviewOptions options{.now = story.now, .vocabulary = m_vocabulary};
         showInOverview(story, m_run.trace().about(), options);
         Topic topic{{{m_run.title, 24, ColorRole::Text, Typeface::UiBold}, {m_run.summary}}};
-        topic.addSlideOf(drawOverview(m_run.recording.trace,
-                                  {m_run.instantOf(m_run.from), story.now, pictureArea.width, 480},
-                                  options, m_measure));
+        topic.addSlideOf(drawOverview(
+            m_run.recording.trace, {m_run.instantOf(m_run.from), story.now, pictureArea.width, 480},
+            options, m_measure));
         return topic;
     }
 
@@ -232,7 +234,8 @@ private:
             addPictures(topic.addSlide(), m_run, scene, columnWidth);
             return topic;
         }
-        auto bands = explain::episodes::drawWrappedDiagram(figure.diagram, pictureArea.width, m_measure);
+        auto bands =
+            explain::episodes::drawWrappedDiagram(figure.diagram, pictureArea.width, m_measure);
         const double above = pictureArea.height - bands.front().height - slideMargin;
         if (m_run.recording.states && above >= minStage) {
             auto both = scene.stage({0, 0, pictureArea.width, above});

@@ -31,7 +31,8 @@ std::string landmarkOf(const Storyboard& storyboard, const trace::Event& event)
     const auto& words = storyboard.translations.pictures;
     const auto text = [&](const std::string& pattern) {
         const auto& about = storyboard.trace().about();
-        return render::fillPlaceholders(pattern, {about.nameOf(event.node), about.nameOf(event.peer)});
+        return render::fillPlaceholders(pattern,
+                                        {about.nameOf(event.node), about.nameOf(event.peer)});
     };
     switch (event.kind) {
     case Kind::Crash:
@@ -65,7 +66,10 @@ std::string notesBetween(const Storyboard& storyboard, EventId after, EventId la
         const auto& event = storyboard.trace()[EventId(id)];
         if (const auto note = event.kind == Kind::Note ? textOf(event) : ""; !note.empty()) {
             const auto shown = storyboard.translations.translate(note);
-            notes.insert(0, "\n" + render::noteWithNodeName(storyboard.trace().about(), event.node, note, shown));
+            notes.insert(0,
+                         "\n"
+                             + render::noteWithNodeName(storyboard.trace().about(), event.node,
+                                                        note, shown));
             ++found;
         }
     }
@@ -89,7 +93,8 @@ std::vector<Step> landmarkSteps(const Storyboard& storyboard, EventId last)
                        if (event.kind == Kind::Say || event.kind == Kind::Ask
                            || event.kind == Kind::Violation) {
                            reported.push_back({Step::Kind::Text, std::move(text), id});
-                       } else if (faults.empty() || storyboard.instantOf(faults.back().at) != event.at) {
+                       } else if (faults.empty()
+                                  || storyboard.instantOf(faults.back().at) != event.at) {
                            faults.push_back({Step::Kind::Text, std::move(text), id});
                            lines = 1;
                        } else {
@@ -97,7 +102,7 @@ std::vector<Step> landmarkSteps(const Storyboard& storyboard, EventId last)
                            ++lines;
                            faults.back().text += lines <= maxLines ? "\n" + text
                                : lines == maxLines + 1             ? "\n…"
-                                                                    : "";
+                                                                   : "";
                        }
                    });
     const auto every = faults.size() / maxFaultSteps + 1;
@@ -114,10 +119,10 @@ std::vector<Step> stepsOfRun(const Storyboard& storyboard, EventId last)
     std::vector<Step> steps;
     const auto pass = [&](EventId to) {
         const auto after = steps.empty() ? to : steps.back().at;
-        steps.push_back(
-            {Step::Kind::Text,
-             trace::durationText(storyboard.instantOf(to) - Instant{}) + notesBetween(storyboard, after, to),
-             to});
+        steps.push_back({Step::Kind::Text,
+                         trace::durationText(storyboard.instantOf(to) - Instant{})
+                             + notesBetween(storyboard, after, to),
+                         to});
     };
     const auto approach = [&](EventId to) {
         const auto begin = steps.back().at.value;
@@ -127,8 +132,9 @@ std::vector<Step> stepsOfRun(const Storyboard& storyboard, EventId last)
         }
     };
     auto landmarks = landmarkSteps(storyboard, last);
-    auto begin =
-        std::min(eventAt(storyboard.trace(), storyboard.instantOf(EventId(storyboard.from.value + 1))), last);
+    auto begin = std::min(
+        eventAt(storyboard.trace(), storyboard.instantOf(EventId(storyboard.from.value + 1))),
+        last);
     pass(landmarks.empty() ? begin : std::min(begin, landmarks.front().at));
     for (auto& landmark : landmarks) {
         approach(landmark.at);
@@ -192,7 +198,8 @@ void addClosing(Storyboard& storyboard, const scenario::parser::Scenario& scenar
     const auto add = [&](std::string text) { storyboard.suggestions.push_back({std::move(text)}); };
     const auto detail = [&](std::string_view name, const std::string& text) {
         if (!text.empty()) {
-            storyboard.suggestions.back().details.emplace_back(formatter.pageTexts(name), formatter.translate(text));
+            storyboard.suggestions.back().details.emplace_back(formatter.pageTexts(name),
+                                                               formatter.translate(text));
         }
     };
     for (const auto& each : scenario.exercises.tries) {
@@ -210,12 +217,13 @@ void addClosing(Storyboard& storyboard, const scenario::parser::Scenario& scenar
             choices.push_back(formatter.translate(choice.label));
         }
         add(formatter.pageTexts(fmt::format("Choose “{}”: {}", formatter.translate(control.label),
-                                    fmt::join(choices, " · "))));
+                                            fmt::join(choices, " · "))));
     }
 }
 
 /// Adds the lesson's texts up to `last`, and what it says in the end.
-void addLesson(Storyboard& storyboard, const session::Recording& lesson, EventId last, bool solutions)
+void addLesson(Storyboard& storyboard, const session::Recording& lesson, EventId last,
+               bool solutions)
 {
     const auto& formatter = storyboard.translations;
     auto texts = lessons::scheduleOf(lesson).texts;
@@ -288,8 +296,9 @@ Result<Storyboard> singleStepStoryboardOf(const ExportSource& source)
         storyboard.summary = storyboard.translations.translate(scenario->summary);
     }
     if (storyboard.title.empty()) {
-        storyboard.title = about.card.title.empty() ? storyboard.translations.pageTexts("A run")
-                                               : storyboard.translations.translate(about.card.title);
+        storyboard.title = about.card.title.empty()
+            ? storyboard.translations.pageTexts("A run")
+            : storyboard.translations.translate(about.card.title);
     }
     return storyboard;
 }

@@ -2,7 +2,7 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="en_US" sourcelanguage="en">
 <context>
-    <name>lightcone::panels::events::Events</name>
+    <name>lightcone::panels::events::EventsView</name>
     <message numerus="yes">
         <source>%Ln events</source>
         <translation>
@@ -29,7 +29,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::panels::logs::Findings</name>
+    <name>lightcone::panels::logs::LogFindingsView</name>
     <message numerus="yes">
         <source>Read as %1: %Ln lines</source>
         <translation>
@@ -46,7 +46,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::common::run::Wording</name>
+    <name>lightcone::common::run::EventFormatter</name>
     <message numerus="yes">
         <source>Running: %1 of %n nodes connected</source>
         <translation>
@@ -182,7 +182,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::pages::compare::CompareWords</name>
+    <name>lightcone::pages::compare::CompareFormatter</name>
     <message numerus="yes">
         <source>%n nodes</source>
         <translation>
@@ -202,7 +202,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::pages::start::PathCard</name>
+    <name>lightcone::pages::start::LessonPathCard</name>
     <message numerus="yes">
         <source>%n experiments</source>
         <translation>
@@ -226,7 +226,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::pages::programs::SeedDialog</name>
+    <name>lightcone::pages::programs::SeedSearchDialog</name>
     <message numerus="yes">
         <source>No check failed with %n seeds. Another seed may still fail.</source>
         <translation>

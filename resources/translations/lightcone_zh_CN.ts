@@ -67,7 +67,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::panels::charts::Charts</name>
+    <name>lightcone::panels::charts::ChartsView</name>
     <message>
         <source>Timeline&apos;s range</source>
         <translation>随时间线</translation>
@@ -122,7 +122,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::panels::charts::MeasureWords</name>
+    <name>lightcone::panels::charts::MetricFormatter</name>
     <message>
         <source>%1 B</source>
         <translation>%1 B</translation>
@@ -137,7 +137,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::panels::charts::Panel</name>
+    <name>lightcone::panels::charts::ChartFrame</name>
     <message>
         <source>Save, copy or close this chart</source>
         <translation>保存、复制或关闭此图表</translation>
@@ -234,7 +234,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::panels::charts::TopicWords</name>
+    <name>lightcone::panels::charts::ChartFormatter</name>
     <message>
         <source>Latency by percentile</source>
         <translation>各百分位的延迟</translation>
@@ -589,7 +589,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::common::run::SystemWords</name>
+    <name>lightcone::common::run::SystemFormatter</name>
     <message>
         <source>A cut link drops messages: they never arrive.</source>
         <translation>切断的链路会丢弃消息：这些消息不会再到达。</translation>
@@ -663,7 +663,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::dialogs::connect::Nodes</name>
+    <name>lightcone::dialogs::connect::LiveNodesView</name>
     <message>
         <source>No real nodes are connected. Use the File menu to connect to a cluster or to start one.</source>
         <translation>尚未连接真实节点。请通过“文件”菜单连接或启动一个集群。</translation>
@@ -705,7 +705,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::dialogs::connect::StartDialog</name>
+    <name>lightcone::dialogs::connect::StartClusterDialog</name>
     <message>
         <source>Start a real cluster on this machine</source>
         <translation>在本机启动真实集群</translation>
@@ -822,7 +822,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::panels::events::Events</name>
+    <name>lightcone::panels::events::EventsView</name>
     <message numerus="yes">
         <source>%Ln events</source>
         <translation>
@@ -976,7 +976,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::dialogs::exports::Offers</name>
+    <name>lightcone::dialogs::exports::ExportOfferFactory</name>
     <message>
         <source>There is not enough memory for this export.</source>
         <translation>内存不足，无法完成此次导出。</translation>
@@ -1103,7 +1103,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::dialogs::exports::Preview</name>
+    <name>lightcone::dialogs::exports::ExportPreview</name>
     <message>
         <source>Preview</source>
         <translation>预览</translation>
@@ -1129,7 +1129,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::panels::inspector::AccountView</name>
+    <name>lightcone::panels::inspector::ExplanationView</name>
     <message>
         <source>PROTOCOL RULE</source>
         <translation>协议规则</translation>
@@ -1274,7 +1274,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::panels::inspector::Checks</name>
+    <name>lightcone::panels::inspector::ChecksView</name>
     <message>
         <source>Checks</source>
         <translation>检查项</translation>
@@ -1325,7 +1325,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::panels::inspector::FlightModel</name>
+    <name>lightcone::panels::inspector::PendingEventModel</name>
     <message>
         <source>held by a message rule</source>
         <translation>被消息规则扣留</translation>
@@ -1364,7 +1364,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::panels::inspector::Flights</name>
+    <name>lightcone::panels::inspector::PendingEventsView</name>
     <message>
         <source>Next events</source>
         <translation>接下来的事件</translation>
@@ -1570,14 +1570,14 @@
     </message>
 </context>
 <context>
-    <name>lightcone::pages::lesson::Choices</name>
+    <name>lightcone::pages::lesson::AnswerButtons</name>
     <message>
         <source>Answer %1: %2</source>
         <translation>答案 %1：%2</translation>
     </message>
 </context>
 <context>
-    <name>lightcone::pages::lesson::Dots</name>
+    <name>lightcone::pages::lesson::ProgressDots</name>
     <message>
         <source>Lesson finished</source>
         <translation>课程已结束</translation>
@@ -1588,7 +1588,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::pages::lesson::Heading</name>
+    <name>lightcone::pages::lesson::LessonHeading</name>
     <message>
         <source>%1 · in depth, %2 of %3</source>
         <translation>%1 · 深入，第 %2 课，共 %3 课</translation>
@@ -1622,7 +1622,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::pages::lesson::Panel</name>
+    <name>lightcone::pages::lesson::LessonColumn</name>
     <message>
         <source>←  Back</source>
         <translation>←  返回</translation>
@@ -1717,7 +1717,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::pages::lesson::Player</name>
+    <name>lightcone::pages::lesson::LessonPlayer</name>
     <message>
         <source>explored</source>
         <translation>自由探索</translation>
@@ -1740,7 +1740,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::pages::lesson::Strip</name>
+    <name>lightcone::pages::lesson::NarrationBar</name>
     <message>
         <source>Back to the lesson</source>
         <translation>回到课程</translation>
@@ -1767,7 +1767,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::window::Controls</name>
+    <name>lightcone::window::RunControls</name>
     <message>
         <source>Traffic</source>
         <translation>流量</translation>
@@ -1848,7 +1848,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::panels::library::Library</name>
+    <name>lightcone::panels::library::LibraryView</name>
     <message>
         <source>Search runs and lessons</source>
         <translation>搜索运行和课程</translation>
@@ -1870,7 +1870,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::panels::logs::Findings</name>
+    <name>lightcone::panels::logs::LogFindingsView</name>
     <message>
         <source>Findings</source>
         <translation>发现</translation>
@@ -2234,7 +2234,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::panels::logs::LogLines</name>
+    <name>lightcone::panels::logs::LogLinesView</name>
     <message>
         <source>The lines of the file</source>
         <translation>文件中的行</translation>
@@ -2261,7 +2261,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::common::run::Evidence</name>
+    <name>lightcone::common::run::EventProvenance</name>
     <message>
         <source>The cause is a guess: %1 from %2 is merely the last message that %3 had received.</source>
         <translation>原因只是推测：来自 %2 的 %1 只是 %3 当时最后收到的消息。</translation>
@@ -2307,7 +2307,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::common::run::Wording</name>
+    <name>lightcone::common::run::EventFormatter</name>
     <message>
         <source>step %1</source>
         <translation>第 %1 步</translation>
@@ -2720,7 +2720,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::panels::timeline::Branches</name>
+    <name>lightcone::panels::timeline::BranchBar</name>
     <message>
         <source>Branches</source>
         <translation>分支</translation>
@@ -2963,7 +2963,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::panels::timeline::StrandView</name>
+    <name>lightcone::panels::timeline::SequenceDiagramView</name>
     <message>
         <source>Messages of the episode</source>
         <translation>此片段的消息</translation>
@@ -3480,7 +3480,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::window::InjectedFaults</name>
+    <name>lightcone::window::InjectedFaultsButton</name>
     <message>
         <source>%1 (by %2)</source>
         <translation>%1（由 %2 注入）</translation>
@@ -3618,7 +3618,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::window::SelectionPath</name>
+    <name>lightcone::window::SelectionBreadcrumb</name>
     <message>
         <source>Back</source>
         <translation>返回</translation>
@@ -3701,7 +3701,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::pages::compare::CompareChoice</name>
+    <name>lightcone::pages::compare::CompareDialog</name>
     <message>
         <source>With other settings:</source>
         <translation>使用其他设置：</translation>
@@ -4082,7 +4082,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::pages::compare::CompareWords</name>
+    <name>lightcone::pages::compare::CompareFormatter</name>
     <message>
         <source>What if you had not crashed %1?</source>
         <translation>如果你没有让 %1 崩溃会怎样？</translation>
@@ -4187,7 +4187,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::window::Desktop</name>
+    <name>lightcone::window::DesktopApp</name>
     <message>
         <source>A protocol&apos;s picture definitions have errors</source>
         <translation>协议的图示定义中有错误</translation>
@@ -4221,7 +4221,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::window::KeySheet</name>
+    <name>lightcone::window::ShortcutsDialog</name>
     <message>
         <source>On the start page</source>
         <translation>在起始页</translation>
@@ -4578,7 +4578,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::pages::experiment::RemedyPage</name>
+    <name>lightcone::pages::experiment::MitigationPage</name>
     <message>
         <source>Close</source>
         <translation>关闭</translation>
@@ -4593,7 +4593,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::pages::experiment::RunStory</name>
+    <name>lightcone::pages::experiment::RunOverview</name>
     <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
@@ -5431,7 +5431,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::window::FlightsPanel</name>
+    <name>lightcone::window::InFlightPanel</name>
     <message>
         <source>In flight</source>
         <translation>传输中</translation>
@@ -5442,7 +5442,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::window::HappenedPanel</name>
+    <name>lightcone::window::EpisodesPanel</name>
     <message>
         <source>What happened</source>
         <translation>发生了什么</translation>
@@ -5783,7 +5783,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::window::Notice</name>
+    <name>lightcone::window::NoticeBar</name>
     <message>
         <source>Dismiss</source>
         <translation>关闭</translation>
@@ -5821,7 +5821,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::window::QuestionSheet</name>
+    <name>lightcone::window::QueryHelpDialog</name>
     <message>
         <source>Query language</source>
         <translation>查询语言</translation>
@@ -5860,7 +5860,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::common::run::Transport</name>
+    <name>lightcone::common::run::PlaybackController</name>
     <message>
         <source>as fast as possible</source>
         <translation>全速运行</translation>
@@ -5899,7 +5899,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::dialogs::general::UntilDialog</name>
+    <name>lightcone::dialogs::general::RunUntilDialog</name>
     <message>
         <source>Run until</source>
         <translation>运行到</translation>
@@ -6077,7 +6077,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::pages::start::PathCard</name>
+    <name>lightcone::pages::start::LessonPathCard</name>
     <message>
         <source>%1 %2 of %3 challenges solved.</source>
         <translation>%1 已解决 %3 个挑战中的 %2 个。</translation>
@@ -6205,7 +6205,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::panels::editor::Document</name>
+    <name>lightcone::panels::editor::ScenarioDocument</name>
     <message>
         <source>edited text</source>
         <translation>编辑后的文本</translation>
@@ -6270,7 +6270,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::window::LessonWriter</name>
+    <name>lightcone::window::LessonAuthoring</name>
     <message>
         <source>Help</source>
         <translation>帮助</translation>
@@ -6316,7 +6316,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::pages::programs::FollowPanel</name>
+    <name>lightcone::pages::programs::FollowValuePanel</name>
     <message>
         <source>Inferred: %1</source>
         <translation>推测：%1</translation>
@@ -6461,7 +6461,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::pages::programs::SeedDialog</name>
+    <name>lightcone::pages::programs::SeedSearchDialog</name>
     <message>
         <source>Add random partitions</source>
         <translation>加入随机分区</translation>
@@ -6526,7 +6526,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::pages::programs::StoryView</name>
+    <name>lightcone::pages::programs::ValueTreeView</name>
     <message>
         <source>How the value spread between nodes</source>
         <translation>该值在节点间的传播</translation>
@@ -6841,7 +6841,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::panels::operations::Operations</name>
+    <name>lightcone::panels::operations::OperationsView</name>
     <message>
         <source>Which operations</source>
         <translation>显示哪些操作</translation>
@@ -6872,7 +6872,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::dialogs::general::FindDialog</name>
+    <name>lightcone::dialogs::general::FindRunDialog</name>
     <message>
         <source>Change nothing before %1</source>
         <translation>%1 之前保持不变</translation>
@@ -7197,7 +7197,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::window::LongWatch</name>
+    <name>lightcone::window::LiveRunMonitor</name>
     <message>
         <source>Older events are no longer shown. Open them under File ▸ Flight recorder.</source>
         <translation>较早的事件不再显示，可通过“文件 ▸ 飞行记录器”打开。</translation>
@@ -7373,7 +7373,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::dialogs::general::RuleDialog</name>
+    <name>lightcone::dialogs::general::MessageRuleDialog</name>
     <message>
         <source>Message rules</source>
         <translation>消息规则</translation>
@@ -7448,7 +7448,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::window::TextCommands</name>
+    <name>lightcone::window::ClipboardCommands</name>
     <message>
         <source>Copy as text</source>
         <translation>复制为文本</translation>
@@ -7613,7 +7613,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::pages::lesson::OfferList</name>
+    <name>lightcone::pages::lesson::LessonControls</name>
     <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
@@ -7631,7 +7631,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::window::RequestAnswer</name>
+    <name>lightcone::window::RequestOutcomeLabel</name>
     <message>
         <source>Response: %1</source>
         <translation>响应：%1</translation>
@@ -7726,7 +7726,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::panels::topology::NodeBar</name>
+    <name>lightcone::panels::topology::NodeActionBar</name>
     <message>
         <source>Actions for the selected node</source>
         <translation>对所选节点的操作</translation>

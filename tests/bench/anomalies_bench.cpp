@@ -44,7 +44,8 @@ void compareSizes(benchmark::State& state, const std::function<std::string(std::
 }
 
 /// `writesPerKey` 0: the same keys all the time.
-void transactions(benchmark::State& state, ObjectKind objects, Isolation kept, int writesPerKey = 16)
+void transactions(benchmark::State& state, ObjectKind objects, Isolation kept,
+                  int writesPerKey = 16)
 {
     const auto history = [&](std::size_t size) {
         return Database({objects, kept, size, 1, 10, 10, writesPerKey != 0 ? writesPerKey : -1})
@@ -70,7 +71,8 @@ using enum Isolation;
 BENCHMARK_CAPTURE(transactions, listsStrict, ObjectKind::Lists, StrictSerializable)->Apply(once);
 BENCHMARK_CAPTURE(transactions, listsSnapshot, ObjectKind::Lists, StrongSnapshotIsolation)
     ->Apply(once);
-BENCHMARK_CAPTURE(transactions, listsCommitted, ObjectKind::Lists, StrongReadCommitted)->Apply(once);
+BENCHMARK_CAPTURE(transactions, listsCommitted, ObjectKind::Lists, StrongReadCommitted)
+    ->Apply(once);
 BENCHMARK_CAPTURE(transactions, registersStrict, ObjectKind::Registers, StrictSerializable)
     ->Apply(once);
 BENCHMARK_CAPTURE(transactions, registersCommitted, ObjectKind::Registers, StrongReadCommitted)

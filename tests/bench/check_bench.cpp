@@ -169,11 +169,14 @@ BENCHMARK_CAPTURE(checkHistory, ten_thousand_by_50_on_10_keys, Plan{}, VerdictSt
     ->Unit(benchmark::kMillisecond);
 BENCHMARK_CAPTURE(checkHistory, the_same_with_five_values, Plan{.values = 5}, VerdictStatus::Holds)
     ->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(checkHistory, the_same_a_tenth_unknown, Plan{.unknown = 0.1}, VerdictStatus::Holds)
+BENCHMARK_CAPTURE(checkHistory, the_same_a_tenth_unknown, Plan{.unknown = 0.1},
+                  VerdictStatus::Holds)
     ->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(checkHistory, the_same_with_a_stale_read, Plan{.lies = true}, VerdictStatus::Violated)
+BENCHMARK_CAPTURE(checkHistory, the_same_with_a_stale_read, Plan{.lies = true},
+                  VerdictStatus::Violated)
     ->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(checkHistory, ten_thousand_by_50_on_one_key, Plan{.keys = 1}, VerdictStatus::Holds)
+BENCHMARK_CAPTURE(checkHistory, ten_thousand_by_50_on_one_key, Plan{.keys = 1},
+                  VerdictStatus::Holds)
     ->Unit(benchmark::kMillisecond);
 BENCHMARK_CAPTURE(checkHistory, a_million_by_50_on_100_keys,
                   (Plan{.operations = 1'000'000, .keys = 100}), VerdictStatus::Holds)
@@ -299,7 +302,9 @@ void checkAFileOfAMillion(benchmark::State& state)
         state.counters["MB"] = memoryOf([&] {
             std::ifstream in(path, std::ios::binary);
             const auto history = history::readJepsen(describe::TextSource::of(in));
-            _exit(checkLinearizability(*history, ObjectModel::Kv)->status == VerdictStatus::Holds ? 0 : 1);
+            _exit(checkLinearizability(*history, ObjectModel::Kv)->status == VerdictStatus::Holds
+                      ? 0
+                      : 1);
         });
     }
     std::filesystem::remove(path);

@@ -48,7 +48,8 @@ void followADrag(benchmark::State& state)
         editor.update(
             editor.original().moved(DragHandle::Whole, (++moves % 10 + 1) * 50ms, 50ms, run.now()));
         processEventsUntil([&] {
-            return editor.result() && editor.result()->draft == editor.draft() && strip.isUpToDate();
+            return editor.result() && editor.result()->draft == editor.draft()
+                && strip.isUpToDate();
         });
         if (!editor.preview()) {
             state.SkipWithError(editor.result()->error.c_str());

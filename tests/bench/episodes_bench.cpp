@@ -33,8 +33,8 @@ double secondsOfPeers(const std::string& path, const std::string& number)
     for (const auto* pattern :
          {"any({} > 999999999)", "max({}) > 999999998", "count({} > 999999997) > 1"}) {
         seconds += secondsOn(path, [&](const session::Recording& run, EventId last) {
-            const auto context =
-                analysis::query::QueryContext::forRun(run.trace->about(), analysis::query::Scope::Both);
+            const auto context = analysis::query::QueryContext::forRun(
+                run.trace->about(), analysis::query::Scope::Both);
             const auto question =
                 analysis::query::Query::parse(fmt::format(fmt::runtime(pattern), number), context)
                     .value();

@@ -47,10 +47,16 @@ public:
 
     real::systems::IoLoop& loop() override { return m_loop; }
     [[nodiscard]] const real::systems::ClusterLayout& layout() const override { return m_layout; }
-    [[nodiscard]] const real::systems::MemberSite& site() const override { return m_layout.siteOf(m_id); }
+    [[nodiscard]] const real::systems::MemberSite& site() const override
+    {
+        return m_layout.siteOf(m_id);
+    }
     std::any& shared() override { return m_database; }
     std::uint16_t portTo(NodeId) override { return 0; }
-    void scheduleStep(Duration, std::function<void()> step) override { m_loop.post(std::move(step)); }
+    void scheduleStep(Duration, std::function<void()> step) override
+    {
+        m_loop.post(std::move(step));
+    }
     void recordState() override { }
     void recordWrite(node::PayloadPtr, node::Sync) override { }
     [[nodiscard]] RequestId request() const override { return {}; }

@@ -173,7 +173,8 @@ void followLog(benchmark::State& state)
             now = session->snapshot();
             std::uint64_t shown = 0;
             for (EventId id(now.branch().events); id && shown == 0; --id.value) {
-                shown = trace::logSourceOf((*now.branch().trace)[id]).value_or(trace::Logged{}).line;
+                shown =
+                    trace::logSourceOf((*now.branch().trace)[id]).value_or(trace::Logged{}).line;
             }
             while (delays.size() < shown) {
                 delays.push_back((Clock::now() - begun - betweenLines * std::ssize(delays))

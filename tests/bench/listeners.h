@@ -31,8 +31,8 @@ public:
             plan.address = controls[i];
             plan.hello = real::cluster::explorersHello("bench", "", token);
             plan.hello.to = NodeId(static_cast<std::uint32_t>(i + 1));
-            m_explorers.push_back(std::make_unique<real::cluster::ControlClient>(m_io.get_executor(),
-                                                                            plan, *m_ears.back()));
+            m_explorers.push_back(std::make_unique<real::cluster::ControlClient>(
+                m_io.get_executor(), plan, *m_ears.back()));
             m_explorers.back()->start();
         }
         m_thread = std::thread([this] { m_io.run(); });

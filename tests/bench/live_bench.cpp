@@ -204,7 +204,8 @@ public:
     real::cluster::LoadResult load(boost::asio::io_context& io, const real::cluster::LoadPlan& plan)
     {
         const auto client = open(io);
-        const auto load = real::cluster::LoadGenerator::prepare(io.get_executor(), *client, plan).value();
+        const auto load =
+            real::cluster::LoadGenerator::prepare(io.get_executor(), *client, plan).value();
         std::optional<real::cluster::LoadResult> result;
         load->start([&](const real::cluster::LoadResult& whole) {
             result = whole;

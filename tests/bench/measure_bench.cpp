@@ -152,7 +152,8 @@ void readStates(benchmark::State& state)
     const auto recording = session::recordScenario(*plan).value();
     const EventId last(recording.trace->size());
     for (auto _ : state) {
-        benchmark::DoNotOptimize(stateMetricsOf(*recording.trace, *recording.states, last).levels.size());
+        benchmark::DoNotOptimize(
+            stateMetricsOf(*recording.trace, *recording.states, last).levels.size());
     }
     state.counters["events"] = static_cast<double>(last.value);
 }

@@ -21,11 +21,11 @@ int main(int argc, char** argv)
     const auto words = QApplication::arguments();
     scenario::parser::Scenario expected;
     expected.cluster.settings = {{"command", words.value(1).toStdString()},
-                               {"rate", words.value(2, "5500").toStdString()},
-                               {"time", words.value(3, "20").toStdString() + "s"},
-                               {"workload", "echo"},
-                               {"nodes", "5"},
-                               {"clients", "20"}};
+                                 {"rate", words.value(2, "5500").toStdString()},
+                                 {"time", words.value(3, "20").toStdString() + "s"},
+                                 {"workload", "echo"},
+                                 {"nodes", "5"},
+                                 {"clients", "20"}};
     const auto plan = real::programs::planPrograms(expected);
     if (!plan) {
         fmt::print(stderr, "{}\n", plan.error().message);
@@ -40,7 +40,9 @@ int main(int argc, char** argv)
     common::run::PlaybackController transport(cursor, run);
     window::Settings settings(folder.filePath("settings.ini"));
     window::Services services;
-    services.lessonGroups = [](const QString&) { return std::vector<panels::library::LessonGroup>(); };
+    services.lessonGroups = [](const QString&) {
+        return std::vector<panels::library::LessonGroup>();
+    };
     window::MainWindow window({theme, cursor, run, transport, settings, services});
     window.show();
     QApplication::processEvents();

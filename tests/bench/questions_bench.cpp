@@ -45,7 +45,9 @@ void timed(
 void askForEvents(MainWindow& window)
 {
     auto* table = window.findChild<panels::operations::OperationsView*>();
-    const auto listed = [&] { return table->model().isUpToDate() && table->model().totalCount() > 0; };
+    const auto listed = [&] {
+        return table->model().isUpToDate() && table->model().totalCount() > 0;
+    };
     timed(
         "the slowest requests", [&] { window.actions()["operations"]->trigger(); }, listed);
     timed(

@@ -43,11 +43,11 @@ void measureSpin()
 void measureModel(bool reduced, unsigned threads)
 {
     const SearchGoal goal{.budget = noBudget,
-                      .from = model::begin,
-                      .threads = threads,
-                      .strategy = Strategy::All,
-                      .anyNetwork = true,
-                      .reduced = reduced};
+                          .from = model::begin,
+                          .threads = threads,
+                          .strategy = Strategy::All,
+                          .anyNetwork = true,
+                          .reduced = reduced};
     Findings found;
     const auto seconds =
         secondsOf([&] { found = search(model::planWith("participants=8"), goal).value(); });
@@ -59,10 +59,10 @@ void measureProtocol(const std::string& id)
 {
     const auto plan = preparePlan(scenario::parser::parseScenario("cluster " + id).value()).value();
     SearchGoal goal{.time = std::chrono::seconds(2),
-                .endsWithFirst = false,
-                .shrinks = false,
-                .threads = 1,
-                .strategy = Strategy::Random};
+                    .endsWithFirst = false,
+                    .shrinks = false,
+                    .threads = 1,
+                    .strategy = Strategy::Random};
     Findings random;
     const auto randomSeconds = secondsOf([&] { random = search(plan, goal).value(); });
     goal.strategy = Strategy::All;

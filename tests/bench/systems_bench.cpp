@@ -53,13 +53,14 @@ double directly(Duration time)
     auto begin = loop.now() + 1min;
     std::function<void(std::size_t)> ask = [&](std::size_t i) {
         requests[i] = workload->body(number++);
-        callers[i]->sendRequest(*requests[i], 5s, [&, i](node::Answer answer, const node::PayloadPtr&) {
-            if (answer == node::Answer::Done) {
-                begin = std::min(begin, loop.now() + warmUp);
-                done += loop.now() >= begin ? 1U : 0U;
-            }
-            ask(i);
-        });
+        callers[i]->sendRequest(*requests[i], 5s,
+                                [&, i](node::Answer answer, const node::PayloadPtr&) {
+                                    if (answer == node::Answer::Done) {
+                                        begin = std::min(begin, loop.now() + warmUp);
+                                        done += loop.now() >= begin ? 1U : 0U;
+                                    }
+                                    ask(i);
+                                });
     };
     for (std::size_t i = 0; i < clients; ++i) {
         callers.push_back(

@@ -91,7 +91,8 @@ void overview(benchmark::State& state)
     auto& s = scene(state.range(0));
     const auto scale = s.scale(static_cast<int>(state.range(1)));
     for (auto _ : state) {
-        const auto image = s.painter.renderImage(render::drawOverview(s.spans, scale, {}, s.measure), 1);
+        const auto image =
+            s.painter.renderImage(render::drawOverview(s.spans, scale, {}, s.measure), 1);
         benchmark::DoNotOptimize(image.constBits());
     }
 }
@@ -103,7 +104,8 @@ void steps(benchmark::State& state)
     auto& s = scene(state.range(0));
     const render::StepAxisView view{.anchor = s.options.selected, .x = 800};
     for (auto _ : state) {
-        const auto steps = render::drawStepTimeline(s.index, s.scale(0), view, s.options, s.measure);
+        const auto steps =
+            render::drawStepTimeline(s.index, s.scale(0), view, s.options, s.measure);
         const auto image = s.painter.renderImage(steps.drawing, 1);
         benchmark::DoNotOptimize(image.constBits());
     }

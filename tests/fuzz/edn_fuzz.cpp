@@ -65,7 +65,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     check(result.has_value() || result.error().line >= 1, "an operation that is no model's");
     if (result) {
         for (const auto& key : result->keys) {
-            check(key.culprit.has_value() == (key.status == analysis::checkers::VerdictStatus::Violated),
+            check(key.culprit.has_value()
+                      == (key.status == analysis::checkers::VerdictStatus::Violated),
                   "an impossible history has its culprit");
             check(key.order.size() == key.linearizationPoints.size(), "a point for each operation");
         }

@@ -21,7 +21,8 @@ struct Passed
     bool understood = true;
 };
 
-Passed pass(Decoder& decoder, StreamDirection direction, BytesView bytes, std::size_t piece, unsigned losses)
+Passed pass(Decoder& decoder, StreamDirection direction, BytesView bytes, std::size_t piece,
+            unsigned losses)
 {
     std::vector<Frame> frames;
     for (; !bytes.empty(); bytes.remove_prefix(std::min(piece, bytes.size()))) {

@@ -37,7 +37,9 @@ void decode(BytesView bytes)
             check(!frame.message || waiting.size() < piece.size(), "no message that is held back");
         }
         bytes.remove_prefix(piece.size());
-        way = bytes.starts_with('<') ? StreamDirection::ToDialler : bytes.starts_with('>') ? StreamDirection::FromDialler : way;
+        way = bytes.starts_with('<') ? StreamDirection::ToDialler
+            : bytes.starts_with('>') ? StreamDirection::FromDialler
+                                     : way;
         bytes.remove_prefix(bytes.empty() ? 0 : 1);
     }
 }

@@ -11,7 +11,7 @@ namespace {
 using namespace lightcone;
 
 void checkViolation(const analysis::checkers::CheckedHistory& checked,
-                 const analysis::checkers::Verdict& violation, std::size_t lines)
+                    const analysis::checkers::Verdict& violation, std::size_t lines)
 {
     const auto isLine = [&](std::uint64_t event) {
         return checked.lines.contains(event) && checked.lines.at(event) <= lines;

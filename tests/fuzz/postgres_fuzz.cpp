@@ -32,7 +32,9 @@ void decode(BytesView bytes)
         }
         check(passed == piece, "the same bytes");
         bytes.remove_prefix(piece.size());
-        way = bytes.starts_with('<') ? StreamDirection::ToDialler : bytes.starts_with('>') ? StreamDirection::FromDialler : way;
+        way = bytes.starts_with('<') ? StreamDirection::ToDialler
+            : bytes.starts_with('>') ? StreamDirection::FromDialler
+                                     : way;
         bytes.remove_prefix(bytes.empty() ? 0 : 2);
     }
 }

@@ -30,8 +30,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     const analysis::query::RecordedCluster cluster(state);
     for (const auto scope : {analysis::query::Scope::Events, analysis::query::Scope::Cluster,
                              analysis::query::Scope::Node, analysis::query::Scope::Both}) {
-        const auto query =
-            analysis::query::Query::parse(text, analysis::query::QueryContext::forRun(about, scope));
+        const auto query = analysis::query::Query::parse(
+            text, analysis::query::QueryContext::forRun(about, scope));
         if (!query) {
             check(query.error().column >= 1 && query.error().column <= size + 1,
                   "an error within the text");

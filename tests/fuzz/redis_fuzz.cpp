@@ -29,7 +29,9 @@ void decode(BytesView bytes, const ClusterLayout& layout, NodeId listener)
         }
         check(passed == piece, "the same bytes");
         bytes.remove_prefix(piece.size());
-        way = bytes.starts_with('<') ? StreamDirection::ToDialler : bytes.starts_with('>') ? StreamDirection::FromDialler : way;
+        way = bytes.starts_with('<') ? StreamDirection::ToDialler
+            : bytes.starts_with('>') ? StreamDirection::FromDialler
+                                     : way;
         bytes.remove_prefix(bytes.empty() ? 0 : 1);
     }
 }

@@ -49,9 +49,9 @@ void checkMarking(std::span<const InputFile> inputs, const Mapping& mapping, std
             check(word.begin < word.end && word.end <= sample.text.size(), "a word of its line");
         }
         const auto begin = choice % (sample.text.size() + 1);
-        const auto marked =
-            assignWordMeaning(mapping, sample.text,
-                     {std::string(all[choice % all.size()].name), begin, begin + 1 + choice % 5});
+        const auto marked = assignWordMeaning(
+            mapping, sample.text,
+            {std::string(all[choice % all.size()].name), begin, begin + 1 + choice % 5});
         check(!marked || sampleLines(inputs, *marked, 1).has_value(),
               "a marked word that gives a mapping");
     }

@@ -208,7 +208,8 @@ private:
     void fill(const std::string& words, EventId id, std::span<const node::RuleValue> values,
               const describe::Value* after)
     {
-        const auto filled = render::fillRuleTemplate(words, *m_trace, id, values, {nullptr, after}, {});
+        const auto filled =
+            render::fillRuleTemplate(words, *m_trace, id, values, {nullptr, after}, {});
         (filled.isComplete ? reported : diagnostics).insert(filled.text);
     }
 

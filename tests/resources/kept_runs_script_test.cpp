@@ -39,7 +39,8 @@ bool belongsToTheStory(const trace::Event& event)
 }
 
 /// "#45 168.39 ms n5 votes for n1 in term 1 because #32"
-std::string lineOf(const trace::Trace& trace, const trace::formats::EventTextFormatter& formatter, EventId id)
+std::string lineOf(const trace::Trace& trace, const trace::formats::EventTextFormatter& formatter,
+                   EventId id)
 {
     const auto& event = trace[id];
     auto line =
@@ -50,7 +51,8 @@ std::string lineOf(const trace::Trace& trace, const trace::formats::EventTextFor
 
 /// "n4 leader, term 2, log from 1 [T1 noOp, T1 put x=1] committed 2": the fields with these facets,
 /// in any protocol.
-std::string endOf(const analysis::query::ClusterView& cluster, const node::Card& card, std::size_t node)
+std::string endOf(const analysis::query::ClusterView& cluster, const node::Card& card,
+                  std::size_t node)
 {
     const auto fieldOf = [&](describe::Facet facet) {
         const auto index = card.state->fieldWith(facet);

@@ -41,7 +41,8 @@ TEST_P(RealLessonFiles, OpenWithAllTheirTextsAndQuestions)
 {
     std::size_t texts = 0;
     for (const auto& line : openFile(file.string()).value()->snapshot().lineResults) {
-        EXPECT_THAT(line.state, testing::AnyOf(LineResult::State::Narrated, LineResult::State::Passed))
+        EXPECT_THAT(line.state,
+                    testing::AnyOf(LineResult::State::Narrated, LineResult::State::Passed))
             << line.text;
         if (line.kind == LineResult::Kind::Ask) {
             EXPECT_GT(line.decidedAt, line.at) << line.text;
@@ -70,7 +71,8 @@ TEST_P(RealLessonFiles, HaveATwinThatPassesAndIsNoLessonOfItsOwn)
     for (const auto& failure : twin->run->failures()) {
         ADD_FAILURE() << failure.line << ": " << failure.text;
     }
-    EXPECT_EQ(std::ranges::count(loadLibrary(scenarioFolder()), lesson.twin, &LibraryEntry::file), 0);
+    EXPECT_EQ(std::ranges::count(loadLibrary(scenarioFolder()), lesson.twin, &LibraryEntry::file),
+              0);
 }
 
 TEST(RealLessons, SayWhyTheirRecordingCannotContinue)

@@ -105,7 +105,8 @@ TEST_P(ScenarioFolder, HasALessonForEachKnownMistake)
     for (const auto& mistake : protocol->card().mistakes) {
         EXPECT_TRUE(std::ranges::any_of(entries,
                                         [&](const LibraryEntry& entry) {
-                                            return std::ranges::find(entry.injectedBugs, mistake.name)
+                                            return std::ranges::find(entry.injectedBugs,
+                                                                     mistake.name)
                                                 != entry.injectedBugs.end();
                                         }))
             << "no text suggests mistake=" << mistake.name;

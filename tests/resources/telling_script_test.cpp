@@ -35,9 +35,10 @@ TEST_P(ReportedLesson, HasAGoodPace)
         EXPECT_LE(schedule.length, minutes(10)) << "too long";
         for (std::size_t i = 0; i < schedule.texts.size(); ++i) {
             const auto& text = schedule.texts[i];
-            const auto next =
-                i + 1 < schedule.texts.size() ? schedule.texts[i + 1].appearsAfter : schedule.length;
-            EXPECT_GE(next - text.appearsAfter, scenario::pacing::readingTime(text.text)) << text.text;
+            const auto next = i + 1 < schedule.texts.size() ? schedule.texts[i + 1].appearsAfter
+                                                            : schedule.length;
+            EXPECT_GE(next - text.appearsAfter, scenario::pacing::readingTime(text.text))
+                << text.text;
         }
     }
 }
@@ -49,8 +50,8 @@ TEST(ToldLessons, AnEventDecidesEachQuestion)
         for (const auto& line : scenarioNamed(name).lines) {
             const auto* ask = std::get_if<scenario::parser::Ask>(&line.statement);
             if (ask != nullptr && !ask->when) {
-                missing +=
-                    name + ".scenario:" + std::to_string(line.position.line) + ": " + ask->text + "\n";
+                missing += name + ".scenario:" + std::to_string(line.position.line) + ": "
+                    + ask->text + "\n";
             }
         }
     }

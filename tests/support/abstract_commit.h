@@ -170,8 +170,9 @@ inline scenario::parser::PlanPtr planWith(const std::string& settings)
 {
     static const node::Hosted<Machine> hosted;
     const std::array<const node::Protocol*, 1> known{&hosted};
-    return preparePlan(scenario::parser::parseScenario("cluster abstract_commit " + settings).value(),
-                   {}, known)
+    return preparePlan(
+               scenario::parser::parseScenario("cluster abstract_commit " + settings).value(), {},
+               known)
         .value();
 }
 

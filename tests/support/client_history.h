@@ -46,8 +46,8 @@ inline std::optional<std::string> whyNotLinearizable(const analysis::history::Hi
 {
     analysis::checkers::SearchLimits limits;
     limits.steps = 300'000;
-    const auto result =
-        analysis::checkers::checkLinearizability(history, analysis::checkers::ObjectModel::Kv, limits);
+    const auto result = analysis::checkers::checkLinearizability(
+        history, analysis::checkers::ObjectModel::Kv, limits);
     if (!result) {
         return result.error().message;
     }
@@ -73,7 +73,7 @@ inline std::optional<std::string> whyStoreIsNotLinearizable(const History& opera
                         const Operation& operation) {
         if (operation.answer == node::Answer::Done) {
             analysis::history::completeFromReply(history, place, *operation.ended,
-                                           operation.reply->describe());
+                                                 operation.reply->describe());
         } else {
             history.end(place, analysis::history::OperationStatus::Unknown, *operation.ended);
         }

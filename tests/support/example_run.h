@@ -78,7 +78,7 @@ public:
             node.id = NodeId(number);
             node.life = trace::Life::Up;
             writer.states().recordNode(EventId(event), node, describe::shapeOf<State>(),
-                                 describe::toBytes(state));
+                                       describe::toBytes(state));
         };
         tell(2, 1);
         tell(3, 2);

@@ -53,8 +53,9 @@ trace::ClusterState Keyframes::stateAt(EventId expected) const
     auto state = at(expected).state();
     if (state.event > expected) {
         state.event = expected;
-        std::erase_if(state.flights,
-                      [&](const trace::InFlightMessage& flight) { return flight.message > expected; });
+        std::erase_if(state.flights, [&](const trace::InFlightMessage& flight) {
+            return flight.message > expected;
+        });
     }
     return state;
 }

@@ -39,7 +39,8 @@ inline std::vector<std::string> diagnosticsOf(const Drawing& drawing, const Text
             diagnostics.push_back(fmt::format("'{}' is cut", text->text));
         }
         if (text->size < 9.4) {
-            diagnostics.push_back(fmt::format("'{}' is only {} pixels high", text->text, text->size));
+            diagnostics.push_back(
+                fmt::format("'{}' is only {} pixels high", text->text, text->size));
         }
         if (!whole.contains({box.x, box.y})
             || !whole.contains({box.x + box.width, box.y + box.height})) {

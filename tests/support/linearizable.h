@@ -46,7 +46,8 @@ inline analysis::history::History keyValueHistory(const History& operations)
         } else if (const auto place = places.find(number); place == places.end()) {
             continue;
         } else if (operation.answer == node::Answer::Done) {
-            analysis::history::completeFromReply(history, place->second, at, operation.reply->describe());
+            analysis::history::completeFromReply(history, place->second, at,
+                                                 operation.reply->describe());
         } else {
             history.end(place->second, analysis::history::OperationStatus::Unknown, at);
         }
@@ -61,8 +62,8 @@ inline std::optional<std::string> isLinearizable(const sim::Simulation& /*world*
     const auto history = keyValueHistory(operations);
     analysis::checkers::SearchLimits limits;
     limits.steps = 300'000;
-    const auto result =
-        analysis::checkers::checkLinearizability(history, analysis::checkers::ObjectModel::Kv, limits);
+    const auto result = analysis::checkers::checkLinearizability(
+        history, analysis::checkers::ObjectModel::Kv, limits);
     if (!result) {
         return result.error().message;
     }

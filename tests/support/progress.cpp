@@ -43,7 +43,8 @@ node::PayloadPtr replyIfDone(const trace::Event& end)
 
 /// Asks in a copy of the world, so that the question does not help the run. The client asks twice,
 /// because a node may first send it elsewhere.
-node::PayloadPtr replyToFreshClient(sim::Simulation world, NodeId to, const node::PayloadPtr& request)
+node::PayloadPtr replyToFreshClient(sim::Simulation world, NodeId to,
+                                    const node::PayloadPtr& request)
 {
     node::PayloadPtr reply;
     int open = 2;

@@ -308,8 +308,8 @@ void Run::handle(const trace::InFlightMessage& flight)
     perform(flight, step, answer, put != nullptr, won);
 }
 
-void Run::perform(const trace::InFlightMessage& flight, EventId step, const node::PayloadPtr& answer,
-                  bool put, bool won)
+void Run::perform(const trace::InFlightMessage& flight, EventId step,
+                  const node::PayloadPtr& answer, bool put, bool won)
 {
     auto& member = m_nodes[flight.to];
     if (won) {

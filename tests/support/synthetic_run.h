@@ -133,7 +133,10 @@ public:
     void until(std::uint64_t events);
 
     [[nodiscard]] const std::map<NodeId, Member>& members() const { return m_nodes; }
-    [[nodiscard]] const std::map<EventId, trace::InFlightMessage>& flights() const { return m_flights; }
+    [[nodiscard]] const std::map<EventId, trace::InFlightMessage>& flights() const
+    {
+        return m_flights;
+    }
 
     [[nodiscard]] trace::NodeState nodeState(NodeId id) const;
 

@@ -337,7 +337,7 @@ int DesktopApp::drawPicture()
     if (m_run.isOpen() && (!m_commandLine.request.isEmpty() || !m_commandLine.episode.isEmpty())) {
         const auto figure = dialogs::exports::ExportOfferFactory(m_theme, m_run)
                                 .namedFigureJob(m_commandLine.request.toStdString(),
-                                       m_commandLine.episode.toStdString())({});
+                                                m_commandLine.episode.toStdString())({});
         return statusOfPicture(
             figure ? dialogs::exports::writeExportOutput(*figure, m_theme, m_commandLine.picture)
                    : figure.error());

@@ -1,14 +1,14 @@
 #pragma once
 
-#include "views/common/run/run_view.h"
 #include "views/common/run/playback_controller.h"
+#include "views/common/run/run_view.h"
 #include "views/common/theme/cursor.h"
 #include "views/common/theme/theme.h"
 #include "views/window/main_window.h"
-#include "views/window/parts/ui_scaler.h"
 #include "views/window/parts/module_watch.h"
 #include "views/window/parts/portal_settings.h"
 #include "views/window/parts/translators.h"
+#include "views/window/parts/ui_scaler.h"
 #include "views/window/recovery/autosave.h"
 #include "views/window/services.h"
 #include "views/window/settings.h"

@@ -14,8 +14,8 @@ panels::library::LibraryItem itemOf(const session::LibraryEntry& entry, const QS
 {
     const auto path = q(entry.file.string());
     const ScenarioTranslation translation(path, language);
-    panels::library::LibraryItem item{translation.translate(q(entry.title)), translation.translate(q(entry.summary)),
-                               path, entry.minutes};
+    panels::library::LibraryItem item{translation.translate(q(entry.title)),
+                                      translation.translate(q(entry.summary)), path, entry.minutes};
     for (const auto& name : entry.injectedBugs) {
         item.injectedBugs << q(name);
     }
@@ -28,16 +28,16 @@ panels::library::LibraryItem itemOf(const session::LibraryEntry& entry, const QS
 }
 
 panels::library::LessonGroup lessonGroupOf(const session::LearningPath& path, const QString& folder,
-                                       const QString& language)
+                                           const QString& language)
 {
     const ScenarioTranslation translation(folder + QStringLiteral("/courses.txt"), language);
     const auto summary = translation.translate(q(path.summary));
     panels::library::LessonGroup shelf{QStringLiteral("Across the protocols"),
-                                         translation.translate(q(path.title)),
-                                         summary,
-                                         {},
-                                         summary,
-                                         q(path.id)};
+                                       translation.translate(q(path.title)),
+                                       summary,
+                                       {},
+                                       summary,
+                                       q(path.id)};
     for (const auto& entry : path.lessons) {
         shelf.items.push_back(itemOf(entry, language));
         shelf.items.back().borrowed = entry.folder != path.id;
@@ -46,7 +46,7 @@ panels::library::LessonGroup lessonGroupOf(const session::LearningPath& path, co
 }
 
 panels::library::LessonGroup realSystemsGroup(const std::vector<session::LibraryEntry>& entries,
-                                                const QString& language)
+                                              const QString& language)
 {
     panels::library::LessonGroup shelf{
         QStringLiteral("Real systems"),

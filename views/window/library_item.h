@@ -10,10 +10,10 @@ panels::library::LibraryItem itemOf(const session::LibraryEntry&, const QString&
 
 /// A path with the title and summary that the file courses.txt in `folder` gives it.
 panels::library::LessonGroup lessonGroupOf(const session::LearningPath&, const QString& folder,
-                                       const QString& language);
+                                           const QString& language);
 
 /// The lessons on real systems among the entries, as one path.
 panels::library::LessonGroup realSystemsGroup(const std::vector<session::LibraryEntry>&,
-                                                const QString& language);
+                                              const QString& language);
 
 } // namespace lightcone::window

@@ -13,7 +13,7 @@ namespace lightcone::window {
 using session::UserActivity;
 
 LiveRunMonitor::LiveRunMonitor(common::run::RunView& run, const common::theme::Cursor& cursor,
-                     QObject* parent, std::chrono::milliseconds untilAway)
+                               QObject* parent, std::chrono::milliseconds untilAway)
     : QObject(parent)
     , m_run(run)
     , m_cursor(cursor)
@@ -69,9 +69,10 @@ bool LiveRunMonitor::eventFilter(QObject* /*watched*/, QEvent* event)
 void LiveRunMonitor::updateAttention()
 {
     auto* watch = dialogs::connect::watchOf(m_run);
-    const auto attention = !m_cursor.followsEnd() || !m_run.showsRealNodes() ? UserActivity::InThePast
-        : m_presenceTimer.isActive()                                               ? UserActivity::Present
-                                                                             : UserActivity::Away;
+    const auto attention = !m_cursor.followsEnd() || !m_run.showsRealNodes()
+        ? UserActivity::InThePast
+        : m_presenceTimer.isActive() ? UserActivity::Present
+                                     : UserActivity::Away;
     if (watch != nullptr && std::exchange(m_attention, attention) != attention) {
         watch->setUserActivity(attention);
         m_run.setSlowPolling(attention == UserActivity::Away);
@@ -87,11 +88,12 @@ void LiveRunMonitor::reportRecorderStatus()
     updateAttention();
     const auto before = std::exchange(m_reported, watch->recorderStatus());
     if (m_reported.truncations != before.truncations) {
-        emit statusReported(tr("Older events are no longer shown. Open them under File ▸ Flight recorder."));
+        emit statusReported(
+            tr("Older events are no longer shown. Open them under File ▸ Flight recorder."));
     }
     if (m_reported.capturedFiles.size() > before.capturedFiles.size()) {
         emit statusReported(tr("The events around the trigger were saved to %1.")
-                      .arg(q(m_reported.capturedFiles.back().string())));
+                                .arg(q(m_reported.capturedFiles.back().string())));
     }
     if (!m_reported.problem.empty() && m_reported.problem != before.problem) {
         emit warningReported(q(m_reported.problem));

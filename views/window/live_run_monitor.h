@@ -17,7 +17,7 @@ class LiveRunMonitor final : public QObject
 public:
     /// untilAway: the time without keys and mouse after which the window is drawn seldom.
     LiveRunMonitor(common::run::RunView& run, const common::theme::Cursor& cursor, QObject* parent,
-              std::chrono::milliseconds untilAway = std::chrono::seconds(60));
+                   std::chrono::milliseconds untilAway = std::chrono::seconds(60));
 
     [[nodiscard]] session::UserActivity attention() const { return m_attention; }
 

@@ -1,7 +1,7 @@
 #include "views/window/main_window.h"
 
-#include "views/common/run/files/file_set.h"
 #include "views/common/run/event_formatter.h"
+#include "views/common/run/files/file_set.h"
 #include "views/common/theme/text.h"
 #include "views/dialogs/general/dialog_screen_fitter.h"
 #include "views/pages/compare/compare_page.h"
@@ -16,17 +16,17 @@
 #include "views/window/commands/opening/log_commands.h"
 #include "views/window/commands/scenario_commands.h"
 #include "views/window/commands/view_commands.h"
-#include "views/window/lesson/lesson_stage.h"
 #include "views/window/lesson/lesson_authoring.h"
+#include "views/window/lesson/lesson_stage.h"
 #include "views/window/menus/menus.h"
 #include "views/window/panels/panel_set.h"
-#include "views/window/parts/window_geometry.h"
 #include "views/window/parts/focus_scroller.h"
 #include "views/window/parts/log_panels.h"
 #include "views/window/parts/notice_bar.h"
 #include "views/window/parts/space_key_filter.h"
-#include "views/window/stage/run_controls.h"
+#include "views/window/parts/window_geometry.h"
 #include "views/window/stage/filter_bar.h"
+#include "views/window/stage/run_controls.h"
 
 #include <QCloseEvent>
 #include <QDragEnterEvent>
@@ -158,7 +158,7 @@ void MainWindow::addViewAndHelp()
 
     auto& files = m_commands->files();
     const auto* writer = new LessonAuthoring(m_shared, m_actions, files, m_panels->notice(),
-                                          m_panels->lesson().player(), *this);
+                                             m_panels->lesson().player(), *this);
     new ScenarioCommands(m_shared, m_actions, files, *m_stage, *writer);
     new HelpCommands(m_shared, m_actions, *this);
 }
@@ -170,7 +170,8 @@ void MainWindow::connectRun()
     connect(&run, &common::run::RunView::changed, this, [this] {
         const auto& trace = m_shared.run.trace();
         const auto& engines = m_shared.run.snapshot().problem;
-        const auto problem = trace ? EventFormatter::protocolText(trace->about(), engines) : q(engines);
+        const auto problem =
+            trace ? EventFormatter::protocolText(trace->about(), engines) : q(engines);
         if (problem != m_lastProblem) {
             m_lastProblem = problem;
             m_panels->notice().showWarning(problem);
@@ -194,10 +195,11 @@ void MainWindow::connectRun()
     connect(&m_shared.run, &common::run::RunView::changed, this,
             [this, reported = std::string()]() mutable {
                 const auto& remarks = m_shared.run.snapshot().warnings;
-                const auto before = std::exchange(reported, remarks.empty() ? "" : remarks.back().text);
+                const auto before =
+                    std::exchange(reported, remarks.empty() ? "" : remarks.back().text);
                 if (before != reported && !before.empty() && m_shared.run.trace()) {
-                    m_panels->notice().hideMessage(
-                        common::run::EventFormatter::protocolText(m_shared.run.trace()->about(), before));
+                    m_panels->notice().hideMessage(common::run::EventFormatter::protocolText(
+                        m_shared.run.trace()->about(), before));
                 }
             });
 }
@@ -264,7 +266,8 @@ StartCommands& MainWindow::startPage()
 
 bool MainWindow::isUpToDate() const
 {
-    return !m_commands->files().isOpening() && m_shared.run.isFullyChecked() && m_panels->isUpToDate();
+    return !m_commands->files().isOpening() && m_shared.run.isFullyChecked()
+        && m_panels->isUpToDate();
 }
 
 void MainWindow::resetTimelineView()
@@ -367,7 +370,9 @@ void MainWindow::showPage(QWidget* page)
                 &ExportCommands::askExportOfChart);
         connect(
             compared, &pages::compare::ComparePage::seedsRequested, this,
-            [this, whatIf = compared->compared().whatIf] { experiments().repeatOverSeeds(*whatIf); },
+            [this, whatIf = compared->compared().whatIf] {
+                experiments().repeatOverSeeds(*whatIf);
+            },
             Qt::QueuedConnection);
     }
     m_menus->hideRunCommands();

@@ -68,7 +68,7 @@ void Settings::setMode(common::theme::ThemeMode mode)
     m_settings.setValue(QStringLiteral("look/theme"),
                         mode == common::theme::ThemeMode::Light      ? QStringLiteral("light")
                             : mode == common::theme::ThemeMode::Dark ? QStringLiteral("dark")
-                                                                : QStringLiteral("system"));
+                                                                     : QStringLiteral("system"));
 }
 
 pages::start::NewRunSettings Settings::newRun() const
@@ -145,7 +145,8 @@ QStringList Settings::recent() const
 
 void Settings::addRecent(const QString& path)
 {
-    prependToList(QStringLiteral("files/recent"), QFileInfo(path).absoluteFilePath(), maxRecentFiles);
+    prependToList(QStringLiteral("files/recent"), QFileInfo(path).absoluteFilePath(),
+                  maxRecentFiles);
 }
 
 void Settings::forgetRecent()

@@ -68,8 +68,8 @@ std::vector<session::Branch> UnsavedWork::unsavedBranches(const common::run::Run
     const auto& snapshot = run.snapshot();
     // Programs that only ran their scenario can run it again.
     const bool mayHaveActs = run.session().canUndo() || run.showsRealNodes(); // these have no undo
-    const bool onlyRan = run.abilities().grow && run.abilities().writeScenario && snapshot.branches.size() == 1
-        && (!mayHaveActs || workOf(run) == m_work);
+    const bool onlyRan = run.abilities().grow && run.abilities().writeScenario
+        && snapshot.branches.size() == 1 && (!mayHaveActs || workOf(run) == m_work);
     auto unsaved = snapshot.branches;
     std::erase_if(unsaved, [&](const session::Branch& branch) {
         const auto found = m_recorded.find(branch.id);
@@ -94,7 +94,7 @@ void UnsavedWork::markScenarioSaved(const std::string& text)
 }
 
 void UnsavedWork::markRecordingSaved(const common::run::RunView& run, const session::Branch& branch,
-                                 std::vector<trace::Annotation> notes)
+                                     std::vector<trace::Annotation> notes)
 {
     m_recorded[branch.id] = {branch.events, std::move(notes)};
     if (run.snapshot().branches.size() == 1) {

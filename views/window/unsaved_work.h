@@ -37,7 +37,7 @@ public:
     void markRecovered();
     void markScenarioSaved(const std::string& text);
     void markRecordingSaved(const common::run::RunView&, const session::Branch&,
-                        std::vector<trace::Annotation> notes);
+                            std::vector<trace::Annotation> notes);
 
     static std::vector<trace::Annotation> notesOf(const session::Branch&);
 

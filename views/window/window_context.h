@@ -1,7 +1,7 @@
 #pragma once
 
-#include "views/common/run/run_view.h"
 #include "views/common/run/playback_controller.h"
+#include "views/common/run/run_view.h"
 #include "views/common/theme/cursor.h"
 #include "views/common/theme/theme.h"
 #include "views/window/services.h"

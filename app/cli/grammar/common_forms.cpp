@@ -97,7 +97,8 @@ std::string fileOfLesson(const std::string& word)
 
 bool isOutputRole(ArgumentRole role)
 {
-    return role == ArgumentRole::Output || role == ArgumentRole::BinaryOutput || role == ArgumentRole::Printed;
+    return role == ArgumentRole::Output || role == ArgumentRole::BinaryOutput
+        || role == ArgumentRole::Printed;
 }
 
 std::string resolvedWord(const std::string& word, ArgumentRole role)
@@ -109,14 +110,16 @@ std::string resolvedWord(const std::string& word, ArgumentRole role)
         return scenario::parser::fullProtocolName(withoutPassword(word));
     }
     if (word == "-") {
-        return role == ArgumentRole::Input || role == ArgumentRole::Run ? claimStandardInput() : word;
+        return role == ArgumentRole::Input || role == ArgumentRole::Run ? claimStandardInput()
+                                                                        : word;
     }
     std::error_code ignored;
     if (role == ArgumentRole::Verbatim || exists(std::filesystem::symlink_status(word, ignored))) {
         return word;
     }
     const auto shown = withoutPassword(word);
-    return role == ArgumentRole::Run || role == ArgumentRole::Streamed ? fileOfLesson(shown) : shown;
+    return role == ArgumentRole::Run || role == ArgumentRole::Streamed ? fileOfLesson(shown)
+                                                                       : shown;
 }
 
 /// Once the standard input is copied, nobody can tell which file it was.
@@ -158,8 +161,8 @@ void applyCommonForms(std::string_view verb, std::vector<options::option>& words
             return listsWord("logs command mapping format", word.string_key);
         });
     for (auto& word : words) {
-        const auto role =
-            followsLogs && word.string_key == "words" ? ArgumentRole::Verbatim : roleOfWord(verb, word);
+        const auto role = followsLogs && word.string_key == "words" ? ArgumentRole::Verbatim
+                                                                    : roleOfWord(verb, word);
         for (auto& value : word.value) {
             value = resolvedWord(value, role);
         }

@@ -83,7 +83,8 @@ int worseOf(int one, int other)
 
 /// The --initial options that make an impossible history linearizable; empty if there are none.
 std::string initialsFor(CheckInput& input, analysis::checkers::ObjectModel model,
-                        const analysis::checkers::SearchLimits& limits, const LinearizabilityResult& result)
+                        const analysis::checkers::SearchLimits& limits,
+                        const LinearizabilityResult& result)
 {
     std::set<analysis::history::Datum> values;
     std::vector<std::string> single;
@@ -195,18 +196,19 @@ int checkOne(const std::string& path, const Options& given, const CheckOptions& 
         input.history = analysis::history::inTimeOrder(input.history, std::move(input.times));
     }
     required(setInitials(input.history, requested.initials), input.name);
-    const auto model = requested.model.value_or(analysis::checkers::simplestModelFor(input.history));
+    const auto model =
+        requested.model.value_or(analysis::checkers::simplestModelFor(input.history));
     const auto deadline = Clock::now()
         + std::chrono::duration_cast<Clock::duration>(
                               std::chrono::duration<double>(requested.seconds));
     analysis::checkers::SearchLimits limits;
     limits.stop = [&] { return Clock::now() >= deadline; };
     const auto memory = allowMemory(requested, limits);
-    auto result = required(
-        analysis::checkers::checkLinearizability(input.history, model, limits), input.name);
+    auto result = required(analysis::checkers::checkLinearizability(input.history, model, limits),
+                           input.name);
     if (const auto& trace = input.trace; trace && (hasGaps || requested.initials.empty())) {
         analysis::checkers::adjustForOutsideWrites(result, input.history, *trace,
-                                               EventId(trace->size()));
+                                                   EventId(trace->size()));
     }
     if (hasGaps && result.status == VerdictStatus::NotChecked) {
         given.warn("undecided: events of the run were lost, so operations may be missing");
@@ -221,8 +223,7 @@ int checkOne(const std::string& path, const Options& given, const CheckOptions& 
         report.initials = initialsFor(input, model, limits, report.result);
     }
     if (!input.transactions.empty() && requested.order != HistoryOrder::Time) {
-        report.models =
-            analysis::checkers::modelsAfterSearch(input.transactions, report.status());
+        report.models = analysis::checkers::modelsAfterSearch(input.transactions, report.status());
     }
     if (requested.json) {
         writeJson(report, json);
@@ -231,9 +232,9 @@ int checkOne(const std::string& path, const Options& given, const CheckOptions& 
         print(report);
     }
     const auto status = report.result.status;
-    return input.damaged                          ? exitBadInput
+    return input.damaged                               ? exitBadInput
         : hasGaps && status != VerdictStatus::Violated ? exitUndecided
-                                                  : statusOf(status);
+                                                       : statusOf(status);
 }
 
 /// The options of the search for an order imply its workload.
@@ -278,7 +279,8 @@ CheckOptions checkOptionsOf(const Options& given)
         refuse("expected a --timeout greater than 0 and at most 1000000 seconds");
     }
     requested.memory = given.find("memory").value_or("");
-    requested.memoryBytes = bytesOf(given.has("memory") ? requested.memory : std::string(defaultMemory));
+    requested.memoryBytes =
+        bytesOf(given.has("memory") ? requested.memory : std::string(defaultMemory));
     if (const auto name = given.find("order")) {
         if (name != "lines" && name != "time") {
             refuse("expected --order lines or time, found '" + *name + "'");

@@ -44,8 +44,8 @@ bool beginsWithTrace(std::istream& in)
     return in.peek() == std::istream::traits_type::to_int_type(trace::formats::fileMagic.front());
 }
 
-Result<CheckInput> inputFromWorkloadResult(Result<analysis::checkers::CheckedHistory> checked, bool damaged,
-                            const std::string& name)
+Result<CheckInput> inputFromWorkloadResult(Result<analysis::checkers::CheckedHistory> checked,
+                                           bool damaged, const std::string& name)
 {
     if (!checked) {
         return withFileName(checked.error(), name);
@@ -58,7 +58,8 @@ Result<CheckInput> ofTrace(trace::TracePtr trace, bool damaged, const std::strin
                            const analysis::checkers::HistoryOptions& options)
 {
     if (analysis::checkers::hasWorkload(trace->about())) {
-        return inputFromWorkloadResult(analysis::checkers::checkWorkloadRun(*trace, options), damaged, name);
+        return inputFromWorkloadResult(analysis::checkers::checkWorkloadRun(*trace, options),
+                                       damaged, name);
     }
     analysis::history::TraceHistory gathered(trace);
     gathered.readEvents(EventId(trace->size()));
@@ -96,7 +97,8 @@ Result<CheckInput> ofText(std::istream& in, const std::string& name,
     if (*workload != analysis::checkers::linearizableWorkload) {
         options.workload = std::string(*workload);
         keepRest();
-        return inputFromWorkloadResult(analysis::checkers::checkHistoryText(seen, options), false, name);
+        return inputFromWorkloadResult(analysis::checkers::checkHistoryText(seen, options), false,
+                                       name);
     }
     const bool transactions =
         options.workload.empty() && analysis::checkers::hasRegisterTransactions(seen);
@@ -143,7 +145,8 @@ CheckInput ofLogs(const std::string& path, const Options& given,
                   analysis::checkers::HistoryOptions options)
 {
     auto inputs = required(real::logs::readInputs({path}, ProgressLine(path).progress()));
-    const bool isHistory = !hasLogOptions(given) && real::logs::recognise(inputs).format == "jepsen";
+    const bool isHistory =
+        !hasLogOptions(given) && real::logs::recognise(inputs).format == "jepsen";
     const auto folder = std::filesystem::path(path);
     for (const auto& input : inputs) {
         if (isHistory && folder / "jepsen.log" == input.name && !options.isolation

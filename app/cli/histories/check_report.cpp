@@ -16,11 +16,12 @@ namespace {
 
 using analysis::checkers::KeyResult;
 using analysis::checkers::VerdictStatus;
-using analysis::history::OperationStatus;
 using analysis::history::History;
 using analysis::history::Operation;
+using analysis::history::OperationStatus;
 
-constexpr std::size_t maxPrintedOperations = 40; ///< the most operations of an order that are printed
+constexpr std::size_t maxPrintedOperations =
+    40; ///< the most operations of an order that are printed
 constexpr std::size_t maxListedKeys = 5; ///< keys in a list
 
 struct OperationCounts
@@ -63,10 +64,10 @@ void printOrder(const CheckReport& report, const KeyResult& key)
     }
     for (auto i = skipped; i < key.order.size(); ++i) {
         const auto& operation = operations[key.order[i]];
-        std::cout << fmt::format("    {:>12}  {:<12}  {:<24}  {}\n", toText(key.linearizationPoints[i]),
-                                 report.input.processName(operation),
-                                 analysis::history::describe(operation),
-                                 operation.ending == OperationStatus::Unknown ? "outcome unknown" : "");
+        std::cout << fmt::format(
+            "    {:>12}  {:<12}  {:<24}  {}\n", toText(key.linearizationPoints[i]),
+            report.input.processName(operation), analysis::history::describe(operation),
+            operation.ending == OperationStatus::Unknown ? "outcome unknown" : "");
     }
 }
 
@@ -77,7 +78,8 @@ void printAssumption(const CheckReport& report)
     for (const auto& key : report.result.keys) {
         for (const auto& [name, value] : key.possibleInitialValues) {
             const auto& held = report.input.history.initialOf(name);
-            const auto thing = name.empty() ? nameOf(report, key) : analysis::history::plainTextOf(name);
+            const auto thing =
+                name.empty() ? nameOf(report, key) : analysis::history::plainTextOf(name);
             assumed.push_back(report.model == analysis::checkers::ObjectModel::Mutex
                                   ? thing + (held ? " was held" : " was free")
                                   : thing + " held " + analysis::history::displayText(held));
@@ -105,7 +107,8 @@ void printImpossible(const CheckReport& report, const KeyResult& worst)
     printAssumption(report);
     std::cout << fmt::format("  cannot be linearized: {} by {}, {} ({} to {})\n",
                              analysis::history::describe(culprit), input.processName(culprit),
-                             input.locationText(culprit), toText(culprit.at), toText(culprit.until));
+                             input.locationText(culprit), toText(culprit.at),
+                             toText(culprit.until));
     if (worst.outside != analysis::checkers::OutsideWrite::OfTheValue) {
         printOrder(report, worst);
     }
@@ -156,7 +159,8 @@ std::string_view word(VerdictStatus finding)
 
 boost::json::value toJson(const analysis::history::Datum& datum)
 {
-    return datum ? boost::json::value(analysis::history::plainTextOf(*datum)) : boost::json::value();
+    return datum ? boost::json::value(analysis::history::plainTextOf(*datum))
+                 : boost::json::value();
 }
 
 boost::json::object toJson(const CheckInput& input, const Operation& operation)
@@ -231,8 +235,8 @@ void writeKey(const CheckInput& input, const KeyResult& key, JsonStream& out)
 
 VerdictStatus CheckReport::status() const
 {
-    const bool vacuous =
-        result.status == VerdictStatus::Holds && !analysis::checkers::observesAnyValue(input.history);
+    const bool vacuous = result.status == VerdictStatus::Holds
+        && !analysis::checkers::observesAnyValue(input.history);
     return vacuous ? VerdictStatus::NotChecked : result.status;
 }
 
@@ -245,9 +249,9 @@ void print(const CheckReport& report)
     } else {
         const bool holds = result.status == VerdictStatus::Holds;
         std::cout << fmt::format("{}: {} by {} on {} ({} unknown, {} failed)\n",
-                                 !holds                                     ? "undecided"
+                                 !holds                                        ? "undecided"
                                      : report.status() == VerdictStatus::Holds ? "linearizable"
-                                                                            : "not checked",
+                                                                               : "not checked",
                                  language::counted(counts.operations, "operation"),
                                  language::counted(counts.processes.size(), "process", "processes"),
                                  language::counted(result.keys.size(), "key"), counts.unknown,
@@ -264,10 +268,11 @@ void print(const CheckReport& report)
     }
     for (const auto& key : result.keys) {
         if (key.status == VerdictStatus::NotChecked) {
-            std::cout << fmt::format(
-                "  not checked {}: {}, {}\n",
-                key.hitMemoryLimit ? "within " + report.memory + " of memory" : "within the timeout",
-                nameOf(report, key), language::counted(key.operations, "operation"));
+            std::cout << fmt::format("  not checked {}: {}, {}\n",
+                                     key.hitMemoryLimit ? "within " + report.memory + " of memory"
+                                                        : "within the timeout",
+                                     nameOf(report, key),
+                                     language::counted(key.operations, "operation"));
         }
     }
 }

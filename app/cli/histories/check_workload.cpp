@@ -38,10 +38,10 @@ void printWorkload(const analysis::checkers::CheckedHistory& checked, int status
     const auto& verdict = checked.verdict;
     std::cout << fmt::format(
         "{}: {}{}\n",
-        status == exitSuccess
-            ? (checked.status() == analysis::checkers::VerdictStatus::Holds ? "passed" : "not checked")
+        status == exitSuccess ? (
+            checked.status() == analysis::checkers::VerdictStatus::Holds ? "passed" : "not checked")
             : status == exitFailed ? "FAILED"
-                               : "undecided",
+                                   : "undecided",
         checked.workload, checked.isolation ? fmt::format(", {}", nameOf(*checked.isolation)) : "");
     std::map<std::string_view, std::size_t> counts;
     std::size_t hidden = 0;
@@ -66,7 +66,8 @@ void printWorkload(const analysis::checkers::CheckedHistory& checked, int status
         std::cout << "  " << sentence << '\n';
     }
     for (const auto& each : checked.verdicts()) {
-        if (status == exitSuccess && each.status() == analysis::checkers::VerdictStatus::NotChecked) {
+        if (status == exitSuccess
+            && each.status() == analysis::checkers::VerdictStatus::NotChecked) {
             std::cout << fmt::format("  not checked: {}: {}\n", each.rule, each.text);
         }
     }
@@ -91,7 +92,8 @@ std::string explanationText(const trace::Explanation& explanation, const EventLi
     return text;
 }
 
-boost::json::object violationJson(const analysis::checkers::Verdict& violation, const EventLines& lines)
+boost::json::object violationJson(const analysis::checkers::Verdict& violation,
+                                  const EventLines& lines)
 {
     const bool run = lines.empty();
     boost::json::object object{{"rule", violation.rule},
@@ -125,8 +127,8 @@ int reportWorkload(const analysis::checkers::CheckedHistory& checked, JsonStream
 {
     const auto& verdict = checked.verdict;
     const int status = !verdict.violations.empty() ? exitFailed
-        : verdict.undecided.empty()              ? exitSuccess
-                                                 : exitUndecided;
+        : verdict.undecided.empty()                ? exitSuccess
+                                                   : exitUndecided;
     if (json == nullptr) {
         printWorkload(checked, status);
         return status;
@@ -147,9 +149,9 @@ int reportWorkload(const analysis::checkers::CheckedHistory& checked, JsonStream
                                             {"examined", each.examined()}});
     }
     json->value(boost::json::object{{"verdict",
-                                     status == exitSuccess         ? "good"
+                                     status == exitSuccess      ? "good"
                                          : status == exitFailed ? "notGood"
-                                                            : "undecided"},
+                                                                : "undecided"},
                                     {"workload", checked.workload},
                                     {"model", checked.isolation ? nameOf(*checked.isolation) : ""},
                                     {"modelAssumed", checked.assumed},

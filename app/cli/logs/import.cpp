@@ -105,8 +105,8 @@ void addExpectation(const LogExpectation& expectation, std::vector<CheckedLog>& 
         const auto verdict = report
             ? report->verdict
             : analysis::checkers::Verdict::notChecked(report.error().message);
-        const bool isRefused =
-            verdict.status() == analysis::checkers::VerdictStatus::NotChecked && !verdict.isVacuous();
+        const bool isRefused = verdict.status() == analysis::checkers::VerdictStatus::NotChecked
+            && !verdict.isVacuous();
         checked = checked || !isRefused;
         refusal = refusal || !isRefused ? refusal : fail(verdict.text);
         // Only these end at an event that decides them.
@@ -333,7 +333,8 @@ int checkLogs(std::span<const real::logs::InputFile> inputs, const Options& give
         }
         const bool doubts = given.has("strict")
             && (log.has(VerdictStatus::Suspect)
-                || std::ranges::count(log.expectations, VerdictStatus::NotChecked, &LogFinding::status)
+                || std::ranges::count(log.expectations, VerdictStatus::NotChecked,
+                                      &LogFinding::status)
                     > 0);
         status = log.has(VerdictStatus::Violated) || doubts ? exitFailed : status;
     }

@@ -49,7 +49,8 @@ std::vector<LogExpectation> readLogExpectations(const std::string& path)
     const auto inputs = required(real::logs::readInputs({path}));
     const auto& input = inputs.front();
     std::vector<LogExpectation> all;
-    real::logs::LineIterator lines(input.binary || input.inFolder ? "" : std::string_view(input.text));
+    real::logs::LineIterator lines(input.binary || input.inFolder ? ""
+                                                                  : std::string_view(input.text));
     for (real::logs::TextLine line; lines.next(line);) {
         if (line.whole[line.whole.find_first_not_of(" \t")] == '#') {
             continue;

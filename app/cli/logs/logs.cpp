@@ -51,11 +51,12 @@ bool hasLogOptions(const Options& given)
     return given.has("mapping") || given.has("format") || given.has("run");
 }
 
-std::vector<NumberedRun> runsOfLogs(std::span<const real::logs::InputFile> inputs, const Options& given)
+std::vector<NumberedRun> runsOfLogs(std::span<const real::logs::InputFile> inputs,
+                                    const Options& given)
 {
     const auto options = importOptionsOf(given);
-    auto runs =
-        required(real::logs::importRuns(inputs, options, ProgressLine(inputs.front().name).progress()));
+    auto runs = required(
+        real::logs::importRuns(inputs, options, ProgressLine(inputs.front().name).progress()));
     if (!options.mapping && options.format.empty()
         && real::logs::recognise(inputs).status == real::logs::DetectedFormat::Status::Unknown) {
         remarkOnLogs(
@@ -80,7 +81,8 @@ std::vector<NumberedRun> runsOfLogs(std::span<const real::logs::InputFile> input
     return chosen;
 }
 
-real::logs::ImportedRun chosenRun(std::span<const real::logs::InputFile> inputs, const Options& given)
+real::logs::ImportedRun chosenRun(std::span<const real::logs::InputFile> inputs,
+                                  const Options& given)
 {
     auto runs = runsOfLogs(inputs, given);
     auto& first = runs.front();

@@ -103,7 +103,7 @@ real::cluster::ClientPlan clientPlanOf(const Options& given, const std::string& 
 }
 
 real::cluster::AdminPlan adminPlanOf(const Options& given, const std::string& where,
-                                 const real::cluster::ClientPlan& client)
+                                     const real::cluster::ClientPlan& client)
 {
     real::cluster::AdminPlan plan;
     plan.tls = client.tls;
@@ -161,8 +161,8 @@ Result<node::PayloadPtr> requestFor(const real::cluster::ClusterClient& cluster,
 }
 
 Result<real::cluster::OperationResult> execute(boost::asio::io_context& context,
-                                        real::cluster::ClusterClient& cluster,
-                                        const std::string& words)
+                                               real::cluster::ClusterClient& cluster,
+                                               const std::string& words)
 {
     const auto request = requestFor(cluster, words);
     if (!request) {

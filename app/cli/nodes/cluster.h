@@ -28,7 +28,7 @@ real::cluster::ClientPlan clientPlanOf(const Options&, const std::string& where)
 
 /// The same cluster's control ports. Here, addresses in `where` are control ports.
 real::cluster::AdminPlan adminPlanOf(const Options&, const std::string& where,
-                                 const real::cluster::ClientPlan&);
+                                     const real::cluster::ClientPlan&);
 
 /// The files that are read to reach the cluster: its own, the certificates, the key and the token.
 Arguments filesOfCluster(const Options&, const std::string& where);
@@ -37,8 +37,8 @@ Arguments filesOfCluster(const Options&, const std::string& where);
 Result<node::PayloadPtr> requestFor(const real::cluster::ClusterClient&, const std::string& words);
 
 /// Sends a request such as "get x" and waits. Fails unless it is executed.
-Result<real::cluster::OperationResult> execute(boost::asio::io_context&, real::cluster::ClusterClient&,
-                                        const std::string& words);
+Result<real::cluster::OperationResult>
+execute(boost::asio::io_context&, real::cluster::ClusterClient&, const std::string& words);
 
 Result<node::PayloadPtr> putRequest(const node::Protocol&, const std::string& key,
                                     const std::string& value);

@@ -34,8 +34,8 @@ bool EpisodeFeed::isSettled(Duration since) const
     return m_isLast || m_clock - since >= std::chrono::milliseconds(1500);
 }
 
-void EpisodeFeed::printUpdates(const explain::episodes::EpisodeLog& episodeLog, const trace::Trace& trace,
-                       Duration clock, bool isLast)
+void EpisodeFeed::printUpdates(const explain::episodes::EpisodeLog& episodeLog,
+                               const trace::Trace& trace, Duration clock, bool isLast)
 {
     m_clock = clock;
     m_isLast = isLast;
@@ -56,7 +56,8 @@ void EpisodeFeed::printUpdates(const explain::episodes::EpisodeLog& episodeLog, 
             ? fmt::format("{} {}", episode.name(), episode.nodes.front().value)
             : key;
         auto& reported =
-            kept.try_emplace(key, m_printedLines[m_printedLines.contains(key) ? key : alias]).first->second;
+            kept.try_emplace(key, m_printedLines[m_printedLines.contains(key) ? key : alias])
+                .first->second;
         printEpisode(episode, trace, key, reported);
         kept.try_emplace(alias, reported);
     }
@@ -66,21 +67,23 @@ void EpisodeFeed::printUpdates(const explain::episodes::EpisodeLog& episodeLog, 
 }
 
 void EpisodeFeed::printEpisode(const explain::episodes::Episode& episode, const trace::Trace& trace,
-                              const std::string& key, PrintedLines& printedLines)
+                               const std::string& key, PrintedLines& printedLines)
 {
     const auto formatter = explain::episodes::formatEpisode(episode, trace.about(), {});
     const bool isNew = printedLines.printed.empty();
     const auto before = std::exchange(printedLines.waiting, {});
     const auto isDue = [&](const std::string& text) {
         const auto known = before.find(text);
-        const auto since = printedLines.waiting[text] = known != before.end() ? known->second : m_clock;
+        const auto since = printedLines.waiting[text] =
+            known != before.end() ? known->second : m_clock;
         return (isSettled(since)
                 || (isNew && !episode.symptoms.empty() && episode.consequences.empty()))
             && printedLines.printed.insert(text).second;
     };
     // In a log, the title names the winner, which is news at once.
     const bool isUrgent = episode.kind == explain::episodes::EpisodeKind::Election
-        && trace::capabilitiesOf(trace.about()).readsLines && !printedLines.printed.contains(formatter.title);
+        && trace::capabilitiesOf(trace.about()).readsLines
+        && !printedLines.printed.contains(formatter.title);
     const bool hasNewTitle = isDue(formatter.title) || isNew || isUrgent;
     std::vector<std::string> lines;
     std::ranges::copy_if(formatter.lines, std::back_inserter(lines), isDue);
@@ -104,7 +107,8 @@ void EpisodeFeed::printEpisode(const explain::episodes::Episode& episode, const 
     }
 }
 
-void EpisodeFeed::printCurrentState(const explain::episodes::EpisodeLog& episodeLog, const trace::Trace& trace)
+void EpisodeFeed::printCurrentState(const explain::episodes::EpisodeLog& episodeLog,
+                                    const trace::Trace& trace)
 {
     // Figures grow all the time. An outage is news again after 5 s, and whenever that doubles.
     auto steady = episodeLog;
@@ -132,8 +136,8 @@ void EpisodeFeed::printCurrentState(const explain::episodes::EpisodeLog& episode
     m_newest.clear();
     const auto time = feedTime(trace, episodeLog.now);
     if (m_asJson) {
-        m_out << boost::json::serialize(
-            boost::json::object{{"time", time}, {"present", currentStateJson(episodeLog, trace.about())}})
+        m_out << boost::json::serialize(boost::json::object{
+            {"time", time}, {"present", currentStateJson(episodeLog, trace.about())}})
               << '\n';
     } else if (!sentences.empty()) {
         m_out << fmt::format("{:>9}  Now: {}\n", shortFeedTime(time), fmt::join(sentences, " "));

@@ -23,7 +23,8 @@ public:
     }
 
     /// clock: any that goes on in real time. isLast: print what is left, settled or not.
-    void printUpdates(const explain::episodes::EpisodeLog&, const trace::Trace&, Duration clock, bool isLast);
+    void printUpdates(const explain::episodes::EpisodeLog&, const trace::Trace&, Duration clock,
+                      bool isLast);
 
 private:
     struct PrintedLines
@@ -32,8 +33,8 @@ private:
         std::map<std::string, Duration> waiting{}; ///< since when a text has been the same
     };
 
-    void printEpisode(const explain::episodes::Episode&, const trace::Trace&, const std::string& key,
-                     PrintedLines&);
+    void printEpisode(const explain::episodes::Episode&, const trace::Trace&,
+                      const std::string& key, PrintedLines&);
     void printCurrentState(const explain::episodes::EpisodeLog&, const trace::Trace&);
     [[nodiscard]] bool isSettled(Duration since) const;
 

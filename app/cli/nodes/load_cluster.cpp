@@ -36,7 +36,7 @@ using real::cluster::LoadResult;
 
 /// Options with the same meaning as in a scenario's load line.
 constexpr std::array loadOptionNames{"clients",  "loop", "rate",         "arrivals", "think",
-                           "duration", "mix",  "distribution", "keys",     "length"};
+                                     "duration", "mix",  "distribution", "keys",     "length"};
 
 /// Only requests about keys and values can be written to a history.
 void checkHasHistory(const node::Workload& workload, const std::string& protocol)
@@ -150,8 +150,8 @@ void print(const LoadSettings& settings, const LoadResult& result,
     std::cout << fmt::format(
         "  {} {} in {}: {:.0f}/s; {}{} refused, {} with unknown outcome; {} timed out\n",
         result.done, result.failed == 0 ? "succeeded" : "completed",
-        trace::durationText(result.elapsed), result.perSecond(), parts, result.refused, result.unknown,
-        language::counted(result.timedOutAttempts, "attempt"));
+        trace::durationText(result.elapsed), result.perSecond(), parts, result.refused,
+        result.unknown, language::counted(result.timedOutAttempts, "attempt"));
     if (!result.firstRefusal.empty()) {
         std::cout << "  first refusal: " << result.firstRefusal << '\n';
     }
@@ -184,10 +184,15 @@ void recordInitialValues(boost::asio::io_context& context, const real::cluster::
 LoadResult perform(boost::asio::io_context& context, real::cluster::ClusterClient& cluster,
                    const LoadPlan& plan, real::cluster::LoadHistory* history)
 {
-    const auto load = required(real::cluster::LoadGenerator::prepare(context.get_executor(), cluster, plan));
+    const auto load =
+        required(real::cluster::LoadGenerator::prepare(context.get_executor(), cluster, plan));
     if (history != nullptr) {
-        load->onBegun = [&](const real::cluster::LoadOperation& each) { history->recordInvocation(each); };
-        load->onEnded = [&](const real::cluster::LoadOperation& each) { history->recordCompletion(each); };
+        load->onBegun = [&](const real::cluster::LoadOperation& each) {
+            history->recordInvocation(each);
+        };
+        load->onEnded = [&](const real::cluster::LoadOperation& each) {
+            history->recordCompletion(each);
+        };
     }
     boost::asio::signal_set interrupts(context, SIGINT, SIGTERM);
     interrupts.async_wait([&](const boost::system::error_code& error, int) {

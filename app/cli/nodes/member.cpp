@@ -45,8 +45,8 @@ real::cluster::MemberAddress newAddresses(const std::string& text, bool hasTls)
 class MemberChange
 {
 public:
-    MemberChange(OperatorConnection& link, const node::Protocol& protocol, std::filesystem::path root,
-                 Duration wait)
+    MemberChange(OperatorConnection& link, const node::Protocol& protocol,
+                 std::filesystem::path root, Duration wait)
         : m_link(link)
         , m_protocol(protocol)
         , m_root(std::move(root))
@@ -167,9 +167,9 @@ private:
         auto& admin = m_link.admin();
         for (const auto& member : m_link.health().members) {
             if (member.whyDown.empty() && member.votes && member.name != except) {
-                const auto answers =
-                    admin.sendToAll({admin.controlAddressOf(member.name)},
-                              real::cluster::ChangeRoster{1, roster}, std::chrono::seconds(30));
+                const auto answers = admin.sendToAll({admin.controlAddressOf(member.name)},
+                                                     real::cluster::ChangeRoster{1, roster},
+                                                     std::chrono::seconds(30));
                 if (const auto& why = answers.front().whyNot; !why.empty()) {
                     refuse(member.name + " did not apply the membership change: " + why);
                 }

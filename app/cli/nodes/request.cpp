@@ -37,8 +37,8 @@ std::string joined(const std::vector<std::string>& words)
     return text;
 }
 
-int print(const real::cluster::OperationResult& answered, Duration took, const describe::NodeNames& names,
-          bool asJson)
+int print(const real::cluster::OperationResult& answered, Duration took,
+          const describe::NodeNames& names, bool asJson)
 {
     const auto by = answered.by ? names.name(answered.by) : std::string();
     const auto value = answered.body ? answered.body->describe() : describe::Value();

@@ -25,9 +25,9 @@ namespace {
 Result<describe::Value> stateOfMember(OperatorConnection& link, const node::Card& card,
                                       const real::cluster::MemberAddress& member)
 {
-    const auto answers = link.admin().sendToAll({link.admin().controlAddressOf(member.name)},
-                                          real::cluster::Inspect{1, real::cluster::Topic::State},
-                                          std::chrono::minutes(5));
+    const auto answers = link.admin().sendToAll(
+        {link.admin().controlAddressOf(member.name)},
+        real::cluster::Inspect{1, real::cluster::Topic::State}, std::chrono::minutes(5));
     const auto& answer = answers.front();
     if (!answer.whyNot.empty()) {
         return fail(member.name + " did not send its state: " + answer.whyNot);
@@ -77,8 +77,8 @@ std::string followerAt(OperatorConnection& link, std::int64_t index)
 /// A state with all writes that the answering node has applied. A node of 0.4 pauses while it
 /// encodes its state, and a leader that pauses is replaced. So the state comes from a follower if
 /// possible.
-Result<describe::Value> stateAfterRead(OperatorConnection& link, const node::Card& card, NodeId answerer,
-                                       std::string& source)
+Result<describe::Value> stateAfterRead(OperatorConnection& link, const node::Card& card,
+                                       NodeId answerer, std::string& source)
 {
     const auto members = link.admin().fullestResponse().welcome.members;
     const auto leader = std::ranges::find(members, answerer, &real::cluster::MemberAddress::id);
@@ -109,7 +109,7 @@ struct FetchedSnapshot
 
 /// unsuited: the error if the state has no keys.
 FetchedSnapshot storeIn(const describe::Value& state, const real::cluster::ClusterHealth& health,
-                  std::string source, const std::string& unsuited)
+                        std::string source, const std::string& unsuited)
 {
     const auto* entries = state.findPath("store.entries");
     if (entries == nullptr) {

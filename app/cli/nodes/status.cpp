@@ -148,8 +148,8 @@ void watchHealth(OperatorConnection& link, bool asJson)
         if (asJson) {
             std::cout << boost::json::serialize(healthJson(health)) << '\n';
         } else {
-            PrintableOutput::writeControlSequence(std::cout,
-                                     ::isatty(STDOUT_FILENO) != 0 ? "\x1B[H\x1B[J" : "\n");
+            PrintableOutput::writeControlSequence(
+                std::cout, ::isatty(STDOUT_FILENO) != 0 ? "\x1B[H\x1B[J" : "\n");
             printHealth(health);
         }
         std::cout.flush();
@@ -160,9 +160,10 @@ void watchHealth(OperatorConnection& link, bool asJson)
 OperatorConnection linkToOnlyCluster(const Options& given)
 {
     return {given,
-            given.requireSingle("words",
-                       "expected one cluster: an operator's or observer's cluster.toml, or the "
-                       "address of a control port")};
+            given.requireSingle(
+                "words",
+                "expected one cluster: an operator's or observer's cluster.toml, or the "
+                "address of a control port")};
 }
 
 } // namespace

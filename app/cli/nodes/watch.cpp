@@ -107,10 +107,9 @@ std::string limitsOfWatch(const session::FollowStatus& following)
     using Kind = session::FollowStatus::Kind;
     const auto size = [](std::uint64_t bytes) { return bytesText(static_cast<double>(bytes)); };
     if (following.kind == Kind::PollsOnly) {
-        return (following.bytes == 0
-                    ? "the steps of a node cannot be replayed"
-                    : fmt::format("the nodes hold {}, more than {}", size(following.bytes),
-                                  size(following.maxBytes)))
+        return (following.bytes == 0 ? "the steps of a node cannot be replayed"
+                                     : fmt::format("the nodes hold {}, more than {}",
+                                                   size(following.bytes), size(following.maxBytes)))
             + ", so only the nodes' status is polled: messages and checks are not available";
     }
     if (following.kind == Kind::PollsFirst) {
@@ -148,7 +147,8 @@ Result<void> printEpisodes(session::Session& watched, Duration lasts, const Opti
         if (!snapshot.branches.empty() && snapshot.branch().events > 0
             && (!followsLogs || !snapshot.branch().trace->about().members.empty())) {
             while (!reader.read(snapshot.branch())) { }
-            feed.printUpdates(reader.episodeLog(), *snapshot.branch().trace, Clock::now() - begun, isLast);
+            feed.printUpdates(reader.episodeLog(), *snapshot.branch().trace, Clock::now() - begun,
+                              isLast);
         }
         if (stopped || (hasEnded && !snapshot.problem.empty())) {
             return fail(stopped ? snapshot.status.detail : snapshot.problem);
@@ -179,7 +179,8 @@ int watchCluster(const Arguments& arguments)
         "only",
         "poll only the given addresses, and not the other members that a real system reports");
     addFollowOptions(given);
-    given.addUnabbreviated()("record", text(), "on exit, write the retained events to a .lightcone file");
+    given.addUnabbreviated()("record", text(),
+                             "on exit, write the retained events to a .lightcone file");
     given.addPositionalList("words");
     given.parse(arguments);
     const auto where = given.list("words");

@@ -63,7 +63,8 @@ const char* wordOfTarget(real::programs::TargetOutcome::Status is)
 /// Returns the outcome as users read it. wordOfTarget() is the JSON value.
 const char* targetLabel(real::programs::TargetOutcome::Status is)
 {
-    return is == real::programs::TargetOutcome::Status::NotChecked ? "not checked" : wordOfTarget(is);
+    return is == real::programs::TargetOutcome::Status::NotChecked ? "not checked"
+                                                                   : wordOfTarget(is);
 }
 
 } // namespace

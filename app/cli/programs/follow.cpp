@@ -45,14 +45,12 @@ void printValueTree(const real::programs::ValueTree& tree)
     if (tree.lost.size() > 1 && tree.ofCounter) {
         std::cout << fmt::format("This is finding {} of {}; --value selects another.\n",
                                  tree.subject, tree.lost.size());
-    } else if (!tree.ofCounter && tree.lost != std::vector{tree.subject}
-               && !tree.lost.empty()) {
+    } else if (!tree.ofCounter && tree.lost != std::vector{tree.subject} && !tree.lost.empty()) {
         const std::span listed(tree.lost.data(), std::min(tree.lost.size(), maxListed));
-        std::cout << fmt::format("Values missing on some nodes: {}{}; --value selects one.\n",
-                                 fmt::join(listed, ", "),
-                                 tree.lost.size() > maxListed
-                                     ? fmt::format(" and {} more", tree.lost.size() - maxListed)
-                                     : "");
+        std::cout << fmt::format(
+            "Values missing on some nodes: {}{}; --value selects one.\n", fmt::join(listed, ", "),
+            tree.lost.size() > maxListed ? fmt::format(" and {} more", tree.lost.size() - maxListed)
+                                         : "");
     }
 }
 
@@ -91,9 +89,9 @@ int followValue(const Arguments& arguments)
     given.parse(arguments);
     const auto recording = loadRunArgument(given);
     const auto& trace = *recording.trace;
-    const auto story = required(
-        real::programs::followValue(trace, EventId(trace.size()), given.find<std::int64_t>("value")),
-        given.list("file").front());
+    const auto story = required(real::programs::followValue(trace, EventId(trace.size()),
+                                                            given.find<std::int64_t>("value")),
+                                given.list("file").front());
     if (given.has("json")) {
         std::cout << prettyJson(jsonOfValueTree(story));
     } else {

@@ -119,7 +119,8 @@ void readPeriodicFaults(const Options& given, real::programs::ProgramSettings& s
         const auto text = given.get<std::string>(name);
         auto fault = kind == Kind::Partition
             ? real::programs::readPartition(text, settings.nodes, settings.workloadSettings.names)
-            : real::programs::readNodeFault(kind, text, settings.nodes, settings.workloadSettings.names);
+            : real::programs::readNodeFault(kind, text, settings.nodes,
+                                            settings.workloadSettings.names);
         if (!fault) {
             refuse(std::string("--") + name + ": " + fault.error().message);
         }
@@ -187,8 +188,8 @@ void printFigures(const real::programs::ProgramRunResult& run)
     std::cout << fmt::format("  {:.2f} messages per operation ({:.2f} including client messages)\n"
                              "  availability {}: {} of {}\n",
                              figures.messagesPerOperation(), figures.allMessagesPerOperation(),
-                             real::programs::percentageText(figures.availability()), figures.succeeded,
-                             language::counted(figures.operations, "operation"));
+                             real::programs::percentageText(figures.availability()),
+                             figures.succeeded, language::counted(figures.operations, "operation"));
     if (const auto& stable = figures.stable) {
         std::cout << fmt::format(
             "  stable latencies in ms: min {}, median {}, p95 {}, p99 {}, max {}\n", stable->min,
@@ -222,11 +223,10 @@ void print(const real::programs::ProgramSettings& settings, const ReportedRun& r
     const auto& run = *reported.run;
     const auto& violations = run.verdict.violations;
     std::cout << fmt::format("{}: {} with {}: {}\n",
-                             isUnknown(run, reporting) ? "UNKNOWN"
-                                 : !run.passed()         ? "FAILED"
-                                 : run.counts.sent == 0
-                                 ? "not checked, because no request was sent"
-                                 : "passed",
+                             isUnknown(run, reporting)  ? "UNKNOWN"
+                                 : !run.passed()        ? "FAILED"
+                                 : run.counts.sent == 0 ? "not checked, because no request was sent"
+                                                        : "passed",
                              settings.workload->name, language::counted(settings.nodes, "node"),
                              settings.program.text());
     if (!run.problem.empty()) {
@@ -267,8 +267,8 @@ void print(const real::programs::ProgramSettings& settings, const ReportedRun& r
     }
 }
 
-boost::json::object toJson(const real::programs::ProgramSettings& settings, const ReportedRun& reported,
-                           const ReportOptions& reporting = {})
+boost::json::object toJson(const real::programs::ProgramSettings& settings,
+                           const ReportedRun& reported, const ReportOptions& reporting = {})
 {
     const auto& run = *reported.run;
     auto remarks = jsonOfRemarks(run.remarks);
@@ -311,15 +311,16 @@ boost::json::object toJson(const real::programs::ProgramSettings& settings, cons
 
 /// Runs the programs, and writes the recording if one is wanted.
 ReportedRun runPrograms(const real::programs::ProgramSettings& settings,
-                     const std::optional<std::string>& record,
-                     const real::programs::LineListener& listener = {})
+                        const std::optional<std::string>& record,
+                        const real::programs::LineListener& listener = {})
 {
     const InterruptGuard caught;
     Progress progress;
     progress.cancelled = &wasInterrupted;
-    const auto repeated = settings.repeats > 1 ? std::optional(real::programs::repeatRun(
-                              std::make_shared<const real::programs::ProgramSettings>(settings), progress))
-                                               : std::nullopt;
+    const auto repeated = settings.repeats > 1
+        ? std::optional(real::programs::repeatRun(
+            std::make_shared<const real::programs::ProgramSettings>(settings), progress))
+        : std::nullopt;
     auto run = repeated ? repeated->worst->result
                         : real::programs::run(settings, progress.cancelled, listener);
     const auto saved = record
@@ -352,7 +353,7 @@ void checkOutputs(const real::programs::ProgramSettings& settings, const Options
 }
 
 ReportedRun reportRun(const real::programs::ProgramSettings& settings, const Options& given,
-                   const ReportOptions& reporting)
+                      const ReportOptions& reporting)
 {
     auto reported = runPrograms(settings, reporting.record, listenerOf(given));
     const auto& run = reported.run;

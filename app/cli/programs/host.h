@@ -33,7 +33,8 @@ void checkOutputs(const real::programs::ProgramSettings&, const Options& given,
                   const std::optional<std::string>& record);
 
 /// Runs the programs and prints the report, as --shrink, --json and the log flags ask.
-ReportedRun reportRun(const real::programs::ProgramSettings&, const Options& given, const ReportOptions&);
+ReportedRun reportRun(const real::programs::ProgramSettings&, const Options& given,
+                      const ReportOptions&);
 
 /// Both, with the file of --record. Returns the exit status.
 int runAndReport(const real::programs::ProgramSettings&, const Options& given);

@@ -45,8 +45,8 @@ void readMaelstromOptions(const Options&, real::programs::ProgramSettings&);
 void readLatencyDistribution(const Options&, real::programs::ProgramSettings&);
 
 /// Applies a setting of a cluster line. The error names the option.
-void applyOption(real::programs::ProgramSettings&, const std::string& option, const std::string& setting,
-                 const std::string& value);
+void applyOption(real::programs::ProgramSettings&, const std::string& option,
+                 const std::string& setting, const std::string& value);
 
 /// Adds the unit to a plain number.
 std::string withUnit(const std::string& value, std::string_view unit);

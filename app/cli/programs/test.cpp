@@ -218,7 +218,7 @@ int testOnce(const Options& given, const real::programs::ProgramSettings& settin
     }
     const auto& run = reported.run;
     return !run || !run->problem.empty()  ? testBroke
-        : !run->passed()                    ? exitFailed
+        : !run->passed()                  ? exitFailed
         : !run->verdict.undecided.empty() ? testUndecided
                                           : exitSuccess;
 }

@@ -67,14 +67,15 @@ std::string resultOf(const TaskGrade& grade)
 {
     return grade.outcome == TaskGrade::Outcome::Solved       ? "solved"
         : grade.outcome == TaskGrade::Outcome::SolutionShown ? "solution shown"
-                                                   : "not solved";
+                                                             : "not solved";
 }
 
 /// The grades of one lesson in each format.
 class GradeReport
 {
 public:
-    GradeReport(const scenario::parser::Plan& lesson, const scenario::parser::ScenarioTranslation& narration)
+    GradeReport(const scenario::parser::Plan& lesson,
+                const scenario::parser::ScenarioTranslation& narration)
         : m_lesson(lesson)
         , m_tasks(lesson.scenario.exercises.tasks)
         , m_narration(narration)
@@ -197,10 +198,11 @@ private:
 
     [[nodiscard]] Arguments cellsOf(const lessons::Grades& grades) const
     {
-        Arguments cells{
-            std::to_string(std::ranges::count(grades.tasks, TaskGrade::Outcome::Solved, &TaskGrade::outcome)),
-            std::to_string(std::ranges::count_if(
-                grades.answers, [](const auto& each) { return each.isRight.value_or(false); }))};
+        Arguments cells{std::to_string(std::ranges::count(grades.tasks, TaskGrade::Outcome::Solved,
+                                                          &TaskGrade::outcome)),
+                        std::to_string(std::ranges::count_if(grades.answers, [](const auto& each) {
+                            return each.isRight.value_or(false);
+                        }))};
         for (const auto& grade : grades.tasks) {
             cells.insert(cells.end(), {resultOf(grade), reasonOf(grade)});
         }
@@ -230,7 +232,9 @@ int statusOfGrades(const Result<lessons::Grades>& grades)
     if (!grades) {
         return reportError("lesson", grades.error());
     }
-    const auto isSolved = [](const TaskGrade& each) { return each.outcome == TaskGrade::Outcome::Solved; };
+    const auto isSolved = [](const TaskGrade& each) {
+        return each.outcome == TaskGrade::Outcome::Solved;
+    };
     return std::ranges::all_of(grades->tasks, isSolved) ? exitSuccess : exitFailed;
 }
 
@@ -244,8 +248,8 @@ void warnOfTypos(const scenario::parser::Plan& plan)
     }
 }
 
-int gradeSessions(const scenario::parser::PlanPtr& lesson, const Arguments& paths, const Options& given,
-                  const scenario::parser::ScenarioTranslation& narration)
+int gradeSessions(const scenario::parser::PlanPtr& lesson, const Arguments& paths,
+                  const Options& given, const scenario::parser::ScenarioTranslation& narration)
 {
     if (lesson->scenario.exercises.tasks.empty() && lessons::questionsOf(*lesson).empty()) {
         refuse("expected a comment '# task: …' or a question for --session", lesson->scenario.file);
@@ -257,10 +261,11 @@ int gradeSessions(const scenario::parser::PlanPtr& lesson, const Arguments& path
     int status = exitSuccess;
     for (const auto& file : files) {
         const auto text = session::scenarioTextOf(file);
-        graded.push_back({file,
-                          text ? lessons::grade(lesson, *text, file,
-                                                ProgressLine(describe::printableLine(file)).progress())
-                               : text.error()});
+        graded.push_back(
+            {file,
+             text ? lessons::grade(lesson, *text, file,
+                                   ProgressLine(describe::printableLine(file)).progress())
+                  : text.error()});
         const auto& grades = graded.back().grades;
         status = std::max(status, statusOfGrades(grades));
         if (grades && !given.has("csv") && !given.has("json")) {

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "app/cli/arguments.h"
-#include "engine/scenario/parser/scenario_translation.h"
 #include "engine/scenario/parser/plan.h"
+#include "engine/scenario/parser/scenario_translation.h"
 
 namespace lightcone::cli {
 

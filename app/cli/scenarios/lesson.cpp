@@ -51,7 +51,8 @@ std::string_view word(ScheduledText::Kind kind)
 
 /// The scenario's texts in another language. A file without a translation is an error here: nobody
 /// would see why the texts are English.
-scenario::parser::ScenarioTranslation narrationOf(const std::string& file, const std::string& language)
+scenario::parser::ScenarioTranslation narrationOf(const std::string& file,
+                                                  const std::string& language)
 {
     if (language.empty() || language == "en") {
         return {};
@@ -163,7 +164,8 @@ int printLesson(const Arguments& arguments)
         diagnostics.insert(diagnostics.end(), more.begin(), more.end());
     }
     for (const auto& diagnostic : diagnostics) {
-        std::cerr << "lightcone-cli: " << Error{diagnostic.text, file, diagnostic.line}.text() << '\n';
+        std::cerr << "lightcone-cli: " << Error{diagnostic.text, file, diagnostic.line}.text()
+                  << '\n';
     }
     return diagnostics.empty() ? exitSuccess : exitFailed;
 }

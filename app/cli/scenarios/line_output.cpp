@@ -26,15 +26,16 @@ std::string_view verdictLabel(analysis::checkers::VerdictStatus status)
 {
     using analysis::checkers::VerdictStatus;
     return status == VerdictStatus::NotChecked ? "not checked"
-        : status == VerdictStatus::Violated     ? "violated"
-                                           : nameOf(status);
+        : status == VerdictStatus::Violated    ? "violated"
+                                               : nameOf(status);
 }
 
 void printLines(const trace::Trace& trace,
                 const std::vector<scenario::interpreter::LineReport>& lines)
 {
     for (const auto& line : lines) {
-        const bool isUnchecked = line.status == scenario::interpreter::LineReport::Status::NotChecked;
+        const bool isUnchecked =
+            line.status == scenario::interpreter::LineReport::Status::NotChecked;
         std::cout << fmt::format("  {:>12}  {:<8} {:<11} {}\n",
                                  line.at ? toText(trace[line.at].at) : "",
                                  line.at ? fmt::format("#{}", line.at.value) : "",

@@ -21,7 +21,8 @@ int replay(const Arguments& arguments)
     given.addPositional("file");
     given.parse(arguments);
     const auto recording = loadRunArgument(given);
-    const auto compared = required(session::replay(recording, ProgressLine("replaying").progress()));
+    const auto compared =
+        required(session::replay(recording, ProgressLine("replaying").progress()));
     const auto& again = compared.replayedTrace;
     const auto& first = compared.firstDifference;
     const bool identical = !first;

@@ -70,7 +70,8 @@ void print(const session::Recording& recording)
             "  {}: {}:{}: {}{}: {} ({}#{} at {})\n", answered ? word(each) : "no response",
             plan.scenario.file, each.line, each.text,
             each.operations == 1 ? "" : fmt::format(", {} operations", each.operations), each.why,
-            answered ? each.responder + ", " : "", each.event.value, instantOf(recording, each.event));
+            answered ? each.responder + ", " : "", each.event.value,
+            instantOf(recording, each.event));
     }
     printRemarks(plan.scenario.file, *recording.trace, runner.warnings());
     for (const auto& each : runner.monitor().checks()) {
@@ -113,7 +114,8 @@ boost::json::object toJson(const session::Recording& recording)
             {"event", each.event.value},
             {"text", each.text},
             {hasFailed ? "failure" : "outcome", word(each)},
-            {"by", each.responder.empty() ? boost::json::value() : boost::json::value(each.responder)},
+            {"by",
+             each.responder.empty() ? boost::json::value() : boost::json::value(each.responder)},
             {"why", each.why},
             {"operations", each.operations}});
     }
@@ -165,7 +167,7 @@ int runOne(const Options& given, const std::string& file, const RunOptions& requ
 RunOptions runOptionsOf(const Options& given)
 {
     RunOptions requested{overridesOf(given), given.find("record"), given.has("json"),
-                      given.has("allow-program")};
+                         given.has("allow-program")};
     if (const auto nodes = given.find("nodes")) {
         requested.overrides.push_back({"nodes", *nodes});
     }
@@ -217,8 +219,9 @@ int run(const Arguments& arguments)
     int status = exitSuccess;
     boost::json::array rows;
     for (const auto& file : files) {
-        status =
-            std::max(status, runReportingErrors("run", [&] { return runOne(given, file, requested, rows); }));
+        status = std::max(status, runReportingErrors("run", [&] {
+                              return runOne(given, file, requested, rows);
+                          }));
     }
     if (requested.json) {
         std::cout << prettyJson(rows);

@@ -22,7 +22,8 @@ std::string newRunOf(const node::Card& card, const Overrides& overrides, Duratio
         scenario::parser::newRunDefaultsFor({.protocol = card.id, .settings = overrides});
     scenario::parser::ClusterLine cluster{.protocol = card.id, .settings = proposal.parameters};
     auto& settings = cluster.settings;
-    settings.insert(settings.end(), proposal.simulationSettings.begin(), proposal.simulationSettings.end());
+    settings.insert(settings.end(), proposal.simulationSettings.begin(),
+                    proposal.simulationSettings.end());
     if (std::ranges::count(settings, "clients", &scenario::parser::Setting::key) == 0) {
         settings.push_back({"clients", std::to_string(proposal.clientsFor(proposal.rate))});
     }
@@ -46,8 +47,9 @@ void checkHasNoEnd(const std::string& text, const std::string& file)
 
 void addScenarioOptions(Options& given)
 {
-    given.addUnabbreviated()("set", options::value<Arguments>(),
-                     "for a scenario: KEY=VALUE, a protocol parameter or a simulation setting")(
+    given.addUnabbreviated()(
+        "set", options::value<Arguments>(),
+        "for a scenario: KEY=VALUE, a protocol parameter or a simulation setting")(
         "seed", options::value<std::uint64_t>(), "for a scenario: override its seed");
 }
 

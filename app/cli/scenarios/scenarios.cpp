@@ -46,8 +46,9 @@ int scenarios(const Arguments& arguments)
                + requested.front() + "'");
     }
     boost::json::array rows;
-    for (const auto& entry :
-         path != paths.end() ? path->lessons : session::loadLibraryWithModules(resources() / "scenarios")) {
+    for (const auto& entry : path != paths.end()
+             ? path->lessons
+             : session::loadLibraryWithModules(resources() / "scenarios")) {
         if (ofProtocol && entry.protocol != requested.front()) {
             continue;
         }

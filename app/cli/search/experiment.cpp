@@ -151,7 +151,7 @@ void runExperimentShard(ExperimentResults& results, const Options& given)
     const auto slash = part.find('/');
     const auto shard = countIn(part.substr(0, slash)).value_or(0);
     const search::experiment::ExecutionOptions work{given.get<unsigned>("threads"), shard - 1,
-                                        countIn(part.substr(slash + 1)).value_or(0)};
+                                                    countIn(part.substr(slash + 1)).value_or(0)};
     if (slash == std::string::npos || shard == 0 || shard > work.shards) {
         refuse("--shard: expected K/N with K from 1 to N, such as 2/8");
     }
@@ -161,8 +161,8 @@ void runExperimentShard(ExperimentResults& results, const Options& given)
     setGuardedThreadCount(work.threads != 0 ? work.threads : processorCount());
     const InterruptGuard interrupts(InterruptGuard::SecondSignal::EndsProgram);
     const ProgressLine shown(results.experiment.design.file);
-    required(
-        runMissing(results.experiment, results.samples, work, {shown.progress().report, wasInterrupted}));
+    required(runMissing(results.experiment, results.samples, work,
+                        {shown.progress().report, wasInterrupted}));
     results.outcome =
         outcomeOf(results.experiment, results.samples,
                   work.shards > 1 || wasInterrupted() ? search::experiment::CompareCases::NotYet
@@ -228,8 +228,8 @@ void printExperimentResults(const ExperimentResults& results)
     printTable(reported.table);
     print("\n"
           + (outcome.hasVerdict ? reported.result
-                              : fmt::format("{} of {} completed: no conclusion.", outcome.done,
-                                            language::counted(outcome.requested, "run"))));
+                                : fmt::format("{} of {} completed: no conclusion.", outcome.done,
+                                              language::counted(outcome.requested, "run"))));
     std::ranges::for_each(reported.remarks, print);
     print(reported.method);
     print(reported.assumptions);
@@ -246,14 +246,16 @@ int exitStatusOfResults(const ExperimentResults& results, const Options& given)
     const auto& design = results.experiment.design;
     for (std::size_t i = 0; i < outcome.expectationsMet.size(); ++i) {
         if (const auto& line = design.expectations[i]; !outcome.expectationsMet[i]) {
-            given.warn(Error{"'" + line.text + "' does not hold: " + measuredValueText(results, line, {}),
-                             design.file, design.file.empty() ? 0 : line.location.line}
-                           .text());
+            given.warn(
+                Error{"'" + line.text + "' does not hold: " + measuredValueText(results, line, {}),
+                      design.file, design.file.empty() ? 0 : line.location.line}
+                    .text());
         }
     }
-    return outcome.failedRuns > 0 || std::ranges::count(outcome.expectationsMet, false) > 0 ? exitFailed
-        : wasInterrupted() || (outcome.hasVerdict && !outcome.best)            ? exitUndecided
-                                                                             : exitSuccess;
+    return outcome.failedRuns > 0 || std::ranges::count(outcome.expectationsMet, false) > 0
+        ? exitFailed
+        : wasInterrupted() || (outcome.hasVerdict && !outcome.best) ? exitUndecided
+                                                                    : exitSuccess;
 }
 
 /// `--measure p99,throughput` makes one experiment for each.
@@ -303,7 +305,8 @@ int runExperiment(const Arguments& arguments)
         refuseIfOutputIsInput(*path, "-o", given.list("experiment"));
         output = required(OutputFile::open(*path));
     }
-    auto study = given.has("merge") ? mergedResults(given) : ExperimentResults{experimentOf(given, measure)};
+    auto study =
+        given.has("merge") ? mergedResults(given) : ExperimentResults{experimentOf(given, measure)};
     const auto requested = given.find("scenario-of");
     if (!given.has("merge") && requested.value_or("worst") == "worst") {
         runExperimentShard(study, given);

@@ -215,8 +215,9 @@ std::string headlineOf(const search::find::Counterexample& finding)
     if (violation.isInvariant) {
         return fmt::format("violated: {}: {}", violation.what, violation.details);
     }
-    return fmt::format("found: '{}' fails at {}{}", violation.what, toText(violation.at),
-                       violation.anomaly() == search::find::Anomaly::None ? "" : ": " + violation.details);
+    return fmt::format(
+        "found: '{}' fails at {}{}", violation.what, toText(violation.at),
+        violation.anomaly() == search::find::Anomaly::None ? "" : ": " + violation.details);
 }
 
 void print(const Findings& findings, const std::vector<std::string>& files)
@@ -274,7 +275,7 @@ boost::json::object toJson(const std::string& file, const std::string& protocol,
         list.push_back(boost::json::object{
             {"broken",
              finding.violation.isInvariant ? boost::json::value(finding.violation.what)
-                                        : boost::json::value()},
+                                           : boost::json::value()},
             {"text", headlineOf(finding)},
             {"what", finding.violation.what},
             {"at", finding.violation.at.time_since_epoch().count()},
@@ -340,7 +341,8 @@ Findings shrunk(const SearchedRun& subject, const Progress& work,
 {
     auto lesson = subject.plan ? search::find::shrink(subject.plan, work) : fail({});
     if (!lesson && subject.trace) {
-        lesson = search::find::reproduceInSimulation(subject.trace, EventId(subject.trace->size()), work);
+        lesson = search::find::reproduceInSimulation(subject.trace, EventId(subject.trace->size()),
+                                                     work);
     }
     const auto small = required(std::move(lesson));
     const search::find::Counterexample finding{small.violation, small.scenario};

@@ -76,9 +76,9 @@ int mergeFindings(const std::vector<std::string>& files, bool asJson)
     }
     if (asJson) {
         std::cout << prettyJson(boost::json::object{{"found", list},
-                                                  {"jobs", files.size()},
-                                                  {"runs", campaign.runs},
-                                                  {"steps", campaign.steps}});
+                                                    {"jobs", files.size()},
+                                                    {"runs", campaign.runs},
+                                                    {"steps", campaign.steps}});
     } else {
         std::cout << text
                   << fmt::format("{} found: {}, {}, {}\n", list.size(),

@@ -81,7 +81,8 @@ Result<void> writeShrunk(const real::programs::ShrinkResult& shrunk, const std::
     return real::support::hosting::save(*run.states, EventId(run.trace->size()), recording);
 }
 
-void printSeeds(const real::programs::SeedSearchResult& seeds, bool keepsSeed, const std::string& output)
+void printSeeds(const real::programs::SeedSearchResult& seeds, bool keepsSeed,
+                const std::string& output)
 {
     if (!seeds.found) {
         std::cout << fmt::format("nothing found: {} tried\nsuch a run may still exist\n",
@@ -132,7 +133,8 @@ void printShrunk(const real::programs::ShrinkResult& shrunk, const std::string& 
     }
 }
 
-boost::json::object jsonOfShrunk(const real::programs::ShrinkResult& shrunk, const std::string& file)
+boost::json::object jsonOfShrunk(const real::programs::ShrinkResult& shrunk,
+                                 const std::string& file)
 {
     const auto recording = recordingOf(shrunk, file);
     return {{"broken", shrunk.rule},
@@ -148,9 +150,9 @@ boost::json::object jsonOfShrunk(const real::programs::ShrinkResult& shrunk, con
             {"scenario", shrunk.scenario}};
 }
 
-Result<std::optional<real::programs::ShrinkResult>> shrinkInto(const std::string& file,
-                                                         const real::programs::ProgramSettings& settings,
-                                                         const real::programs::ProgramRunResult& run)
+Result<std::optional<real::programs::ShrinkResult>>
+shrinkInto(const std::string& file, const real::programs::ProgramSettings& settings,
+           const real::programs::ProgramRunResult& run)
 {
     if (!real::programs::hasViolation(*run.trace)) {
         return std::optional<real::programs::ShrinkResult>();
@@ -194,10 +196,10 @@ int findInPrograms(scenario::parser::Scenario scenario, const Options& given)
             list.back().as_object()["seed"] = seeds.seed;
         }
         std::cout << prettyJson(boost::json::object{{"scenario", file},
-                                                  {"protocol", "program"},
-                                                  {"found", std::move(list)},
-                                                  {"runs", seeds.tried},
-                                                  {"failed", seeds.failed}});
+                                                    {"protocol", "program"},
+                                                    {"found", std::move(list)},
+                                                    {"runs", seeds.tried},
+                                                    {"failed", seeds.failed}});
     } else {
         printSeeds(seeds, options.keepsSeed, output);
     }

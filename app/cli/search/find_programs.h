@@ -16,9 +16,9 @@ int findInPrograms(scenario::parser::Scenario, const Options& given);
 
 /// Shrinks a run that has broken a rule, and writes its scenario to the file, and a failed run of
 /// that beside it. Nothing if the run has broken none.
-Result<std::optional<real::programs::ShrinkResult>> shrinkInto(const std::string& file,
-                                                         const real::programs::ProgramSettings&,
-                                                         const real::programs::ProgramRunResult&);
+Result<std::optional<real::programs::ShrinkResult>>
+shrinkInto(const std::string& file, const real::programs::ProgramSettings&,
+           const real::programs::ProgramRunResult&);
 
 /// Refuses a file that cannot be written, or is part of the program. The error names the option.
 void checkOutput(const std::optional<std::string>& path, const real::support::process::Program&,

@@ -19,10 +19,10 @@ namespace {
 std::string_view verdictStatusOfHistory(const real::systems::RunReport& report)
 {
     const auto status = report.history ? report.history->verdict.status()
-                                         : analysis::checkers::VerdictStatus::NotChecked;
-    return status == analysis::checkers::VerdictStatus::Holds ? "linearizable"
+                                       : analysis::checkers::VerdictStatus::NotChecked;
+    return status == analysis::checkers::VerdictStatus::Holds   ? "linearizable"
         : status == analysis::checkers::VerdictStatus::Violated ? "not linearizable"
-                                                           : nameOf(status);
+                                                                : nameOf(status);
 }
 
 void printRealRun(const scenario::parser::Plan& plan, const real::systems::RunReport& report)
@@ -47,7 +47,8 @@ void printRealRun(const scenario::parser::Plan& plan, const real::systems::RunRe
             "  {}: {} completed, {} refused, {} with unknown outcome\n  the history is {}{}{}{}\n",
             language::counted(counts.sent, "request"), counts.succeeded, counts.refused,
             counts.unknown, isUnchecked ? "not checked" : verdictStatusOfHistory(report),
-            history.text.empty() ? "" : ": ", history.text, eventLocationText(trace, history.event));
+            history.text.empty() ? "" : ": ", history.text,
+            eventLocationText(trace, history.event));
     }
     const auto& traffic = report.traffic;
     std::cout << fmt::format("  {} between nodes, {} lost; {} of {} bytes not decoded\n",

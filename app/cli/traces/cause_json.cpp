@@ -37,7 +37,8 @@ boost::json::value causeJson(const analysis::requests::CausePtr& cause, const tr
     return cause ? causeJson(*cause, about) : nullptr;
 }
 
-boost::json::value causeJson(const analysis::requests::CauseChain& cause, const trace::RunInfo& about)
+boost::json::value causeJson(const analysis::requests::CauseChain& cause,
+                             const trace::RunInfo& about)
 {
     const auto& rows = about.card.pictures.waits;
     auto all = cause.waits;
@@ -56,11 +57,12 @@ boost::json::value causeJson(const analysis::requests::CauseChain& cause, const 
     }
     boost::json::array rootCauses;
     for (const auto& rootCause : cause.rootCauses) {
-        rootCauses.push_back(boost::json::object{{"kind", toText(rootCause.kind)},
-                                                {"node", nodeNameJson(rootCause.node, about)},
-                                                {"peer", nodeNameJson(rootCause.peer, about)},
-                                                {"fault", eventNumberJson(rootCause.fault)},
-                                                {"evidence", eventNumberJson(rootCause.evidence)}});
+        rootCauses.push_back(
+            boost::json::object{{"kind", toText(rootCause.kind)},
+                                {"node", nodeNameJson(rootCause.node, about)},
+                                {"peer", nodeNameJson(rootCause.peer, about)},
+                                {"fault", eventNumberJson(rootCause.fault)},
+                                {"evidence", eventNumberJson(rootCause.evidence)}});
     }
     return boost::json::object{{"text", explain::episodes::causeText(cause, about, {})},
                                {"waits", std::move(waits)},

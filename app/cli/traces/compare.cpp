@@ -124,8 +124,8 @@ void printDivergences(const std::vector<analysis::metrics::Divergence>& all,
         };
         using Kind = analysis::metrics::Divergence::Kind;
         const auto label = found.kind == Kind::FailedCheck ? "check"
-            : found.kind == Kind::Response               ? "response"
-                                                       : kindOf(found);
+            : found.kind == Kind::Response                 ? "response"
+                                                           : kindOf(found);
         std::cout << fmt::format("\n  the first {} that differs:\n    left   {}\n    right  {}\n",
                                  label, line(0), line(1));
     }
@@ -295,7 +295,8 @@ boost::json::object episodePairsJson(const RunComparison& comparison)
     return lists;
 }
 
-boost::json::object toJson(const ComparedRun& left, const ComparedRun& right, const RunComparison& comparison)
+boost::json::object toJson(const ComparedRun& left, const ComparedRun& right,
+                           const RunComparison& comparison)
 {
     const auto& aligned = comparison.aligned;
     boost::json::array rows;

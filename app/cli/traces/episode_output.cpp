@@ -112,19 +112,22 @@ boost::json::object episodeJson(const explain::episodes::Episode& episode,
             {"consequences", std::move(consequences)}};
 }
 
-boost::json::object currentStateJson(const explain::episodes::EpisodeLog& episodeLog, const trace::RunInfo& about)
+boost::json::object currentStateJson(const explain::episodes::EpisodeLog& episodeLog,
+                                     const trace::RunInfo& about)
 {
     const auto& present = episodeLog.status;
-    return {{"lines", boost::json::value_from(explain::episodes::formatClusterStatus(episodeLog, about, {}))},
-            {"leaders", nodeNamesJson(present.leaders, about)},
-            {"service", explain::episodes::toText(present.service)},
-            {"conditions", real::cluster::conditionsJson(present.symptoms)},
-            {"down", nodeNamesJson(present.down, about)},
-            {"paused", nodeNamesJson(present.paused, about)},
-            {"silent", nodeNamesJson(present.silent, about)},
-            {"unseen", nodeNamesJson(present.unseen, about)},
-            {"removed", nodeNamesJson(present.removed, about)},
-            {"cutOff", nodeNamesJson(present.cutOff, about)}};
+    return {
+        {"lines",
+         boost::json::value_from(explain::episodes::formatClusterStatus(episodeLog, about, {}))},
+        {"leaders", nodeNamesJson(present.leaders, about)},
+        {"service", explain::episodes::toText(present.service)},
+        {"conditions", real::cluster::conditionsJson(present.symptoms)},
+        {"down", nodeNamesJson(present.down, about)},
+        {"paused", nodeNamesJson(present.paused, about)},
+        {"silent", nodeNamesJson(present.silent, about)},
+        {"unseen", nodeNamesJson(present.unseen, about)},
+        {"removed", nodeNamesJson(present.removed, about)},
+        {"cutOff", nodeNamesJson(present.cutOff, about)}};
 }
 
 } // namespace lightcone::cli

@@ -12,8 +12,8 @@
 #include "engine/analysis/requests/requests.h"
 #include "engine/describe/printable.h"
 #include "engine/explain/episodes/episode_finder.h"
-#include "engine/explain/episodes/request/request_explanation.h"
 #include "engine/explain/episodes/episode_text.h"
+#include "engine/explain/episodes/request/request_explanation.h"
 #include "engine/session/runner/runner.h"
 
 #include <fmt/format.h>
@@ -27,8 +27,9 @@ namespace {
 using CostTableLookup = std::function<std::optional<explain::incidents::CostTable>(
     const explain::incidents::Incident&)>;
 
-void printEpisodeLog(const explain::episodes::EpisodeLog& episodeLog, const explain::incidents::RunOutline& outline,
-                const CostTableLookup& tableOf, const trace::RunInfo& about, bool isUnfolded)
+void printEpisodeLog(const explain::episodes::EpisodeLog& episodeLog,
+                     const explain::incidents::RunOutline& outline, const CostTableLookup& tableOf,
+                     const trace::RunInfo& about, bool isUnfolded)
 {
     bool needsGap = false;
     for (const auto& entry : outline.entries) {
@@ -50,9 +51,10 @@ void printEpisodeLog(const explain::episodes::EpisodeLog& episodeLog, const expl
     }
 }
 
-boost::json::object episodeLogJson(const std::string& file, const explain::episodes::EpisodeLog& episodeLog,
-                              const explain::incidents::RunOutline& outline, const CostTableLookup& tableOf,
-                              const trace::RunInfo& about)
+boost::json::object episodeLogJson(const std::string& file,
+                                   const explain::episodes::EpisodeLog& episodeLog,
+                                   const explain::incidents::RunOutline& outline,
+                                   const CostTableLookup& tableOf, const trace::RunInfo& about)
 {
     boost::json::array reported;
     for (const auto& entry : outline.entries) {
@@ -80,8 +82,8 @@ boost::json::object episodeLogJson(const std::string& file, const explain::episo
 }
 
 boost::json::object requestExplanationJson(const explain::episodes::RequestExplanation& story,
-                                     const explain::episodes::RequestText& formatter,
-                                     const trace::RunInfo& about)
+                                           const explain::episodes::RequestText& formatter,
+                                           const trace::RunInfo& about)
 {
     boost::json::array stages;
     for (std::size_t i = 0; i < story.segmentGroups.size(); ++i) {
@@ -109,8 +111,8 @@ boost::json::object requestExplanationJson(const explain::episodes::RequestExpla
             {"events", eventNumbersJson(story.shown.events)}};
 }
 
-void printRequestExplanation(const explain::episodes::RequestExplanation& story, const trace::Trace& trace,
-                       bool asJson)
+void printRequestExplanation(const explain::episodes::RequestExplanation& story,
+                             const trace::Trace& trace, bool asJson)
 {
     using Row = render::SequenceDiagram::Row;
     const auto& about = trace.about();
@@ -127,12 +129,12 @@ void printRequestExplanation(const explain::episodes::RequestExplanation& story,
             : row.node            ? about.nameOf(row.node) + ": "
                                   : "";
         if (row.kind != Row::Kind::Wait) {
-            lines.push_back(fmt::format("{:>9}  {}{}{}{}", fmt::format("#{}", row.event.value), who,
-                                        textOf(row),
-                                        row.outcome == Row::DeliveryOutcome::Lost           ? " (lost)"
-                                            : row.outcome == Row::DeliveryOutcome::InFlight ? " (in flight)"
-                                                                              : "",
-                                        row.isGuess ? " (inferred)" : ""));
+            lines.push_back(fmt::format(
+                "{:>9}  {}{}{}{}", fmt::format("#{}", row.event.value), who, textOf(row),
+                row.outcome == Row::DeliveryOutcome::Lost           ? " (lost)"
+                    : row.outcome == Row::DeliveryOutcome::InFlight ? " (in flight)"
+                                                                    : "",
+                row.isGuess ? " (inferred)" : ""));
         }
     }
     for (const auto& line : lines) {
@@ -184,8 +186,8 @@ void keepWhatTouches(ExplainedRange range, explain::episodes::EpisodeLog& episod
 /// What `run` says about the lines of a scenario. Lost writes have no line, and are episodes.
 std::vector<scenario::interpreter::RunWarning> remarksOnLines(const session::Recording& recording)
 {
-    auto remarks =
-        recording.run ? recording.run->warnings() : std::vector<scenario::interpreter::RunWarning>();
+    auto remarks = recording.run ? recording.run->warnings()
+                                 : std::vector<scenario::interpreter::RunWarning>();
     std::erase_if(remarks,
                   [](const scenario::interpreter::RunWarning& each) { return each.line == 0; });
     return remarks;
@@ -220,8 +222,9 @@ int explain(const Arguments& arguments)
                 "explain one request: its name (c2#4), the number of its event, or slowest");
     given.add()("all", "print every line of each incident");
     given.add()("no-reruns", "do not rerun a simulation to measure the impact of each fault");
-    given.addUnabbreviated()("from", options::value<std::string>(),
-                     "only incidents and episodes that end at or after this time, such as 2s")(
+    given.addUnabbreviated()(
+        "from", options::value<std::string>(),
+        "only incidents and episodes that end at or after this time, such as 2s")(
         "to", options::value<std::string>(),
         "only incidents and episodes that begin at or before this time");
     addLogOptions(given);
@@ -238,7 +241,7 @@ int explain(const Arguments& arguments)
     if (given.has("request")) {
         const auto name = requestNameOf(given, recording);
         printRequestExplanation(required(explain::episodes::explainRequest(trace, name, last, now)),
-                          *trace, given.has("json"));
+                                *trace, given.has("json"));
         return report.finish(exitStatusOf(recording));
     }
     explain::episodes::EpisodeFinder finder(trace, recording.states);
@@ -252,7 +255,8 @@ int explain(const Arguments& arguments)
             : std::nullopt;
     };
     if (given.has("json")) {
-        auto json = episodeLogJson(given.list("file").front(), story, outline, tableOf, trace->about());
+        auto json =
+            episodeLogJson(given.list("file").front(), story, outline, tableOf, trace->about());
         json["remarks"] = jsonOfRemarks(remarksOnLines(recording));
         json["failures"] = jsonOfFailures(failuresOfLines(recording));
         std::cout << prettyJson(json);

@@ -7,8 +7,8 @@
 #include "app/common/version.h"
 #include "engine/core/ascii.h"
 #include "engine/core/output_file.h"
-#include "engine/explain/episodes/figure/provenance.h"
 #include "engine/explain/episodes/episode_finder.h"
+#include "engine/explain/episodes/figure/provenance.h"
 #include "engine/explain/episodes/overview.h"
 #include "engine/language/plural.h"
 #include "engine/render/drawing/svg.h"
@@ -60,8 +60,8 @@ std::optional<std::string> formatOfFile(const std::filesystem::path& file)
     return std::nullopt;
 }
 
-web::ExportSource sourceOf(const session::Recording& recording, const trace::formats::ExportRange& excerpt,
-                     const Options& given)
+web::ExportSource sourceOf(const session::Recording& recording,
+                           const trace::formats::ExportRange& excerpt, const Options& given)
 {
     web::ExportSource source;
     source.recording = recording;
@@ -154,7 +154,8 @@ int writeCourse(const Options& given)
                                    &warnOf,
                                    given.has("play")};
     const std::filesystem::path folder = given.get<std::string>("output");
-    const auto lessons = required(web::writeSite(options, folder, ProgressLine("exporting").progress()));
+    const auto lessons =
+        required(web::writeSite(options, folder, ProgressLine("exporting").progress()));
     std::cout << fmt::format("{}: {}\n", language::counted(lessons, "lesson"),
                              (folder / "index.html").string());
     return exitSuccess;
@@ -162,8 +163,8 @@ int writeCourse(const Options& given)
 
 void writePage(std::ostream& out, const web::ExportSource& source, bool asReport)
 {
-    const auto page =
-        required((asReport ? web::report : web::page)(source, ProgressLine("exporting").progress()));
+    const auto page = required(
+        (asReport ? web::report : web::page)(source, ProgressLine("exporting").progress()));
     if (const auto why = source.play ? web::whyNotPlayable(source) : std::nullopt) {
         warnOf({std::string(why->sentence), source.file.string()});
     }
@@ -177,21 +178,22 @@ render::Palette paletteOf(const Options& given)
     std::ifstream in(tokens);
     std::ostringstream text;
     text << in.rdbuf();
-    return required(
-        render::Palette::read(text.str(), light ? render::ColorScheme::Light : render::ColorScheme::Dark),
-        tokens);
+    return required(render::Palette::read(
+                        text.str(), light ? render::ColorScheme::Light : render::ColorScheme::Dark),
+                    tokens);
 }
 
 void writeFigure(std::ostream& out, const session::Recording& recording, const Options& given)
 {
     const auto& about = recording.trace->about();
     const auto words =
-        required(web::PageTranslations::load(sourceOf(recording, {}, given), about.card.id)).pictures;
-    const explain::episodes::FigureBuilder run(recording.trace, recording.states,
-                                         EventId(recording.trace->size()),
-                                         recording.run ? recording.run->now() : Instant{}, words);
-    const auto figures =
-        required(run.figuresByName(requestNameOf(given, recording), given.find("episode").value_or("")));
+        required(web::PageTranslations::load(sourceOf(recording, {}, given), about.card.id))
+            .pictures;
+    const explain::episodes::FigureBuilder run(
+        recording.trace, recording.states, EventId(recording.trace->size()),
+        recording.run ? recording.run->now() : Instant{}, words);
+    const auto figures = required(
+        run.figuresByName(requestNameOf(given, recording), given.find("episode").value_or("")));
     const auto imprint =
         explain::episodes::provenanceOf(about, about.scenario, versionWithCommit(), words);
     if (given.find("to") == "svg") {
@@ -215,8 +217,9 @@ void writeSvg(std::ostream& out, const session::Recording& recording,
     const auto& card = recording.trace->about().card;
     const auto name = given.find("picture").value_or("timeline");
     if (name == "nodes" || name == "slide") {
-        const auto drawing = required(web::still(
-            source, name == "nodes" ? web::StillLayout::Stage : web::StillLayout::Slide, render::SvgMeasure()));
+        const auto drawing = required(
+            web::still(source, name == "nodes" ? web::StillLayout::Stage : web::StillLayout::Slide,
+                       render::SvgMeasure()));
         out << render::toSvg(drawing, palette, card.title);
         return;
     }
@@ -230,7 +233,7 @@ void writeSvg(std::ostream& out, const session::Recording& recording,
     if (name == "overview" && recording.trace->size() > 0) {
         const EventId last(recording.trace->size());
         const auto story = explain::episodes::episodeLogOf(recording.trace, recording.states, last,
-                                                      (*recording.trace)[last].at);
+                                                           (*recording.trace)[last].at);
         options.overview = {.vocabulary = formatter.pictures};
         showInOverview(story, recording.trace->about(), *options.overview);
     }

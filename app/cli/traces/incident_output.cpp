@@ -32,7 +32,8 @@ boost::json::array eventsOfSuspects(const explain::incidents::Incident& incident
 }
 
 boost::json::object tableJson(const explain::incidents::Incident& incident,
-                              const explain::incidents::CostTable& table, const trace::RunInfo& about)
+                              const explain::incidents::CostTable& table,
+                              const trace::RunInfo& about)
 {
     const auto text = textOf(incident, table, about, {});
     boost::json::array rows;

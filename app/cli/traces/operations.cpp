@@ -115,9 +115,9 @@ void print(const std::vector<RequestRow>& rows, const trace::Trace& trace)
     for (const auto& row : rows) {
         std::cout << fmt::format(
             "  {:<12}{:>14}  {:<8}{:>10}{:>7}  {:<11}",
-            analysis::requests::nameOf(row.request.id, trace.about()), toText(row.request.submittedAt),
-            row.node() ? trace.about().nameOf(row.node()) : "-", trace::durationText(row.latency),
-            row.request.tries, resultOf(row, trace.about()));
+            analysis::requests::nameOf(row.request.id, trace.about()),
+            toText(row.request.submittedAt), row.node() ? trace.about().nameOf(row.node()) : "-",
+            trace::durationText(row.latency), row.request.tries, resultOf(row, trace.about()));
         for (const auto& part : analysis::metrics::breakdownColumns) {
             std::cout << fmt::format("{:>10}", trace::durationText(row.breakdown.*part.value));
         }
@@ -151,24 +151,26 @@ void printCsv(const std::vector<RequestRow>& rows, const trace::Trace& trace)
     }
 }
 
-boost::json::array pathSegmentsJson(const analysis::requests::CriticalPath& path, const trace::RunInfo& about)
+boost::json::array pathSegmentsJson(const analysis::requests::CriticalPath& path,
+                                    const trace::RunInfo& about)
 {
     boost::json::array segments;
     for (const auto& segment : path.segments) {
         segments.push_back(boost::json::object{{"kind", toText(segment.kind)},
-                                           {"from", segment.from.time_since_epoch().count()},
-                                           {"to", segment.to.time_since_epoch().count()},
-                                           {"node", nodeNameJson(segment.node, about)},
-                                           {"peer", nodeNameJson(segment.peer, about)},
-                                           {"event", eventNumberJson(segment.event)},
-                                           {"failedTry", segment.isOfFailedTry},
-                                           {"cause", causeJson(segment.cause, about)}});
+                                               {"from", segment.from.time_since_epoch().count()},
+                                               {"to", segment.to.time_since_epoch().count()},
+                                               {"node", nodeNameJson(segment.node, about)},
+                                               {"peer", nodeNameJson(segment.peer, about)},
+                                               {"event", eventNumberJson(segment.event)},
+                                               {"failedTry", segment.isOfFailedTry},
+                                               {"cause", causeJson(segment.cause, about)}});
     }
     return segments;
 }
 
 boost::json::object toJson(const RequestRow& row, const analysis::requests::CriticalPath& path,
-                           const trace::Trace& trace, const trace::formats::EventTextFormatter& formatter)
+                           const trace::Trace& trace,
+                           const trace::formats::EventTextFormatter& formatter)
 {
     const auto& about = trace.about();
     boost::json::object spent;
@@ -206,7 +208,8 @@ std::vector<RequestRow> rowsOf(const Options& given, const session::Recording& r
         refuse(fmt::format("--percentile: expected a number from 0 to 100, found {}", percentile));
     }
     const auto where = whereFilterOf(given, recording.trace);
-    table.readEvents(EventId(recording.trace->size()), recording.run ? recording.run->now() : Instant{});
+    table.readEvents(EventId(recording.trace->size()),
+                     recording.run ? recording.run->now() : Instant{});
     auto rows = table.rows();
     if (where) {
         table.keepMatching(rows, where);

@@ -227,25 +227,27 @@ boost::json::object toJson(const std::string& file, const session::Recording& re
                                              {"most", level.peak},
                                              {"node", about.nameOf(level.node)}});
     }
-    return {{"file", file},
-            {"protocol", about.card.id},
-            {"seed", about.seed},
-            {"events", totals.events},
-            {"nanoseconds", totals.time.count()},
-            {"operations", operationsJson(totals)},
-            {"messages",
-             {{"sent", totals.messages},
-              {"bytes", totals.bytes},
-              {"dropped", totals.dropped},
-              {"kinds", std::move(kinds)}}},
-            {"writes", {{"forced", totals.forcedWrites}, {"lazy", totals.lazyWrites}, {"syncs", totals.syncs}}},
-            {"nodes", std::move(nodes)},
-            {"levels", std::move(levels)}};
+    return {
+        {"file", file},
+        {"protocol", about.card.id},
+        {"seed", about.seed},
+        {"events", totals.events},
+        {"nanoseconds", totals.time.count()},
+        {"operations", operationsJson(totals)},
+        {"messages",
+         {{"sent", totals.messages},
+          {"bytes", totals.bytes},
+          {"dropped", totals.dropped},
+          {"kinds", std::move(kinds)}}},
+        {"writes",
+         {{"forced", totals.forcedWrites}, {"lazy", totals.lazyWrites}, {"syncs", totals.syncs}}},
+        {"nodes", std::move(nodes)},
+        {"levels", std::move(levels)}};
 }
 
 /// The range that --from and --to ask for, within the run. Nothing without them.
-std::optional<analysis::metrics::TimeWindow> rangeOf(const Options& given,
-                                                 const session::Recording& recording, Instant end)
+std::optional<analysis::metrics::TimeWindow>
+rangeOf(const Options& given, const session::Recording& recording, Instant end)
 {
     if (!given.has("from") && !given.has("to")) {
         return std::nullopt;
@@ -302,7 +304,8 @@ int stats(const Arguments& arguments)
     }
     totals.staleReads = analysis::metrics::countStaleReads(*trace, after, last);
     if (recording.states) {
-        totals.stateMetrics = analysis::metrics::stateMetricsOf(*trace, *recording.states, last, after);
+        totals.stateMetrics =
+            analysis::metrics::stateMetricsOf(*trace, *recording.states, last, after);
     }
     const auto file = given.list("file").front();
     if (given.has("json")) {

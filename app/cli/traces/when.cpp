@@ -21,12 +21,13 @@ Result<std::optional<EventId>> momentOf(const Options& given, const session::Rec
         given.list("query").front(),
         analysis::query::QueryContext::forRun(trace.about(), analysis::query::Scope::Both)));
     const analysis::query::RecordedRun past{recording.trace, recording.states.get(),
-                                     EventId(trace.size())};
+                                            EventId(trace.size())};
     if (given.has("before")) {
-        return findPreviousMatch(question, past, eventOf(given, "before", trace, TimeRounding::FirstFrom));
+        return findPreviousMatch(question, past,
+                                 eventOf(given, "before", trace, TimeRounding::FirstFrom));
     }
     return findNextMatch(question, past,
-                       given.has("after") ? eventOf(given, "after", trace) : EventId{});
+                         given.has("after") ? eventOf(given, "after", trace) : EventId{});
 }
 
 } // namespace

@@ -27,7 +27,7 @@ VerdictStatus worstStatusOf(const std::vector<Check>& checks)
 std::string recordedText(const Verdict& verdict)
 {
     return verdict.status() == VerdictStatus::Suspect ? std::string(suspectMark) + verdict.text
-                                                   : verdict.text;
+                                                      : verdict.text;
 }
 
 trace::Event verdictEvent(const Verdict& verdict, std::uint16_t rule)
@@ -75,7 +75,7 @@ void RecordedChecks::readEvents(const trace::Trace& trace, EventId last)
 void RecordedChecks::observe(EventId id, const trace::Event& event)
 {
     const bool counts = m_countsLines ? bool(event.node)
-        : m_countsResponses             ? event.kind == trace::Kind::Reply
+        : m_countsResponses           ? event.kind == trace::Kind::Reply
                                       : trace::isStep(event);
     m_examined += counts ? 1 : 0;
     auto verdict = event.tag < m_checks.size() ? recordedVerdictOf(event) : std::nullopt;

@@ -21,7 +21,8 @@ Verdict::Verdict(VerdictStatus status, std::string why, EventId at)
 
 Verdict Verdict::holds(std::uint64_t examined, std::string lacking)
 {
-    auto verdict = examined > 0 ? Verdict(VerdictStatus::Holds, {}, {}) : notChecked(std::move(lacking));
+    auto verdict =
+        examined > 0 ? Verdict(VerdictStatus::Holds, {}, {}) : notChecked(std::move(lacking));
     verdict.m_examined = examined;
     verdict.m_vacuous = examined == 0;
     return verdict;

@@ -63,7 +63,10 @@ struct Operation
                                   ///< up
 
     /// The position before which it must have happened.
-    [[nodiscard]] std::uint64_t ended() const { return ending == OperationStatus::Unknown ? never : closed; }
+    [[nodiscard]] std::uint64_t ended() const
+    {
+        return ending == OperationStatus::Unknown ? never : closed;
+    }
     Instant at{};
     Instant until{}; ///< the instant of `closed`
     EventId request{}; ///< in a trace

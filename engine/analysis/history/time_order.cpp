@@ -134,7 +134,7 @@ void completeTimes(const History& history, std::vector<FileTimestamps>& times)
 } // namespace
 
 std::optional<OrderDisagreement> disagreementOf(const History& history,
-                                           const std::vector<FileTimestamps>& times)
+                                                const std::vector<FileTimestamps>& times)
 {
     if (std::ranges::all_of(times, [](FileTimestamps each) { return std::isnan(each.ended); })) {
         return std::nullopt;

@@ -30,7 +30,8 @@ struct OrderDisagreement
 };
 
 /// The first of the gravest disagreements. `times` has an entry for each operation.
-std::optional<OrderDisagreement> disagreementOf(const History&, const std::vector<FileTimestamps>& times);
+std::optional<OrderDisagreement> disagreementOf(const History&,
+                                                const std::vector<FileTimestamps>& times);
 
 /// The same operations in the order of their times, then the marks; no initial values. Equal times
 /// keep the order of the lines, and so do the operations of one process. A missing time is as

@@ -87,7 +87,8 @@ std::optional<Operation> operationOf(const describe::Value& request)
     return operation;
 }
 
-void completeFromReply(History& history, std::size_t place, Instant at, const describe::Value& reply)
+void completeFromReply(History& history, std::size_t place, Instant at,
+                       const describe::Value& reply)
 {
     const auto& result = reply.held();
     // An answer with a list may hold several concurrent values.
@@ -180,7 +181,8 @@ void TraceHistory::handleReply(EventId id, const Event& event)
     const bool refused = ending == node::Answer::Refused || ending == node::Answer::Redirected;
     m_history.operation(known.index).error = refused ? ":refused" : ":timeout";
     const bool failed = ending == node::Answer::Refused && known.sent <= 1;
-    m_history.end(known.index, failed ? OperationStatus::Failed : OperationStatus::Unknown, event.at);
+    m_history.end(known.index, failed ? OperationStatus::Failed : OperationStatus::Unknown,
+                  event.at);
 }
 
 History TraceHistory::history() const

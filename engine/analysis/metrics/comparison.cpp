@@ -33,7 +33,9 @@ std::vector<ComparedRow> compareTotals(const RunTotals& left, const RunTotals& r
     auto mine = readingsBeside(left, right);
     const auto others = readingsBeside(right, left);
     const auto same = [](const Measurement& a) {
-        return [&a](const Measurement& b) { return a.measure == b.measure && a.qualifier == b.qualifier; };
+        return [&a](const Measurement& b) {
+            return a.measure == b.measure && a.qualifier == b.qualifier;
+        };
     };
     for (auto& reading : mine) {
         const auto found = std::ranges::find_if(others, same(reading));

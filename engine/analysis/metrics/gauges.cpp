@@ -102,7 +102,8 @@ GaugeSampler::GaugeSampler(trace::TracePtr trace, std::shared_ptr<const trace::S
 {
 }
 
-std::optional<EventId> GaugeSampler::eventOf(const TimeBuckets& cut, std::size_t bucket, EventId last) const
+std::optional<EventId> GaugeSampler::eventOf(const TimeBuckets& cut, std::size_t bucket,
+                                             EventId last) const
 {
     if (!last || cut.begin(bucket) > (*m_trace)[last].at) {
         return std::nullopt;
@@ -152,8 +153,8 @@ bool GaugeSampler::read(const TimeBuckets& cut, EventId last, const std::functio
         expected.clear();
         for (std::size_t bucket = stride - 1; bucket < cut.count; bucket += stride) {
             const auto event = eventOf(cut, bucket, last);
-            const bool known =
-                !event || m_rows.contains(*event) || (!expected.empty() && expected.back() == *event);
+            const bool known = !event || m_rows.contains(*event)
+                || (!expected.empty() && expected.back() == *event);
             if (!known) {
                 expected.push_back(*event);
             }
@@ -186,7 +187,8 @@ std::set<std::string> GaugeSampler::rolesWithProgress(std::size_t gauge) const
     return roles;
 }
 
-std::vector<PlotSeries> GaugeSampler::linesOf(std::size_t gauge, const TimeBuckets& cut, EventId last) const
+std::vector<PlotSeries> GaugeSampler::linesOf(std::size_t gauge, const TimeBuckets& cut,
+                                              EventId last) const
 {
     const auto& members = m_trace->about().members;
     std::vector<PlotSeries> lines;

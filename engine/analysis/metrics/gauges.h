@@ -60,7 +60,8 @@ public:
 
     /// One line for each member. Buckets that were not read yet, and members that were not up, have
     /// no value. A lag has none either for members whose role (in the plan) never makes progress.
-    [[nodiscard]] std::vector<PlotSeries> linesOf(std::size_t gauge, const TimeBuckets&, EventId last) const;
+    [[nodiscard]] std::vector<PlotSeries> linesOf(std::size_t gauge, const TimeBuckets&,
+                                                  EventId last) const;
 
 private:
     using SampleRow = std::vector<double>; ///< by gauge, then by member

@@ -36,7 +36,8 @@ struct SegmentClassifier
             const bool isLost =
                 segment.isOfFailedTry || (hasFailed && part == &LatencyBreakdown::others);
             all[i] = isLost ? &LatencyBreakdown::lost : part;
-            hasFailed = segment.node == path.lastTarget ? segment.kind == PathSegment::Kind::Retry : hasFailed;
+            hasFailed = segment.node == path.lastTarget ? segment.kind == PathSegment::Kind::Retry
+                                                        : hasFailed;
         }
         return all;
     }
@@ -50,7 +51,8 @@ struct SegmentClassifier
         if (segment.kind == PathSegment::Kind::ClientQueue) {
             return &LatencyBreakdown::queue;
         }
-        if (segment.kind == PathSegment::Kind::Travel && (isClient(segment.node) || isClient(segment.peer))) {
+        if (segment.kind == PathSegment::Kind::Travel
+            && (isClient(segment.node) || isClient(segment.peer))) {
             return &LatencyBreakdown::network;
         }
         if (isClient(segment.node)) {
@@ -59,16 +61,17 @@ struct SegmentClassifier
         switch (segment.kind) {
         case PathSegment::Kind::Travel:
             return segment.peer == segment.node ? atHome(&LatencyBreakdown::queue)
-                                        : &LatencyBreakdown::others;
+                                                : &LatencyBreakdown::others;
         case PathSegment::Kind::Disk:
             return atHome(&LatencyBreakdown::disk);
         case PathSegment::Kind::Retry:
             return atHome(&LatencyBreakdown::lost);
         case PathSegment::Kind::Stopped:
-            return isAfterLoss(segment) ? &LatencyBreakdown::lost : atHome(&LatencyBreakdown::queue);
+            return isAfterLoss(segment) ? &LatencyBreakdown::lost
+                                        : atHome(&LatencyBreakdown::queue);
         case PathSegment::Kind::Silence:
             return isAfterLoss(segment) || endsInTimeOut(place) ? &LatencyBreakdown::lost
-                                                            : &LatencyBreakdown::others;
+                                                                : &LatencyBreakdown::others;
         case PathSegment::Kind::Unknown:
             return atHome(partOfUnmarked(place));
         default:
@@ -132,7 +135,7 @@ Duration LostTime::upTo(Instant at) const
 }
 
 LatencyBreakdown latencyBreakdownOf(const trace::Trace& trace, const requests::Request& request,
-                         const requests::CriticalPath& path, LostTime& ofClient)
+                                    const requests::CriticalPath& path, LostTime& ofClient)
 {
     const auto lostInLine = ofClient.upTo(request.begun) - ofClient.upTo(request.submittedAt);
     LatencyBreakdown spent{.queue = -lostInLine, .lost = lostInLine};

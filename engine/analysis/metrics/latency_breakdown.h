@@ -31,10 +31,11 @@ struct BreakdownColumn
     std::string_view name;
     Duration LatencyBreakdown::*value;
 };
-inline constexpr std::array breakdownColumns{
-    BreakdownColumn{"queue", &LatencyBreakdown::queue}, BreakdownColumn{"lost", &LatencyBreakdown::lost},
-    BreakdownColumn{"network", &LatencyBreakdown::network}, BreakdownColumn{"disk", &LatencyBreakdown::disk},
-    BreakdownColumn{"others", &LatencyBreakdown::others}};
+inline constexpr std::array breakdownColumns{BreakdownColumn{"queue", &LatencyBreakdown::queue},
+                                             BreakdownColumn{"lost", &LatencyBreakdown::lost},
+                                             BreakdownColumn{"network", &LatencyBreakdown::network},
+                                             BreakdownColumn{"disk", &LatencyBreakdown::disk},
+                                             BreakdownColumn{"others", &LatencyBreakdown::others}};
 
 /// The time that one client has lost so far. What waited for that client has lost it too.
 class LostTime
@@ -56,7 +57,7 @@ private:
 };
 
 /// Pass the requests of a client in order. One that has ended adds to `ofClient`.
-LatencyBreakdown latencyBreakdownOf(const trace::Trace&, const requests::Request&, const requests::CriticalPath&,
-                         LostTime& ofClient);
+LatencyBreakdown latencyBreakdownOf(const trace::Trace&, const requests::Request&,
+                                    const requests::CriticalPath&, LostTime& ofClient);
 
 } // namespace lightcone::analysis::metrics

@@ -87,7 +87,8 @@ std::span<const MeasureDefinition> measureDefinitions()
         {Unknown, "timed-out requests", Unit::Count, Less, figureOf<&RunTotals::unknown>},
         {Open, "pending at the end", Unit::Count, Less, figureOf<&RunTotals::open>},
         {Retries, "client retries", Unit::Count, Less, figureOf<&RunTotals::retries>},
-        {Throughput, "responses per second", Unit::PerSecond, More, figureOf<&RunTotals::throughput>},
+        {Throughput, "responses per second", Unit::PerSecond, More,
+         figureOf<&RunTotals::throughput>},
         {Errors, "error rate", Unit::Share, Less,
          [](const RunTotals& totals) { return ratioOf(totals.unsuccessful(), totals.ended()); }},
         {P50, "p50 response time", Unit::Time, Less, latencyAt<500>},
@@ -153,7 +154,8 @@ std::string labelOf(std::string label, std::string_view of)
 std::vector<Measurement> measurementsOf(const RunTotals& totals)
 {
     std::vector<Measurement> rows;
-    for (const auto& row : measureDefinitions().first(static_cast<std::size_t>(Measure::Standing) + 1)) {
+    for (const auto& row :
+         measureDefinitions().first(static_cast<std::size_t>(Measure::Standing) + 1)) {
         const auto add = [&](const std::string& of, Figure value) {
             rows.push_back({row.measure, of, row.unit, row.better, value});
         };
@@ -171,7 +173,9 @@ std::vector<Measurement> measurementsOf(const RunTotals& totals)
             for (const auto& level : totals.stateMetrics.levels) {
                 add(level.path, level.peak);
                 const bool isWhole = level.peak == std::floor(level.peak);
-                rows.back().unit = level.isDuration ? Unit::Time : isWhole ? Unit::Count : Unit::Ratio;
+                rows.back().unit = level.isDuration ? Unit::Time
+                    : isWhole                       ? Unit::Count
+                                                    : Unit::Ratio;
             }
         } else {
             for (const auto& list : totals.stateMetrics.timesInLists) {

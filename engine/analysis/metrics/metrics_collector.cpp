@@ -75,7 +75,8 @@ std::uint32_t hopsBetween(const trace::Trace& trace, EventId request, EventId an
 
 } // namespace
 
-MetricsCollector::MetricsCollector(trace::TracePtr trace, std::optional<Duration> timeout, EventId after)
+MetricsCollector::MetricsCollector(trace::TracePtr trace, std::optional<Duration> timeout,
+                                   EventId after)
     : m_trace(std::move(trace))
     , m_model(*m_trace, after, timeout)
 {
@@ -206,8 +207,8 @@ void countTraffic(const MetricsCollector& meter, RunTotals& totals)
 
 } // namespace
 
-RunTotals requestTotalsOf(const requests::RequestModel& model, EventId after, Instant from, Instant to,
-                       Instant end)
+RunTotals requestTotalsOf(const requests::RequestModel& model, EventId after, Instant from,
+                          Instant to, Instant end)
 {
     RunTotals totals{.time = to - from, .events = model.size().value - after.value};
     countEnded(model.endedAfter(after), model.trace().about(), totals);
@@ -240,7 +241,7 @@ RunTotals totalsOf(const MetricsCollector& meter, Instant end)
 }
 
 RunTotals totalsBetween(const trace::TracePtr& trace, EventId after, Instant from, Instant to,
-                     std::optional<Duration> timeout, Instant end)
+                        std::optional<Duration> timeout, Instant end)
 {
     MetricsCollector meter(trace, timeout, after);
     meter.readEvents(trace::eventAt(*trace, to));

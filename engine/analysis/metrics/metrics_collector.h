@@ -37,7 +37,8 @@ class MetricsCollector
 {
 public:
     /// `patience`: see requests::Availability. It leaves out the events up to `after`.
-    explicit MetricsCollector(trace::TracePtr, std::optional<Duration> timeout = {}, EventId after = {});
+    explicit MetricsCollector(trace::TracePtr, std::optional<Duration> timeout = {},
+                              EventId after = {});
 
     /// Adds the events up to that one.
     void readEvents(EventId last);
@@ -139,11 +140,11 @@ RunTotals totalsOf(const MetricsCollector&, Instant end = {});
 /// The totals of the events after `after`, over the time from `from` to `to`. An operation counts
 /// if it had not ended by then.
 RunTotals totalsBetween(const trace::TracePtr&, EventId after, Instant from, Instant to,
-                     std::optional<Duration> timeout = {}, Instant end = {});
+                        std::optional<Duration> timeout = {}, Instant end = {});
 
 /// The same for a model that ends at `to`, without traffic and round trips. It reads no events.
 RunTotals requestTotalsOf(const requests::RequestModel&, EventId after, Instant from, Instant to,
-                       Instant end = {});
+                          Instant end = {});
 
 /// Those that ended after `after`, up to `last`. It reads the values of all requests.
 std::uint64_t countStaleReads(const trace::Trace&, EventId after, EventId last);

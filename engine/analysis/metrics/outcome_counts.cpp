@@ -12,7 +12,8 @@ std::span<const std::uint32_t> endedBetween(const requests::RequestTracker& requ
     return {first, std::ranges::upper_bound(first, requests.ended().end(), to, {}, endOf)};
 }
 
-OutcomeCounts countOutcomes(const requests::RequestTracker& requests, Instant from, Instant to, Instant now)
+OutcomeCounts countOutcomes(const requests::RequestTracker& requests, Instant from, Instant to,
+                            Instant now)
 {
     using requests::Outcome;
     OutcomeCounts tally;

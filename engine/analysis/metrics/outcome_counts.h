@@ -20,7 +20,8 @@ struct OutcomeCounts
 };
 
 /// The requests that ended in that range, with both its bounds, as indices of Requests::all().
-std::span<const std::uint32_t> endedBetween(const requests::RequestTracker&, Instant from, Instant to);
+std::span<const std::uint32_t> endedBetween(const requests::RequestTracker&, Instant from,
+                                            Instant to);
 
 /// `now` is the end of the run. An open outage lasts until then.
 OutcomeCounts countOutcomes(const requests::RequestTracker&, Instant from, Instant to, Instant now);

@@ -60,7 +60,8 @@ std::vector<double> perSecond(std::vector<double> counts, const std::vector<doub
 }
 
 /// Combines narrow buckets to wide ones.
-std::vector<double> gathered(const BucketCounts& counts, const TrafficCounter& traffic, const TimeBuckets& cut)
+std::vector<double> gathered(const BucketCounts& counts, const TrafficCounter& traffic,
+                             const TimeBuckets& cut)
 {
     std::vector<double> sums(cut.count, 0);
     const auto shift = cut.log2Width - traffic.log2Width();
@@ -152,8 +153,8 @@ std::vector<PlotSeries> throughput(const MetricsCollector& meter, const TimeBuck
 {
     std::vector<PlotSeries> lines;
     const auto placeOf = [&](const std::string& name) {
-        const auto place =
-            static_cast<std::size_t>(std::ranges::find(lines, name, &PlotSeries::name) - lines.begin());
+        const auto place = static_cast<std::size_t>(
+            std::ranges::find(lines, name, &PlotSeries::name) - lines.begin());
         if (place == lines.size()) {
             lines.push_back({name, std::vector<double>(cut.count, 0)});
         }
@@ -173,7 +174,10 @@ std::vector<PlotSeries> throughput(const MetricsCollector& meter, const TimeBuck
         if (!bucket) {
             continue;
         }
-        ++lines[request.isDone() ? done : request.hasResponse() ? refused : unknown].values[*bucket];
+        ++lines[request.isDone()            ? done
+                    : request.hasResponse() ? refused
+                                            : unknown]
+              .values[*bucket];
         if (request.isDone() && !rows.empty()) {
             const bool hasFailed = request.outcome == requests::Outcome::Failed;
             ++lines[hasFailed ? failed[request.failure] : succeeded].values[*bucket];
@@ -207,7 +211,8 @@ std::vector<PlotSeries> waiting(const MetricsCollector& meter, const TimeBuckets
     return {std::move(open), std::move(inLine)};
 }
 
-std::vector<PlotSeries> byKind(const MetricsCollector& meter, const TimeBuckets& cut, BucketCounts MessageTypeTraffic::*which)
+std::vector<PlotSeries> byKind(const MetricsCollector& meter, const TimeBuckets& cut,
+                               BucketCounts MessageTypeTraffic::*which)
 {
     const FineTraffic narrow(meter, cut);
     const auto& traffic = narrow.get();
@@ -261,7 +266,8 @@ std::vector<PlotSeries> byNode(const MetricsCollector& meter, const TimeBuckets&
     return lines;
 }
 
-std::vector<PlotSeries> byNode(const MetricsCollector& meter, const TimeBuckets& cut, BucketCounts NodeWork::*which)
+std::vector<PlotSeries> byNode(const MetricsCollector& meter, const TimeBuckets& cut,
+                               BucketCounts NodeWork::*which)
 {
     return byNode(meter, cut, [&](const NodeWork& work, const TrafficCounter& traffic) {
         return gathered(work.*which, traffic, cut);
@@ -276,7 +282,8 @@ TimeBuckets TimeBuckets::covering(const TimeWindow& window, std::size_t maximum)
     const auto to = std::max(countOf(window.to), from + 1);
     TimeBuckets cut;
     const auto buckets = [&] { return ((to - 1) >> cut.log2Width) - (from >> cut.log2Width) + 1; };
-    while (buckets() > static_cast<std::int64_t>(std::max<std::size_t>(maximum, 1)) && cut.log2Width < 62) {
+    while (buckets() > static_cast<std::int64_t>(std::max<std::size_t>(maximum, 1))
+           && cut.log2Width < 62) {
         ++cut.log2Width;
     }
     cut.first = from >> cut.log2Width;

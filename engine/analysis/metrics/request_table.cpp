@@ -36,7 +36,8 @@ requests::CriticalPath RequestTable::pathOf(const requests::Request& request) co
 
 LatencyBreakdown RequestTable::computeBreakdown(const requests::Request& request)
 {
-    return latencyBreakdownOf(m_analysis.trace(), request, pathOf(request), m_lost[request.id.client]);
+    return latencyBreakdownOf(m_analysis.trace(), request, pathOf(request),
+                              m_lost[request.id.client]);
 }
 
 std::vector<RequestRow> RequestTable::rows()
@@ -49,9 +50,10 @@ std::vector<RequestRow> RequestTable::rows()
                 request.number)) { // its client has vanished
             rows.push_back({request, request.latency(m_now), {.lost = request.latency(m_now)}, {}});
         } else if (request.begin) {
-            rows.push_back({request, request.latency(m_now),
-                            request.isOpen() ? computeBreakdown(request) : m_breakdowns[request.number],
-                            m_analysis.impactOf(request, m_now)});
+            rows.push_back(
+                {request, request.latency(m_now),
+                 request.isOpen() ? computeBreakdown(request) : m_breakdowns[request.number],
+                 m_analysis.impactOf(request, m_now)});
         }
     }
     std::ranges::sort(rows, {}, [](const RequestRow& row) { return row.request.begin; });
@@ -59,7 +61,7 @@ std::vector<RequestRow> RequestTable::rows()
 }
 
 void RequestTable::keepMatching(std::vector<RequestRow>& rows,
-                               const std::function<bool(EventId, const trace::Event&)>& fits)
+                                const std::function<bool(EventId, const trace::Event&)>& fits)
 {
     const auto& trace = m_analysis.trace();
     m_index.readEvents(trace, size());

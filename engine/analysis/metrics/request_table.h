@@ -18,7 +18,10 @@ struct RequestRow
     requests::RequestImpact impact{};
 
     /// Who answered; none if nobody did.
-    [[nodiscard]] NodeId node() const { return request.hasResponse() ? request.responder : NodeId{}; }
+    [[nodiscard]] NodeId node() const
+    {
+        return request.hasResponse() ? request.responder : NodeId{};
+    }
 
     /// Whether it ended without success, or with a stale value.
     [[nodiscard]] bool isFailedOrStale() const
@@ -45,7 +48,7 @@ public:
 
     /// Keeps the requests for which a matching event was made. `fits` sees all events in order.
     void keepMatching(std::vector<RequestRow>&,
-                     const std::function<bool(EventId, const trace::Event&)>& fits);
+                      const std::function<bool(EventId, const trace::Event&)>& fits);
 
 private:
     LatencyBreakdown computeBreakdown(const requests::Request&);

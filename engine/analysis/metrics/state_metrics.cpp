@@ -128,8 +128,8 @@ private:
 
 } // namespace
 
-StateMetrics stateMetricsOf(const trace::Trace& trace, const trace::StateSource& states, EventId last,
-                  EventId first, const Progress& progress)
+StateMetrics stateMetricsOf(const trace::Trace& trace, const trace::StateSource& states,
+                            EventId last, EventId first, const Progress& progress)
 {
     const auto lists = listsOf(trace.about().card.state);
     const auto levels = levelsOf(trace.about().card.state);

@@ -39,7 +39,7 @@ struct StateMetrics
 /// The standings of all lists that are shown as badges or as nodes waited for, and all levels, for
 /// members that were up. In a long run, some thousand moments represent the time between them.
 /// The time before the event `first` is left out. If it is cancelled, the result is incomplete.
-StateMetrics stateMetricsOf(const trace::Trace&, const trace::StateSource&, EventId last, EventId first = {},
-                  const Progress& = {});
+StateMetrics stateMetricsOf(const trace::Trace&, const trace::StateSource&, EventId last,
+                            EventId first = {}, const Progress& = {});
 
 } // namespace lightcone::analysis::metrics

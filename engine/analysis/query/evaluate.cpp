@@ -83,8 +83,8 @@ struct NumericValue
 };
 
 /// A value as a number. A stored text that is a decimal number counts as one.
-std::optional<NumericValue> numericValueOf(Operator wantedFor, const Expression& expression, const Datum& datum,
-                               const EvaluationTarget& place)
+std::optional<NumericValue> numericValueOf(Operator wantedFor, const Expression& expression,
+                                           const Datum& datum, const EvaluationTarget& place)
 {
     if (datum.kind == Datum::Kind::Number) {
         return NumericValue{datum.number, datum.unit};
@@ -214,7 +214,8 @@ Datum takenOverNodes(const Expression& expression, EvaluationTarget at)
     std::optional<NumericValue> taken;
     for (std::size_t i = 0; i < at.cluster->size(); ++i) {
         at.node = i;
-        const auto figure = numericValueOf(expression.operation, argument, evaluate(argument, at), at);
+        const auto figure =
+            numericValueOf(expression.operation, argument, evaluate(argument, at), at);
         if (!figure) {
             continue;
         }
@@ -377,11 +378,11 @@ Datum evaluate(const Expression& expression, const EvaluationTarget& place)
             ? attributeOf(*place.trace, place.event, expression.text, *place.names)
             : Datum{};
     case Operator::MadeFor:
-        return truthDatum(
-            place.trace != nullptr
-            && trace::belongsToRequest(*place.trace, place.event,
-                                 {expression.node, static_cast<std::uint32_t>(expression.number)},
-                                 place.recent));
+        return truthDatum(place.trace != nullptr
+                          && trace::belongsToRequest(
+                              *place.trace, place.event,
+                              {expression.node, static_cast<std::uint32_t>(expression.number)},
+                              place.recent));
     case Operator::Applies:
         return truthDatum(place.trace != nullptr
                           && std::ranges::count(place.trace->marks().rules().appliedAt(place.event),

@@ -45,9 +45,9 @@ Datum detailOf(const std::string_view name, const trace::Event& event)
             return wordDatum(trace::overflowWord);
         }
         return trace::isDeliveryUnknown(event) ? wordDatum(trace::unknownDeliveryWord)
-            : kind == Kind::Drop            ? enumeratorDatum<trace::DropReason>(event.detail)
-            : kind == Kind::Crash           ? enumeratorDatum<trace::CrashReason>(event.detail)
-                                            : Datum{};
+            : kind == Kind::Drop               ? enumeratorDatum<trace::DropReason>(event.detail)
+            : kind == Kind::Crash              ? enumeratorDatum<trace::CrashReason>(event.detail)
+                                               : Datum{};
     }
     if (name == "channel") {
         return kind == Kind::Send || kind == Kind::Deliver

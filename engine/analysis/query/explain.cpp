@@ -169,7 +169,8 @@ private:
 
     void add(std::string_view name, const Expression& expression, const EvaluationTarget& place)
     {
-        auto text = fmt::format("{} is {}", name, displayText(evaluate(expression, place), *place.names));
+        auto text =
+            fmt::format("{} is {}", name, displayText(evaluate(expression, place), *place.names));
         if (std::ranges::find(m_values, text) == m_values.end()) {
             m_values.push_back(std::move(text));
         }

@@ -23,7 +23,7 @@ public:
     }
 
     void updateNode(const trace::NodeState& node, const describe::ShapePtr& shape, BytesView state,
-              describe::Pieces pieces)
+                    describe::Pieces pieces)
     {
         auto& row = rowOf(node, shape);
         const bool found = !row.fields.empty()
@@ -33,14 +33,15 @@ public:
         }
     }
 
-    void updateNode(const trace::NodeState& node, const describe::ShapePtr& shape, describe::Object state)
+    void updateNode(const trace::NodeState& node, const describe::ShapePtr& shape,
+                    describe::Object state)
     {
         state.layout->places(state.address, m_fieldAddresses.data());
         for (auto& field : rowOf(node, shape).fields) {
             m_bytes.clear();
             ByteWriter writer(m_bytes);
-            describe::encode(*state.layout->parts[field.index].layout, m_fieldAddresses[field.index],
-                             writer);
+            describe::encode(*state.layout->parts[field.index].layout,
+                             m_fieldAddresses[field.index], writer);
             m_changed |= field.set(m_bytes);
         }
     }
@@ -150,13 +151,13 @@ public:
     }
 
     void recordNode(EventId event, const trace::NodeState& node, const describe::ShapePtr& shape,
-              BytesView state) override
+                    BytesView state) override
     {
         recordPatch(event, node, shape, state, {});
     }
 
     void recordMachine(EventId event, const trace::NodeState& node, const describe::ShapePtr& shape,
-                 describe::Object state) override
+                       describe::Object state) override
     {
         reach(event);
         m_cluster.updateNode(node, shape, state);
@@ -164,7 +165,7 @@ public:
     }
 
     void recordPatch(EventId event, const trace::NodeState& node, const describe::ShapePtr& shape,
-                 BytesView state, describe::Pieces pieces) override
+                     BytesView state, describe::Pieces pieces) override
     {
         reach(event);
         if (!isClient(node.id)) {
@@ -349,8 +350,8 @@ EventId beginningOf(const Query& query, EventId first)
 
 } // namespace
 
-Result<std::optional<EventId>> findNextMatch(const Query& query, const RecordedRun& past, EventId after,
-                                           const Progress& progress)
+Result<std::optional<EventId>> findNextMatch(const Query& query, const RecordedRun& past,
+                                             EventId after, const Progress& progress)
 {
     if (auto why = whyNotAsked(query, past)) {
         return std::move(*why);
@@ -389,8 +390,8 @@ void forEachEvent(const Query& query, const RecordedRun& past,
     }
 }
 
-Result<std::optional<EventId>> findPreviousMatch(const Query& query, const RecordedRun& past, EventId before,
-                                            const Progress& progress)
+Result<std::optional<EventId>> findPreviousMatch(const Query& query, const RecordedRun& past,
+                                                 EventId before, const Progress& progress)
 {
     if (auto why = whyNotAsked(query, past)) {
         return std::move(*why);
@@ -414,7 +415,7 @@ Result<std::optional<EventId>> findPreviousMatch(const Query& query, const Recor
 }
 
 Result<void> extendMatchIntervals(const Query& query, const RecordedRun& past, EventId after,
-                        std::vector<MatchInterval>& periods)
+                                  std::vector<MatchInterval>& periods)
 {
     if (auto why = whyNotAsked(query, past)) {
         return std::move(*why);

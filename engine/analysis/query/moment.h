@@ -27,11 +27,11 @@ struct RecordedRun
 /// fits. Nothing if there is none. The error says why the query cannot be evaluated, or that the
 /// work was cancelled.
 Result<std::optional<EventId>> findNextMatch(const Query&, const RecordedRun&, EventId after,
-                                           const Progress& = {});
+                                             const Progress& = {});
 
 /// The last moment before an event.
 Result<std::optional<EventId>> findPreviousMatch(const Query&, const RecordedRun&, EventId before,
-                                            const Progress& = {});
+                                                 const Progress& = {});
 
 /// Calls `see` after each event with the nodes as far as the query reads them, and with whether its
 /// answer about them may have changed, until that returns false.
@@ -48,6 +48,7 @@ struct MatchInterval
 };
 
 /// Extends the periods that were found up to the event `after` to the end of the past.
-Result<void> extendMatchIntervals(const Query&, const RecordedRun&, EventId after, std::vector<MatchInterval>& periods);
+Result<void> extendMatchIntervals(const Query&, const RecordedRun&, EventId after,
+                                  std::vector<MatchInterval>& periods);
 
 } // namespace lightcone::analysis::query

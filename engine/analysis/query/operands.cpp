@@ -51,7 +51,8 @@ std::optional<std::string> whyNotOrdered(const Expression& left, const Expressio
         return std::nullopt;
     }
     if (mine == 0 && isSettled(left.staticType)) {
-        return quote(left) + " is " + describeType(left) + ": it can only be compared with == or !=";
+        return quote(left) + " is " + describeType(left)
+            + ": it can only be compared with == or !=";
     }
     return mine == 0 ? notANumber(left, "before '" + std::string(symbol) + "'")
                      : expectedTypeMessage(mine, left, found);
@@ -91,7 +92,7 @@ TypeMask typesOf(const Expression& expression)
 std::string describeType(const Expression& expression)
 {
     return std::string(isSettled(expression.staticType) ? nameOf(expression.staticType)
-                                                  : nameOf(typesOf(expression)));
+                                                        : nameOf(typesOf(expression)));
 }
 
 std::string quote(const Expression& expression)
@@ -100,13 +101,14 @@ std::string quote(const Expression& expression)
 }
 
 std::optional<std::string> comparisonTypeError(const Expression& left, const Expression& right,
-                                          Operator operation, std::string_view symbol,
-                                          const std::string& found)
+                                               Operator operation, std::string_view symbol,
+                                               const std::string& found)
 {
     if (operation == Operator::Contains) {
         return whyNotSearched(left, right, found);
     }
-    if (isSettled(left.staticType) && isSettled(right.staticType) && left.staticType != right.staticType) {
+    if (isSettled(left.staticType) && isSettled(right.staticType)
+        && left.staticType != right.staticType) {
         return expectedTypeMessage(typesOf(left.staticType), left, found);
     }
     if (operation != Operator::Equal && operation != Operator::Unequal) {
@@ -115,12 +117,13 @@ std::optional<std::string> comparisonTypeError(const Expression& left, const Exp
     const auto mine = typesOf(left);
     const auto other = typesOf(right);
     const bool may = (mine & other) != 0 || ((mine | other) & readable) != 0;
-    return may || isNone(left) || isNone(right) ? std::nullopt
-                                                : std::optional(expectedTypeMessage(mine, left, found));
+    return may || isNone(left) || isNone(right)
+        ? std::nullopt
+        : std::optional(expectedTypeMessage(mine, left, found));
 }
 
 std::optional<std::string> arithmeticTypeError(const Expression& left, const Expression& right,
-                                       std::string_view symbol)
+                                               std::string_view symbol)
 {
     const auto mine = numericTypesOf(typesOf(left));
     const auto other = numericTypesOf(typesOf(right));
@@ -132,7 +135,7 @@ std::optional<std::string> arithmeticTypeError(const Expression& left, const Exp
 }
 
 std::optional<std::string> argumentTypeError(Operator function, std::string_view name,
-                                       const Expression& argument)
+                                             const Expression& argument)
 {
     const auto given = typesOf(argument);
     if (function == Operator::Size) {

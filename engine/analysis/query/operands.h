@@ -15,16 +15,16 @@ TypeMask typesOf(const Expression&);
 /// Why two sides cannot be compared, for an error message; nothing if they can. `found` is the
 /// start of the right side.
 std::optional<std::string> comparisonTypeError(const Expression& left, const Expression& right,
-                                          Operator operation, std::string_view symbol,
-                                          const std::string& found);
+                                               Operator operation, std::string_view symbol,
+                                               const std::string& found);
 
 /// The same for + and -.
 std::optional<std::string> arithmeticTypeError(const Expression& left, const Expression& right,
-                                       std::string_view symbol);
+                                               std::string_view symbol);
 
 /// Why max, min, sum or size cannot be taken of something.
 std::optional<std::string> argumentTypeError(Operator function, std::string_view name,
-                                       const Expression& argument);
+                                             const Expression& argument);
 
 /// "a list": what an expression is, for an error message.
 std::string describeType(const Expression&);

@@ -121,8 +121,8 @@ void Parser::expectSymbol(std::string_view symbol, const Token& opened)
 {
     if (!isSymbol(symbol)) {
         throwError(peek().column,
-             "expected '" + std::string(symbol) + "' to close the '(' at column "
-                 + std::to_string(opened.column) + ", found " + displayText(peek()));
+                   "expected '" + std::string(symbol) + "' to close the '(' at column "
+                       + std::to_string(opened.column) + ", found " + displayText(peek()));
     }
     ++m_at;
 }
@@ -138,11 +138,12 @@ void Parser::descend(std::size_t column)
 void Parser::requireBoolean(const Expression& expression) const
 {
     const bool may = expression.staticType == StaticType::Boolean
-        || (expression.staticType == StaticType::Anything && (typesOf(expression) & types::truth) != 0);
+        || (expression.staticType == StaticType::Anything
+            && (typesOf(expression) & types::truth) != 0);
     if (!may) {
         throwError(peek().column,
-             "expected a comparison after " + quote(expression) + " (it is " + describeType(expression)
-                 + "), found " + displayText(peek()));
+                   "expected a comparison after " + quote(expression) + " (it is "
+                       + describeType(expression) + "), found " + displayText(peek()));
     }
 }
 
@@ -190,7 +191,7 @@ Expression Parser::parseConjunction()
 
 /// One operand, or a flat list of them, however long.
 Expression Parser::parseChain(Operator operation, std::string_view word, std::string_view symbol,
-                         Expression (Parser::*operand)())
+                              Expression (Parser::*operand)())
 {
     const auto begin = m_at;
     auto first = (this->*operand)();
@@ -216,7 +217,8 @@ Expression Parser::parseNegation()
         auto denied = parseNegation();
         requireBoolean(denied);
         --m_depth;
-        return withSourceRange(begin, make(Operator::Not, column, StaticType::Boolean, {std::move(denied)}));
+        return withSourceRange(
+            begin, make(Operator::Not, column, StaticType::Boolean, {std::move(denied)}));
     }
     auto left = parseComparison();
     return isWord("preceded") ? withSourceRange(begin, parsePrecededBy(std::move(left))) : left;
@@ -231,7 +233,8 @@ Expression Parser::parsePrecededBy(Expression left)
         throwError(peek().column, "expected 'by' after 'preceded', found " + displayText(peek()));
     }
     if (m_context.scope == Scope::Cluster || m_context.scope == Scope::Node || m_atNode) {
-        throwError(where, "'preceded by' refers to events, but this query can only refer to node states");
+        throwError(where,
+                   "'preceded by' refers to events, but this query can only refer to node states");
     }
     usesEvents = true;
     const bool before = std::exchange(usesStates, false);
@@ -239,8 +242,8 @@ Expression Parser::parsePrecededBy(Expression left)
     requireBoolean(right);
     usesPastStates = usesPastStates || usesStates;
     usesStates = usesStates || before;
-    auto both =
-        make(Operator::PrecededBy, where, StaticType::Boolean, pair(std::move(left), std::move(right)));
+    auto both = make(Operator::PrecededBy, where, StaticType::Boolean,
+                     pair(std::move(left), std::move(right)));
     both.precededByIndex = precededByCount++;
     return both;
 }
@@ -265,19 +268,20 @@ Expression Parser::parseComparison()
         return withSourceRange(begin, std::move(*several));
     }
     const auto& rightToken = peek();
-    auto right = isUnknown(left) ? parseSum() : parseRightOperand(left, leftIsKey, found->operation);
+    auto right =
+        isUnknown(left) ? parseSum() : parseRightOperand(left, leftIsKey, found->operation);
     if (isUnknown(left)) {
         left = resolveComparedWord(right, std::move(left), m_tokens[begin], found->operation);
     } else if (isUnknown(right)) {
         right = resolveComparedWord(left, std::move(right), rightToken, found->operation);
     }
-    if (const auto why =
-            comparisonTypeError(left, right, found->operation, found->symbol, displayText(rightToken))) {
+    if (const auto why = comparisonTypeError(left, right, found->operation, found->symbol,
+                                             displayText(rightToken))) {
         throwError(rightToken.column, *why);
     }
     auto text = left.text + " " + token.text + " " + right.text;
-    auto compared =
-        make(found->operation, token.column, StaticType::Boolean, pair(std::move(left), std::move(right)));
+    auto compared = make(found->operation, token.column, StaticType::Boolean,
+                         pair(std::move(left), std::move(right)));
     compared.text = std::move(text);
     return withSourceRange(begin, std::move(compared));
 }
@@ -323,10 +327,12 @@ Expression Parser::parseSum()
 /// left + right, or left - right.
 Expression Parser::makeArithmetic(const Token& symbol, Expression left, Expression right)
 {
-    const auto isNumber = [](StaticType sort) { return sort == StaticType::Number || sort == StaticType::Time; };
+    const auto isNumber = [](StaticType sort) {
+        return sort == StaticType::Number || sort == StaticType::Time;
+    };
     const auto sort = isNumber(left.staticType) ? left.staticType
         : isNumber(right.staticType)            ? right.staticType
-                                          : StaticType::Anything;
+                                                : StaticType::Anything;
     const TypeMask both = numericTypesOf(typesOf(left)) & numericTypesOf(typesOf(right));
     // For a long total, only the outermost expression keeps its text.
     auto text = isTotal(left) ? std::move(left.text) : left.text;
@@ -344,14 +350,15 @@ Expression Parser::negated(const Token& minus, Expression positive)
         throwError(minus.column, "expected a number after '-'");
     }
     const auto text = "-" + positive.text;
-    const bool isNumber = positive.staticType == StaticType::Number || positive.staticType == StaticType::Time;
+    const bool isNumber =
+        positive.staticType == StaticType::Number || positive.staticType == StaticType::Time;
     if (positive.operation == Operator::Literal && isNumber && !positive.text.starts_with('-')) {
         positive.number = -positive.number;
         positive.text = text; // a stored text equals a value that is written the same way
         return positive;
     }
-    auto result =
-        makeArithmetic(minus, make(Operator::Literal, minus.column, StaticType::Number), std::move(positive));
+    auto result = makeArithmetic(minus, make(Operator::Literal, minus.column, StaticType::Number),
+                                 std::move(positive));
     result.text = text;
     return result;
 }
@@ -380,7 +387,8 @@ Expression Parser::parseValue()
     case Token::Kind::Duration:
         ++m_at;
         literal.number = token.number;
-        literal.staticType = token.kind == Token::Kind::Number ? StaticType::Number : StaticType::Time;
+        literal.staticType =
+            token.kind == Token::Kind::Number ? StaticType::Number : StaticType::Time;
         return literal;
     case Token::Kind::Text:
         ++m_at;
@@ -400,7 +408,8 @@ Expression Parser::parseValue()
         return negated(token, std::move(positive));
     }
     throwError(token.column,
-         "expected a field, an attribute, a node, a value or '(', found " + displayText(token));
+               "expected a field, an attribute, a node, a value or '(', found "
+                   + displayText(token));
 }
 
 Expression Parser::parseCall(const Token& name)
@@ -409,15 +418,16 @@ Expression Parser::parseCall(const Token& name)
                                     [&](const Function& known) { return known.name == name.text; });
     if (found == functions.end()) {
         throwError(name.column,
-             "expected a function (count, any, all, max, min, sum or size), found '" + name.text
-                 + "'");
+                   "expected a function (count, any, all, max, min, sum or size), found '"
+                       + name.text + "'");
     }
     const auto opened = peek();
     ++m_at;
     const bool overNodes = found->operation != Operator::Size;
     if (overNodes && m_context.scope == Scope::Events) {
         throwError(name.column,
-             "'" + name.text + "' refers to node states, but this query can only refer to events");
+                   "'" + name.text
+                       + "' refers to node states, but this query can only refer to events");
     }
     const bool before = std::exchange(m_atNode, m_atNode || overNodes);
     usesStates = usesStates || overNodes;
@@ -470,7 +480,7 @@ Result<Query> Query::parse(std::string_view text, const QueryContext& context)
 }
 
 Result<NumericResult> Query::evaluateNumber(std::string_view text, const QueryContext& context,
-                               const ClusterView& cluster)
+                                            const ClusterView& cluster)
 {
     auto tokens = tokenize(text);
     if (!tokens) {
@@ -490,7 +500,8 @@ Result<NumericResult> Query::evaluateNumber(std::string_view text, const QueryCo
         const auto stored =
             value.kind == Datum::Kind::Word ? decimalOf(wordOf(value)) : std::nullopt;
         if (!stored) {
-            return fail("expected a number or a duration, found " + displayText(value, context.names));
+            return fail("expected a number or a duration, found "
+                        + displayText(value, context.names));
         }
         return NumericResult{*stored};
     } catch (Error& error) {

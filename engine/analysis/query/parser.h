@@ -52,7 +52,7 @@ private:
     Expression parseCondition();
     Expression parseConjunction();
     Expression parseChain(Operator operation, std::string_view word, std::string_view symbol,
-                     Expression (Parser::*operand)());
+                          Expression (Parser::*operand)());
     Expression parseNegation();
     Expression parsePrecededBy(Expression left);
     Expression parseComparison();
@@ -67,15 +67,16 @@ private:
     [[nodiscard]] std::vector<std::string> possibleValuesOf(const Expression&) const;
     [[nodiscard]] static bool isUnknown(const Expression&);
     static Expression unknown(const Token&);
-    [[nodiscard]] Expression resolveComparedWord(const Expression& other, Expression word, const Token&,
-                                     Operator operation) const;
+    [[nodiscard]] Expression resolveComparedWord(const Expression& other, Expression word,
+                                                 const Token&, Operator operation) const;
     [[nodiscard]] Expression bareWord(const Token&);
     [[nodiscard]] std::optional<std::string> suggestComparison(const std::string& word) const;
     [[noreturn]] void unknownWord(const Token&) const;
     std::optional<Expression> eventWord(const Token&);
     [[nodiscard]] bool yieldsToField(const Token&) const;
     [[nodiscard]] bool isWordInText(const Expression& left) const;
-    std::optional<Expression> parseMembershipTest(const Expression& left, Operator, const Token& symbol);
+    std::optional<Expression> parseMembershipTest(const Expression& left, Operator,
+                                                  const Token& symbol);
     Expression messageField(const Token&, std::string_view path);
     std::optional<Expression> nodeWord(const Token&, std::string_view path);
     std::optional<Expression> nodePath(const Token&);

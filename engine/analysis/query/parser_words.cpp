@@ -52,7 +52,7 @@ Expression Parser::parseWord()
     }
     if (token.text.find_first_of("#/") != std::string::npos) {
         throwError(token.column,
-             "'" + token.text + "' is a client request: write operation == " + token.text);
+                   "'" + token.text + "' is a client request: write operation == " + token.text);
     }
     if (token.text == "true" || token.text == "false") {
         auto literal = make(Operator::Literal, token.column, StaticType::Boolean);
@@ -119,18 +119,20 @@ Expression Parser::unknown(const Token& token)
 }
 
 Expression Parser::resolveComparedWord(const Expression& other, Expression word, const Token& token,
-                           Operator operation) const
+                                       Operator operation) const
 {
     const auto words = possibleValuesOf(other);
     const bool listed = std::find(words.begin(), words.end(), word.text) != words.end();
     const bool isNone = word.text == "none";
     if (operation != Operator::Contains && !words.empty() && !listed && !isNone) {
-        throwError(token.column, "expected " + alternativesText(words, word.text) + ", found '" + word.text + "'");
+        throwError(token.column,
+                   "expected " + alternativesText(words, word.text) + ", found '" + word.text
+                       + "'");
     }
     if (other.staticType == StaticType::Node && !isNone) {
         throwError(token.column,
-             "expected a node such as " + m_context.names.name(NodeId(1)) + ", found '" + word.text
-                 + "'");
+                   "expected a node such as " + m_context.names.name(NodeId(1)) + ", found '"
+                       + word.text + "'");
     }
     if (isUnknown(other)) {
         unknownWord(token);
@@ -182,7 +184,8 @@ std::optional<Expression> Parser::eventWord(const Token& token)
     if (token.text == "applies"
         && (isSymbol("==") || isSymbol("=") || isSymbol("!=") || peek().text == "is")
         && !yieldsToField(token)) {
-        static constexpr Attribute applies{"applies", StaticType::Word, "a rule that the step followed"};
+        static constexpr Attribute applies{"applies", StaticType::Word,
+                                           "a rule that the step followed"};
         attribute = &applies;
     }
     if (attribute == nullptr && head != "msg") {
@@ -190,8 +193,8 @@ std::optional<Expression> Parser::eventWord(const Token& token)
     }
     if (!allowsEvents()) {
         throwError(token.column,
-             "'" + token.text
-                 + "' refers to an event, but this query can only refer to node states");
+                   "'" + token.text
+                       + "' refers to an event, but this query can only refer to node states");
     }
     usesEvents = true;
     if (attribute != nullptr) {
@@ -236,7 +239,7 @@ bool Parser::isWordInText(const Expression& left) const
 /// An event can be made for several requests, a message can have several keys, and a step several
 /// rules: == holds if one of them is the given one.
 std::optional<Expression> Parser::parseMembershipTest(const Expression& left, Operator operation,
-                                               const Token& symbol)
+                                                      const Token& symbol)
 {
     const bool isAttribute = left.operation == Operator::EventAttribute;
     const bool isRequest = isAttribute && left.text == "operation";
@@ -248,14 +251,15 @@ std::optional<Expression> Parser::parseMembershipTest(const Expression& left, Op
         throwError(symbol.column, "'" + left.text + "' can only be compared with == or !=");
     }
     const auto& token = peek();
-    auto asked = make(isRequest ? Operator::MadeFor : Operator::HasKey, symbol.column, StaticType::Boolean);
+    auto asked =
+        make(isRequest ? Operator::MadeFor : Operator::HasKey, symbol.column, StaticType::Boolean);
     asked.text = token.text;
     if (isRequest) {
         const auto request = requestNamed(token.text, m_context.names);
         if (!request) {
             throwError(token.column,
-                 "expected a client request such as " + m_context.names.name(clientId(1))
-                     + "#1, found " + displayText(token));
+                       "expected a client request such as " + m_context.names.name(clientId(1))
+                           + "#1, found " + displayText(token));
         }
         asked.node = request->client;
         asked.number = request->sequence;
@@ -263,9 +267,9 @@ std::optional<Expression> Parser::parseMembershipTest(const Expression& left, Op
         asked.operation = Operator::Applies;
         if (const auto rules = possibleValuesOf(left); !isAmong(token.text, rules)) {
             throwError(token.column,
-                 rules.empty()
-                     ? "this run does not record the rules of its algorithm"
-                     : "expected " + alternativesText(rules, token.text) + ", found " + displayText(token));
+                       rules.empty() ? "this run does not record the rules of its algorithm"
+                                     : "expected " + alternativesText(rules, token.text)
+                               + ", found " + displayText(token));
         }
     } else if (token.kind == Token::Kind::Symbol || token.kind == Token::Kind::End) {
         throwError(token.column, "expected a key, found " + displayText(token));
@@ -286,7 +290,7 @@ Expression Parser::messageField(const Token& token, std::string_view path)
     message.types = messageFieldTypes(*m_context.card, path);
     if (message.types == 0) {
         throwError(token.column + token.text.size() - path.size(),
-             "no message has '" + message.text + "'");
+                   "no message has '" + message.text + "'");
     }
     return message;
 }
@@ -335,8 +339,8 @@ std::optional<Expression> Parser::nodePath(const Token& token)
     }
     if (m_context.scope == Scope::Events) {
         throwError(token.column,
-             "'" + token.text
-                 + "' refers to a node's state, but this query can only refer to events");
+                   "'" + token.text
+                       + "' refers to a node's state, but this query can only refer to events");
     }
     const auto path = std::string_view(token.text).substr(dot + 1);
     auto inner = nodeWord(token, path);
@@ -345,8 +349,8 @@ std::optional<Expression> Parser::nodePath(const Token& token)
     }
     if (!inner) {
         throwError(token.column + dot + 1,
-             "expected a field of a node (" + alternativesText(fieldNames(), path) + "), found '"
-                 + std::string(path) + "'");
+                   "expected a field of a node (" + alternativesText(fieldNames(), path)
+                       + "), found '" + std::string(path) + "'");
     }
     auto expression = make(Operator::OfNode, token.column, inner->staticType);
     expression.text = token.text;
@@ -381,8 +385,8 @@ Expression Parser::bareWord(const Token& token)
     auto name = unknown(token);
     name.truth = true; // resolved
     auto type = make(Operator::Message, token.column, StaticType::Word);
-    auto compared =
-        make(Operator::Equal, token.column, StaticType::Boolean, pair(std::move(type), std::move(name)));
+    auto compared = make(Operator::Equal, token.column, StaticType::Boolean,
+                         pair(std::move(type), std::move(name)));
     compared.text = token.text;
     return compared;
 }
@@ -406,7 +410,8 @@ std::optional<std::string> Parser::suggestComparison(const std::string& word) co
         return "applies == " + word;
     }
     for (const auto& attribute : eventAttributes()) {
-        if (allowsEvents() && !m_atNode && isAmong(word, query::attributeValues(attribute.name, card))) {
+        if (allowsEvents() && !m_atNode
+            && isAmong(word, query::attributeValues(attribute.name, card))) {
             return std::string(attribute.name) + " == " + word;
         }
     }
@@ -419,22 +424,24 @@ void Parser::unknownWord(const Token& token) const
     const bool isField = std::find(names.begin(), names.end(), token.text) != names.end();
     if (isField && !m_atNode && m_context.scope != Scope::Events) {
         throwError(token.column,
-             "'" + token.text + "' belongs to a node: put a node before it, as in "
-                 + m_context.names.name(NodeId(1)) + "." + token.text
-                 + ", or aggregate over all nodes, as in count(" + token.text + " …)");
+                   "'" + token.text + "' belongs to a node: put a node before it, as in "
+                       + m_context.names.name(NodeId(1)) + "." + token.text
+                       + ", or aggregate over all nodes, as in count(" + token.text + " …)");
     }
     if (const auto meant = suggestComparison(token.text)) {
-        throwError(token.column, displayText(token) + " is a value: did you mean '" + *meant + "'?");
+        throwError(token.column,
+                   displayText(token) + " is a value: did you mean '" + *meant + "'?");
     }
     if ((m_atNode || !allowsEvents()) && isAmong(token.text, messageNames(*m_context.card))) {
         throwError(token.column,
-             displayText(token) + " is a message, but this query can only refer to node states");
+                   displayText(token)
+                       + " is a message, but this query can only refer to node states");
     }
     auto known = vocabulary(m_context);
     std::erase(known, token.text); // "and" and its like are words, but not here
     throwError(token.column,
-         "expected a field, an attribute or a node (" + alternativesText(known, token.text) + "), found "
-             + displayText(token));
+               "expected a field, an attribute or a node (" + alternativesText(known, token.text)
+                   + "), found " + displayText(token));
 }
 
 } // namespace lightcone::analysis::query

@@ -70,7 +70,8 @@ public:
 
     /// The value of an expression such as `max(queue)` or `n1.term - 1`. The error says why it is
     /// no number and no duration. The context's scope must be Scope::Cluster.
-    static Result<NumericResult> evaluateNumber(std::string_view text, const QueryContext&, const ClusterView&);
+    static Result<NumericResult> evaluateNumber(std::string_view text, const QueryContext&,
+                                                const ClusterView&);
 
     [[nodiscard]] const std::string& text() const { return m_text; }
 

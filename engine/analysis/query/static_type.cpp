@@ -210,7 +210,7 @@ TypeMask numericTypesOf(TypeMask given)
 }
 
 std::string withNodeNumbers(const ShapePtr& state, std::string_view path,
-                        const describe::NodeNames& names)
+                            const describe::NodeNames& names)
 {
     std::string numbered;
     for (std::size_t from = 0; from < path.size();) {
@@ -248,7 +248,8 @@ PathError pathErrorOf(const ShapePtr& shape, std::string_view path)
                     + ": it has no '" + step + "'"};
     }
     return {end + 1,
-            "expected " + alternativesText(names, step) + " of '" + before + "', found '" + step + "'"};
+            "expected " + alternativesText(names, step) + " of '" + before + "', found '" + step
+                + "'"};
 }
 
 const Shape* enumOf(const ShapePtr& shape)

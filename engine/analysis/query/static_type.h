@@ -35,7 +35,7 @@ std::string_view nameOf(TypeMask);
 
 /// Replaces names of nodes by numbers in steps into maps by node, because states contain numbers.
 std::string withNodeNumbers(const describe::ShapePtr& state, std::string_view path,
-                        const describe::NodeNames& names);
+                            const describe::NodeNames& names);
 
 /// The first step of a path that does not exist.
 struct PathError

@@ -27,9 +27,13 @@ CausePtr whyUnanswered(std::span<const PathSegment> segments)
 /// Without marks, a refusal has the cause of the wait that it ends, if that cause still lasts.
 CausePtr whyTimedOut(std::span<const PathSegment> segments, const FaultConditions& conditions)
 {
-    const auto last = std::find_if(segments.rbegin(), segments.rend(),
-                                   [](const PathSegment& segment) { return segment.kind != PathSegment::Kind::Travel; });
-    const auto lasts = [&](EventId fault) { return conditions.isActiveAt(fault, segments.back().to); };
+    const auto last =
+        std::find_if(segments.rbegin(), segments.rend(), [](const PathSegment& segment) {
+            return segment.kind != PathSegment::Kind::Travel;
+        });
+    const auto lasts = [&](EventId fault) {
+        return conditions.isActiveAt(fault, segments.back().to);
+    };
     return last != segments.rend() && hasRootCauses(last->cause)
             && std::ranges::all_of(last->cause->faults, lasts)
         ? last->cause
@@ -124,7 +128,8 @@ CriticalPath PathBuilder::pathOf(const Request& request, Instant now)
                               : each.first(trace::Kind::Deliver, endsIt);
         const auto until = isLast ? end : trace[each.next].at;
         const auto over = isFinal ? EventId{} : std::max(timeOut, each.answer);
-        PartialPath partial{i == 0 ? request.begun : trace[each.sent].at, over ? trace[over].at : until};
+        PartialPath partial{i == 0 ? request.begun : trace[each.sent].at,
+                            over ? trace[over].at : until};
         const auto paused = partial.reached;
         m_stepsLeft = maxSteps;
         followAttempt(partial, each, path);
@@ -138,25 +143,28 @@ CriticalPath PathBuilder::pathOf(const Request& request, Instant now)
         for (auto& newSegment : partial.segments) {
             if (hasRootCauses(newSegment.cause) && newSegment.cause->waits.empty()) {
                 newSegment.cause = prependWait({.node = request.id.client,
-                                    .needed = 1,
-                                    .peers = {each.asked()},
-                                    .step = each.sent},
-                                   newSegment.cause);
+                                                .needed = 1,
+                                                .peers = {each.asked()},
+                                                .step = each.sent},
+                                               newSegment.cause);
             }
         }
         if (over) {
             const auto own = each.answer ? whyRejected(each, false) : mainCauseOf(partial.segments);
             cause = hasRootCauses(own) || !hasRootCauses(cause) ? own : cause;
             for (auto& segment : partial.segments) { // The way to a node that says no is wasted.
-                segment.cause =
-                    each.answer && hasRootCauses(own) && !hasRootCauses(segment.cause) ? own : segment.cause;
+                segment.cause = each.answer && hasRootCauses(own) && !hasRootCauses(segment.cause)
+                    ? own
+                    : segment.cause;
             }
         }
         if (paused < until) {
-            partial.segments.insert(partial.segments.begin(),
-                            {PathSegment::Kind::Retry, request.id.client, {}, over, cause, paused, until});
+            partial.segments.insert(
+                partial.segments.begin(),
+                {PathSegment::Kind::Retry, request.id.client, {}, over, cause, paused, until});
         }
-        for (auto pathSegment = partial.segments.rbegin(); pathSegment != partial.segments.rend(); ++pathSegment) {
+        for (auto pathSegment = partial.segments.rbegin(); pathSegment != partial.segments.rend();
+             ++pathSegment) {
             pathSegment->isOfFailedTry = !isLast || over || request.outcome == Outcome::Unknown;
             path.segments.push_back(std::move(*pathSegment));
         }
@@ -167,22 +175,24 @@ CriticalPath PathBuilder::pathOf(const Request& request, Instant now)
     }
     if (!request.isOpen() && request.outcome != Outcome::Succeeded && !path.failure) {
         path.failure = whyRejected(tries.back(), true);
-        if (!m_inputs.hasMarks && !hasRootCauses(path.failure) && request.outcome == Outcome::Refused) {
+        if (!m_inputs.hasMarks && !hasRootCauses(path.failure)
+            && request.outcome == Outcome::Refused) {
             path.failure = whyTimedOut(path.segments, m_inputs.conditions);
         }
     }
     return path;
 }
 
-void PathBuilder::followAttempt(PartialPath& partial, const RequestAttempt& each, CriticalPath& path)
+void PathBuilder::followAttempt(PartialPath& partial, const RequestAttempt& each,
+                                CriticalPath& path)
 {
     using trace::Kind;
     const auto& trace = m_inputs.trace;
     const auto client = each.request.id.client;
     const auto silence = [&](EventId send, EventId drop) {
         partial.add(trace[send].at,
-                {PathSegment::Kind::Silence, client, each.asked(), send,
-                 causeOf(m_inputs.disruptions.whyDropped(drop))});
+                    {PathSegment::Kind::Silence, client, each.asked(), send,
+                     causeOf(m_inputs.disruptions.whyDropped(drop))});
     };
     const auto arrival = each.deliveryOutcomeOf(each.sent, Kind::Deliver);
     const auto sent = each.answer ? sendOf(trace, each.answer)
@@ -247,7 +257,8 @@ void PathBuilder::followHolder(PartialPath& partial, const RequestAttempt& each,
     }
 }
 
-void PathBuilder::followResponse(PartialPath& partial, const RequestAttempt& each, EventId sent, CriticalPath& path)
+void PathBuilder::followResponse(PartialPath& partial, const RequestAttempt& each, EventId sent,
+                                 CriticalPath& path)
 {
     const auto& send = m_inputs.trace[sent];
     attributeTransit(partial, sent, each.deliveryOutcomeOf(sent, trace::Kind::Deliver));
@@ -260,7 +271,8 @@ void PathBuilder::followResponse(PartialPath& partial, const RequestAttempt& eac
     }
 }
 
-void PathBuilder::followRequest(PartialPath& partial, const RequestAttempt& each, EventId arrival, EventId closing, CriticalPath& path)
+void PathBuilder::followRequest(PartialPath& partial, const RequestAttempt& each, EventId arrival,
+                                EventId closing, CriticalPath& path)
 {
     const auto& event = m_inputs.trace[arrival];
     path.lastTarget = event.node;
@@ -285,7 +297,8 @@ void PathBuilder::followUnmarked(PartialPath& partial, const RequestAttempt& eac
     const auto home = trace[arrival].node;
     const auto silent = each.silentPeer();
     for (auto& segment : partial.segments) {
-        if (segment.kind != PathSegment::Kind::Unknown || (segment.length() < shortest && !silent)) {
+        if (segment.kind != PathSegment::Kind::Unknown
+            || (segment.length() < shortest && !silent)) {
             continue;
         }
         std::set<NodeId> asked;

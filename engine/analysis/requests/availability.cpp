@@ -11,8 +11,9 @@ OutageDetector::OutageDetector(const trace::Capabilities& source, std::optional<
 Duration OutageDetector::outageThreshold() const
 {
     constexpr Duration longest = std::chrono::hours(1);
-    return m_fixedThreshold.value_or(std::max({minOutageThreshold, 4 * std::min(m_firstTries.value(), longest),
-                                         2 * std::min(m_lastTries.shortest(), longest)}));
+    return m_fixedThreshold.value_or(
+        std::max({minOutageThreshold, 4 * std::min(m_firstTries.value(), longest),
+                  2 * std::min(m_lastTries.shortest(), longest)}));
 }
 
 void OutageDetector::observeFault(Instant at)
@@ -73,10 +74,11 @@ void OutageDetector::observeSubmit(const Request& request)
         closeCandidate();
     }
     if (!m_candidate) {
-        m_candidate = CandidateOutage{{request.submittedAt, request.submittedAt, false, request.first}};
+        m_candidate =
+            CandidateOutage{{request.submittedAt, request.submittedAt, false, request.first}};
     }
-    m_candidate->askedAt =
-        std::min(m_candidate->askedAt, m_open == 0 ? m_candidate->outage.from : request.submittedAt);
+    m_candidate->askedAt = std::min(m_candidate->askedAt,
+                                    m_open == 0 ? m_candidate->outage.from : request.submittedAt);
     ++m_open;
 }
 
@@ -140,7 +142,8 @@ bool OutageDetector::isOutage(const CandidateOutage& candidateOutage) const
     const bool mayBeUsual =
         !m_fixedThreshold && !m_servedAt && (!m_faultAt || outage.to - *m_faultAt <= minimum);
     return m_source.seesTimes && outage.to - outage.from > (mayBeUsual ? 10 : 1) * minimum
-        && (candidateOutage.longest > minimum || candidateOutage.failures >= (refusesRoutinely(m_source) ? 20U : 5U));
+        && (candidateOutage.longest > minimum
+            || candidateOutage.failures >= (refusesRoutinely(m_source) ? 20U : 5U));
 }
 
 void OutageDetector::closeCandidate()

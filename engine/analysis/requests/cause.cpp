@@ -53,7 +53,8 @@ std::string_view toText(RootCause::Kind kind)
 
 void CauseChain::add(const RootCause& rootCause)
 {
-    if (std::ranges::none_of(rootCauses, [&](const auto& each) { return each.hasSameSource(rootCause); })) {
+    if (std::ranges::none_of(rootCauses,
+                             [&](const auto& each) { return each.hasSameSource(rootCause); })) {
         rootCauses.push_back(rootCause);
         addFaults(faults, {rootCause.fault});
     }

@@ -4,8 +4,8 @@
 #include "engine/faults/actions/planned_link.h"
 #include "engine/faults/actions/stored_act.h"
 #include "engine/faults/network/network.h"
-#include "engine/trace/card_rows.h"
 #include "engine/trace/card_evaluator.h"
+#include "engine/trace/card_rows.h"
 #include "engine/trace/coverage.h"
 #include "engine/trace/rejoining.h"
 #include "engine/trace/symptom_log.h"
@@ -176,13 +176,19 @@ void FaultConditions::observeAct(EventId id, const trace::Event& event)
 
 void FaultConditions::observeCrash(EventId id, const trace::Event& event)
 {
-    for (const auto kind : {ConditionKind::Paused, ConditionKind::Silent, ConditionKind::ProtocolDefined}) {
+    for (const auto kind :
+         {ConditionKind::Paused, ConditionKind::Silent, ConditionKind::ProtocolDefined}) {
         end(event.at, kind, event.node);
     }
     const auto* full = event.detail == static_cast<int>(trace::CrashReason::DiskFull)
         ? find(ConditionKind::BadDisk, event.node)
         : nullptr;
-    begin({ConditionKind::Down, event.node, {}, full != nullptr ? full->fault : faultOf(id), id, event.at});
+    begin({ConditionKind::Down,
+           event.node,
+           {},
+           full != nullptr ? full->fault : faultOf(id),
+           id,
+           event.at});
 }
 
 void FaultConditions::observeCut(EventId id, const trace::Event& event)
@@ -271,8 +277,9 @@ void FaultConditions::observeDisk(EventId id, const trace::Event& event)
     end(event.at, ConditionKind::BadDisk, event.node);
     const auto disk = settingOf<faults::network::DiskCondition>(event);
     if (disk && disk->kind != faults::network::DiskKind::Healthy) {
-        begin(disk->kind == faults::network::DiskKind::Slow ? ConditionKind::SlowDisk : ConditionKind::BadDisk, id,
-              event.node);
+        begin(disk->kind == faults::network::DiskKind::Slow ? ConditionKind::SlowDisk
+                                                            : ConditionKind::BadDisk,
+              id, event.node);
     }
 }
 
@@ -281,7 +288,14 @@ void FaultConditions::observeClock(EventId id, const trace::Event& event)
     end(event.at, ConditionKind::Clock, event.node);
     const auto clock = settingOf<faults::network::ClockCondition>(event);
     if (clock && *clock != faults::network::ClockCondition{}) {
-        begin({ConditionKind::Clock, event.node, {}, faultOf(id), id, event.at, Instant::max(), *clock});
+        begin({ConditionKind::Clock,
+               event.node,
+               {},
+               faultOf(id),
+               id,
+               event.at,
+               Instant::max(),
+               *clock});
     }
 }
 
@@ -340,11 +354,13 @@ std::vector<FaultCondition> FaultConditions::activeConditions() const
 const FaultCondition* FaultConditions::find(ConditionKind kind, NodeId node, NodeId peer) const
 {
     const auto found = hasHad(kind) ? m_all.find({kind, node, peer}) : m_all.end();
-    return found != m_all.end() && found->second.back().isActive() ? &found->second.back() : nullptr;
+    return found != m_all.end() && found->second.back().isActive() ? &found->second.back()
+                                                                   : nullptr;
 }
 
-std::span<const FaultCondition> FaultConditions::during(Instant from, Instant to, ConditionKind kind, NodeId node,
-                                              NodeId peer) const
+std::span<const FaultCondition> FaultConditions::during(Instant from, Instant to,
+                                                        ConditionKind kind, NodeId node,
+                                                        NodeId peer) const
 {
     const auto found = hasHad(kind) ? m_all.find({kind, node, peer}) : m_all.end();
     if (found == m_all.end()) {
@@ -355,7 +371,8 @@ std::span<const FaultCondition> FaultConditions::during(Instant from, Instant to
     return {first, std::max(first, std::ranges::upper_bound(list, to, {}, &FaultCondition::from))};
 }
 
-const FaultCondition* FaultConditions::linkConditionAt(Instant at, ConditionKind kind, NodeId from, NodeId to) const
+const FaultCondition* FaultConditions::linkConditionAt(Instant at, ConditionKind kind, NodeId from,
+                                                       NodeId to) const
 {
     auto found = during(at, at, kind, from, to);
     found = found.empty() ? during(at, at, kind, {}) : found;

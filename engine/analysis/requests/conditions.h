@@ -97,19 +97,22 @@ public:
     [[nodiscard]] const std::map<EventId, trace::Symptom>& symptoms() const { return m_symptoms; }
 
     /// nullptr if none lasts.
-    [[nodiscard]] const FaultCondition* find(FaultCondition::Kind, NodeId node, NodeId peer = {}) const;
+    [[nodiscard]] const FaultCondition* find(FaultCondition::Kind, NodeId node,
+                                             NodeId peer = {}) const;
 
     /// Those that touch this time, in order.
-    [[nodiscard]] std::span<const FaultCondition> during(Instant from, Instant to, FaultCondition::Kind,
-                                                    NodeId node, NodeId peer = {}) const;
+    [[nodiscard]] std::span<const FaultCondition>
+    during(Instant from, Instant to, FaultCondition::Kind, NodeId node, NodeId peer = {}) const;
 
     /// The link's own one at that instant, or else that of all links; nullptr if there is none.
-    [[nodiscard]] const FaultCondition* linkConditionAt(Instant, FaultCondition::Kind, NodeId from, NodeId to) const;
+    [[nodiscard]] const FaultCondition* linkConditionAt(Instant, FaultCondition::Kind, NodeId from,
+                                                        NodeId to) const;
 
     /// The first rule that fitted a message when it was sent, and that `takes` accepts.
     [[nodiscard]] const FaultCondition*
     ruleFor(const trace::Event& send,
-            const std::function<bool(const faults::network::Rule&, const FaultCondition&)>& takes) const;
+            const std::function<bool(const faults::network::Rule&, const FaultCondition&)>& takes)
+        const;
 
     /// Whether a Link event gives the links their settings from before any fault.
     [[nodiscard]] bool restoresLinks(const trace::Event&) const;

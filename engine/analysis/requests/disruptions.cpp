@@ -20,7 +20,8 @@ void addTouching(std::vector<Disruption>& found, const std::vector<Disruption>& 
 {
     constexpr std::ptrdiff_t few = 6;
     auto first = std::ranges::lower_bound(all, from, {}, &Disruption::recoveredAt);
-    const auto end = std::max(first, std::ranges::upper_bound(all, to, {}, &Disruption::firstSentAt));
+    const auto end =
+        std::max(first, std::ranges::upper_bound(all, to, {}, &Disruption::firstSentAt));
     if (end - first > 2 * few) {
         found.insert(found.end(), first, first + few);
         first = end - few;
@@ -36,16 +37,19 @@ void addDisruption(std::vector<Disruption>& all, Disruption disruption)
         return;
     }
     auto& newest = all.back();
-    if (newest.rootCause.hasSameSource(disruption.rootCause) && disruption.firstSentAt < newest.recoveredAt) {
-        newest.firstSentAt = std::max(std::min(newest.firstSentAt, disruption.firstSentAt),
-                               all.size() > 1 ? all[all.size() - 2].firstSentAt : Instant::min());
+    if (newest.rootCause.hasSameSource(disruption.rootCause)
+        && disruption.firstSentAt < newest.recoveredAt) {
+        newest.firstSentAt =
+            std::max(std::min(newest.firstSentAt, disruption.firstSentAt),
+                     all.size() > 1 ? all[all.size() - 2].firstSentAt : Instant::min());
         newest.lastSentAt = std::max(newest.lastSentAt, disruption.lastSentAt);
         newest.recoveredAt = std::max(newest.recoveredAt, disruption.recoveredAt);
         newest.maxDelay = std::max(newest.maxDelay, disruption.maxDelay);
         return;
     }
     disruption.firstSentAt = std::max(disruption.firstSentAt, newest.firstSentAt);
-    newest.recoveredAt = std::min(newest.recoveredAt, std::max(disruption.firstSentAt, newest.lastSentAt + newest.maxDelay));
+    newest.recoveredAt = std::min(
+        newest.recoveredAt, std::max(disruption.firstSentAt, newest.lastSentAt + newest.maxDelay));
     disruption.recoveredAt = std::max(disruption.recoveredAt, newest.recoveredAt);
     all.push_back(disruption);
 }
@@ -101,7 +105,8 @@ bool DisruptionLog::mayDelay(const trace::Event& send) const
             || rule.action == faults::network::RuleAction::Delay;
     };
     return (m_conditions->hasHad(FaultCondition::Kind::SlowLink)
-            && m_conditions->linkConditionAt(send.at, FaultCondition::Kind::SlowLink, send.node, send.peer)
+            && m_conditions->linkConditionAt(send.at, FaultCondition::Kind::SlowLink, send.node,
+                                             send.peer)
                 != nullptr)
         || m_conditions->find(FaultCondition::Kind::SlowCpu, send.peer) != nullptr
         || (m_conditions->hasRules() && m_conditions->ruleFor(send, delays) != nullptr);
@@ -175,7 +180,8 @@ void DisruptionLog::observeDisk(EventId id, const trace::Event& event)
     } else if (forced != m_forced.end()
                && (event.kind == Kind::Sync || event.kind == Kind::Crash)) {
         auto& disruption = m_disks[event.node].back();
-        if (m_conditions->during(disruption.lastSentAt, event.at, FaultCondition::Kind::Paused, event.node)
+        if (m_conditions
+                ->during(disruption.lastSentAt, event.at, FaultCondition::Kind::Paused, event.node)
                 .empty()) {
             disruption.maxDelay = std::max(disruption.maxDelay, event.at - disruption.lastSentAt);
         }
@@ -201,7 +207,9 @@ void DisruptionLog::observeRealDisk(EventId id, const trace::Event& event)
         && !std::exchange(disk.newest, id)) {
         begin();
     }
-    const auto isSlow = [&] { return !disk.slow.empty() && disk.slow.back().recoveredAt == Instant::max(); };
+    const auto isSlow = [&] {
+        return !disk.slow.empty() && disk.slow.back().recoveredAt == Instant::max();
+    };
     if (event.kind == Kind::Send && disk.newest && event.cause
         && (*m_trace)[event.cause].at > disk.since) {
         disk.overtaking[disk.since].emplace(event.peer, event.tag);
@@ -220,7 +228,8 @@ void DisruptionLog::observeRealDisk(EventId id, const trace::Event& event)
         return !m_conditions->during(disk.since, event.at, kind, event.node).empty();
     };
     if (!isSlow() && disk.stepped - disk.since - disk.longestGap >= slowSync
-        && !wasInjected(FaultCondition::Kind::SlowDisk) && !wasInjected(FaultCondition::Kind::BadDisk)) {
+        && !wasInjected(FaultCondition::Kind::SlowDisk)
+        && !wasInjected(FaultCondition::Kind::BadDisk)) {
         disk.slow.push_back(
             {{RootCause::Kind::SlowDisk, event.node, {}, {}, disk.newest}, disk.since, disk.since});
     }
@@ -239,13 +248,14 @@ void DisruptionLog::observeRealDisk(EventId id, const trace::Event& event)
 EventId DisruptionLog::faultOfLoss(const trace::Event& send, Instant dropped) const
 {
     for (const auto node : {send.node, send.peer, NodeId{}}) {
-        const auto closed = m_conditions->during(send.at, dropped, FaultCondition::Kind::Closed, node);
+        const auto closed =
+            m_conditions->during(send.at, dropped, FaultCondition::Kind::Closed, node);
         if (!closed.empty()) {
             return closed.back().fault;
         }
     }
-    const auto* lossy =
-        m_conditions->linkConditionAt(send.at, FaultCondition::Kind::LossyLink, send.node, send.peer);
+    const auto* lossy = m_conditions->linkConditionAt(send.at, FaultCondition::Kind::LossyLink,
+                                                      send.node, send.peer);
     return lossy != nullptr ? lossy->fault : EventId{};
 }
 
@@ -258,7 +268,11 @@ RootCause DisruptionLog::whyDropped(EventId id) const
         return found.empty() ? EventId{} : found.back().fault;
     };
     if (drop.detail == trace::droppedUnsent) {
-        return {RootCause::Kind::Down, drop.node, {}, faultOf(FaultCondition::Kind::Down, drop.node), id};
+        return {RootCause::Kind::Down,
+                drop.node,
+                {},
+                faultOf(FaultCondition::Kind::Down, drop.node),
+                id};
     }
     if (drop.detail == trace::droppedByOverflow) {
         const auto pause = faultOf(FaultCondition::Kind::Paused, drop.peer);
@@ -292,15 +306,16 @@ RootCause DisruptionLog::whyDropped(EventId id) const
             }
         }
         // A real node needs a moment to connect to one that is back.
-        if (const auto crashes =
-                m_conditions->during(send.at - maxDropEffect, drop.at, FaultCondition::Kind::Down, drop.peer);
+        if (const auto crashes = m_conditions->during(send.at - maxDropEffect, drop.at,
+                                                      FaultCondition::Kind::Down, drop.peer);
             !crashes.empty()) {
             return {RootCause::Kind::Down, drop.peer, {}, crashes.back().fault, id};
         }
         break;
     case trace::DropReason::Rule: {
         const auto drops = [&](const faults::network::Rule& rule, const FaultCondition& condition) {
-            const bool isUsedUp = rule.limit > 0 && affectedMessageCount(condition.fault) >= rule.limit
+            const bool isUsedUp = rule.limit > 0
+                && affectedMessageCount(condition.fault) >= rule.limit
                 && m_hits.at(condition.fault)[rule.limit - 1] < id;
             return rule.action == faults::network::RuleAction::Drop && !isUsedUp;
         };
@@ -347,11 +362,12 @@ std::optional<RootCause> DisruptionLog::whyLate(EventId id, Instant until) const
     if (const auto* rule = m_conditions->ruleFor(send, holdsUp)) {
         return by(rule->fault);
     }
-    if (const auto* slow =
-            m_conditions->linkConditionAt(send.at, FaultCondition::Kind::SlowLink, send.node, send.peer)) {
+    if (const auto* slow = m_conditions->linkConditionAt(send.at, FaultCondition::Kind::SlowLink,
+                                                         send.node, send.peer)) {
         return by(slow->fault);
     }
-    if (const auto slow = m_conditions->during(send.at, until, FaultCondition::Kind::SlowCpu, send.peer);
+    if (const auto slow =
+            m_conditions->during(send.at, until, FaultCondition::Kind::SlowCpu, send.peer);
         !slow.empty()) {
         return RootCause{RootCause::Kind::SlowCpu, send.peer, {}, slow.back().fault, id};
     }
@@ -363,8 +379,9 @@ std::optional<RootCause> DisruptionLog::whyLate(EventId id, Instant until) const
     return ahead.empty() ? std::nullopt : std::optional(by(ahead.back().rootCause.fault));
 }
 
-std::vector<Disruption> DisruptionLog::onLink(NodeId sender, NodeId receiver, const MessageTypes& types,
-                                    Instant from, Instant to) const
+std::vector<Disruption> DisruptionLog::onLink(NodeId sender, NodeId receiver,
+                                              const MessageTypes& types, Instant from,
+                                              Instant to) const
 {
     std::vector<Disruption> found;
     const auto link = m_links.find({sender, receiver});
@@ -401,7 +418,8 @@ std::vector<Disruption> DisruptionLog::onDisk(NodeId node, Instant from, Instant
     return found;
 }
 
-bool DisruptionLog::sentDuringSync(const Disruption& sync, NodeId receiver, const MessageTypes& types) const
+bool DisruptionLog::sentDuringSync(const Disruption& sync, NodeId receiver,
+                                   const MessageTypes& types) const
 {
     const auto disk = m_realDisks.find(sync.rootCause.node);
     if (disk == m_realDisks.end() || !disk->second.overtaking.contains(sync.firstSentAt)) {

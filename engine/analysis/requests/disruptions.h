@@ -34,13 +34,13 @@ public:
     [[nodiscard]] std::optional<RootCause> whyLate(EventId send, Instant until) const;
 
     /// Those between two members that touch this time. Of very many, the first and the last few.
-    [[nodiscard]] std::vector<Disruption> onLink(NodeId sender, NodeId receiver, const MessageTypes&,
-                                             Instant from, Instant to) const;
+    [[nodiscard]] std::vector<Disruption>
+    onLink(NodeId sender, NodeId receiver, const MessageTypes&, Instant from, Instant to) const;
     [[nodiscard]] std::vector<Disruption> onDisk(NodeId, Instant from, Instant to) const;
 
     /// Whether messages of these types have left a real node during that slow sync.
     [[nodiscard]] bool sentDuringSync(const Disruption& sync, NodeId receiver,
-                                     const MessageTypes&) const;
+                                      const MessageTypes&) const;
 
     /// How many messages a fault has dropped or delayed.
     [[nodiscard]] std::uint64_t affectedMessageCount(EventId fault) const;

@@ -52,8 +52,8 @@ CausePtr PathBuilder::findCause(const NodeSubject& topic, Entries entries, Insta
             break;
         }
         const auto& mark = markOf(entries[place - 1]);
-        auto cause =
-            isWait ? whyWaiting(topic, entries, now, false) : causeOfReason(topic, entries.first(place));
+        auto cause = isWait ? whyWaiting(topic, entries, now, false)
+                            : causeOfReason(topic, entries.first(place));
         const bool isDecision =
             mark.kind == MarkKind::Infers && m_inputs.marks.otherOf(topic, mark) == topic;
         if (hasRootCauses(cause) || isDecision) {
@@ -67,7 +67,8 @@ CausePtr PathBuilder::findCause(const NodeSubject& topic, Entries entries, Insta
 }
 
 /// The main cause of the wait that holds after these marks, apart from the topic's ground.
-CausePtr PathBuilder::whyWaiting(const NodeSubject& topic, Entries entries, Instant now, bool hasFailed)
+CausePtr PathBuilder::whyWaiting(const NodeSubject& topic, Entries entries, Instant now,
+                                 bool hasFailed)
 {
     // What held up an old wait at first is no longer why it lasts.
     constexpr Duration recent = std::chrono::milliseconds(300);
@@ -99,10 +100,11 @@ CausePtr PathBuilder::whyWaiting(const NodeSubject& topic, Entries entries, Inst
     auto cause = mainCauseOf(partial.segments);
     // A node that is paused while it waits in vain does not fail by the pause alone.
     const auto pause = std::ranges::find_if(partial.segments, [&](const PathSegment& segment) {
-        return segment.kind == PathSegment::Kind::Stopped && segment.node == topic.node && segment.cause == cause;
+        return segment.kind == PathSegment::Kind::Stopped && segment.node == topic.node
+            && segment.cause == cause;
     });
-    const bool wasStuck = hasFailed && partial.segments.end() - pause > 1 && hasRootCauses(pause[1].cause)
-        && pause[1].length() >= shortest;
+    const bool wasStuck = hasFailed && partial.segments.end() - pause > 1
+        && hasRootCauses(pause[1].cause) && pause[1].length() >= shortest;
     return wasStuck ? withIncidentalFaults(pause[1].cause, cause) : cause;
 }
 
@@ -168,7 +170,9 @@ CausePtr PathBuilder::computeCauseOfReason(const NodeSubject& topic, Entries ent
         const auto silence = std::clamp<Duration>(Duration(static_cast<std::int64_t>(mark.other)),
                                                   Duration(1), std::chrono::hours(24));
         PartialPath partial{at - silence, at};
-        attributeStall(partial, {wait, partial.earliest, m_inputs.marks.waitInfoOf(mark).messages, topic, false, true});
+        attributeStall(
+            partial,
+            {wait, partial.earliest, m_inputs.marks.waitInfoOf(mark).messages, topic, false, true});
         addPauses(partial, topic.node);
         return mainCauseOf(partial.segments);
     }
@@ -177,7 +181,8 @@ CausePtr PathBuilder::computeCauseOfReason(const NodeSubject& topic, Entries ent
         const auto note = m_inputs.trace[step].cause;
         const auto fault = note ? m_inputs.conditions.faultOf(note) : note;
         if (fault != note && m_inputs.trace[note].peer) {
-            return prependWait(wait, causeOf({RootCause::Kind::Closed, topic.node, {}, fault, note}));
+            return prependWait(wait,
+                               causeOf({RootCause::Kind::Closed, topic.node, {}, fault, note}));
         }
     }
     const auto inner = mark.kind == MarkKind::Learns ? whyTriggered(other, step)
@@ -229,7 +234,8 @@ CausePtr PathBuilder::whyTriggered(const NodeSubject& theirs, EventId step)
     if (event.kind == trace::Kind::Timer) {
         return byAct(EventId(step.value - 1), faults::actions::Verb::FireTimer);
     }
-    if (const auto* request = isClient(event.peer) ? m_inputs.requests.find(event.request) : nullptr) {
+    if (const auto* request =
+            isClient(event.peer) ? m_inputs.requests.find(event.request) : nullptr) {
         return byAct(trace[request->begin].cause, faults::actions::Verb::Request);
     }
     const auto send = sendOf(trace, step);

@@ -24,20 +24,21 @@ void recordImportedPath(trace::MarkLog& marks, EventId request, const ImportedPa
 {
     for (const auto& segment : path.segments) {
         const std::array nodes{segment.node, segment.peer};
-        marks.forStep(request).add({node::MarkKind::Works,
-                               {segment.isOfFailedTry ? statedFailedTry : importedSegment, segment.event.value},
-                               toText(segment.kind),
-                               {"", static_cast<std::uint64_t>(segment.length().count())},
-                               std::span(nodes).first(segment.peer ? 2 : 1)});
+        marks.forStep(request).add(
+            {node::MarkKind::Works,
+             {segment.isOfFailedTry ? statedFailedTry : importedSegment, segment.event.value},
+             toText(segment.kind),
+             {"", static_cast<std::uint64_t>(segment.length().count())},
+             std::span(nodes).first(segment.peer ? 2 : 1)});
     }
     if (const auto& failure = path.failure) {
         auto nodes = failure->peers;
         nodes.insert(nodes.begin(), failure->node);
         marks.forStep(request).add({node::MarkKind::Infers,
-                               {statedFailure, failure->step.value},
-                               "",
-                               {"", failure->row},
-                               nodes});
+                                    {statedFailure, failure->step.value},
+                                    "",
+                                    {"", failure->row},
+                                    nodes});
     }
 }
 
@@ -64,17 +65,17 @@ std::optional<CriticalPath> importedPathOf(const trace::Trace& trace, const Requ
         }
         if (name == statedFailure) {
             path.failure = prependWait({.kind = mark.kind,
-                                   .node = nodes.front(),
-                                   .row = static_cast<std::uint32_t>(mark.other),
-                                   .peers = {nodes.begin() + 1, nodes.end()},
-                                   .step = event},
-                                  nullptr);
+                                        .node = nodes.front(),
+                                        .row = static_cast<std::uint32_t>(mark.other),
+                                        .peers = {nodes.begin() + 1, nodes.end()},
+                                        .step = event},
+                                       nullptr);
         } else if (reached < request.ended) {
             const auto length = std::clamp(Duration(static_cast<std::int64_t>(mark.other)), {},
                                            request.ended - reached);
             path.segments.push_back({segmentKindNamed(marks.nameAt(mark.what)), nodes.front(),
-                                 nodes.size() > 1 ? nodes[1] : NodeId{}, event, nullptr, reached,
-                                 reached + length, name == statedFailedTry});
+                                     nodes.size() > 1 ? nodes[1] : NodeId{}, event, nullptr,
+                                     reached, reached + length, name == statedFailedTry});
             reached += length;
         }
     }
@@ -95,7 +96,7 @@ std::map<NodeId, Duration> timeAtServices(const trace::Trace& trace, const Reque
         if (segment.kind != Is::Unknown) {
             spent[segment.kind == Is::Travel ? NodeId{}
                       : segment.peer         ? segment.peer
-                                         : segment.node] += segment.length();
+                                             : segment.node] += segment.length();
         }
     }
     return spent;

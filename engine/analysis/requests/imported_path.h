@@ -13,7 +13,8 @@ namespace lightcone::analysis::requests {
 
 struct ImportedPath
 {
-    std::vector<PathSegment> segments{}; ///< in order and without causes; of their times only the length counts
+    std::vector<PathSegment>
+        segments{}; ///< in order and without causes; of their times only the length counts
     std::optional<Wait> failure{}; ///< its node, peers, row and step
 };
 

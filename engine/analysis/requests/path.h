@@ -46,7 +46,8 @@ std::string_view toText(PathSegment::Kind);
 /// Where the time of a request went.
 struct CriticalPath
 {
-    std::vector<PathSegment> segments{}; ///< in order and without gaps, so they add up to its latency
+    std::vector<PathSegment>
+        segments{}; ///< in order and without gaps, so they add up to its latency
     NodeId lastTarget{}; ///< the node that received its last try
     CausePtr failure{}; ///< why it did not succeed
 

@@ -69,11 +69,12 @@ bool PathBuilder::isCircularWait(const NodeSubject& topic, Entries entries) cons
 
 /// `closing` is the step at which the way stands, if it stands at one. A nested call explains only
 /// the waits that lead up to it, and returns the step that began them.
-EventId PathBuilder::attributeTime(PartialPath& partial, const NodeSubject& topic, EventId closing, bool isNested)
+EventId PathBuilder::attributeTime(PartialPath& partial, const NodeSubject& topic, EventId closing,
+                                   bool isNested)
 {
     const VisitGuard visit(*this, topic);
-    auto entries =
-        closing ? m_inputs.marks.before(topic, closing) : m_inputs.marks.before(topic, partial.reached);
+    auto entries = closing ? m_inputs.marks.before(topic, closing)
+                           : m_inputs.marks.before(topic, partial.reached);
     while (!partial.isDone() && takeStep()) {
         const auto* wait = waitAfter(entries);
         const bool isCircle = isCircularWait(topic, entries);
@@ -101,7 +102,8 @@ EventId PathBuilder::attributeTime(PartialPath& partial, const NodeSubject& topi
 }
 
 /// Fills the way with the one wait that holds after these marks, or with the lack of one.
-void PathBuilder::attributeWait(PartialPath& partial, const NodeSubject& topic, Entries entries, EventId closing)
+void PathBuilder::attributeWait(PartialPath& partial, const NodeSubject& topic, Entries entries,
+                                EventId closing)
 {
     const auto* mark = waitAfter(entries);
     const bool isForPeers = mark != nullptr && mark->kind == MarkKind::Waits;
@@ -154,7 +156,8 @@ void PathBuilder::attributeWait(PartialPath& partial, const NodeSubject& topic, 
 }
 
 /// The part of a wait in which nothing was on its way.
-void PathBuilder::attributeIdleWait(PartialPath& partial, const NodeSubject& topic, Entries entries, EventId closing)
+void PathBuilder::attributeIdleWait(PartialPath& partial, const NodeSubject& topic, Entries entries,
+                                    EventId closing)
 {
     const auto* mark = waitAfter(entries);
     if (partial.isDone()) {
@@ -162,11 +165,14 @@ void PathBuilder::attributeIdleWait(PartialPath& partial, const NodeSubject& top
     }
     if (mark == nullptr || mark->kind == MarkKind::ContinuesAs) {
         // Its answer may wait for the disk.
-        const auto syncs = m_inputs.disruptions.onDisk(topic.node, partial.earliest, partial.reached);
-        if (!syncs.empty() && syncs.back().firstSentAt <= partial.earliest && syncs.back().recoveredAt >= partial.reached
+        const auto syncs =
+            m_inputs.disruptions.onDisk(topic.node, partial.earliest, partial.reached);
+        if (!syncs.empty() && syncs.back().firstSentAt <= partial.earliest
+            && syncs.back().recoveredAt >= partial.reached
             && 4 * syncs.back().maxDelay >= partial.reached - partial.earliest) {
-            partial.add(partial.earliest,
-                    {PathSegment::Kind::Disk, topic.node, {}, {}, causeOf(syncs.back().rootCause)});
+            partial.add(
+                partial.earliest,
+                {PathSegment::Kind::Disk, topic.node, {}, {}, causeOf(syncs.back().rootCause)});
         }
         partial.add(partial.earliest, {PathSegment::Kind::Unknown, topic.node});
     } else if (mark->kind == MarkKind::Waits) {
@@ -174,16 +180,17 @@ void PathBuilder::attributeIdleWait(PartialPath& partial, const NodeSubject& top
     } else if (mark->kind == MarkKind::WaitsBehind) {
         attributeWaitBehind(partial, topic, entries, closing);
     } else {
-        PathSegment segment{mark->kind == MarkKind::Works ? PathSegment::Kind::Work : PathSegment::Kind::Timer,
-                topic.node,
-                {},
-                EventId(mark->step)};
+        PathSegment segment{mark->kind == MarkKind::Works ? PathSegment::Kind::Work
+                                                          : PathSegment::Kind::Timer,
+                            topic.node,
+                            {},
+                            EventId(mark->step)};
         if (mark->kind == MarkKind::BacksOff) {
             segment.kind = PathSegment::Kind::Retry;
             segment.cause = findCause(topic, entries.first(entries.back().wait - 1), timeOf(*mark));
         }
-        const auto clocks =
-            m_inputs.conditions.during(partial.earliest, partial.earliest, FaultCondition::Kind::Clock, topic.node);
+        const auto clocks = m_inputs.conditions.during(partial.earliest, partial.earliest,
+                                                       FaultCondition::Kind::Clock, topic.node);
         if (!hasRootCauses(segment.cause) && !clocks.empty() && clocks.back().clock.rate <= 0.5) {
             segment.cause = causeOf(
                 {RootCause::Kind::Clock, topic.node, {}, clocks.back().fault, clocks.back().event});
@@ -195,16 +202,18 @@ void PathBuilder::attributeIdleWait(PartialPath& partial, const NodeSubject& top
     }
 }
 
-void PathBuilder::attributeWaitBehind(PartialPath& partial, const NodeSubject& topic, Entries entries, EventId closing)
+void PathBuilder::attributeWaitBehind(PartialPath& partial, const NodeSubject& topic,
+                                      Entries entries, EventId closing)
 {
     const auto& mark = markOf(entries[entries.back().wait - 1]);
     const auto other = m_inputs.marks.otherOf(topic, mark);
     const auto wait = waitOf(topic, mark);
-    PathSegment own{m_inputs.marks.waitInfoOf(mark).isLock ? PathSegment::Kind::Lock : PathSegment::Kind::Queue,
-            topic.node,
-            {},
-            wait.step,
-            prependWait(wait, {})};
+    PathSegment own{m_inputs.marks.waitInfoOf(mark).isLock ? PathSegment::Kind::Lock
+                                                           : PathSegment::Kind::Queue,
+                    topic.node,
+                    {},
+                    wait.step,
+                    prependWait(wait, {})};
     auto theirs = partial.backTo(partial.earliest);
     if (!isVisiting(other)) {
         attributeTime(theirs, other, closing);
@@ -212,22 +221,24 @@ void PathBuilder::attributeWaitBehind(PartialPath& partial, const NodeSubject& t
     for (const auto& segment : theirs.segments) {
         if (hasRootCauses(segment.cause)) {
             partial.add(segment.to, own);
-            partial.add(segment.from, {own.kind, own.node, {}, own.event, prependWait(wait, segment.cause)});
+            partial.add(segment.from,
+                        {own.kind, own.node, {}, own.event, prependWait(wait, segment.cause)});
         }
     }
     partial.add(partial.earliest, std::move(own));
 }
 
 /// Work that is handed on no longer depends on the nodes that it has left.
-void PathBuilder::attributeAcrossNodes(PartialPath& partial, const NodeSubject& topic, EventId closing)
+void PathBuilder::attributeAcrossNodes(PartialPath& partial, const NodeSubject& topic,
+                                       EventId closing)
 {
     while (!partial.isDone() && takeStep()) {
         const Mark* newest = nullptr;
         Entries entries;
         for (const auto& member : m_inputs.trace.about().members) {
             const auto there = topic.onNode(member.id);
-            const auto all =
-                closing ? m_inputs.marks.before(there, closing) : m_inputs.marks.before(there, partial.reached);
+            const auto all = closing ? m_inputs.marks.before(there, closing)
+                                     : m_inputs.marks.before(there, partial.reached);
             const auto* wait = waitAfter(all);
             if (wait != nullptr && (newest == nullptr || wait->step > newest->step)) {
                 newest = wait;
@@ -284,7 +295,8 @@ void PathBuilder::addJointCauses(PartialPath& partial, const Stall& stall)
             attributeStall(others, stall);
         }
         const auto joint = mainCauseOf(others.segments);
-        segment.cause = hasRootCauses(joint) && std::ranges::includes(joint->faults, segment.cause->faults)
+        segment.cause =
+            hasRootCauses(joint) && std::ranges::includes(joint->faults, segment.cause->faults)
             ? joint
             : prependWait(stall.wait, segment.cause);
     }
@@ -298,9 +310,12 @@ void PathBuilder::attributeCpuWait(PartialPath& partial, NodeId node, EventId ma
         if (wait.resource != trace::Resource::Cpu || part.isDone()) {
             continue;
         }
-        PathSegment segment{.kind = PathSegment::Kind::Work, .node = node, .event = marked, .resource = wait.resource};
-        const auto slow =
-            m_inputs.conditions.during(wait.from, part.reached, FaultCondition::Kind::SlowCpu, node);
+        PathSegment segment{.kind = PathSegment::Kind::Work,
+                            .node = node,
+                            .event = marked,
+                            .resource = wait.resource};
+        const auto slow = m_inputs.conditions.during(wait.from, part.reached,
+                                                     FaultCondition::Kind::SlowCpu, node);
         if (!slow.empty()) {
             segment.cause =
                 causeOf({RootCause::Kind::SlowCpu, node, {}, slow.back().fault, slow.back().event});
@@ -326,16 +341,17 @@ void PathBuilder::attributeTransit(PartialPath& partial, EventId id, EventId del
         attributeCpuWait(partial, send.peer, marked);
     }
     const auto late = lateOnLink();
-    PathSegment segment{PathSegment::Kind::Travel, send.node, send.peer, id, late ? causeOf(*late) : nullptr};
-    const auto pauses =
-        m_inputs.conditions.during(partial.reached, partial.reached, FaultCondition::Kind::Paused, send.peer);
+    PathSegment segment{PathSegment::Kind::Travel, send.node, send.peer, id,
+                        late ? causeOf(*late) : nullptr};
+    const auto pauses = m_inputs.conditions.during(partial.reached, partial.reached,
+                                                   FaultCondition::Kind::Paused, send.peer);
     for (const auto& pause : pauses) {
         partial.add(std::max(send.at, pause.from),
-                {PathSegment::Kind::Stopped,
-                 send.peer,
-                 {},
-                 id,
-                 causeOf({RootCause::Kind::Paused, send.peer, {}, pause.fault, pause.event})});
+                    {PathSegment::Kind::Stopped,
+                     send.peer,
+                     {},
+                     id,
+                     causeOf({RootCause::Kind::Paused, send.peer, {}, pause.fault, pause.event})});
     }
     for (const auto& wait : trace::queueWaitsOf(m_inputs.trace, marked)) {
         if (wait.resource != trace::Resource::Cpu) {
@@ -372,7 +388,8 @@ void PathBuilder::addPauses(PartialPath& partial, NodeId node) const
         return;
     }
     const auto end = partial.segments.front().to;
-    const auto pauses = m_inputs.conditions.during(partial.reached, end, FaultCondition::Kind::Paused, node);
+    const auto pauses =
+        m_inputs.conditions.during(partial.reached, end, FaultCondition::Kind::Paused, node);
     if (pauses.empty()) {
         return;
     }
@@ -396,15 +413,16 @@ void PathBuilder::addPauses(PartialPath& partial, NodeId node) const
 /// A crash ends what the node was doing, so it also explains the time after its restart.
 void PathBuilder::addCrash(PartialPath& partial, NodeId node, Instant since, EventId after) const
 {
-    const auto crashes = m_inputs.conditions.during(since, partial.reached, FaultCondition::Kind::Down, node);
+    const auto crashes =
+        m_inputs.conditions.during(since, partial.reached, FaultCondition::Kind::Down, node);
     for (auto crash = crashes.rbegin(); crash != crashes.rend() && !partial.isDone(); ++crash) {
         if (crash->event > after && (crash->to > since || crash->from == since)) {
             partial.add(crash->from,
-                    {PathSegment::Kind::Stopped,
-                     node,
-                     {},
-                     crash->event,
-                     causeOf({RootCause::Kind::Down, node, {}, crash->fault, crash->event})});
+                        {PathSegment::Kind::Stopped,
+                         node,
+                         {},
+                         crash->event,
+                         causeOf({RootCause::Kind::Down, node, {}, crash->fault, crash->event})});
         }
     }
 }

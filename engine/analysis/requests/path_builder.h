@@ -19,7 +19,10 @@ struct PartialPath
     void add(Instant from, PathSegment);
     void add(PartialPath part);
     /// An empty way for the next part.
-    [[nodiscard]] PartialPath backTo(Instant from) const { return {std::max(from, earliest), reached}; }
+    [[nodiscard]] PartialPath backTo(Instant from) const
+    {
+        return {std::max(from, earliest), reached};
+    }
 };
 
 /// What a walk reads.
@@ -81,7 +84,8 @@ private:
     void followAttempt(PartialPath&, const RequestAttempt&, CriticalPath&);
     void followHolder(PartialPath&, const RequestAttempt&, NodeId holder);
     void followResponse(PartialPath&, const RequestAttempt&, EventId sent, CriticalPath&);
-    void followRequest(PartialPath&, const RequestAttempt&, EventId arrival, EventId closing, CriticalPath&);
+    void followRequest(PartialPath&, const RequestAttempt&, EventId arrival, EventId closing,
+                       CriticalPath&);
     void followUnmarked(PartialPath&, const RequestAttempt&, EventId arrival);
     CausePtr whyRejected(const RequestAttempt&, bool needsGround);
 
@@ -115,8 +119,10 @@ private:
     // stalls.cpp
     void addBlocksOfNode(std::vector<PeerBlockage>&, const Stall&, NodeId peer, Instant to) const;
     void addBlocksOfLink(std::vector<PeerBlockage>&, const Stall&, NodeId peer, Instant to) const;
-    void addBlocksOfWaits(std::vector<PeerBlockage>&, const Stall&, NodeId peer, const PartialPath&);
-    static PathSegment blockingSegmentAt(const std::vector<PeerBlockage>&, const Stall&, Instant at);
+    void addBlocksOfWaits(std::vector<PeerBlockage>&, const Stall&, NodeId peer,
+                          const PartialPath&);
+    static PathSegment blockingSegmentAt(const std::vector<PeerBlockage>&, const Stall&,
+                                         Instant at);
 
     [[nodiscard]] const Mark& markOf(const MarkIndex::Entry& entry) const
     {

@@ -48,10 +48,10 @@ struct Request
     void setOutcome(std::optional<std::uint16_t> row)
     {
         failure = row.value_or(0);
-        outcome = row      ? Outcome::Failed
-            : isDone()     ? Outcome::Succeeded
+        outcome = row       ? Outcome::Failed
+            : isDone()      ? Outcome::Succeeded
             : hasResponse() ? Outcome::Refused
-                           : Outcome::Unknown;
+                            : Outcome::Unknown;
     }
 
     /// Up to `now` while it is under way.

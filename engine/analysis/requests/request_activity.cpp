@@ -20,8 +20,8 @@ bool numbersRequest(std::uint64_t subject, const Request& request, const trace::
 {
     return request.id
         == traceRequestId({NodeId(static_cast<std::uint32_t>(subject >> 32)),
-                    static_cast<std::uint32_t>(subject)},
-                   about);
+                           static_cast<std::uint32_t>(subject)},
+                          about);
 }
 
 /// Follows the request through the subjects as which it continues. Returns the name of its work.
@@ -85,8 +85,8 @@ bool isLostByCrash(const RequestAnalysis& analysis, EventId step, const Request&
         if (event.kind == Kind::Crash && event.node == trace[step].node) {
             return true;
         }
-        hasWritten =
-            hasWritten || (event.kind == Kind::Write && trace::belongsToRequest(trace, id, request.id));
+        hasWritten = hasWritten
+            || (event.kind == Kind::Write && trace::belongsToRequest(trace, id, request.id));
     }
     return false;
 }
@@ -95,8 +95,9 @@ bool isLostByCrash(const RequestAnalysis& analysis, EventId step, const Request&
 
 CausePtr crashOrPauseOf(NodeId node, Instant at, const FaultConditions& conditions)
 {
-    for (const auto& [state, kind] : {std::pair(FaultCondition::Kind::Down, RootCause::Kind::Down),
-                                      std::pair(FaultCondition::Kind::Paused, RootCause::Kind::Paused)}) {
+    for (const auto& [state, kind] :
+         {std::pair(FaultCondition::Kind::Down, RootCause::Kind::Down),
+          std::pair(FaultCondition::Kind::Paused, RootCause::Kind::Paused)}) {
         if (const auto stops = conditions.during(at, at, state, node); !stops.empty()) {
             return causeOf({kind, node, {}, stops.back().fault, stops.back().event});
         }
@@ -109,11 +110,13 @@ CausePtr withStoppedPeer(const CausePtr& cause, Instant at, const FaultCondition
     const bool waitsForOne = hasRootCauses(cause) && !cause->waits.empty()
         && cause->waits.back().peers.size() == 1
         && conditions.isActiveAt(cause->rootCauses.front().fault, at);
-    return waitsForOne ? withIncidentalFaults(cause, crashOrPauseOf(cause->waits.back().peers.front(), at, conditions))
+    return waitsForOne ? withIncidentalFaults(
+               cause, crashOrPauseOf(cause->waits.back().peers.front(), at, conditions))
                        : cause;
 }
 
-RequestActivity activityOf(const RequestAnalysis& analysis, const Request& request, const CriticalPath& path)
+RequestActivity activityOf(const RequestAnalysis& analysis, const Request& request,
+                           const CriticalPath& path)
 {
     using trace::Kind;
     constexpr std::uint64_t farthest = 100'000; // events that are read at each end
@@ -188,7 +191,8 @@ LateOutcome lateOutcomeOf(const RequestAnalysis& analysis, const Request& reques
             && numbersRequest(mark.subject, request, trace.about())
             && marks.nameAt(mark.subjectName) == "effect"
             && !isLostByCrash(analysis, EventId(mark.step), request)) {
-            const auto row = std::ranges::find(rows, marks.nameAt(mark.what), &node::WaitCard::name);
+            const auto row =
+                std::ranges::find(rows, marks.nameAt(mark.what), &node::WaitCard::name);
             const EventId step(mark.step);
             sequel.effect = {.kind = mark.kind,
                              .node = trace[step].node,

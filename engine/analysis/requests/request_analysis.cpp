@@ -93,8 +93,8 @@ void RequestAnalysis::handleEnd(const Request& request)
         if (replacedBy && replacedBy->isCertain) {
             ++m_staleCount;
             harm.isStale = true;
-            harm.failure =
-                whyUnreplicated(m_requests.all()[replacedBy->write], request.responder, request.ended);
+            harm.failure = whyUnreplicated(m_requests.all()[replacedBy->write], request.responder,
+                                           request.ended);
         }
         if (m_backlog.isOn) {
             addOwnShares(m_backlog.ended, path);
@@ -114,7 +114,8 @@ void RequestAnalysis::updateBaseline(const Request& success)
 {
     m_firstSuccess = m_firstSuccess.value_or(success.ended);
     auto& samples = success.submittedAt >= *m_firstSuccess ? m_baseline : m_early;
-    if (!samples.isFull() && m_conditions.isFaultFreeSince(m_firstBaselineAt.value_or(success.begun))) {
+    if (!samples.isFull()
+        && m_conditions.isFaultFreeSince(m_firstBaselineAt.value_or(success.begun))) {
         m_firstBaselineAt = m_firstBaselineAt.value_or(success.begun);
         samples.add(success.ended - success.triedAt);
     }
@@ -125,7 +126,7 @@ void RequestAnalysis::updateBaseline(const Request& success)
 Duration RequestAnalysis::baselineLatency() const
 {
     return m_baseline.value() > Duration::zero() || m_conditions.empty() ? m_baseline.value()
-                                                                      : m_early.value();
+                                                                         : m_early.value();
 }
 
 Duration RequestAnalysis::slowThreshold() const
@@ -151,9 +152,9 @@ Duration RequestAnalysis::slowThreshold() const
 PathBuilder RequestAnalysis::makePathBuilder() const
 {
     m_marks.readEvents(size());
-    return {
-        {*m_trace, m_requests, m_conditions, m_disruptions, m_marks, m_source.seesCauses, hasMarks()},
-        m_reasonCache};
+    return {{*m_trace, m_requests, m_conditions, m_disruptions, m_marks, m_source.seesCauses,
+             hasMarks()},
+            m_reasonCache};
 }
 
 /// Of many requests, the oldest few stand for all that are slow.
@@ -176,14 +177,16 @@ std::vector<DelayShare> RequestAnalysis::sharesOfRunning(Instant now) const
 
 /// What has held up the clients during this wait, or else last. They work side by side, and a wait
 /// far beyond the time that each has lost is overload.
-CausePtr RequestAnalysis::whyQueued(Instant from, Instant to, const std::vector<DelayShare>& running) const
+CausePtr RequestAnalysis::whyQueued(Instant from, Instant to,
+                                    const std::vector<DelayShare>& running) const
 {
     auto shares = m_backlog.ended;
     for (const auto& share : running) {
         addShare(shares, share);
     }
     const auto clients = std::max<std::int64_t>(std::ssize(m_requests.running()), 1);
-    std::erase_if(shares, [&](const DelayShare& each) { return each.time / clients < (to - from) / 6; });
+    std::erase_if(shares,
+                  [&](const DelayShare& each) { return each.time / clients < (to - from) / 6; });
     const auto last = std::ranges::max_element(
         shares, {}, [&](const DelayShare& each) { return std::min(each.to, from); });
     return last != shares.end() ? last->cause : nullptr;
@@ -202,12 +205,12 @@ CriticalPath RequestAnalysis::pathOf(const Request& request, Instant now, PathBu
     }
     auto path = request.begin ? walker.pathOf(request, now) : CriticalPath{};
     PathSegment line{PathSegment::Kind::ClientQueue,
-             request.id.client,
-             {},
-             request.first,
-             nullptr,
-             request.submittedAt,
-             request.begin ? request.begun : now};
+                     request.id.client,
+                     {},
+                     request.first,
+                     nullptr,
+                     request.submittedAt,
+                     request.begin ? request.begun : now};
     if (line.to <= line.from) {
         return path;
     }
@@ -217,20 +220,23 @@ CriticalPath RequestAnalysis::pathOf(const Request& request, Instant now, PathBu
             m_runningNow = {size(), now, sharesOfRunning(now)};
         }
         line.cause = whyQueued(request.submittedAt, now, running);
-    } else if (const auto known = m_queueCauses.find(request.number); known != m_queueCauses.end()) {
+    } else if (const auto known = m_queueCauses.find(request.number);
+               known != m_queueCauses.end()) {
         line.cause = known->second;
     }
     path.segments.insert(path.segments.begin(), std::move(line));
     return path;
 }
 
-RequestImpact RequestAnalysis::impactOf(const Request& request, Instant now, const CriticalPath& path) const
+RequestImpact RequestAnalysis::impactOf(const Request& request, Instant now,
+                                        const CriticalPath& path) const
 {
-    RequestImpact impact{.baseline = baselineLatency(), .shares = sharesOf(path.segments), .failure = path.failure};
+    RequestImpact impact{
+        .baseline = baselineLatency(), .shares = sharesOf(path.segments), .failure = path.failure};
     if (request.latency(now) > slowThreshold()) {
         impact.lost = request.latency(now) - impact.baseline;
-        impact.delay =
-            sumOf(impact.shares) > impact.lost / 3 ? impact.shares.front().cause : mainCauseOf(path.segments);
+        impact.delay = sumOf(impact.shares) > impact.lost / 3 ? impact.shares.front().cause
+                                                              : mainCauseOf(path.segments);
     }
     return impact;
 }
@@ -239,13 +245,14 @@ RequestImpact RequestAnalysis::impactOf(const Request& request, Instant now) con
 {
     if (request.isOpen()) {
         return request.latency(now) > slowThreshold() ? impactOf(request, now, pathOf(request, now))
-                                                  : RequestImpact{};
+                                                      : RequestImpact{};
     }
     const auto found = m_impacts.find(request.number);
     return found != m_impacts.end() ? found->second : RequestImpact{};
 }
 
-CausePtr RequestAnalysis::causeAfter(NodeId node, node::Subject subject, EventId event, Instant now) const
+CausePtr RequestAnalysis::causeAfter(NodeId node, node::Subject subject, EventId event,
+                                     Instant now) const
 {
     auto walker = makePathBuilder();
     const auto topic = m_marks.find(node, subject);
@@ -264,7 +271,7 @@ CausePtr RequestAnalysis::causeBefore(EventId step, node::Subject subject) const
 }
 
 CausePtr RequestAnalysis::whySilent(NodeId receiver, std::vector<NodeId> senders, Instant from,
-                             Instant to) const
+                                    Instant to) const
 {
     const auto pauses =
         m_conditions.during(from + (to - from) / 2, to, FaultCondition::Kind::Paused, receiver);

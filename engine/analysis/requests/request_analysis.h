@@ -1,7 +1,7 @@
 #pragma once
 
-#include "engine/analysis/requests/stale_reads.h"
 #include "engine/analysis/requests/path_builder.h"
+#include "engine/analysis/requests/stale_reads.h"
 
 namespace lightcone::analysis::requests {
 
@@ -112,7 +112,8 @@ private:
     std::optional<Instant> m_firstSuccess;
     std::optional<Instant> m_firstBaselineAt; ///< when the request of the first sample began
     Backlog m_backlog;
-    mutable std::tuple<EventId, Instant, std::vector<DelayShare>> m_runningNow; ///< for those in line
+    mutable std::tuple<EventId, Instant, std::vector<DelayShare>>
+        m_runningNow; ///< for those in line
     // By the request's number.
     std::map<std::uint32_t, CausePtr> m_queueCauses;
     std::map<std::uint32_t, RequestImpact> m_impacts; ///< of those that have ended with any

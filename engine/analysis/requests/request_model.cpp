@@ -84,7 +84,7 @@ RequestModel::RequestModel(const trace::Trace& trace, EventId last, std::optiona
         return std::make_shared<SharedState>(owner, std::nullopt);
     };
     m_shared = timeout ? std::make_shared<SharedState>(trace, timeout)
-                        : std::static_pointer_cast<SharedState>(trace.sharedModel(make));
+                       : std::static_pointer_cast<SharedState>(trace.sharedModel(make));
     readEvents(last);
 }
 
@@ -170,8 +170,9 @@ std::vector<EventId> RequestModel::staleReads() const
     EventId seen{};
     for (const auto& request : ended()) {
         if (m_firstGap) {
-            trace::forEach(*m_trace, EventId(seen.value + 1), request.end,
-                           [&](EventId id, const trace::Event& event) { stale.observe(id, event); });
+            trace::forEach(
+                *m_trace, EventId(seen.value + 1), request.end,
+                [&](EventId id, const trace::Event& event) { stale.observe(id, event); });
             seen = request.end;
         }
         for (; next != all.end() && next->begin < request.end; ++next) {

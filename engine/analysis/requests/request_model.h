@@ -27,7 +27,7 @@ class RequestModel
 public:
     /// The trace must outlive it. With a `patience` (see Availability) it shares nothing.
     explicit RequestModel(const trace::Trace&, EventId last = trace::newestEvent,
-                   std::optional<Duration> timeout = {});
+                          std::optional<Duration> timeout = {});
 
     /// Takes in the published events, at most up to `last`.
     void readEvents(EventId last = trace::newestEvent);

@@ -1,8 +1,8 @@
 #include "engine/analysis/requests/requests.h"
 
 #include "engine/faults/actions/stored_act.h"
-#include "engine/trace/card_rows.h"
 #include "engine/trace/card_evaluator.h"
+#include "engine/trace/card_rows.h"
 #include "engine/trace/event_text.h"
 #include "engine/trace/late_record.h"
 #include "engine/trace/measured.h"
@@ -40,7 +40,8 @@ bool mayBeRepair(trace::Kind kind)
 bool isOfOperator(const trace::Trace& trace, const trace::Event& request)
 {
     const auto makesFault = [](const auto& row) {
-        return trace::fieldPathOf(row, "is") == "fault" && !trace::fieldPathOf(row, "reply").empty();
+        return trace::fieldPathOf(row, "is") == "fault"
+            && !trace::fieldPathOf(row, "reply").empty();
     };
     const auto& about = trace.about();
     return request.cause && trace[request.cause].at == request.at
@@ -123,7 +124,8 @@ const Request* RequestTracker::observe(EventId id, const trace::Event& event)
         && (event.at - m_sweptAt > OutageDetector::minOutageThreshold || beginsLateRecord(event))) {
         abandonSilent(event.at);
     }
-    if ((mayBeFault(event.kind) || mayBeRepair(event.kind) || !m_source.seesStart) && reportFaultChange(event)) {
+    if ((mayBeFault(event.kind) || mayBeRepair(event.kind) || !m_source.seesStart)
+        && reportFaultChange(event)) {
         return nullptr;
     }
     const bool isOfClient = isClient(event.node);
@@ -198,7 +200,8 @@ void RequestTracker::observeWait(const Request& request, Instant from, Instant n
     if (next == m_ended.end()) {
         m_outageDetector.observeOpenWait(from, now);
     } else if (const auto& success = m_all[*next]; success.outcome == Outcome::Succeeded) {
-        m_outageDetector.observePastWait({from, success.ended, false, request.first, success.end}, now);
+        m_outageDetector.observePastWait({from, success.ended, false, request.first, success.end},
+                                         now);
     }
 }
 
@@ -275,8 +278,10 @@ void RequestTracker::observeContact(const trace::Event& event)
         m_silentSince.erase(event.node);
         return;
     }
-    const auto sender = m_silentSince.find(event.kind == trace::Kind::Deliver ? event.peer : NodeId{});
-    if (sender != m_silentSince.end() && event.at - sender->second > OutageDetector::minOutageThreshold) {
+    const auto sender =
+        m_silentSince.find(event.kind == trace::Kind::Deliver ? event.peer : NodeId{});
+    if (sender != m_silentSince.end()
+        && event.at - sender->second > OutageDetector::minOutageThreshold) {
         m_outageDetector.observeUnrecordedNode(event.at); // it still runs
     } else if (!contact || !m_silentSince.emplace(event.node, event.at).second) {
         return;
@@ -318,7 +323,8 @@ Instant RequestTracker::oldest() const
         return !isOfOperator(*m_trace, (*m_trace)[m_all[number].first]);
     });
     const auto running = first == m_running.end() ? Instant::max() : m_all[*first].submittedAt;
-    return m_queued.empty() ? running : std::min(running, m_all[m_queued.begin()->second].submittedAt);
+    return m_queued.empty() ? running
+                            : std::min(running, m_all[m_queued.begin()->second].submittedAt);
 }
 
 const Request* RequestTracker::find(RequestId id) const

@@ -37,7 +37,10 @@ public:
     // Places in all().
     [[nodiscard]] const std::vector<std::uint32_t>& ended() const { return m_ended; } ///< in order
     [[nodiscard]] const std::set<std::uint32_t>& running() const { return m_running; }
-    [[nodiscard]] const std::map<EventId, std::uint32_t>& queuedRequests() const { return m_queued; }
+    [[nodiscard]] const std::map<EventId, std::uint32_t>& queuedRequests() const
+    {
+        return m_queued;
+    }
 
     /// The newest one with that id; nullptr if there is none.
     [[nodiscard]] const Request* find(RequestId) const;

@@ -77,7 +77,8 @@ std::optional<StaleReadDetector::MissedWrite> StaleReadDetector::end(const Reque
         }
         if (outcome == "done" && (siblings == nullptr || running.written != running.key)) {
             auto& newest = m_keys[running.key];
-            newest = request.begin > newest.begun ? NewestWrite{request.begin, request.number} : newest;
+            newest =
+                request.begin > newest.begun ? NewestWrite{request.begin, request.number} : newest;
         }
         return std::nullopt;
     }

@@ -48,8 +48,10 @@ struct PathBuilder::PeerBlockage
         , segment(std::move(part))
     {
     }
-    PeerBlockage(NodeId whom, EvidenceStrength how, Instant begin, Instant end, const RootCause& rootCause)
-        : PeerBlockage(whom, how, {PathSegment::Kind::Silence, {}, {}, {}, causeOf(rootCause), begin, end})
+    PeerBlockage(NodeId whom, EvidenceStrength how, Instant begin, Instant end,
+                 const RootCause& rootCause)
+        : PeerBlockage(whom, how,
+                       {PathSegment::Kind::Silence, {}, {}, {}, causeOf(rootCause), begin, end})
     {
     }
 
@@ -62,8 +64,8 @@ struct PathBuilder::PeerBlockage
     }
 };
 
-void PathBuilder::addBlocksOfNode(std::vector<PeerBlockage>& blocks, const Stall& stall, NodeId peer,
-                           Instant to) const
+void PathBuilder::addBlocksOfNode(std::vector<PeerBlockage>& blocks, const Stall& stall,
+                                  NodeId peer, Instant to) const
 {
     using Is = FaultCondition::Kind;
     using By = RootCause::Kind;
@@ -80,7 +82,8 @@ void PathBuilder::addBlocksOfNode(std::vector<PeerBlockage>& blocks, const Stall
     add(Is::Paused, By::Paused, EvidenceStrength::Certain, peer);
     // A cut need not drop anything: a proxy holds the bytes, or the peer has sent nothing yet.
     if (stall.isPassive || !m_inputs.hasMarks) {
-        add(Is::Cut, By::Cut, m_inputs.hasMarks ? EvidenceStrength::Earlier : EvidenceStrength::Waiting, peer, self);
+        add(Is::Cut, By::Cut,
+            m_inputs.hasMarks ? EvidenceStrength::Earlier : EvidenceStrength::Waiting, peer, self);
     }
     if (!stall.isPassive && !m_inputs.hasMarks) {
         add(Is::Cut, By::Cut, EvidenceStrength::Waiting, self, peer);
@@ -103,8 +106,8 @@ void PathBuilder::addBlocksOfNode(std::vector<PeerBlockage>& blocks, const Stall
     }
 }
 
-void PathBuilder::addBlocksOfLink(std::vector<PeerBlockage>& blocks, const Stall& stall, NodeId peer,
-                           Instant to) const
+void PathBuilder::addBlocksOfLink(std::vector<PeerBlockage>& blocks, const Stall& stall,
+                                  NodeId peer, Instant to) const
 {
     const auto self = stall.wait.node;
     const auto notable = std::min((to - stall.since) / 5, 2 * lead);
@@ -114,18 +117,21 @@ void PathBuilder::addBlocksOfLink(std::vector<PeerBlockage>& blocks, const Stall
             if (disruption.maxDelay >= notable) {
                 const bool isEnough = (stall.hasFailed || disruption.maxDelay > 10 * lead)
                     && disruption.maxDelay >= (to - stall.since) / 2;
-                blocks.emplace_back(peer, isEnough ? EvidenceStrength::Waiting : EvidenceStrength::Delayed,
-                                    disruption.firstSentAt, disruption.recoveredAt, rootCause);
+                blocks.emplace_back(
+                    peer, isEnough ? EvidenceStrength::Waiting : EvidenceStrength::Delayed,
+                    disruption.firstSentAt, disruption.recoveredAt, rootCause);
             }
             return;
         }
         if (disruption.lastSentAt >= stall.since) {
-            blocks.emplace_back(peer, EvidenceStrength::Dropped, disruption.firstSentAt, disruption.recoveredAt, rootCause);
+            blocks.emplace_back(peer, EvidenceStrength::Dropped, disruption.firstSentAt,
+                                disruption.recoveredAt, rootCause);
         } else if (disruption.recoveredAt > stall.since) {
-            blocks.emplace_back(peer, EvidenceStrength::Earlier, disruption.firstSentAt, disruption.recoveredAt, rootCause);
+            blocks.emplace_back(peer, EvidenceStrength::Earlier, disruption.firstSentAt,
+                                disruption.recoveredAt, rootCause);
         }
-        for (const auto& cut : m_inputs.conditions.during(stall.since, to, FaultCondition::Kind::Cut,
-                                                      rootCause.node, rootCause.peer)) {
+        for (const auto& cut : m_inputs.conditions.during(
+                 stall.since, to, FaultCondition::Kind::Cut, rootCause.node, rootCause.peer)) {
             if (cut.fault == rootCause.fault) {
                 blocks.emplace_back(peer, EvidenceStrength::Certain, cut.from, cut.to, rootCause);
             }
@@ -138,7 +144,8 @@ void PathBuilder::addBlocksOfLink(std::vector<PeerBlockage>& blocks, const Stall
             // A node that waits for one peer, as for its leader, may have nothing to send.
             const bool mayOnlyListen = sender != peer && stall.wait.peers.size() == 1;
             if (!isMeasuredDisk(sync.rootCause)
-                || !(mayOnlyListen || m_inputs.disruptions.sentDuringSync(sync, receiver, stall.messages))) {
+                || !(mayOnlyListen
+                     || m_inputs.disruptions.sentDuringSync(sync, receiver, stall.messages))) {
                 add(sync);
             }
         }
@@ -149,14 +156,15 @@ void PathBuilder::addBlocksOfLink(std::vector<PeerBlockage>& blocks, const Stall
     addFrom(peer, self);
 }
 
-void PathBuilder::addBlocksOfWaits(std::vector<PeerBlockage>& blocks, const Stall& stall, NodeId peer,
-                            const PartialPath& partial)
+void PathBuilder::addBlocksOfWaits(std::vector<PeerBlockage>& blocks, const Stall& stall,
+                                   NodeId peer, const PartialPath& partial)
 {
     const auto topic = stall.peerTopic->onNode(peer);
     if (isVisiting(topic) || m_inputs.marks.before(topic, partial.reached).empty()) {
         return;
     }
-    PartialPath theirs{std::max(stall.since, partial.earliest - DisruptionLog::maxDropEffect), partial.reached};
+    PartialPath theirs{std::max(stall.since, partial.earliest - DisruptionLog::maxDropEffect),
+                       partial.reached};
     attributeTime(theirs, topic, {});
     // A real node that stands still is not seen. Its peers then wait for each other's disks, which
     // is not why it lacks a quorum.
@@ -168,26 +176,30 @@ void PathBuilder::addBlocksOfWaits(std::vector<PeerBlockage>& blocks, const Stal
             && std::ranges::any_of(segment.cause->rootCauses, isOthersDisk)) {
             continue;
         }
-        const bool isBusy = segment.kind >= PathSegment::Kind::Work && segment.kind <= PathSegment::Kind::Lock;
+        const bool isBusy =
+            segment.kind >= PathSegment::Kind::Work && segment.kind <= PathSegment::Kind::Lock;
         if (segment.cause && segment.kind != PathSegment::Kind::Stopped) {
-            const auto strength = isBusy                                ? EvidenceStrength::Waiting
-                : !hasRootCauses(segment.cause)                              ? EvidenceStrength::Routine
-                : segment.kind == PathSegment::Kind::Unknown || segment.length() < lead ? EvidenceStrength::Earlier
-                                                                        : EvidenceStrength::Waiting;
+            const auto strength = isBusy        ? EvidenceStrength::Waiting
+                : !hasRootCauses(segment.cause) ? EvidenceStrength::Routine
+                : segment.kind == PathSegment::Kind::Unknown || segment.length() < lead
+                ? EvidenceStrength::Earlier
+                : EvidenceStrength::Waiting;
             blocks.emplace_back(peer, strength, std::move(segment));
         }
     }
 }
 
 /// Without a cause if enough peers were free to answer.
-PathSegment PathBuilder::blockingSegmentAt(const std::vector<PeerBlockage>& blocks, const Stall& stall, Instant at)
+PathSegment PathBuilder::blockingSegmentAt(const std::vector<PeerBlockage>& blocks,
+                                           const Stall& stall, Instant at)
 {
     const auto& wait = stall.wait;
     const auto tooMany =
         wait.peers.size() + 1 - std::clamp<std::size_t>(wait.needed, 1, wait.peers.size());
     std::vector<const PeerBlockage*> usable;
     std::set<NodeId> blocked;
-    for (int strength = 0; strength < static_cast<int>(EvidenceStrength::None) && blocked.size() < tooMany;
+    for (int strength = 0;
+         strength < static_cast<int>(EvidenceStrength::None) && blocked.size() < tooMany;
          ++strength) {
         const auto first = std::ssize(usable);
         for (const auto& block : blocks) {
@@ -232,7 +244,8 @@ PathSegment PathBuilder::blockingSegmentAt(const std::vector<PeerBlockage>& bloc
                 segment.cause = mergeCauses(segment.cause, block->segment.cause);
             }
         }
-        std::erase_if(usable, [&](const PeerBlockage* block) { return blocked.contains(block->peer); });
+        std::erase_if(usable,
+                      [&](const PeerBlockage* block) { return blocked.contains(block->peer); });
     }
     // Real disks are often slow. If they stop too few peers, the cause is one that was not seen.
     if (hindered.size() < tooMany && hasRootCauses(segment.cause)
@@ -247,7 +260,11 @@ void PathBuilder::attributeStall(PartialPath& partial, const Stall& stall)
     constexpr std::size_t maxSlices = 24;
     if (partial.isDone() || stall.wait.peers.empty() || !takeStep()) {
         partial.add(partial.earliest,
-                {PathSegment::Kind::Silence, stall.wait.node, {}, stall.wait.step, prependWait(stall.wait, {})});
+                    {PathSegment::Kind::Silence,
+                     stall.wait.node,
+                     {},
+                     stall.wait.step,
+                     prependWait(stall.wait, {})});
         return;
     }
     std::vector<PeerBlockage> blocks;
@@ -276,9 +293,11 @@ void PathBuilder::attributeStall(PartialPath& partial, const Stall& stall)
         }
         auto pathSegment = blockingSegmentAt(blocks, stall, *edge + (slices.reached - *edge) / 2);
         auto* later = slices.segments.empty() ? nullptr : &slices.segments.back();
-        const bool isSame = later != nullptr && later->kind == pathSegment.kind && later->node == pathSegment.node
+        const bool isSame = later != nullptr && later->kind == pathSegment.kind
+            && later->node == pathSegment.node
             && (pathSegment.cause && later->cause
-                    ? std::ranges::is_permutation(pathSegment.cause->rootCauses, later->cause->rootCauses,
+                    ? std::ranges::is_permutation(pathSegment.cause->rootCauses,
+                                                  later->cause->rootCauses,
                                                   &RootCause::hasSameSource)
                     : !pathSegment.cause && (!later->cause || slices.reached - stall.since < lead));
         if (isSame) {
@@ -289,8 +308,10 @@ void PathBuilder::attributeStall(PartialPath& partial, const Stall& stall)
     }
     const auto clock = std::ranges::find(blocks, EvidenceStrength::Clock, &PeerBlockage::strength);
     for (auto& segment : slices.segments) {
-        segment.cause = prependWait(stall.wait,
-                           withIncidentalFaults(segment.cause, clock != blocks.end() ? clock->segment.cause : nullptr));
+        segment.cause =
+            prependWait(stall.wait,
+                        withIncidentalFaults(
+                            segment.cause, clock != blocks.end() ? clock->segment.cause : nullptr));
     }
     partial.add(std::move(slices));
 }

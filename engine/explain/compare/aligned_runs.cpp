@@ -18,7 +18,7 @@ constexpr std::uint64_t maxAddedEvents = 10'000'000;
 
 /// As far towards the end of the other run as it can come, which may be no further.
 session::RunPrefix simulatedOn(const session::RunPrefix& run, const session::RunPrefix& other,
-                              const Progress& progress)
+                               const Progress& progress)
 {
     const auto source = session::ResumableRun::fromRun(run, progress);
     if (!source) {
@@ -133,12 +133,13 @@ std::vector<std::string> settingsThatDiffer(const trace::RunInfo& one, const tra
 }
 
 analysis::metrics::StateMetrics measureStates(const AlignedRuns& aligned, std::size_t side,
-                                          const Progress& progress)
+                                              const Progress& progress)
 {
     const auto& run = aligned.runs.at(side);
-    return run.recording.states ? analysis::metrics::stateMetricsOf(
-               run.trace(), *run.recording.states, run.last(), aligned.lastEventBeforeRange(side), progress)
-                                : analysis::metrics::StateMetrics{};
+    return run.recording.states
+        ? analysis::metrics::stateMetricsOf(run.trace(), *run.recording.states, run.last(),
+                                            aligned.lastEventBeforeRange(side), progress)
+        : analysis::metrics::StateMetrics{};
 }
 
 } // namespace lightcone::explain::compare

@@ -44,6 +44,6 @@ std::vector<std::string> settingsThatDiffer(const trace::RunInfo&, const trace::
 
 /// The figures that need the nodes' states. Slow, because a simulation is repeated for them.
 analysis::metrics::StateMetrics measureStates(const AlignedRuns&, std::size_t side,
-                                          const Progress& = {});
+                                              const Progress& = {});
 
 } // namespace lightcone::explain::compare

@@ -33,16 +33,17 @@ episodes::EpisodeLog episodeLogOfSide(const session::RunPrefix& run, const Progr
 }
 
 RunComparison::RunSummary sideOf(const AlignedRuns& aligned, std::size_t which,
-                           std::optional<Duration> timeout, const Progress& progress)
+                                 std::optional<Duration> timeout, const Progress& progress)
 {
     const auto& run = aligned.runs.at(which);
     const auto from = aligned.overlap ? aligned.from : run.begin();
-    RunComparison::RunSummary side{episodeLogOfSide(run, progress), analysis::checkers::checksOf(run.trace())};
-    side.totals = analysis::metrics::totalsBetween(run.recording.trace, aligned.lastEventBeforeRange(which), from,
-                                                   run.end, timeout);
+    RunComparison::RunSummary side{episodeLogOfSide(run, progress),
+                                   analysis::checkers::checksOf(run.trace())};
+    side.totals = analysis::metrics::totalsBetween(
+        run.recording.trace, aligned.lastEventBeforeRange(which), from, run.end, timeout);
     if (!progress.cancelled()) {
-        side.totals.staleReads =
-            analysis::metrics::countStaleReads(run.trace(), aligned.lastEventBeforeRange(which), run.last());
+        side.totals.staleReads = analysis::metrics::countStaleReads(
+            run.trace(), aligned.lastEventBeforeRange(which), run.last());
     }
     side.elections = electionsFrom(side.episodeLog.episodes, from);
     return side;

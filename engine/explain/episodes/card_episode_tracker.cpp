@@ -56,7 +56,8 @@ std::string valueText(const ValueFormatter& scope, const std::string& path)
     const bool isList =
         value.kind() == describe::ShapeKind::List || value.kind() == describe::ShapeKind::Set;
     if (!isList || value.children().empty() || value.children().size() > longestList) {
-        return value.kind() == describe::ShapeKind::Text ? value.asText() : scope.formatPath(path, {});
+        return value.kind() == describe::ShapeKind::Text ? value.asText()
+                                                         : scope.formatPath(path, {});
     }
     std::string text;
     for (const auto& each : value.children()) {
@@ -142,12 +143,14 @@ void dateByMark(Episode& episode, NodeId node, node::Subject subject, const trac
 
 } // namespace
 
-std::vector<Episode> stuckEpisodesIn(const std::vector<Episode>& findings, const trace::RunInfo& about)
+std::vector<Episode> stuckEpisodesIn(const std::vector<Episode>& findings,
+                                     const trace::RunInfo& about)
 {
     std::vector<Episode> all;
     for (const auto& each : findings) {
-        const auto* row =
-            each.open && each.is(EpisodeType::Labelled) ? findEpisodeCard(about, each.label) : nullptr;
+        const auto* row = each.open && each.is(EpisodeType::Labelled)
+            ? findEpisodeCard(about, each.label)
+            : nullptr;
         if (row == nullptr || fieldPathOf(*row, "now").empty()) {
             continue;
         }
@@ -165,7 +168,7 @@ std::vector<Episode> stuckEpisodesIn(const std::vector<Episode>& findings, const
 }
 
 CardEpisodeTracker::CardEpisodeTracker(const ClusterTracker& cluster, EpisodeCollector& findings,
-                       std::function<void(Episode)> changed)
+                                       std::function<void(Episode)> changed)
     : m_cluster(&cluster)
     , m_findings(&findings)
     , m_changed(std::move(changed))
@@ -233,7 +236,7 @@ bool CardEpisodeTracker::needsStates() const
 }
 
 Episode CardEpisodeTracker::episodeOf(const CompiledRow& row, EventId id, Instant at, NodeId node,
-                              const Value* value) const
+                                      const Value* value) const
 {
     auto episode = episodeAt(EpisodeKind::OfProtocol, EpisodeType::Labelled, id, at, at);
     episode.label = row.card->name;
@@ -246,11 +249,13 @@ Episode CardEpisodeTracker::episodeOf(const CompiledRow& row, EventId id, Instan
     return episode;
 }
 
-node::Subject CardEpisodeTracker::subjectOf(const CompiledRow& row, const Value* value, std::uint64_t number) const
+node::Subject CardEpisodeTracker::subjectOf(const CompiledRow& row, const Value* value,
+                                            std::uint64_t number) const
 {
     auto path = fieldPathOf(*row.card, "subject");
     const auto name = trace::takeUpTo(path, " ");
-    const auto* found = path.empty() ? nullptr : ValueFormatter(m_cluster->about(), value).find(path);
+    const auto* found =
+        path.empty() ? nullptr : ValueFormatter(m_cluster->about(), value).find(path);
     const bool isNode =
         found != nullptr && found->exists() && found->kind() == describe::ShapeKind::Node;
     return {name, isNode ? found->asNode().value : render::numberIn(found).value_or(number)};
@@ -270,7 +275,7 @@ void CardEpisodeTracker::attributeCause(OpenEpisode& running, NodeId node, Insta
 }
 
 std::optional<Episode> CardEpisodeTracker::handleEvent(EventId id, const trace::Event& event,
-                                       const trace::StateSource* states)
+                                                       const trace::StateSource* states)
 {
     if (m_hasWaitRows) {
         handleMarks(id, event);
@@ -304,8 +309,9 @@ std::optional<Episode> CardEpisodeTracker::handleEvent(EventId id, const trace::
     return std::nullopt;
 }
 
-std::optional<Episode> CardEpisodeTracker::match(const CompiledRow& row, EventId id, const trace::Event& event,
-                                         const trace::StateSource* states)
+std::optional<Episode> CardEpisodeTracker::match(const CompiledRow& row, EventId id,
+                                                 const trace::Event& event,
+                                                 const trace::StateSource* states)
 {
     const auto& trace = m_cluster->trace();
     const auto node = event.kind == trace::Kind::Reply ? event.peer : event.node;
@@ -320,7 +326,9 @@ std::optional<Episode> CardEpisodeTracker::match(const CompiledRow& row, EventId
         event.kind == trace::Kind::Deliver ? analysis::requests::sendOf(trace, id) : id;
     const auto step = made && event.kind != trace::Kind::Reply ? trace[made].cause : EventId{};
     if (const auto subject = subjectOf(row, &value, 0); step && !subject.name.empty()) {
-        addCause(episode, m_cluster->requestAnalysis().causeAfter(trace[step].node, subject, step, trace[step].at));
+        addCause(episode,
+                 m_cluster->requestAnalysis().causeAfter(trace[step].node, subject, step,
+                                                         trace[step].at));
     }
     return episode;
 }
@@ -382,7 +390,7 @@ void CardEpisodeTracker::handleMark(std::size_t row, const trace::MarkLog::Entry
 
 /// Whether the message's owner was in a cycle of waits just before the step that sent it.
 bool CardEpisodeTracker::isDeadlocked(const CompiledRow& row, EventId id, const trace::Event& event,
-                              const trace::StateSource* states)
+                                      const trace::StateSource* states)
 {
     // Whole states are slow to read. Past this share, a later row tells less.
     constexpr std::uint64_t freeReads = 200;
@@ -424,7 +432,8 @@ void CardEpisodeTracker::endEpisode(const Key& key, EventId id, Instant at)
     }
 }
 
-void CardEpisodeTracker::handleLaneChange(const trace::LaneChange& before, const trace::LaneChange& after)
+void CardEpisodeTracker::handleLaneChange(const trace::LaneChange& before,
+                                          const trace::LaneChange& after)
 {
     const auto& event = m_cluster->trace()[after.event];
     for (std::size_t i = 0; i < m_rows.size(); ++i) {
@@ -466,7 +475,7 @@ void CardEpisodeTracker::tick(Instant now, Duration timeout)
 
 /// A role shows one owner of locks. A row of the same name with `each` finds all that are like it.
 void CardEpisodeTracker::sampleLocks(const Key& key, OpenEpisode& running, EventId id,
-                             const trace::MemberFields& fields) const
+                                     const trace::MemberFields& fields) const
 {
     const auto& about = m_cluster->about();
     const auto& card = *m_rows[std::get<0>(key)].card;
@@ -505,7 +514,7 @@ void CardEpisodeTracker::sample(EventId id, Instant at, const trace::MemberField
         if (!fieldPathOf(*m_rows[i].card, "state").empty()) {
             for (const auto& member : m_cluster->members()) {
                 if (!m_cluster->hasCondition(analysis::requests::FaultCondition::Kind::Down,
-                                    member.id)) { // its disk may bring the state back
+                                             member.id)) { // its disk may bring the state back
                     sampleRow(i, member.id, id, at, fields);
                 }
             }
@@ -514,7 +523,7 @@ void CardEpisodeTracker::sample(EventId id, Instant at, const trace::MemberField
 }
 
 void CardEpisodeTracker::sampleRow(std::size_t number, NodeId node, EventId id, Instant at,
-                           const trace::MemberFields& fields)
+                                   const trace::MemberFields& fields)
 {
     const auto& row = m_rows[number];
     const auto condition = fieldPathOf(*row.card, "state");

@@ -24,7 +24,8 @@ class CardEpisodeTracker
 {
 public:
     /// `changed` gets the episodes of rows that are faults or recoveries.
-    CardEpisodeTracker(const ClusterTracker&, EpisodeCollector&, std::function<void(Episode)> changed);
+    CardEpisodeTracker(const ClusterTracker&, EpisodeCollector&,
+                       std::function<void(Episode)> changed);
 
     [[nodiscard]] bool needsStates() const;
     /// A copy that adds to other findings.
@@ -32,7 +33,8 @@ public:
 
     /// Returns the episode of a reply that reports a failure, which is not yet a finding. `states`
     /// may be nullptr.
-    std::optional<Episode> handleEvent(EventId, const trace::Event&, const trace::StateSource* states);
+    std::optional<Episode> handleEvent(EventId, const trace::Event&,
+                                       const trace::StateSource* states);
     void handleLaneChange(const trace::LaneChange& before, const trace::LaneChange& after);
     void sample(EventId, Instant, const trace::MemberFields&);
     void tick(Instant now, Duration timeout);

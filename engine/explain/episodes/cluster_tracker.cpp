@@ -16,7 +16,8 @@ ElectionRole rankOfRole(const describe::EnumeratorShape& role, bool hasVotes)
 {
     constexpr std::array<std::string_view, 4> leaders{"leader", "primary", "master", "head"};
     if (role.tone == describe::Tone::Strong) {
-        return std::ranges::count(leaders, role.name) > 0 ? ElectionRole::Leads : ElectionRole::Proposes;
+        return std::ranges::count(leaders, role.name) > 0 ? ElectionRole::Leads
+                                                          : ElectionRole::Proposes;
     }
     const bool campaigns =
         role.tone == describe::Tone::Busy && (hasVotes || role.name.ends_with("andidate"));
@@ -63,7 +64,8 @@ ClusterTracker::ClusterTracker(const analysis::requests::RequestAnalysis& facts)
     for (const auto& member : about().members) {
         if (member.id && !isClient(member.id) && find(member.id) == nullptr) {
             m_members.push_back({member.id});
-            m_memberIndices.resize(std::max<std::size_t>(m_memberIndices.size(), member.id.value + 1));
+            m_memberIndices.resize(
+                std::max<std::size_t>(m_memberIndices.size(), member.id.value + 1));
             m_memberIndices[member.id.value] = static_cast<std::uint32_t>(m_members.size());
         }
     }
@@ -77,7 +79,8 @@ ClusterTracker::ClusterTracker(const analysis::requests::RequestAnalysis& facts)
     if (!hasLeaders()) {
         m_electionRoles.clear();
     }
-    if (m_capabilities.seesRequests && !m_capabilities.readsLines && m_members.size() <= maxPairedMembers) {
+    if (m_capabilities.seesRequests && !m_capabilities.readsLines
+        && m_members.size() <= maxPairedMembers) {
         m_lastDeliveries.resize(m_members.size() * m_members.size());
     }
 }
@@ -107,13 +110,15 @@ bool ClusterTracker::hasLeaders() const
 ElectionRole ClusterTracker::electionRoleOf(const trace::LaneChange& lane) const
 {
     const bool runs = lane.life == trace::Life::Up || lane.life == trace::Life::Paused;
-    return runs && lane.role < m_electionRoles.size() ? m_electionRoles[lane.role] : ElectionRole::Other;
+    return runs && lane.role < m_electionRoles.size() ? m_electionRoles[lane.role]
+                                                      : ElectionRole::Other;
 }
 
 bool ClusterTracker::isLeader(NodeId node) const
 {
     const auto* member = find(node);
-    return member != nullptr && member->isUp() && electionRoleOf(member->lane) == ElectionRole::Leads;
+    return member != nullptr && member->isUp()
+        && electionRoleOf(member->lane) == ElectionRole::Leads;
 }
 
 std::optional<std::size_t> ClusterTracker::linkOf(NodeId from, NodeId to) const
@@ -151,7 +156,8 @@ void ClusterTracker::handleEvent(EventId id, const trace::Event& event)
     member->inGap = member->inGap || event.kind == Kind::Gap;
     if (event.kind <= Kind::Resume) {
         using ConditionKind = analysis::requests::FaultCondition::Kind;
-        member->isStopped = hasCondition(ConditionKind::Down, member->id) || hasCondition(ConditionKind::Paused, member->id);
+        member->isStopped = hasCondition(ConditionKind::Down, member->id)
+            || hasCondition(ConditionKind::Paused, member->id);
     } else if (const auto link =
                    event.kind == Kind::Deliver ? linkOf(event.peer, event.node) : std::nullopt) {
         m_lastDeliveries[*link] = id;
@@ -251,7 +257,8 @@ TriggerWithCause ClusterTracker::causeOfSilence(NodeId sender, NodeId receiver, 
     const auto heard = m_lastDeliveries[*link];
     const auto& to = *find(receiver);
     auto since = heard ? std::max(trace()[heard].at, to.listensSince) : to.listensSince;
-    if (isLeader(sender) && hasFacet(describe::Facet::Votes)) { // as a follower it had nothing to say
+    if (isLeader(sender)
+        && hasFacet(describe::Facet::Votes)) { // as a follower it had nothing to say
         since = std::max(since, trace()[find(sender)->lane.event].at);
     }
     const auto cause =
@@ -265,7 +272,7 @@ TriggerWithCause ClusterTracker::causeOfSilence(NodeId sender, NodeId receiver, 
         : rootCause.kind == By::Cut             ? Why::Cut
         : rootCause.kind == By::Lost            ? Why::Lost
         : rootCause.kind == By::Late            ? Why::Late
-                                               : Why::Unknown;
+                                                : Why::Unknown;
     if (why != Why::Down && why != Why::Paused && why != Why::Cut && now - since < usualGap) {
         return {};
     }
@@ -297,7 +304,8 @@ analysis::requests::CausePtr ClusterTracker::causeOfIsolation(NodeId node, Insta
         m_analysis->whySilent(node, std::move(peers), now - std::chrono::milliseconds(10), now));
 }
 
-analysis::requests::CausePtr ClusterTracker::whyLeaderless(NodeId node, EventId event, Instant now) const
+analysis::requests::CausePtr ClusterTracker::whyLeaderless(NodeId node, EventId event,
+                                                           Instant now) const
 {
     const auto cause = m_analysis->hasMarks() && (leader || !m_analysis->conditions().empty())
         ? m_analysis->causeAfter(node, {"leader", 0}, event, now)
@@ -365,7 +373,8 @@ TriggerWithCause ClusterTracker::causeOfUnavailability(Instant from, Instant to)
         TriggerWithCause found;
         Duration covered{};
         Duration longest(-1);
-        for (auto each = first; each != m_unavailability.end() && each->trigger.from <= to; ++each) {
+        for (auto each = first; each != m_unavailability.end() && each->trigger.from <= to;
+             ++each) {
             const auto part = std::min(to, each->trigger.to) - std::max(from, each->trigger.from);
             if (each->trigger.kind == kind) {
                 covered += part;

@@ -40,7 +40,8 @@ public:
         bool inGap = false;
         EventId step{}; ///< its newest
         Instant steppedAt{};
-        EventId contactLostNote{}; ///< the note since which the explorer hears nothing from a real node
+        EventId
+            contactLostNote{}; ///< the note since which the explorer hears nothing from a real node
         bool isUnrecorded = false; ///< only its peers' records show that it runs
         bool isRemoved = false;
 
@@ -52,8 +53,12 @@ public:
 
     explicit ClusterTracker(const analysis::requests::RequestAnalysis&);
 
-    [[nodiscard]] const analysis::requests::RequestAnalysis& requestAnalysis() const { return *m_analysis; }
-    [[nodiscard]] bool hasCondition(analysis::requests::FaultCondition::Kind kind, NodeId node) const
+    [[nodiscard]] const analysis::requests::RequestAnalysis& requestAnalysis() const
+    {
+        return *m_analysis;
+    }
+    [[nodiscard]] bool hasCondition(analysis::requests::FaultCondition::Kind kind,
+                                    NodeId node) const
     {
         return m_analysis->conditions().find(kind, node) != nullptr;
     }
@@ -95,7 +100,8 @@ public:
     [[nodiscard]] std::vector<std::vector<NodeId>> partitionSides() const;
 
     /// Why `receiver` has heard nothing from `sender` until now.
-    [[nodiscard]] TriggerWithCause causeOfSilence(NodeId sender, NodeId receiver, Instant now) const;
+    [[nodiscard]] TriggerWithCause causeOfSilence(NodeId sender, NodeId receiver,
+                                                  Instant now) const;
 
     /// What has just kept all members from a node that it has ever heard.
     [[nodiscard]] analysis::requests::CausePtr causeOfIsolation(NodeId, Instant now) const;

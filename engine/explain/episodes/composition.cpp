@@ -34,8 +34,8 @@ void addRequests(std::vector<Episode>& findings, const trace::Trace& trace)
     for (const auto id : causes) {
         if (auto act = faults::actions::actOf(trace.about(), trace[id]);
             act.verb == faults::actions::Verb::Request) {
-            auto& request = findings.emplace_back(
-                episodeAt(EpisodeKind::Fault, EpisodeType::Request, id, trace[id].at, trace[id].at));
+            auto& request = findings.emplace_back(episodeAt(
+                EpisodeKind::Fault, EpisodeType::Request, id, trace[id].at, trace[id].at));
             request.act = id;
             request.verb = act.verb;
             request.parts = {id};
@@ -65,7 +65,8 @@ void explainLosses(std::vector<Episode>& findings, const trace::Trace& trace)
             : rows.end();
         if (row != rows.end()) {
             addCause(loss,
-                  std::make_shared<const analysis::requests::CauseChain>((*row)->reasons.front().cause));
+                     std::make_shared<const analysis::requests::CauseChain>(
+                         (*row)->reasons.front().cause));
         }
     }
 }
@@ -75,7 +76,8 @@ void addEffect(std::vector<Episode>& effects, Episode effect)
 {
     // Nodes that have caught up are not told together with those that have not.
     const auto same = std::ranges::find_if(effects, [&](const Episode& each) {
-        return isRepeatOf(each, effect) && (each.kind != EpisodeKind::CatchUp || each.open == effect.open)
+        return isRepeatOf(each, effect)
+            && (each.kind != EpisodeKind::CatchUp || each.open == effect.open)
             && (!isClientImpact(effect) || each.parts == effect.parts);
     });
     if (same != effects.end()) {
@@ -92,8 +94,8 @@ public:
         : m_cluster(cluster)
     {
         for (auto& each : findings) {
-            const bool isParent =
-                isFaultOrRecovery(each) && !each.is(EpisodeType::Earlier) && !each.logged && !each.follows;
+            const bool isParent = isFaultOrRecovery(each) && !each.is(EpisodeType::Earlier)
+                && !each.logged && !each.follows;
             (isParent ? m_changes : m_others).push_back(std::move(each));
         }
         foldSimultaneous();
@@ -143,8 +145,9 @@ private:
 
     [[nodiscard]] std::string_view meaning(const Episode& episode, std::string_view name) const
     {
-        const auto* row =
-            episode.kind == EpisodeKind::OfProtocol ? findEpisodeCard(m_cluster.about(), episode.label) : nullptr;
+        const auto* row = episode.kind == EpisodeKind::OfProtocol
+            ? findEpisodeCard(m_cluster.about(), episode.label)
+            : nullptr;
         return row != nullptr ? fieldPathOf(*row, name) : std::string_view();
     }
 
@@ -171,10 +174,12 @@ private:
         for (auto i = count; i > 0 && count - i < changesSearched; --i) {
             auto& change = m_changes[i - 1];
             const bool mayBeEarlier = isPolled || change.from <= election.from
-                || (change.type == EpisodeType::Silence && change.evidence.front() < election.event);
-            if (change.is(EpisodeType::Crash, EpisodeType::Stop, EpisodeType::DiskFull, EpisodeType::Pause, EpisodeType::Silence,
-                          EpisodeType::Partition)
-                && mayBeEarlier && change.to + (change.is(EpisodeType::Crash) ? 1s : 0s) >= election.from
+                || (change.type == EpisodeType::Silence
+                    && change.evidence.front() < election.event);
+            if (change.is(EpisodeType::Crash, EpisodeType::Stop, EpisodeType::DiskFull,
+                          EpisodeType::Pause, EpisodeType::Silence, EpisodeType::Partition)
+                && mayBeEarlier
+                && change.to + (change.is(EpisodeType::Crash) ? 1s : 0s) >= election.from
                 && election.from - change.from < 30s
                 && std::ranges::count(change.nodes, election.formerLeader) > 0) {
                 return &change;
@@ -242,11 +247,12 @@ private:
             auto& each = m_changes[i];
             const auto isSame = [&](const Episode& other) {
                 return isRepeatOf(other, each) && other.from == each.from
-                    && (other.values == each.values || !each.is(EpisodeType::Restart, EpisodeType::Resume));
+                    && (other.values == each.values
+                        || !each.is(EpisodeType::Restart, EpisodeType::Resume));
             };
             const bool mayFold = each.kind == EpisodeKind::Recovery
-                ? !each.is(EpisodeType::Heal, EpisodeType::Link, EpisodeType::Clock, EpisodeType::Disk, EpisodeType::Cpu,
-                           EpisodeType::Condition)
+                ? !each.is(EpisodeType::Heal, EpisodeType::Link, EpisodeType::Clock,
+                           EpisodeType::Disk, EpisodeType::Cpu, EpisodeType::Condition)
                 : each.type == EpisodeType::Link && !result.empty()
                     && (result.back().count > 1
                         || (i + 1 < m_changes.size() && isSame(m_changes[i + 1])));
@@ -297,14 +303,15 @@ private:
             return each.is(EpisodeType::Start, EpisodeType::Outage, EpisodeType::Overload);
         };
         const auto hosts = std::stable_partition(list.begin(), list.end(), isHost);
-        const auto start = std::find_if(list.begin(), hosts,
-                                        [](const Episode& each) { return each.is(EpisodeType::Start); });
+        const auto start = std::find_if(
+            list.begin(), hosts, [](const Episode& each) { return each.is(EpisodeType::Start); });
         const auto hostOf = [&](const Episode& cost) -> Episode* {
             const auto next = std::partition_point(
                 list.begin(), hosts, [&](const Episode& each) { return each.from <= cost.to; });
             if (start != hosts && cost.to - start->to < 1s && cost.from - start->to < 100ms
                 && cost.faults.empty()
-                && cost.is(EpisodeType::Slow, EpisodeType::Backlog, EpisodeType::Overload, EpisodeType::Hanging)) {
+                && cost.is(EpisodeType::Slow, EpisodeType::Backlog, EpisodeType::Overload,
+                           EpisodeType::Hanging)) {
                 return &*start;
             }
             return !isHost(cost) && next != list.begin() && !std::prev(next)->is(EpisodeType::Start)
@@ -313,8 +320,9 @@ private:
                 : nullptr;
         };
         for (auto each = list.rbegin(); each != list.rend(); ++each) {
-            if (auto* host = each->kind == EpisodeKind::Outage && !each->is(EpisodeType::Stale) ? hostOf(*each)
-                                                                                  : nullptr) {
+            if (auto* host = each->kind == EpisodeKind::Outage && !each->is(EpisodeType::Stale)
+                    ? hostOf(*each)
+                    : nullptr) {
                 const auto own = host->impact.latency;
                 adopt(*host, *each);
                 host->impact.latency = host->is(EpisodeType::Overload) ? own : host->impact.latency;
@@ -344,8 +352,9 @@ private:
                 continue;
             }
             if (isFaultOrRecovery(each)) {
-                std::erase_if(newest,
-                              [](auto& entry) { return entry.first.first != EpisodeKind::BrokenCheck; });
+                std::erase_if(newest, [](auto& entry) {
+                    return entry.first.first != EpisodeKind::BrokenCheck;
+                });
             } else {
                 newest[{each.kind, each.name() + each.label}] = result.size();
             }
@@ -363,7 +372,8 @@ private:
         if (first.isCondition) {
             return first.open == repeat.open && first.values == repeat.values;
         }
-        if (first.is(EpisodeType::Condition) || (first.logged && first.type != EpisodeType::Elected)) {
+        if (first.is(EpisodeType::Condition)
+            || (first.logged && first.type != EpisodeType::Elected)) {
             return false;
         }
         if (first.type != EpisodeType::Elected && first.type != EpisodeType::Failover) {
@@ -385,10 +395,14 @@ private:
     {
         // Between continents, one ordinary conflict can take a second.
         const auto striking = std::max<Duration>(
-            1s, m_cluster.about().regions.empty() ? 0s : 4 * m_cluster.requestAnalysis().baselineLatency());
+            1s,
+            m_cluster.about().regions.empty() ? 0s
+                                              : 4 * m_cluster.requestAnalysis().baselineLatency());
         std::erase_if(list, [&](const Episode& each) {
-            const auto longest = each.is(EpisodeType::Hanging) ? each.to - each.from : each.impact.latency;
-            std::uint64_t minimum = each.is(EpisodeType::Slow, EpisodeType::Hanging) && longest < striking ? 10 : 1;
+            const auto longest =
+                each.is(EpisodeType::Hanging) ? each.to - each.from : each.impact.latency;
+            std::uint64_t minimum =
+                each.is(EpisodeType::Slow, EpisodeType::Hanging) && longest < striking ? 10 : 1;
             const auto times = meaning(each, "times");
             std::from_chars(times.data(), times.data() + times.size(), minimum);
             return each.count < minimum && each.consequences.empty() && each.faults.empty()
@@ -428,8 +442,8 @@ void digestOldEpisodes(std::vector<Episode>& list)
     const auto stays = [](const Episode& each) {
         const auto isLoss = [](const Episode& part) { return part.kind == EpisodeKind::LostWrite; };
         return each.type != EpisodeType::Earlier
-            && (each.kind == EpisodeKind::Start || each.kind == EpisodeKind::BrokenCheck || each.open
-                || isLoss(each) || std::ranges::any_of(each.consequences, isLoss));
+            && (each.kind == EpisodeKind::Start || each.kind == EpisodeKind::BrokenCheck
+                || each.open || isLoss(each) || std::ranges::any_of(each.consequences, isLoss));
     };
     constexpr std::size_t maxKept = 10;
     const auto old = list.size() - (maxEpisodes - maxKept - 1);

@@ -39,7 +39,8 @@ void ElectionTracker::handleFaultOrRecovery(const Episode& change)
     }
     for (auto& [node, series] : m_series) {
         recordCampaignFailure(node, series, EventId(change.event.value - 1), change.from);
-        const auto& faults = series.failureCause ? series.failureCause->faults : series.episode.faults;
+        const auto& faults =
+            series.failureCause ? series.failureCause->faults : series.episode.faults;
         if (std::ranges::find_first_of(faults, change.faults) != faults.end()) {
             addCause(series.episode, series.failureCause, Duration(2));
             series.recoveredAt = change.from;
@@ -48,10 +49,12 @@ void ElectionTracker::handleFaultOrRecovery(const Episode& change)
     }
 }
 
-void ElectionTracker::recordCampaignFailure(NodeId node, CampaignSeries& series, EventId id, Instant at)
+void ElectionTracker::recordCampaignFailure(NodeId node, CampaignSeries& series, EventId id,
+                                            Instant at)
 {
-    const auto cause = m_cluster->requestAnalysis().hasMarks() ? m_cluster->whyLeaderless(node, id, at)
-                                                     : m_cluster->causeOfUnavailability(at, at).cause;
+    const auto cause = m_cluster->requestAnalysis().hasMarks()
+        ? m_cluster->whyLeaderless(node, id, at)
+        : m_cluster->causeOfUnavailability(at, at).cause;
     // A node cannot know that it misses a leader of whom it has never heard.
     const auto unheard = m_cluster->isLeader(m_cluster->leader)
         ? m_cluster->causeOfSilence(m_cluster->leader, node, at).cause
@@ -70,7 +73,7 @@ void ElectionTracker::handleTimer(EventId id, const trace::Event& event)
         if (std::has_single_bit(series.episode.amount) || series.episode.amount % 8 == 0) {
             recordCampaignFailure(event.node, series, EventId(id.value - 1), event.at);
             addCause(series.episode, series.failureCause,
-                  Duration(std::min<std::uint64_t>(series.episode.amount, 8)));
+                     Duration(std::min<std::uint64_t>(series.episode.amount, 8)));
         }
         ++series.episode.amount;
         series.newest = id;
@@ -95,7 +98,8 @@ void ElectionTracker::handleUnrecordedSend(const trace::Event& send)
     }
 }
 
-bool ElectionTracker::handleLaneChange(const trace::LaneChange& before, const trace::LaneChange& after)
+bool ElectionTracker::handleLaneChange(const trace::LaneChange& before,
+                                       const trace::LaneChange& after)
 {
     const auto& event = m_cluster->trace()[after.event];
     const auto was = m_cluster->electionRoleOf(before);
@@ -123,8 +127,9 @@ bool ElectionTracker::handleLaneChange(const trace::LaneChange& before, const tr
     } else if (series != m_series.end() && series->second.episode.open) {
         series->second.episode.open = false;
         series->second.episode.to = event.at;
-        series->second.hasFollowed = rank != ElectionRole::Leads && event.kind == trace::Kind::Deliver
-            && m_cluster->isLeader(m_cluster->leader) && after.epoch == m_cluster->leaderEpoch;
+        series->second.hasFollowed = rank != ElectionRole::Leads
+            && event.kind == trace::Kind::Deliver && m_cluster->isLeader(m_cluster->leader)
+            && after.epoch == m_cluster->leaderEpoch;
     }
     if (rank != ElectionRole::Leads) {
         return false;
@@ -151,7 +156,8 @@ bool ElectionTracker::isNewLeader(const trace::LaneChange& before,
         return after.epoch >= m_unrecordedEpoch;
     }
     if (after.node == cluster.leader) { // a primary also stays through a change of the view
-        return isNewer && (cluster.hasFacet(describe::Facet::Votes) || cluster.capabilities().readsLines);
+        return isNewer
+            && (cluster.hasFacet(describe::Facet::Votes) || cluster.capabilities().readsLines);
     }
     if (cluster.hasShards || !before.event) {
         return !keepsRole;
@@ -188,7 +194,8 @@ void ElectionTracker::recordCampaign(const trace::LaneChange& lane, const trace:
     }
 }
 
-TriggerWithCause ElectionTracker::whyCampaign(NodeId node, EventId id, const trace::Event& step) const
+TriggerWithCause ElectionTracker::whyCampaign(NodeId node, EventId id,
+                                              const trace::Event& step) const
 {
     const auto& trace = m_cluster->trace();
     const auto because = [&](Trigger::Kind kind, NodeId who, EventId evidence) {
@@ -211,8 +218,9 @@ TriggerWithCause ElectionTracker::whyCampaign(NodeId node, EventId id, const tra
     // Marks know which messages it has missed. Without them, only a complete silence shows.
     auto found = whySilent(node, step.at);
     const auto marked = m_cluster->whyLeaderless(node, id, step.at);
-    return marked && (!found.cause || found.cause->faults != marked->faults) ? TriggerWithCause{{}, marked}
-                                                                             : found;
+    return marked && (!found.cause || found.cause->faults != marked->faults)
+        ? TriggerWithCause{{}, marked}
+        : found;
 }
 
 TriggerWithCause ElectionTracker::whySilent(NodeId receiver, Instant now) const
@@ -224,9 +232,10 @@ TriggerWithCause ElectionTracker::whySilent(NodeId receiver, Instant now) const
                   .from = m_stepDown->from,
                   .to = now,
                   .evidence = m_stepDown->event},
-                 m_stepDown->reasons.empty() ? nullptr
-                                             : std::make_shared<const analysis::requests::CauseChain>(
-                                                 m_stepDown->reasons.front().cause)};
+                 m_stepDown->reasons.empty()
+                     ? nullptr
+                     : std::make_shared<const analysis::requests::CauseChain>(
+                         m_stepDown->reasons.front().cause)};
     }
     return found;
 }
@@ -325,7 +334,8 @@ void ElectionTracker::mergeCampaignsInto(Episode& election)
 void ElectionTracker::explainTakeover(Episode& election) const
 {
     const auto& cluster = *m_cluster;
-    const bool votes = cluster.hasFacet(describe::Facet::Votes) || cluster.capabilities().readsLines;
+    const bool votes =
+        cluster.hasFacet(describe::Facet::Votes) || cluster.capabilities().readsLines;
     election.type = votes ? EpisodeType::Elected : EpisodeType::Failover;
     const auto winner = election.nodes.front();
     // Where a node of another role decides, such as a monitor, only what that one missed counts.
@@ -333,8 +343,8 @@ void ElectionTracker::explainTakeover(Episode& election) const
     const auto self = std::ranges::find(members, winner, &node::Member::id);
     const auto other = std::ranges::find_if(
         members, [&](const node::Member& each) { return !votes && each.role != self->role; });
-    auto found =
-        cluster.causeOfSilence(election.formerLeader, other != members.end() ? other->id : winner, election.to);
+    auto found = cluster.causeOfSilence(election.formerLeader,
+                                        other != members.end() ? other->id : winner, election.to);
     if (cluster.requestAnalysis().hasMarks()) {
         const auto marked = cluster.whyLeaderless(winner, election.event, election.to);
         found = marked && found.cause && found.cause->faults == marked->faults
@@ -359,7 +369,8 @@ void ElectionTracker::recordWin(const trace::LaneChange& lane, Instant at, bool 
     if (election.amount == 0 && election.formerLeader) {
         explainTakeover(election);
     }
-    const bool hasTerms = cluster.hasFacet(describe::Facet::Votes) || cluster.capabilities().readsLines;
+    const bool hasTerms =
+        cluster.hasFacet(describe::Facet::Votes) || cluster.capabilities().readsLines;
     if (hasTerms && lane.epoch != 0 && lane.epoch == cluster.leaderEpoch
         && election.formerLeader != lane.node && cluster.isLeader(election.formerLeader)) {
         election.type = EpisodeType::Rival;
@@ -396,7 +407,8 @@ void ElectionTracker::tick(Instant now)
     std::erase_if(m_series, [&](auto& entry) {
         const auto& episode = entry.second.episode;
         // While nobody leads, a winner may still take these campaigns into its election.
-        const auto wait = EpisodeCollector::repeatGap * (m_cluster->isLeader(m_cluster->leader) ? 1 : 5);
+        const auto wait =
+            EpisodeCollector::repeatGap * (m_cluster->isLeader(m_cluster->leader) ? 1 : 5);
         const bool isOver = !episode.open && now - episode.to > wait;
         if (isOver) {
             m_findings->add(episode);
@@ -426,7 +438,8 @@ void ElectionTracker::updateStatus(ClusterStatus& present) const
 {
     const auto& cluster = *m_cluster;
     // Some settings of a protocol have no leader, such as a quorum store or a single decree.
-    present.hasLeaders = cluster.leader || (!cluster.capabilities().seesRequests && cluster.hasLeaders());
+    present.hasLeaders =
+        cluster.leader || (!cluster.capabilities().seesRequests && cluster.hasLeaders());
     const auto* leader = cluster.find(cluster.leader);
     for (const auto& member : cluster.members()) {
         if (cluster.isLeader(member.id)) {

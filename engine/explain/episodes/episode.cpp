@@ -20,7 +20,9 @@ std::string Episode::name() const
         "condition", "silentAddress", "unasked",    "leads",       "added",      "removed",
         "full",      "cpu",           "failedSpan", "missedWrite", "heardLate"};
     static_assert(names.size() == static_cast<std::size_t>(EpisodeType::HeardLate) + 1);
-    return is(EpisodeType::Labelled, EpisodeType::Condition) ? label : names.at(static_cast<std::size_t>(type));
+    return is(EpisodeType::Labelled, EpisodeType::Condition)
+        ? label
+        : names.at(static_cast<std::size_t>(type));
 }
 
 const node::EpisodeCard* findEpisodeCard(const trace::RunInfo& about, std::string_view name)

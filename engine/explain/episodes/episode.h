@@ -180,7 +180,8 @@ struct Episode
     std::vector<WeightedCause> reasons{}; ///< the largest first
     analysis::requests::FaultIds
         faults{}; ///< all that its evidence leads to; of a change, those that it ends
-    ClientImpact impact{}; ///< with that of its consequences; of a fault, that of the requests that met it
+    ClientImpact
+        impact{}; ///< with that of its consequences; of a fault, that of the requests that met it
     EventId
         follows{}; ///< id() of the fault or recovery under which it is told; none: it stands alone
 

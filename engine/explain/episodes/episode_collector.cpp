@@ -26,8 +26,9 @@ void addReason(Episode& episode, const analysis::requests::CauseChain& cause, Du
 
 ClientImpact ownCostOf(const Episode& episode)
 {
-    auto own =
-        episode.kind == EpisodeKind::Outage || episode.kind == EpisodeKind::OfProtocol ? episode.impact : ClientImpact{};
+    auto own = episode.kind == EpisodeKind::Outage || episode.kind == EpisodeKind::OfProtocol
+        ? episode.impact
+        : ClientImpact{};
     if (!episode.consequences.empty()) { // these are about single requests
         own = {.outage = episode.is(EpisodeType::Outage) ? own.outage : Duration::zero(),
                .latency = own.latency};
@@ -109,8 +110,8 @@ void mergeRepeat(Episode& into, const Episode& repeat)
     into.to = std::max(into.to, repeat.to);
     into.open = into.open || repeat.open;
     // Nodes lack the same entries, and a queue has one length.
-    const bool isLevel =
-        into.kind == EpisodeKind::CatchUp || into.type == EpisodeType::Overload || into.type == EpisodeType::Backlog;
+    const bool isLevel = into.kind == EpisodeKind::CatchUp || into.type == EpisodeType::Overload
+        || into.type == EpisodeType::Backlog;
     into.isAggregate = into.isAggregate || repeat.isAggregate
         || (into.kind == EpisodeKind::CatchUp && into.amount != repeat.amount);
     analysis::requests::addFaults(into.faults, repeat.faults);

@@ -75,7 +75,8 @@ private:
     std::vector<Episode> m_all;
     std::deque<Episode> m_nodeStates;
     /// Indices of m_all, by name, by what they follow, and by the faults that a cost has met.
-    std::map<std::tuple<EpisodeType, std::string, EventId, analysis::requests::FaultIds>, std::size_t>
+    std::map<std::tuple<EpisodeType, std::string, EventId, analysis::requests::FaultIds>,
+             std::size_t>
         m_repeats;
 };
 

@@ -89,8 +89,8 @@ public:
         reportElections(now, findings);
         m_service.appendOpenEpisodes(now, findings);
         auto spells = reportStates(now, findings);
-        for (const auto& loss :
-             m_analysis.hasMarks() ? m_trace->losses().upTo(size) : std::vector<trace::WriteLoss>()) {
+        for (const auto& loss : m_analysis.hasMarks() ? m_trace->losses().upTo(size)
+                                                      : std::vector<trace::WriteLoss>()) {
             findings.push_back(episodeOfLoss(m_cluster, loss));
         }
         m_symptoms.appendOpenEpisodes(now, findings);
@@ -103,7 +103,8 @@ public:
             nameActor(each);
             each.timeResolution = each.logged && each.count == 1 ? each.timeResolution : grain;
         });
-        EpisodeLog log{size, now, nestFindings(findings, m_cluster), m_analysis.requests().outages(now)};
+        EpisodeLog log{size, now, nestFindings(findings, m_cluster),
+                       m_analysis.requests().outages(now)};
         log.findings = std::move(findings);
         for (auto& each : log.episodes) {
             each.timeResolution = each.logged && each.count == 1 ? each.timeResolution : grain();
@@ -112,7 +113,8 @@ public:
             // This trace's first events only repeat the condition in which the run was.
             const auto repeatsPast = [&](const Episode& each) {
                 return each.kind == EpisodeKind::Start
-                    || ((isFaultOrRecovery(each) || each.is(EpisodeType::Condition)) && each.from == m_begin);
+                    || ((isFaultOrRecovery(each) || each.is(EpisodeType::Condition))
+                        && each.from == m_begin);
             };
             std::erase_if(log.episodes, repeatsPast);
             std::erase_if(log.findings, repeatsPast);
@@ -128,8 +130,8 @@ public:
         return log;
     }
 
-    [[nodiscard]] std::shared_ptr<const RequestExplanation> explainRequest(const RequestSelector& pick,
-                                                                   Instant now) const
+    [[nodiscard]] std::shared_ptr<const RequestExplanation>
+    explainRequest(const RequestSelector& pick, Instant now) const
     {
         now = std::max(now, m_now);
         const auto* request = selectRequest(m_analysis, pick, now);
@@ -173,7 +175,10 @@ public:
         });
     }
 
-    [[nodiscard]] const analysis::requests::RequestAnalysis& requestAnalysis() const { return m_analysis; }
+    [[nodiscard]] const analysis::requests::RequestAnalysis& requestAnalysis() const
+    {
+        return m_analysis;
+    }
 
     std::shared_ptr<const trace::StateSource> states;
     EventId size{};
@@ -262,9 +267,10 @@ private:
         if (m_now >= m_nextTick) {
             m_nextTick = m_now + tickInterval;
             m_elections.tick(m_now);
-            m_rows.tick(m_now,
-                        std::max(m_analysis.requests().outageDetector().outageThreshold(),
-                                 m_cluster.detectsSilenceLate() ? maxRoutineStall : Duration::zero()));
+            m_rows.tick(
+                m_now,
+                std::max(m_analysis.requests().outageDetector().outageThreshold(),
+                         m_cluster.detectsSilenceLate() ? maxRoutineStall : Duration::zero()));
         }
         if (event.kind == trace::Kind::Say || event.kind == trace::Kind::Ask) {
             if (!std::exchange(m_newestText, id)) {
@@ -386,7 +392,8 @@ private:
     std::int64_t m_wholeSeconds = 0;
 };
 
-EpisodeFinder::EpisodeFinder(trace::TracePtr trace, std::shared_ptr<const trace::StateSource> states)
+EpisodeFinder::EpisodeFinder(trace::TracePtr trace,
+                             std::shared_ptr<const trace::StateSource> states)
     : m_trackers(std::make_unique<Trackers>(std::move(trace), std::move(states)))
 {
 }
@@ -425,13 +432,14 @@ EpisodeLog EpisodeFinder::episodeLog(Instant now) const
     return m_trackers->episodeLog(now);
 }
 
-std::shared_ptr<const RequestExplanation> EpisodeFinder::explainRequest(const RequestSelector& pick, Instant now) const
+std::shared_ptr<const RequestExplanation> EpisodeFinder::explainRequest(const RequestSelector& pick,
+                                                                        Instant now) const
 {
     return m_trackers->explainRequest(pick, now);
 }
 
-EpisodeLog episodeLogOf(const trace::TracePtr& trace, std::shared_ptr<const trace::StateSource> states,
-              EventId last, Instant now)
+EpisodeLog episodeLogOf(const trace::TracePtr& trace,
+                        std::shared_ptr<const trace::StateSource> states, EventId last, Instant now)
 {
     EpisodeFinder finder(trace, std::move(states));
     finder.grow(last);

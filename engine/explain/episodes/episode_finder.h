@@ -46,14 +46,14 @@ public:
 
     /// nullptr if no request fits.
     [[nodiscard]] std::shared_ptr<const RequestExplanation> explainRequest(const RequestSelector&,
-                                                                   Instant now) const;
+                                                                           Instant now) const;
 
 private:
     class Trackers;
     std::unique_ptr<Trackers> m_trackers;
 };
 
-EpisodeLog episodeLogOf(const trace::TracePtr&, std::shared_ptr<const trace::StateSource>, EventId last,
-              Instant now);
+EpisodeLog episodeLogOf(const trace::TracePtr&, std::shared_ptr<const trace::StateSource>,
+                        EventId last, Instant now);
 
 } // namespace lightcone::explain::episodes

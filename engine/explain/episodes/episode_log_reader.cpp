@@ -18,7 +18,8 @@ void EpisodeLogReader::switchToBranch(const session::Branch& branch)
         m_current = std::exchange(m_live, std::nullopt);
         return;
     }
-    m_current = {branch.id, branch.trace, EpisodeFinder(branch.trace, branch.states), !branch.abilities.fork};
+    m_current = {branch.id, branch.trace, EpisodeFinder(branch.trace, branch.states),
+                 !branch.abilities.fork};
     if (goesOn && m_live->trace != branch.trace) {
         // Followed logs keep the lines of their episodes, and a new import may correct any.
         if (!trace::capabilitiesOf(branch.trace->about()).readsLines) {

@@ -22,10 +22,12 @@ struct EpisodeText
 EpisodeText formatEpisode(const Episode&, const trace::RunInfo&, const render::Vocabulary&);
 
 /// "n1 waited for a backup, but n2 was paused". Empty if there are no words for it.
-std::string causeText(const analysis::requests::CauseChain&, const trace::RunInfo&, const render::Vocabulary&);
+std::string causeText(const analysis::requests::CauseChain&, const trace::RunInfo&,
+                      const render::Vocabulary&);
 
 /// "n4 leads.", "Clients are served.", "n1 and n2 are cut off."
-std::vector<std::string> formatClusterStatus(const EpisodeLog&, const trace::RunInfo&, const render::Vocabulary&);
+std::vector<std::string> formatClusterStatus(const EpisodeLog&, const trace::RunInfo&,
+                                             const render::Vocabulary&);
 
 /// "212 ms", "1.3 s": no more exact than the source of the run. Empty if it has no times.
 std::string durationText(Duration, const trace::RunInfo&, const render::Vocabulary&);

@@ -43,7 +43,8 @@ std::vector<std::pair<std::string, std::string>> valuesOfRule(const trace::Event
 bool isDegradingFault(const Episode& episode)
 {
     return episode.kind == EpisodeKind::Fault
-        && episode.is(EpisodeType::Link, EpisodeType::Network, EpisodeType::Rule, EpisodeType::Clock, EpisodeType::Disk, EpisodeType::Cpu,
+        && episode.is(EpisodeType::Link, EpisodeType::Network, EpisodeType::Rule,
+                      EpisodeType::Clock, EpisodeType::Disk, EpisodeType::Cpu,
                       EpisodeType::Labelled);
 }
 
@@ -145,14 +146,16 @@ void FaultTracker::handleAct(EventId id, const trace::Event& event)
     }
 }
 
-Episode& FaultTracker::currentEpisode(EpisodeKind kind, EpisodeType type, EventId id, const trace::Event& event)
+Episode& FaultTracker::currentEpisode(EpisodeKind kind, EpisodeType type, EventId id,
+                                      const trace::Event& event)
 {
     const auto& trace = m_cluster->trace();
     const auto fault = m_conditions->faultOf(id);
     const auto act = fault != id ? fault : EventId{};
     const bool continues = m_current && m_current->act == act
         && (act
-            || (m_current->type == type && m_current->from == event.at && type != EpisodeType::DiskFull));
+            || (m_current->type == type && m_current->from == event.at
+                && type != EpisodeType::DiskFull));
     if (!continues && !(type == EpisodeType::Cut && joinsCuts(event))) {
         finishCurrentEpisode();
         m_current = episodeAt(kind, type, id, event.at, event.at);
@@ -200,7 +203,8 @@ void FaultTracker::handleLifecycleEvent(EventId id, const trace::Event& event)
         : reason == trace::CrashReason::Stopped        ? EpisodeType::Stop
                                                        : EpisodeType::Crash;
     const bool harms = event.kind == trace::Kind::Crash || event.kind == trace::Kind::Pause;
-    auto& episode = currentEpisode(harms ? EpisodeKind::Fault : EpisodeKind::Recovery, type, id, event);
+    auto& episode =
+        currentEpisode(harms ? EpisodeKind::Fault : EpisodeKind::Recovery, type, id, event);
     addNode(episode.nodes, event.node);
     if (const auto logged =
             m_cluster->capabilities().readsLines ? trace::logSourceOf(event) : std::nullopt) {
@@ -222,8 +226,9 @@ void FaultTracker::handleLifecycleEvent(EventId id, const trace::Event& event)
         const bool isOfAll = episode.nodes.size() == 1 || episode.text == why.mapped();
         episode.text = isOfAll ? std::move(why.mapped()) : "";
     }
-    if (const auto* full =
-            type == EpisodeType::DiskFull ? m_conditions->find(ConditionKind::BadDisk, event.node) : nullptr) {
+    if (const auto* full = type == EpisodeType::DiskFull
+            ? m_conditions->find(ConditionKind::BadDisk, event.node)
+            : nullptr) {
         episode.follows = full->fault;
     }
 }
@@ -250,9 +255,11 @@ void FaultTracker::handleRemoval(EventId id, const trace::Event& event)
 void FaultTracker::handleCut(EventId id, const trace::Event& event)
 {
     const bool cuts = event.kind == trace::Kind::Cut;
-    auto& episode =
-        currentEpisode(cuts ? EpisodeKind::Fault : EpisodeKind::Recovery, cuts ? EpisodeType::Cut : EpisodeType::Heal, id, event);
-    if (cuts && episode.kind == EpisodeKind::Recovery) { // a new partition first heals the old one's links
+    auto& episode = currentEpisode(cuts ? EpisodeKind::Fault : EpisodeKind::Recovery,
+                                   cuts ? EpisodeType::Cut : EpisodeType::Heal, id, event);
+    if (cuts
+        && episode.kind
+            == EpisodeKind::Recovery) { // a new partition first heals the old one's links
         episode.kind = EpisodeKind::Fault;
         episode.type = EpisodeType::Cut;
         episode.amount = 0;
@@ -293,7 +300,8 @@ void FaultTracker::handleConditionChange(EventId id, const trace::Event& event)
         repairs = render::restoresCondition(event);
         text = event.kind == trace::Kind::Clock && !act.settings.empty() ? act.settings : text;
     }
-    auto& episode = currentEpisode(repairs ? EpisodeKind::Recovery : EpisodeKind::Fault, type, id, event);
+    auto& episode =
+        currentEpisode(repairs ? EpisodeKind::Recovery : EpisodeKind::Fault, type, id, event);
     if (episode.type != type) {
         return;
     }
@@ -307,7 +315,8 @@ void FaultTracker::handleConditionChange(EventId id, const trace::Event& event)
         const auto disk = event.payload->describe();
         episode.values = {
             {"kind", trace::CardEvaluator(trace.about(), &disk).textAt("kind").value_or("")}};
-    } else if (type == EpisodeType::Link && event.detail == static_cast<int>(trace::Direction::OneWay)) {
+    } else if (type == EpisodeType::Link
+               && event.detail == static_cast<int>(trace::Direction::OneWay)) {
         episode.groups = {{event.node}, {event.peer}};
     }
 }
@@ -331,7 +340,8 @@ void FaultTracker::handleContactChange(EventId id, const trace::Event& event)
     }
     member->contactLostNote = {};
     if (wasSilent && !isCrash) {
-        addNode(currentEpisode(EpisodeKind::Recovery, EpisodeType::Answer, id, event).nodes, member->id);
+        addNode(currentEpisode(EpisodeKind::Recovery, EpisodeType::Answer, id, event).nodes,
+                member->id);
         finishCurrentEpisode();
     }
     m_cluster->updateUnavailability(event.at);
@@ -370,7 +380,8 @@ void FaultTracker::handleAddress(EventId id, const trace::Event& event)
 }
 
 /// What a watch does not see is no fault of the cluster, so nothing is told under it.
-void FaultTracker::trackUnobserved(EpisodeType type, EventId id, const std::string& what, bool lasts)
+void FaultTracker::trackUnobserved(EpisodeType type, EventId id, const std::string& what,
+                                   bool lasts)
 {
     const auto& event = m_cluster->trace()[id];
     if (lasts && m_unobserved.size() < maxOpenFaults) {
@@ -402,8 +413,9 @@ void FaultTracker::handlePollChange(const trace::LaneChange& before, const trace
     if (fails == failed || m_cluster->find(after.node)->isRemoved) {
         return;
     }
-    auto& episode = currentEpisode(fails ? EpisodeKind::Fault : EpisodeKind::Recovery,
-                            fails ? EpisodeType::Silence : EpisodeType::Answer, after.event, event);
+    auto& episode =
+        currentEpisode(fails ? EpisodeKind::Fault : EpisodeKind::Recovery,
+                       fails ? EpisodeType::Silence : EpisodeType::Answer, after.event, event);
     addNode(episode.nodes, after.node);
     setSilent(after.node, after.event, fails);
     episode.text = fails ? trace::textOf(event) : "";
@@ -445,8 +457,8 @@ Episode FaultTracker::withFinalDetails(Episode episode) const
         && std::ranges::count(episode.values, "hold", [](const auto& each) { return each.second; })
             == 0;
     analysis::requests::addFaults(episode.parts, {episode.id()});
-    episode.open = episode.kind == EpisodeKind::Fault && !isLimited && !episode.is(EpisodeType::DiskReplaced)
-        && isStillActive(episode);
+    episode.open = episode.kind == EpisodeKind::Fault && !isLimited
+        && !episode.is(EpisodeType::DiskReplaced) && isStillActive(episode);
     return episode;
 }
 
@@ -478,9 +490,9 @@ void FaultTracker::closeRepairedFaults(Episode& change)
         if (!isStillActive(fault) || (&fault == m_open.data() && m_open.size() > maxOpenFaults)) {
             fault.open = false;
             fault.to = change.from;
-            analysis::requests::addFaults(change.faults,
-                                          fault.follows ? analysis::requests::FaultIds{fault.follows}
-                                                        : fault.parts);
+            analysis::requests::addFaults(
+                change.faults,
+                fault.follows ? analysis::requests::FaultIds{fault.follows} : fault.parts);
             m_findings->add(std::move(fault));
         } else {
             // Healing one link of a partition can be enough.
@@ -504,7 +516,8 @@ void FaultTracker::finishCurrentEpisode()
     closeRepairedFaults(episode);
     m_cluster->updateUnavailability(episode.from);
     const bool repairsNothing = episode.kind == EpisodeKind::Recovery && episode.faults.empty()
-        && episode.is(EpisodeType::Link, EpisodeType::Network, EpisodeType::Clock, EpisodeType::Disk, EpisodeType::Cpu);
+        && episode.is(EpisodeType::Link, EpisodeType::Network, EpisodeType::Clock,
+                      EpisodeType::Disk, EpisodeType::Cpu);
     if (repairsNothing) {
         return;
     }
@@ -541,7 +554,8 @@ void FaultTracker::updateStatus(ClusterStatus& present) const
             present.removed.push_back(member.id);
         } else if (m_cluster->hasCondition(ConditionKind::Down, member.id)) {
             present.down.push_back(member.id);
-        } else if (member.contactLostNote || m_cluster->hasCondition(ConditionKind::Silent, member.id)) {
+        } else if (member.contactLostNote
+                   || m_cluster->hasCondition(ConditionKind::Silent, member.id)) {
             present.silent.push_back(member.id);
         } else if (m_cluster->hasCondition(ConditionKind::Paused, member.id)) {
             present.paused.push_back(member.id);

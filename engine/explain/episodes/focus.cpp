@@ -14,9 +14,10 @@ void addTimeOfCosts(const Episode& episode, const trace::RunInfo& about,
         || std::ranges::count(about.card.pictures.failures, episode.label, &node::WordsCard::words)
             > 0;
     if (!episode.dropped
-        && (episode.kind == EpisodeKind::Outage || (episode.kind == EpisodeKind::OfProtocol && isFailure))) {
+        && (episode.kind == EpisodeKind::Outage
+            || (episode.kind == EpisodeKind::OfProtocol && isFailure))) {
         pick = RequestSelector{.from = pick ? std::min(pick->from, episode.from) : episode.from,
-                           .to = pick ? std::max(pick->to, episode.to) : episode.to};
+                               .to = pick ? std::max(pick->to, episode.to) : episode.to};
     }
     for (const auto& each : episode.consequences) {
         addTimeOfCosts(each, about, pick);
@@ -50,7 +51,8 @@ EpisodeFocus focusOf(const Episode& episode, const trace::Trace& trace)
     // An election explains more than the outage around it.
     const auto& all = episode.consequences;
     auto shown = std::ranges::find(all, EpisodeKind::Election, &Episode::kind);
-    shown = shown != all.end() ? shown : std::ranges::find(all, EpisodeKind::OfProtocol, &Episode::kind);
+    shown = shown != all.end() ? shown
+                               : std::ranges::find(all, EpisodeKind::OfProtocol, &Episode::kind);
     const auto& evidence = (shown != all.end() && !shown->dropped ? *shown : episode).evidence;
     const auto last = evidence.empty()
         ? episode.event

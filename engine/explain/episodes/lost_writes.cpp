@@ -15,10 +15,11 @@ analysis::requests::CausePtr whyGone(const ClusterTracker& cluster,
     const auto& conditions = cluster.requestAnalysis().conditions();
     for (const auto kind : {ConditionKind::Rejoining, ConditionKind::Down}) {
         for (const auto& each : conditions.during(write.triedAt, event.at, kind, write.responder)) {
-            if (each.from >= write.triedAt && (kind == ConditionKind::Rejoining || each.to >= event.at)) {
+            if (each.from >= write.triedAt
+                && (kind == ConditionKind::Rejoining || each.to >= event.at)) {
                 return analysis::requests::causeOf(
                     {kind == ConditionKind::Down ? analysis::requests::RootCause::Kind::Down
-                                         : analysis::requests::RootCause::Kind::Rejoining,
+                                                 : analysis::requests::RootCause::Kind::Rejoining,
                      write.responder,
                      {},
                      each.fault,
@@ -36,7 +37,8 @@ Episode episodeOfLoss(const ClusterTracker& cluster, const trace::WriteLoss& los
     const auto& facts = cluster.requestAnalysis();
     const auto& about = cluster.about();
     const auto& event = cluster.trace()[loss.at];
-    auto episode = episodeAt(EpisodeKind::LostWrite, EpisodeType::LostWrite, loss.at, event.at, event.at);
+    auto episode =
+        episodeAt(EpisodeKind::LostWrite, EpisodeType::LostWrite, loss.at, event.at, event.at);
     episode.amount = loss.writes.size();
     episode.values = {{"remark", loss.text}};
     addNode(episode.nodes, event.node);

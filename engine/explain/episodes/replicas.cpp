@@ -69,7 +69,8 @@ ReplicaTracker::ReplicaTracker(ClusterTracker& cluster, EpisodeCollector& findin
         m_position =
             fieldName(about, cluster.hasFacet(Facet::Applied) ? Facet::Applied : Facet::Committed);
     }
-    if (cluster.hasLeaders() && cluster.hasFacet(Facet::Votes) && cluster.capabilities().seesCrashes) {
+    if (cluster.hasLeaders() && cluster.hasFacet(Facet::Votes)
+        && cluster.capabilities().seesCrashes) {
         m_quorum = fieldName(about, Facet::Quorum);
     }
     m_reportsDivergence = !m_log.empty() && !m_logStart.empty()
@@ -131,24 +132,26 @@ bool ReplicaTracker::mayLagOrDiverge() const
 
 /// The position that the node should have had before a change that lets it catch up; nothing for
 /// other changes.
-std::optional<std::uint64_t> ReplicaTracker::entriesMissedBefore(const Episode& change, NodeId node) const
+std::optional<std::uint64_t> ReplicaTracker::entriesMissedBefore(const Episode& change,
+                                                                 NodeId node) const
 {
     const auto type = change.type;
     const bool isNamed = std::ranges::count(change.nodes, node) > 0;
-    const bool boots = type == EpisodeType::DiskReplaced || type == EpisodeType::Restart || type == EpisodeType::Resume
-        || type == EpisodeType::Answer;
+    const bool boots = type == EpisodeType::DiskReplaced || type == EpisodeType::Restart
+        || type == EpisodeType::Resume || type == EpisodeType::Answer;
     if (boots || !m_cluster->find(node)->isUp()) {
         return boots && isNamed ? std::optional(maxPositionBefore(change.from)) : std::nullopt;
     }
     if (change.kind != EpisodeKind::Recovery || m_cluster->isCut(m_cluster->leader, node)
-        || ((type == EpisodeType::Disk || type == EpisodeType::Clock || type == EpisodeType::Cpu || type == EpisodeType::Join)
+        || ((type == EpisodeType::Disk || type == EpisodeType::Clock || type == EpisodeType::Cpu
+             || type == EpisodeType::Join)
             && !isNamed)) {
         return std::nullopt;
     }
     // A node that nothing kept from its leader is still a heartbeat behind.
     const bool wasCut = m_cluster->isHealedAt(m_cluster->leader, node, change.from);
-    const auto why =
-        m_cluster->requestAnalysis().whySilent(node, {m_cluster->leader}, change.from - 200ms, change.from);
+    const auto why = m_cluster->requestAnalysis().whySilent(node, {m_cluster->leader},
+                                                            change.from - 200ms, change.from);
     if (!wasCut && why
         && std::ranges::find_first_of(why->faults, change.faults) == why->faults.end()) {
         return std::nullopt; // another fault holds it back
@@ -179,18 +182,20 @@ void ReplicaTracker::handleFaultOrRecovery(const Episode& change)
         }
         // It replaces the episode of the lag, which has the same number.
         replica.target = maxPositionBefore(change.from);
-        replica.episode = Episode{EpisodeKind::CatchUp, EpisodeType::CatchUp, change.from, change.from, true};
+        replica.episode =
+            Episode{EpisodeKind::CatchUp, EpisodeType::CatchUp, change.from, change.from, true};
         replica.episode->event = change.event;
         replica.episode->follows = change.id();
-        replica.episode->parts = change.kind == EpisodeKind::Recovery ? change.faults : change.parts;
+        replica.episode->parts =
+            change.kind == EpisodeKind::Recovery ? change.faults : change.parts;
         replica.episode->nodes = {node};
         replica.episode->evidence = {change.event};
         replica.episode->amount = m_log.empty() ? 0 : replica.target - *replica.position;
     }
 }
 
-void ReplicaTracker::trackPosition(NodeId node, Replica& replica, std::uint64_t position, EventId id,
-                            Instant at)
+void ReplicaTracker::trackPosition(NodeId node, Replica& replica, std::uint64_t position,
+                                   EventId id, Instant at)
 {
     const Duration tolerance = m_cluster->capabilities().seesEachState ? toleratedLag : 3s;
     const auto top = m_maxPositions.back().second;
@@ -231,8 +236,8 @@ void ReplicaTracker::trackPosition(NodeId node, Replica& replica, std::uint64_t 
             const auto cause =
                 there ? there : facts.whySilent(m_cluster->leader, {node}, passed->first, at);
             addCause(*episode,
-                  cause ? analysis::requests::withoutWaits(cause)
-                        : m_cluster->whyLeaderless(node, id, at));
+                     cause ? analysis::requests::withoutWaits(cause)
+                           : m_cluster->whyLeaderless(node, id, at));
         }
     }
     if (episode && !m_log.empty()) {
@@ -270,7 +275,8 @@ void ReplicaTracker::sample(EventId id, Instant at, const trace::MemberFields& f
         && m_cluster->isLeader(led->first)) {
         top = *m_replicas[led->first].position;
     }
-    for (auto each = m_maxPositions.rbegin(); each != m_maxPositions.rend() && each->second > top; ++each) {
+    for (auto each = m_maxPositions.rbegin(); each != m_maxPositions.rend() && each->second > top;
+         ++each) {
         each->second = top;
     }
     m_maxPositions.emplace_back(at, top);

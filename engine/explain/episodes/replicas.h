@@ -46,7 +46,8 @@ private:
     void trackPosition(NodeId, Replica&, std::uint64_t position, EventId, Instant);
     void closeEpisode(std::optional<Episode>&, Instant);
     void compareLogs(EventId, Instant, const trace::MemberFields&);
-    [[nodiscard]] std::optional<std::uint64_t> entriesMissedBefore(const Episode& change, NodeId) const;
+    [[nodiscard]] std::optional<std::uint64_t> entriesMissedBefore(const Episode& change,
+                                                                   NodeId) const;
     [[nodiscard]] std::uint64_t maxPositionBefore(Instant) const;
     [[nodiscard]] bool isReplica(NodeId) const;
 
@@ -59,7 +60,8 @@ private:
     bool m_reportsDivergence = false;
     std::map<NodeId, Replica> m_replicas;
     EventId m_sample{};
-    std::deque<std::pair<Instant, std::uint64_t>> m_maxPositions; ///< the highest position, by sample
+    std::deque<std::pair<Instant, std::uint64_t>>
+        m_maxPositions; ///< the highest position, by sample
     analysis::requests::CausePtr m_failover; ///< why the newest leader has replaced another
     std::optional<std::uint64_t> m_inherited; ///< the leader's last entry of an earlier epoch
 };

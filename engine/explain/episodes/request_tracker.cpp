@@ -65,7 +65,7 @@ RequestTracker::RequestTracker(const ClusterTracker& cluster, EpisodeCollector& 
 }
 
 void RequestTracker::handleEvent(EventId id, const trace::Event& event, const Request* request,
-                         std::optional<Episode> failure)
+                                 std::optional<Episode> failure)
 {
     if (event.kind == trace::Kind::Crash || event.kind == trace::Kind::Pause
         || event.kind == trace::Kind::Cut) {
@@ -121,8 +121,9 @@ void RequestTracker::handleFaultOrRecovery(const Episode& change)
 void RequestTracker::addToBacklog(EventId id, const Request& request)
 {
     if (!m_backlog) {
-        m_backlog = {episodeAt(EpisodeKind::Outage, EpisodeType::Overload, id, request.submittedAt, request.submittedAt),
-                  request.number};
+        m_backlog = {episodeAt(EpisodeKind::Outage, EpisodeType::Overload, id, request.submittedAt,
+                               request.submittedAt),
+                     request.number};
     }
     auto& episode = m_backlog->episode;
     episode.amount = std::max<std::uint64_t>(episode.amount, m_requests->queuedRequests().size());
@@ -156,13 +157,15 @@ std::optional<Episode> RequestTracker::episodeOfBacklog(Instant now) const
     }
     const auto& request = m_requests->all()[longest];
     auto segments = m_cluster->requestAnalysis().pathOf(request, now).segments;
-    std::erase_if(segments,
-                  [](const auto& segment) { return segment.kind != analysis::requests::PathSegment::Kind::ClientQueue; });
+    std::erase_if(segments, [](const auto& segment) {
+        return segment.kind != analysis::requests::PathSegment::Kind::ClientQueue;
+    });
     const auto cause = analysis::requests::mainCauseOf(segments);
     addCause(episode,
-          cause
-              ? cause
-              : causeWithoutMarks(nullptr, request.submittedAt, request.submittedAt + episode.impact.latency).cause);
+             cause ? cause
+                   : causeWithoutMarks(nullptr, request.submittedAt,
+                                       request.submittedAt + episode.impact.latency)
+                         .cause);
     const auto& outages = m_requests->outageDetector().ended();
     if (!episode.reasons.empty() || m_requests->currentOutage(now) || !m_servedAt
         || (!outages.empty() && outages.back().to > episode.from
@@ -173,7 +176,8 @@ std::optional<Episode> RequestTracker::episodeOfBacklog(Instant now) const
 }
 
 /// Without marks, only the roles and the links tell something.
-TriggerWithCause RequestTracker::causeWithoutMarks(const Request* request, Instant from, Instant to) const
+TriggerWithCause RequestTracker::causeWithoutMarks(const Request* request, Instant from,
+                                                   Instant to) const
 {
     const auto& cluster = *m_cluster;
     if (cluster.requestAnalysis().hasMarks()) {
@@ -210,21 +214,22 @@ TriggerWithCause RequestTracker::causeWithoutMarks(const Request* request, Insta
 }
 
 void RequestTracker::attributeRequest(Episode& episode, const Request& request,
-                              const analysis::requests::RequestImpact& impact,
-                              analysis::requests::CausePtr cause) const
+                                      const analysis::requests::RequestImpact& impact,
+                                      analysis::requests::CausePtr cause) const
 {
     if (!analysis::requests::hasRootCauses(cause) && request.outcome != Outcome::Failed
         && episode.text.empty() && !impact.isStale) {
-        const auto other =
-            causeWithoutMarks(episode.is(EpisodeType::Refused) ? nullptr : &request, request.submittedAt, episode.to)
-                .cause;
+        const auto other = causeWithoutMarks(episode.is(EpisodeType::Refused) ? nullptr : &request,
+                                             request.submittedAt, episode.to)
+                               .cause;
         cause = analysis::requests::hasRootCauses(other) ? other : cause;
     }
     // A request that only waited in line says nothing of its own key or client.
     const bool isHit = request.begin
         && (!episode.is(EpisodeType::Slow, EpisodeType::Hanging)
             || episode.to - request.begun > m_cluster->requestAnalysis().slowThreshold());
-    addCause(episode, cause, isHit ? std::max(episode.to - request.begun, Duration(1)) : Duration(1));
+    addCause(episode, cause,
+             isHit ? std::max(episode.to - request.begun, Duration(1)) : Duration(1));
     analysis::requests::addFaults(episode.faults, impact.faults());
     addNode(episode.clients, request.id.client);
     if (m_cluster->capabilities().readsLines) {
@@ -254,8 +259,8 @@ void RequestTracker::handleRequestEnd(const Request& request, std::optional<Epis
         m_untestedFault = request.begin > m_untestedFault ? EventId{} : m_untestedFault;
     }
     if (harm.mayBeStale) {
-        auto missed = episodeAt(EpisodeKind::OfProtocol, EpisodeType::MissedWrite, request.end, request.ended,
-                                request.ended);
+        auto missed = episodeAt(EpisodeKind::OfProtocol, EpisodeType::MissedWrite, request.end,
+                                request.ended, request.ended);
         addNode(missed.nodes, request.responder);
         m_findings->addRepeat(std::move(missed));
     }
@@ -279,7 +284,8 @@ void RequestTracker::handleRequestEnd(const Request& request, std::optional<Epis
         episode.from = request.submittedAt;
         episode.event = request.begin;
         episode.evidence = {request.begin, request.end};
-        episode.impact = {.slow = 1, .latency = request.latency(), .baselineLatency = harm.baseline};
+        episode.impact = {
+            .slow = 1, .latency = request.latency(), .baselineLatency = harm.baseline};
     } else if (type == EpisodeType::Stale) {
         m_stale.push_back(request.ended);
         episode.impact.stale = 1;
@@ -292,7 +298,7 @@ void RequestTracker::handleRequestEnd(const Request& request, std::optional<Epis
             : m_failedAt;
         ++(type == EpisodeType::Unanswered    ? episode.impact.timedOut
                : type == EpisodeType::Refused ? episode.impact.refused
-                                       : episode.impact.failed);
+                                              : episode.impact.failed);
         if (request.hasResponse() && harm.isSlow()) {
             episode.impact.latency = request.latency();
             episode.impact.baselineLatency = harm.baseline;
@@ -322,14 +328,17 @@ std::vector<analysis::requests::PathSegment> RequestTracker::segmentsIn(const Ou
             known->second = m_cluster->requestAnalysis().pathOf(request, outage.to);
         }
         const auto& path = known->second;
-        const auto segment = std::ranges::upper_bound(path.segments, at, {}, &analysis::requests::PathSegment::to);
-        auto cause = segment != path.segments.end() && at >= request.begun ? segment->cause : nullptr;
+        const auto segment =
+            std::ranges::upper_bound(path.segments, at, {}, &analysis::requests::PathSegment::to);
+        auto cause =
+            segment != path.segments.end() && at >= request.begun ? segment->cause : nullptr;
         if (!analysis::requests::hasRootCauses(cause) && request.hasResponse()
             && request.outcome != Outcome::Succeeded) {
             cause = path.failure;
         }
-        const auto other =
-            analysis::requests::hasRootCauses(cause) ? nullptr : causeWithoutMarks(&request, at, at).cause;
+        const auto other = analysis::requests::hasRootCauses(cause)
+            ? nullptr
+            : causeWithoutMarks(&request, at, at).cause;
         return analysis::requests::hasRootCauses(other) ? other : cause;
     };
     const auto step = (outage.to - outage.from) / instants;
@@ -354,14 +363,16 @@ std::vector<analysis::requests::PathSegment> RequestTracker::segmentsIn(const Ou
         }
         analysis::requests::CausePtr cause;
         for (const auto number : witnesses) {
-            const bool isTooLate = !m_cluster->capabilities().seesStart && all[number].begun > at + 1s;
+            const bool isTooLate =
+                !m_cluster->capabilities().seesStart && all[number].begun > at + 1s;
             cause = analysis::requests::hasRootCauses(cause) || isTooLate
                 ? cause
                 : analysis::requests::mergeCauses(cause, causeAt(all[number], at));
         }
         // A try that no real node has read leaves no path.
-        cause =
-            !cause && !m_cluster->capabilities().seesStart ? m_cluster->causeOfUnavailability(at, at).cause : cause;
+        cause = !cause && !m_cluster->capabilities().seesStart
+            ? m_cluster->causeOfUnavailability(at, at).cause
+            : cause;
         segments.push_back({.cause = cause, .from = at, .to = at + step});
     }
     return segments;
@@ -369,7 +380,8 @@ std::vector<analysis::requests::PathSegment> RequestTracker::segmentsIn(const Ou
 
 Episode RequestTracker::episodeOf(const Outage& outage) const
 {
-    auto episode = episodeAt(EpisodeKind::Outage, EpisodeType::Outage, outage.first, outage.from, outage.to);
+    auto episode =
+        episodeAt(EpisodeKind::Outage, EpisodeType::Outage, outage.first, outage.from, outage.to);
     episode.open = outage.open;
     episode.impact.outage = outage.to - outage.from;
     episode.amount = outage.errorResponses;
@@ -378,15 +390,17 @@ Episode RequestTracker::episodeOf(const Outage& outage) const
     }
     episode.trigger = m_cluster->causeOfUnavailability(outage.from, outage.to).trigger;
     const auto segments = segmentsIn(outage);
-    const bool isHindered = analysis::requests::hasRootCauses(analysis::requests::mainCauseOf(segments));
+    const bool isHindered =
+        analysis::requests::hasRootCauses(analysis::requests::mainCauseOf(segments));
     for (const auto& segment : segments) {
         if (analysis::requests::hasRootCauses(segment.cause) == isHindered) {
             addCause(episode, segment.cause, segment.length());
         }
     }
     if (!isHindered) {
-        std::erase_if(episode.reasons,
-                      [&](const WeightedCause& each) { return each.weight < episode.impact.outage / 3; });
+        std::erase_if(episode.reasons, [&](const WeightedCause& each) {
+            return each.weight < episode.impact.outage / 3;
+        });
         return episode;
     }
     const auto& trace = m_cluster->trace();
@@ -413,8 +427,8 @@ void RequestTracker::appendOpenEpisodes(Instant now, std::vector<Episode>& episo
         const auto& request = m_requests->all()[number];
         if (now - request.begun > m_cluster->requestAnalysis().slowThreshold()) {
             const auto harm = m_cluster->requestAnalysis().impactOf(request, now);
-            auto episode =
-                episodeAt(EpisodeKind::Outage, EpisodeType::Hanging, request.begin, request.submittedAt, now);
+            auto episode = episodeAt(EpisodeKind::Outage, EpisodeType::Hanging, request.begin,
+                                     request.submittedAt, now);
             episode.open = true;
             episode.amount = 1;
             attributeRequest(episode, request, harm, harm.delay);
@@ -455,8 +469,8 @@ void RequestTracker::updateEpisodeLog(Instant now, EpisodeLog& episodeLog) const
         present.service = Service::Unknown;
     } else if (isRecent(m_servedAt)) {
         const bool queues = m_backlog && m_backlog->episode.impact.latency > outageTimeout();
-        const bool hangs =
-            !running.empty() && m_requests->all()[*running.begin()].latency(now) > 10 * outageTimeout();
+        const bool hangs = !running.empty()
+            && m_requests->all()[*running.begin()].latency(now) > 10 * outageTimeout();
         present.service = queues || hangs || isRecent(m_failedAt) ? Service::Partly
             : m_untestedFault                                     ? Service::Unknown
                                                                   : Service::Served;

@@ -19,11 +19,11 @@ public:
 
     /// `request` is what the analysis has returned for the event. `failure` is the card's episode.
     void handleEvent(EventId, const trace::Event&, const analysis::requests::Request* request,
-             std::optional<Episode> failure);
+                     std::optional<Episode> failure);
     void handleFaultOrRecovery(const Episode&);
 
-    [[nodiscard]] TriggerWithCause causeWithoutMarks(const analysis::requests::Request*, Instant from,
-                                        Instant to) const;
+    [[nodiscard]] TriggerWithCause causeWithoutMarks(const analysis::requests::Request*,
+                                                     Instant from, Instant to) const;
 
     void appendOpenEpisodes(Instant now, std::vector<Episode>&) const;
     void updateEpisodeLog(Instant now, EpisodeLog&) const;
@@ -38,14 +38,18 @@ private:
 
     void addToBacklog(EventId, const analysis::requests::Request&);
     void handleRequestEnd(const analysis::requests::Request&, std::optional<Episode> failure);
-    void attributeRequest(Episode&, const analysis::requests::Request&, const analysis::requests::RequestImpact&,
-                  analysis::requests::CausePtr) const;
+    void attributeRequest(Episode&, const analysis::requests::Request&,
+                          const analysis::requests::RequestImpact&,
+                          analysis::requests::CausePtr) const;
     [[nodiscard]] std::optional<std::string> keyOf(const analysis::requests::Request&) const;
     void recordKeyOwner(const analysis::requests::Request&);
     [[nodiscard]] Episode episodeOf(const Outage&) const;
     [[nodiscard]] std::vector<analysis::requests::PathSegment> segmentsIn(const Outage&) const;
     [[nodiscard]] std::optional<Episode> episodeOfBacklog(Instant now) const;
-    [[nodiscard]] Duration outageTimeout() const { return m_requests->outageDetector().outageThreshold(); }
+    [[nodiscard]] Duration outageTimeout() const
+    {
+        return m_requests->outageDetector().outageThreshold();
+    }
 
     static constexpr std::size_t maxKeys = 1000;
 

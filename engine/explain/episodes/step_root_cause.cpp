@@ -23,8 +23,8 @@ std::vector<node::Subject> subjectsOfStep(const trace::MarkLog& marks, EventId s
 
 } // namespace
 
-render::StepRootCause rootCauseOfStep(analysis::requests::RequestAnalysis& known, EventId step, EventId last,
-                                const render::Vocabulary& vocabulary)
+render::StepRootCause rootCauseOfStep(analysis::requests::RequestAnalysis& known, EventId step,
+                                      EventId last, const render::Vocabulary& vocabulary)
 {
     const auto& run = known.trace();
     const auto faultOf = [](const analysis::requests::CausePtr& cause) {
@@ -61,7 +61,8 @@ render::StepRootCause rootCauseOfStep(analysis::requests::RequestAnalysis& known
         && std::ranges::any_of(newest->faults, [&](EventId fault) {
                             return known.conditions().endOf(fault) < run[step].at;
                         });
-    return {causeText(*newest, run.about(), vocabulary), newest->rootCauses.front().evidence, isPast};
+    return {causeText(*newest, run.about(), vocabulary), newest->rootCauses.front().evidence,
+            isPast};
 }
 
 } // namespace lightcone::explain::episodes

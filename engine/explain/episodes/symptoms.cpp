@@ -54,7 +54,8 @@ bool precedes(const Episode& effect, const Episode& silence)
 }
 
 /// In the order of their beginnings.
-std::vector<Episode*> silencesIn(std::vector<Episode>& findings, EpisodeType type = EpisodeType::Silence)
+std::vector<Episode*> silencesIn(std::vector<Episode>& findings,
+                                 EpisodeType type = EpisodeType::Silence)
 {
     std::vector<Episode*> silences;
     for (auto& each : findings) {
@@ -92,10 +93,11 @@ bool isEffectOf(const Episode& effect, const Episode& fault)
 {
     const Duration lateBy = fault.is(EpisodeType::Condition) ? trace::disconnectedAfter
         : fault.is(EpisodeType::Silence)                     ? trace::silentAfter
-                                                      : 0s;
+                                                             : 0s;
     const auto onset = fault.from - lateBy;
     // A long wait may begin a while before a silence, whose onset is only estimated.
-    const auto wait = effect.is(EpisodeType::Outage) ? effect.to - effect.from : effect.impact.latency;
+    const auto wait =
+        effect.is(EpisodeType::Outage) ? effect.to - effect.from : effect.impact.latency;
     const auto lead = std::clamp<Duration>(wait / 2, 1s, fault.is(EpisodeType::Silence) ? 2s : 1s);
     if (effect.from < onset - lead || effect.to < onset || effect.from > fault.to
         || precedes(effect, fault)) {
@@ -105,7 +107,8 @@ bool isEffectOf(const Episode& effect, const Episode& fault)
     const bool isOfItsNodes = effect.is(EpisodeType::Elected, EpisodeType::Failover)
         ? beginsWithIt && std::ranges::count(fault.nodes, effect.formerLeader) > 0
         : std::ranges::find_first_of(effect.nodes, fault.nodes) != effect.nodes.end();
-    return ((effect.is(EpisodeType::Outage) || (effect.is(EpisodeType::Slow, EpisodeType::Hanging) && !isRoutineStall(effect)))
+    return ((effect.is(EpisodeType::Outage)
+             || (effect.is(EpisodeType::Slow, EpisodeType::Hanging) && !isRoutineStall(effect)))
             && beginsWithIt)
         || (lateBy > 0s && (isOfItsNodes || waitsForNodesOf(effect, fault)));
 }
@@ -124,7 +127,8 @@ Duration runningTimeOf(const ClusterTracker& cluster, NodeId node, Instant from,
     using Condition = analysis::requests::FaultCondition::Kind;
     auto ran = to - from;
     for (const auto kind : {Condition::Paused, Condition::Down}) {
-        for (const auto& each : cluster.requestAnalysis().conditions().during(from, to, kind, node)) {
+        for (const auto& each :
+             cluster.requestAnalysis().conditions().during(from, to, kind, node)) {
             ran -= std::min(each.to, to) - std::max(each.from, from);
         }
     }
@@ -148,8 +152,8 @@ std::vector<Episode> isolationsBetween(const ClusterTracker& cluster, EventId be
     auto peerSentAt = Instant::max();
     const auto endAt = [&](Instant at) {
         if (peerSentAt < at && runningTimeOf(cluster, node, peerSentAt, at) >= trace::silentAfter) {
-            auto& episode = found.emplace_back(
-                episodeAt(EpisodeKind::Fault, EpisodeType::Silence, firstSent, trace[firstSent].at, at));
+            auto& episode = found.emplace_back(episodeAt(EpisodeKind::Fault, EpisodeType::Silence,
+                                                         firstSent, trace[firstSent].at, at));
             episode.nodes = {node};
             episode.evidence = episode.parts = {firstSent};
             episode.values = {{"measured", "true"}};
@@ -204,8 +208,8 @@ void SymptomTracker::handleContactChange(EventId id, const trace::Event& event)
         }
         if (trace::contactOf(m_cluster->about(), event) == trace::ContactState::Connected
             && runningTimeOf(*m_cluster, event.node, from, event.at) >= trace::silentAfter) {
-            auto episode =
-                episodeAt(EpisodeKind::OfProtocol, EpisodeType::HeardLate, note.mapped(), from, event.at);
+            auto episode = episodeAt(EpisodeKind::OfProtocol, EpisodeType::HeardLate, note.mapped(),
+                                     from, event.at);
             episode.nodes = {event.node};
             m_findings->add(std::move(episode));
         }
@@ -263,13 +267,13 @@ void SymptomTracker::handleEvent(EventId id, const trace::Event& event)
     });
     if (note->status != trace::SymptomNote::Status::Active) {
         endSymptom(id, symptom, note->status == trace::SymptomNote::Status::Resolved);
-    } else if (m_cluster->requestAnalysis().conditions().symptoms().contains(id) && !isAbsent(symptom)
-               && symptom.name != trace::injectedSymptom
+    } else if (m_cluster->requestAnalysis().conditions().symptoms().contains(id)
+               && !isAbsent(symptom) && symptom.name != trace::injectedSymptom
                && (symptom.name != trace::leaderlessSymptom || !mayStillLead(*m_cluster))) {
         const bool isFault =
             symptom.name == trace::disconnectedSymptom || symptom.name == trace::asideSymptom;
-        auto episode = episodeAt(isFault ? EpisodeKind::Fault : EpisodeKind::OfProtocol, EpisodeType::Condition, id,
-                                 event.at, event.at);
+        auto episode = episodeAt(isFault ? EpisodeKind::Fault : EpisodeKind::OfProtocol,
+                                 EpisodeType::Condition, id, event.at, event.at);
         episode.open = true;
         episode.label = symptom.name;
         add(std::move(episode), symptom).parts.push_back(id);
@@ -318,8 +322,8 @@ void SymptomTracker::endSymptom(EventId id, const trace::Symptom& symptom, bool 
             each.to = at;
         }
     }
-    auto episode =
-        episodeAt(isSeen ? EpisodeKind::Recovery : EpisodeKind::OfProtocol, EpisodeType::Condition, id, at, at);
+    auto episode = episodeAt(isSeen ? EpisodeKind::Recovery : EpisodeKind::OfProtocol,
+                             EpisodeType::Condition, id, at, at);
     episode.label = isSeen ? "over" : "unseen";
     add(std::move(episode), begun);
     m_reported.erase(reported);
@@ -366,7 +370,8 @@ void SymptomTracker::updateStatus(ClusterStatus& present) const
         if (symptom.name == trace::disconnectedSymptom) {
             present.cutLinks = 0; // each is named
         }
-        if (symptom.name != trace::unreachedSymptom || m_reported.contains(note) || isAbsent(symptom)) {
+        if (symptom.name != trace::unreachedSymptom || m_reported.contains(note)
+            || isAbsent(symptom)) {
             present.symptoms.push_back(symptom);
         }
     }
@@ -375,7 +380,9 @@ void SymptomTracker::updateStatus(ClusterStatus& present) const
 
 bool isRoutineStall(const Episode& episode)
 {
-    return episode.faults.empty() && episode.is(EpisodeType::Outage, EpisodeType::Slow, EpisodeType::Hanging, EpisodeType::Lag)
+    return episode.faults.empty()
+        && episode.is(EpisodeType::Outage, EpisodeType::Slow, EpisodeType::Hanging,
+                      EpisodeType::Lag)
         && (episode.is(EpisodeType::Slow) ? episode.impact.latency : episode.to - episode.from)
         < maxRoutineStall;
 }
@@ -391,17 +398,19 @@ void explainByLateFaults(std::vector<Episode>& findings, Instant now)
             failures.push_back(&each);
         }
         if (each.kind == EpisodeKind::Fault
-            && each.is(EpisodeType::Crash, EpisodeType::Stop, EpisodeType::Pause, EpisodeType::Silence, EpisodeType::Condition)) {
+            && each.is(EpisodeType::Crash, EpisodeType::Stop, EpisodeType::Pause,
+                       EpisodeType::Silence, EpisodeType::Condition)) {
             faults.push_back(&each);
         }
     }
     std::ranges::stable_sort(faults, {}, &Episode::from);
     for (auto& each : findings) {
         if (isFaultOrRecovery(each) || each.follows
-            || each.is(EpisodeType::Start, EpisodeType::Condition, EpisodeType::LostWrite, EpisodeType::Silence,
-                       EpisodeType::HeardLate)
+            || each.is(EpisodeType::Start, EpisodeType::Condition, EpisodeType::LostWrite,
+                       EpisodeType::Silence, EpisodeType::HeardLate)
             || each.kind == EpisodeKind::BrokenCheck
-            || (each.kind == EpisodeKind::Election && each.trigger.kind >= Trigger::Kind::HandOver)) {
+            || (each.kind == EpisodeKind::Election
+                && each.trigger.kind >= Trigger::Kind::HandOver)) {
             continue;
         }
         constexpr std::ptrdiff_t maxSearched = 64;

@@ -51,7 +51,7 @@ std::vector<ImpactMetric> columnsOf(const Incident& incident, const CostTable& t
     for (const auto column : allImpactMetrics) {
         const auto hasSome = [&](const Impact& row) { return row.valueOf(column) > 0; };
         if (column == ImpactMetric::Successes ? columns.empty() || incident.hasClosedLoad
-                                        : std::ranges::any_of(table.seeds.front(), hasSome)) {
+                                              : std::ranges::any_of(table.seeds.front(), hasSome)) {
             columns.push_back(column);
         }
     }
@@ -86,8 +86,11 @@ CostConclusion conclusionOf(const Incident& incident, const CostTable& table)
         return conclusion;
     }
     // The headline chooses between outage and errors, unless only the other one needs a suspect.
-    if (harmed.size() > 1 && harmed[0] == ImpactMetric::Outage && harmed[1] == ImpactMetric::Errors) {
-        const auto needsSome = [&](ImpactMetric each) { return !neededIn(own, table, each)->empty(); };
+    if (harmed.size() > 1 && harmed[0] == ImpactMetric::Outage
+        && harmed[1] == ImpactMetric::Errors) {
+        const auto needsSome = [&](ImpactMetric each) {
+            return !neededIn(own, table, each)->empty();
+        };
         if (needsSome(harmed[0]) != needsSome(harmed[1]) ? needsSome(harmed[1])
                                                          : !incident.isOutageDominant) {
             std::swap(harmed[0], harmed[1]);
@@ -101,8 +104,9 @@ CostConclusion conclusionOf(const Incident& incident, const CostTable& table)
                                                                 : CostConclusion::Kind::Needed;
     conclusion.coversAllImpact = column != ImpactMetric::Successes
         && 4 * own.back().valueOf(column) < own.front().valueOf(column)
-        && std::ranges::all_of(harmed,
-                               [&](ImpactMetric each) { return neededIn(own, table, each) == needed; });
+        && std::ranges::all_of(harmed, [&](ImpactMetric each) {
+                                     return neededIn(own, table, each) == needed;
+                                 });
     conclusion.agreeing = static_cast<std::size_t>(std::ranges::count_if(
         others, [&](const SeedRows& rows) { return neededIn(rows, table, column) == needed; }));
     return conclusion;

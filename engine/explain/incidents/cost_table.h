@@ -54,7 +54,8 @@ inline bool hasCostTable(const Incident& incident)
 inline bool shareCostTable(const Incident& one, const Incident& other)
 {
     return one.range == other.range && one.impact == other.impact
-        && std::ranges::equal(one.suspects, other.suspects, {}, &SuspectedFault::acts, &SuspectedFault::acts);
+        && std::ranges::equal(one.suspects, other.suspects, {}, &SuspectedFault::acts,
+                              &SuspectedFault::acts);
 }
 
 /// The columns in which some row has harm. With none, or under a closed load, the successes too.
@@ -70,7 +71,7 @@ public:
     /// The incident must have suspects. `source` is the simulation behind the run, or the reason
     /// why there is none.
     CostTableBuilder(const session::RunPrefix&, const Result<session::ResumableRun>& source,
-                const Incident&);
+                     const Incident&);
 
     /// Does nothing once the state is not Measuring, and changes nothing if it is cancelled.
     void step(const Progress& = {});

@@ -5,8 +5,9 @@
 
 namespace lightcone::explain::incidents {
 
-CostTableBuilder::CostTableBuilder(const session::RunPrefix& run, const Result<session::ResumableRun>& source,
-                         const Incident& incident)
+CostTableBuilder::CostTableBuilder(const session::RunPrefix& run,
+                                   const Result<session::ResumableRun>& source,
+                                   const Incident& incident)
     : m_range(incident.range)
     , m_suspects(incident.suspects)
     , m_eventsOfRow(trace::eventAt(run.trace(), m_range.to).value)
@@ -26,7 +27,8 @@ CostTableBuilder::CostTableBuilder(const session::RunPrefix& run, const Result<s
     for (const auto& suspect : m_suspects) {
         first = std::min(first, suspect.acts.front());
     }
-    auto reruns = source ? session::IntervalReplayer::create(run, *source, first, m_range.to) : source.error();
+    auto reruns = source ? session::IntervalReplayer::create(run, *source, first, m_range.to)
+                         : source.error();
     if (!reruns) {
         m_table.state = CostTable::State::NotRepeatable;
         m_table.problem = reruns.error().message;
@@ -41,7 +43,8 @@ void CostTableBuilder::step(const Progress& progress)
     if (m_table.state != CostTable::State::Measuring) {
         return;
     }
-    session::IntervalReplayer::Variant variant{.seed = m_table.seeds.size(), .maxEvents = m_eventsLeft};
+    session::IntervalReplayer::Variant variant{.seed = m_table.seeds.size(),
+                                               .maxEvents = m_eventsLeft};
     for (const auto suspect : m_table.rows[m_seed.size()]) {
         std::ranges::copy(m_suspects[suspect].acts, std::back_inserter(variant.omitted));
     }

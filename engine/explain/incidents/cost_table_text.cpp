@@ -1,8 +1,8 @@
 /// The words of a cost table.
 
 #include "engine/explain/episodes/formatter/episode_formatter.h"
-#include "engine/explain/incidents/range_summary.h"
 #include "engine/explain/incidents/incident_text.h"
+#include "engine/explain/incidents/range_summary.h"
 
 #include <algorithm>
 
@@ -60,7 +60,8 @@ std::vector<std::string> namesOfSuspects(const Incident& incident, const trace::
     std::vector<std::string> names;
     for (const auto& suspect : incident.suspects) {
         const auto& line = incident.lines[suspect.line];
-        names.push_back(EpisodeFormatter(line.episode, about, vocabulary).formatPattern(patternOfSuspect(line)));
+        names.push_back(EpisodeFormatter(line.episode, about, vocabulary)
+                            .formatPattern(patternOfSuspect(line)));
     }
     const episodes::Episode none;
     for (const bool byTime : {true, false}) {
@@ -70,9 +71,9 @@ std::vector<std::string> namesOfSuspects(const Incident& incident, const trace::
             if (std::ranges::count(before, before[i]) > 1) {
                 names[i] = EpisodeFormatter(none, about, vocabulary)
                                .formatPattern(byTime ? "{what} at {time}" : "{what} (#{event})",
-                                    {{"what", before[i]},
-                                     {"time", episodes::instantText(line.at, about)},
-                                     {"event", std::to_string(line.episode.id().value)}});
+                                              {{"what", before[i]},
+                                               {"time", episodes::instantText(line.at, about)},
+                                               {"event", std::to_string(line.episode.id().value)}});
             }
         }
     }
@@ -93,12 +94,12 @@ std::string conclusionText(const CostConclusion& conclusion, const Incident& inc
                            const std::vector<std::string>& names, const EpisodeFormatter& narrator)
 {
     using Kind = CostConclusion::Kind;
-    const EpisodeFormatter::Placeholders places{{"what", names.front()},
-                                  {"number", render::withThousandsSeparators(names.size())}};
+    const EpisodeFormatter::Placeholders places{
+        {"what", names.front()}, {"number", render::withThousandsSeparators(names.size())}};
     if (conclusion.kind == Kind::NoWorse) {
         return narrator.formatPattern(names.size() == 1 ? "The run is no better without {what}"
-                                              : "The run is no better without the faults",
-                            places);
+                                                        : "The run is no better without the faults",
+                                      places);
     }
     if (conclusion.kind == Kind::Chance) {
         return narrator.formatPattern("The differences may be due to chance");
@@ -110,19 +111,21 @@ std::string conclusionText(const CostConclusion& conclusion, const Incident& inc
     for (const auto index : conclusion.needed) {
         needed.push_back(names[index]);
     }
-    const bool areAllFaults = needed.size() == names.size()
+    const bool areAllFaults =
+        needed.size() == names.size()
         && std::ranges::none_of(incident.suspects, [&](const SuspectedFault& each) {
-                                  return incident.lines[each.line].kind == IncidentEvent::Kind::LoadRise;
-                              });
+               return incident.lines[each.line].kind == IncidentEvent::Kind::LoadRise;
+           });
     const auto what = conclusion.kind == Kind::Together
         ? narrator.formatPattern("some of the {number} faults", places)
         : areAllFaults && needed.size() == 2 ? narrator.formatPattern("both faults")
         : areAllFaults && needed.size() > 2  ? narrator.formatPattern("all {number} faults", places)
                                              : narrator.joinAsList(needed);
-    return narrator.formatPattern(conclusion.coversAllImpact
-                            ? "Caused by {what}"
-                            : columnLabels.at(static_cast<std::size_t>(conclusion.column)).second,
-                        {{"what", what}});
+    return narrator.formatPattern(
+        conclusion.coversAllImpact
+            ? "Caused by {what}"
+            : columnLabels.at(static_cast<std::size_t>(conclusion.column)).second,
+        {{"what", what}});
 }
 
 } // namespace
@@ -140,7 +143,7 @@ std::pair<std::string, std::string> metricText(const Impact& impact, ImpactMetri
 }
 
 CostTableText textOf(const Incident& incident, const CostTable& table, const trace::RunInfo& about,
-                 const render::Vocabulary& vocabulary)
+                     const render::Vocabulary& vocabulary)
 {
     using State = CostTable::State;
     const episodes::Episode none;
@@ -157,21 +160,24 @@ CostTableText textOf(const Incident& incident, const CostTable& table, const tra
     const auto columns = columnsOf(incident, table);
     CostTableText text;
     for (const auto column : columns) {
-        text.columns.push_back(vocabulary.translate(columnLabels.at(static_cast<std::size_t>(column)).first));
+        text.columns.push_back(
+            vocabulary.translate(columnLabels.at(static_cast<std::size_t>(column)).first));
     }
     for (std::size_t i = 0; i < table.rows.size(); ++i) {
         const auto& omitted = table.rows[i];
         auto& row = text.rows.emplace_back();
-        row.label = narrator.formatPattern(omitted.empty()           ? "actual run"
-                                     : omitted.size() == 1 ? "without {what}"
-                                     : omitted.size() == 2 ? "without both"
-                                                           : "without any of them",
-                                 {{"what", omitted.empty() ? "" : names[omitted.front()]}});
+        row.label =
+            narrator.formatPattern(omitted.empty()           ? "actual run"
+                                       : omitted.size() == 1 ? "without {what}"
+                                       : omitted.size() == 2 ? "without both"
+                                                             : "without any of them",
+                                   {{"what", omitted.empty() ? "" : names[omitted.front()]}});
         if (omitted.size() == 1 && incident.suspects[omitted.front()].acts.size() == 1) {
             row.act = incident.suspects[omitted.front()].acts.front();
         }
         for (const auto column : columns) {
-            row.cells.push_back(metricText(table.seeds.front()[i], column, about, vocabulary).second);
+            row.cells.push_back(
+                metricText(table.seeds.front()[i], column, about, vocabulary).second);
         }
     }
     const auto conclusion = conclusionOf(incident, table);
@@ -179,9 +185,9 @@ CostTableText textOf(const Incident& incident, const CostTable& table, const tra
     const bool isChance = conclusion.kind == CostConclusion::Kind::Chance;
     const bool isConfirmed =
         others > 0 && conclusion.agreeing + (others == otherSeeds ? 1 : 0) >= others;
-    text.conclusion =
-        narrator.formatPattern(isChance || isConfirmed ? "{sentence}." : "{sentence}, in this run.",
-                     {{"sentence", conclusionText(conclusion, incident, names, narrator)}});
+    text.conclusion = narrator.formatPattern(
+        isChance || isConfirmed ? "{sentence}." : "{sentence}, in this run.",
+        {{"sentence", conclusionText(conclusion, incident, names, narrator)}});
     text.seeds = narrator.formatPattern(
         table.state == State::Measuring ? "Trying other seeds…"
             : others == 0               ? "The run is too long to try other seeds."

@@ -16,9 +16,10 @@ enum class ImpactMetric : std::uint8_t {
     Waiting,
     Successes
 };
-inline constexpr std::array allImpactMetrics{ImpactMetric::LostWrites, ImpactMetric::Outage, ImpactMetric::Errors,
-                                       ImpactMetric::StaleReads, ImpactMetric::Slow,   ImpactMetric::Waiting,
-                                       ImpactMetric::Successes};
+inline constexpr std::array allImpactMetrics{ImpactMetric::LostWrites, ImpactMetric::Outage,
+                                             ImpactMetric::Errors,     ImpactMetric::StaleReads,
+                                             ImpactMetric::Slow,       ImpactMetric::Waiting,
+                                             ImpactMetric::Successes};
 
 /// A range of time with both its bounds, and the latency above which a request is slow in it.
 struct ImpactRange

@@ -23,31 +23,38 @@ std::string settingOf(const faults::actions::Load& load, std::string_view key,
 }
 
 /// Nothing for what only the figures or the other lines tell.
-std::optional<IncidentEvent> lineOf(const Episode& finding, const trace::RunInfo& about, EventId last)
+std::optional<IncidentEvent> lineOf(const Episode& finding, const trace::RunInfo& about,
+                                    EventId last)
 {
     const auto endOf = [&] {
         return finding.evidence.empty() ? finding.event : finding.evidence.back();
     };
-    if (finding.logged || finding.isCondition || finding.is(EpisodeType::Earlier) || isClientImpact(finding)) {
+    if (finding.logged || finding.isCondition || finding.is(EpisodeType::Earlier)
+        || isClientImpact(finding)) {
         return std::nullopt;
     }
-    if (isFaultOrRecovery(finding) || finding.is(EpisodeType::StepDown, EpisodeType::Condition, EpisodeType::MissedWrite)) {
-        return IncidentEvent{isFaultOrRecovery(finding) ? IncidentEvent::Kind::Change : IncidentEvent::Kind::Reaction, finding.from,
-                    finding.event, finding};
+    if (isFaultOrRecovery(finding)
+        || finding.is(EpisodeType::StepDown, EpisodeType::Condition, EpisodeType::MissedWrite)) {
+        return IncidentEvent{isFaultOrRecovery(finding) ? IncidentEvent::Kind::Change
+                                                        : IncidentEvent::Kind::Reaction,
+                             finding.from, finding.event, finding};
     }
     if (finding.is(EpisodeType::Elected, EpisodeType::Failover, EpisodeType::Rival)) {
         return IncidentEvent{IncidentEvent::Kind::Reaction, finding.to, endOf(), finding};
     }
     if (finding.kind == EpisodeKind::CatchUp && finding.open) {
-        return IncidentEvent{IncidentEvent::Kind::State, finding.to, finding.sample ? finding.sample : last, finding};
+        return IncidentEvent{IncidentEvent::Kind::State, finding.to,
+                             finding.sample ? finding.sample : last, finding};
     }
     if (finding.is(EpisodeType::CatchUp, EpisodeType::Divergence)) {
         return IncidentEvent{IncidentEvent::Kind::Reaction, finding.to, finding.sample, finding};
     }
-    const auto* row =
-        finding.kind == EpisodeKind::OfProtocol ? episodes::findEpisodeCard(about, finding.label) : nullptr;
+    const auto* row = finding.kind == EpisodeKind::OfProtocol
+        ? episodes::findEpisodeCard(about, finding.label)
+        : nullptr;
     // A row with `times` is routine as long as no fault leads to it.
-    if (row == nullptr || (finding.faults.empty() && !episodes::fieldPathOf(*row, "times").empty())) {
+    if (row == nullptr
+        || (finding.faults.empty() && !episodes::fieldPathOf(*row, "times").empty())) {
         return std::nullopt;
     }
     // A state that only the newest event shows may end before a regular sample sees it.
@@ -55,7 +62,8 @@ std::optional<IncidentEvent> lineOf(const Episode& finding, const trace::RunInfo
         return std::nullopt;
     }
     const auto& first = finding.first.empty() ? finding : finding.first.front();
-    return IncidentEvent{IncidentEvent::Kind::Reaction, first.from, first.event, first, finding.count > 1};
+    return IncidentEvent{IncidentEvent::Kind::Reaction, first.from, first.event, first,
+                         finding.count > 1};
 }
 
 /// The clock stays off by what it has gained, but that is the doing of the drift before.
@@ -70,11 +78,11 @@ void addSuspects(Incident& incident, const trace::Trace& trace)
 {
     for (std::size_t i = 0; i < incident.lines.size(); ++i) {
         const auto& [kind, at, event, episode, hasRepeats, keys] = incident.lines[i];
-        const bool isFault =
-            kind == IncidentEvent::Kind::Change && episode.kind == EpisodeKind::Fault && !episode.follows;
-        auto acts = isFault                ? episode.parts
+        const bool isFault = kind == IncidentEvent::Kind::Change
+            && episode.kind == EpisodeKind::Fault && !episode.follows;
+        auto acts = isFault                         ? episode.parts
             : kind == IncidentEvent::Kind::LoadRise ? std::vector{event}
-                                           : std::vector<EventId>();
+                                                    : std::vector<EventId>();
         std::erase_if(acts, [&](EventId id) {
             return trace[id].kind != trace::Kind::Act || onlyEndsDrift(trace[id]);
         });
@@ -88,7 +96,8 @@ void addSuspects(Incident& incident, const trace::Trace& trace)
 bool repeatsEarlier(std::vector<IncidentEvent>& lines, const IncidentEvent& line)
 {
     const auto isState = [](const IncidentEvent& each) {
-        return each.episode.kind == EpisodeKind::OfProtocol && each.episode.is(EpisodeType::Labelled)
+        return each.episode.kind == EpisodeKind::OfProtocol
+            && each.episode.is(EpisodeType::Labelled)
             && (each.episode.open || each.episode.evidence.size() > 1);
     };
     const auto earlier = std::ranges::find_if(lines, [&](const IncidentEvent& each) {
@@ -107,8 +116,9 @@ bool joins(IncidentEvent& before, const IncidentEvent& line)
     const auto& episode = line.episode;
     if (line.kind != IncidentEvent::Kind::Change || before.kind != line.kind || before.at != line.at
         || !isRepeatOf(before.episode, episode) || before.episode.values != episode.values
-        || !(episode.kind == EpisodeKind::Fault ? episode.is(EpisodeType::Link)
-                                         : episode.is(EpisodeType::Restart, EpisodeType::Resume))) {
+        || !(episode.kind == EpisodeKind::Fault
+                 ? episode.is(EpisodeType::Link)
+                 : episode.is(EpisodeType::Restart, EpisodeType::Resume))) {
         return false;
     }
     mergeRepeat(before.episode, episode);
@@ -135,18 +145,19 @@ std::vector<LoadChange> loadChangesOf(const trace::Trace& trace, EventId last)
         const auto parsed = text == "max" ? std::numeric_limits<double>::infinity()
                                           : scenario::parser::parseRate(text);
         const auto before = std::exchange(rate, parsed ? std::optional(*parsed) : std::nullopt);
-        all.push_back({{rate > before ? IncidentEvent::Kind::LoadRise : IncidentEvent::Kind::LoadFall,
-                        event.at,
-                        id,
-                        {.event = id, .act = id, .text = text}},
-                       rate && before && rate != before,
-                       !load->stop && settingOf(*load, "loop", "closed") == "closed"});
+        all.push_back(
+            {{rate > before ? IncidentEvent::Kind::LoadRise : IncidentEvent::Kind::LoadFall,
+              event.at,
+              id,
+              {.event = id, .act = id, .text = text}},
+             rate && before && rate != before,
+             !load->stop && settingOf(*load, "loop", "closed") == "closed"});
     });
     return all;
 }
 
 void addEventsAndSuspects(Incident& incident, const analysis::requests::RequestAnalysis& facts,
-              const episodes::EpisodeLog& episodeLog, std::span<const LoadChange> loads)
+                          const episodes::EpisodeLog& episodeLog, std::span<const LoadChange> loads)
 {
     const auto isWithin = [&](Instant at) {
         return at >= incident.begins && at <= incident.range.to;
@@ -158,15 +169,16 @@ void addEventsAndSuspects(Incident& incident, const analysis::requests::RequestA
         const bool belongs = isWithin(finding.from)
             || (!isFaultOrRecovery(finding) && changes.contains(finding.follows)
                 && finding.from <= incident.range.to + settlingTime);
-        auto line = belongs ? lineOf(finding, facts.trace().about(), episodeLog.last) : std::nullopt;
+        auto line =
+            belongs ? lineOf(finding, facts.trace().about(), episodeLog.last) : std::nullopt;
         if (!line) {
             continue;
         }
         if (isFaultOrRecovery(finding)) {
             changes.insert(finding.parts.begin(), finding.parts.end());
         }
-        if (finding.is(EpisodeType::Crash, EpisodeType::Pause, EpisodeType::Partition) && finding.nodes.size() == 1
-            && episodeLog.keysServed.contains(finding.nodes.front())) {
+        if (finding.is(EpisodeType::Crash, EpisodeType::Pause, EpisodeType::Partition)
+            && finding.nodes.size() == 1 && episodeLog.keysServed.contains(finding.nodes.front())) {
             line->keys = episodeLog.keysServed.at(finding.nodes.front());
         }
         if (lines.empty() || !(joins(lines.back(), *line) || repeatsEarlier(lines, *line))) {

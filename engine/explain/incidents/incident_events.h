@@ -16,7 +16,7 @@ struct LoadChange
 std::vector<LoadChange> loadChangesOf(const trace::Trace&, EventId last);
 
 /// Gives an incident, whose range is known, its lines and its suspects.
-void addEventsAndSuspects(Incident&, const analysis::requests::RequestAnalysis&, const episodes::EpisodeLog&,
-              std::span<const LoadChange>);
+void addEventsAndSuspects(Incident&, const analysis::requests::RequestAnalysis&,
+                          const episodes::EpisodeLog&, std::span<const LoadChange>);
 
 } // namespace lightcone::explain::incidents

@@ -24,7 +24,8 @@ constexpr std::size_t shownReactions = 1;
 class IncidentFormatter
 {
 public:
-    IncidentFormatter(const Incident& incident, const trace::RunInfo& about, const render::Vocabulary& vocabulary)
+    IncidentFormatter(const Incident& incident, const trace::RunInfo& about,
+                      const render::Vocabulary& vocabulary)
         : m_incident(incident)
         , m_about(about)
         , m_vocabulary(vocabulary)
@@ -41,7 +42,7 @@ public:
         if (figures.empty()) {
             text.tone = Tone::Neutral;
             figures = {formatPattern(m_seesClients ? "No request failed or was slow"
-                                         : "No request was seen to fail or to be slow"),
+                                                   : "No request was seen to fail or to be slow"),
                        successes()};
             std::erase(figures, "");
         }
@@ -53,29 +54,32 @@ public:
         for (const auto& line : m_incident.lines) {
             const std::size_t group = line.kind == IncidentEvent::Kind::Reaction ? 1
                 : line.kind == IncidentEvent::Kind::State                        ? 2
-                                                                        : 0;
+                                                                                 : 0;
             auto& row = text.lines.emplace_back(rowOf(line));
-            row.time =
-                line.kind == IncidentEvent::Kind::State ? "" : episodes::instantText(line.at, m_about);
+            row.time = line.kind == IncidentEvent::Kind::State
+                ? ""
+                : episodes::instantText(line.at, m_about);
             row.isFolded = ++counts.at(group) > (group == 0 ? shownChanges : shownReactions);
         }
         const auto folded = std::ranges::count(text.lines, true, &IncidentText::Row::isFolded);
         text.more = folded > 0
             ? counted(static_cast<std::uint64_t>(folded), "1 more", "{number} more")
             : "";
-        text.typical = m_incident.typical ? m_formatter.asSentence(typical(*m_incident.typical)) : "";
+        text.typical =
+            m_incident.typical ? m_formatter.asSentence(typical(*m_incident.typical)) : "";
         return text;
     }
 
 private:
     [[nodiscard]] std::string formatPattern(std::string_view pattern,
-                                  const EpisodeFormatter::Placeholders& places = {}) const
+                                            const EpisodeFormatter::Placeholders& places = {}) const
     {
         return m_formatter.formatPattern(pattern, places);
     }
     [[nodiscard]] std::string timed(std::string_view pattern, Duration time) const
     {
-        return formatPattern(pattern, {{"time", episodes::durationText(time, m_about, m_vocabulary)}});
+        return formatPattern(pattern,
+                             {{"time", episodes::durationText(time, m_about, m_vocabulary)}});
     }
 
     /// Empty for none.
@@ -88,12 +92,14 @@ private:
                 == std::ssize(failures);
         return number == 0
             ? ""
-            : formatPattern(number == 1 ? one : several,
-                  {{"number", render::withThousandsSeparators(number)},
-                   {"failure",
-                    m_vocabulary.translate(hasOneWord ? std::string_view(failures.front().words)
-                                            : "answered with a failure")},
-                   {"time", episodes::durationText(m_incident.range.slowAfter, m_about, m_vocabulary)}});
+            : formatPattern(
+                number == 1 ? one : several,
+                {{"number", render::withThousandsSeparators(number)},
+                 {"failure",
+                  m_vocabulary.translate(hasOneWord ? std::string_view(failures.front().words)
+                                                    : "answered with a failure")},
+                 {"time",
+                  episodes::durationText(m_incident.range.slowAfter, m_about, m_vocabulary)}});
     }
 
     [[nodiscard]] std::string outage() const
@@ -108,8 +114,9 @@ private:
                                                              : "No responses were seen for {time}")
                                                : "Outage of {time}",
                                 m_incident.impact.tally.outage);
-        return all.size() > 1 ? formatPattern("{what}, in {number} intervals",
-                                    {{"what", text}, {"number", render::withThousandsSeparators(all.size())}})
+        return all.size() > 1 ? formatPattern(
+                   "{what}, in {number} intervals",
+                   {{"what", text}, {"number", render::withThousandsSeparators(all.size())}})
             : all.back().open ? formatPattern("{what} so far", {{"what", text}})
                               : text;
     }
@@ -136,11 +143,12 @@ private:
             counted(tally.failed, "A request was {failure}", "{number} requests were {failure}");
         return before.failed == 0
             ? text
-            : formatPattern("{what}, of {all} (before any fault: {number} of {earlier})",
-                  {{"what", text},
-                   {"all", render::withThousandsSeparators(tally.succeeded + tally.errors())},
-                   {"number", render::withThousandsSeparators(before.failed)},
-                   {"earlier", render::withThousandsSeparators(before.succeeded + before.errors())}});
+            : formatPattern(
+                "{what}, of {all} (before any fault: {number} of {earlier})",
+                {{"what", text},
+                 {"all", render::withThousandsSeparators(tally.succeeded + tally.errors())},
+                 {"number", render::withThousandsSeparators(before.failed)},
+                 {"earlier", render::withThousandsSeparators(before.succeeded + before.errors())}});
     }
 
     /// A sentence for each kind of harm, the gravest first.
@@ -185,12 +193,13 @@ private:
         if (count == 0) {
             return {};
         }
-        return formatPattern(m_incident.baselineLatency > Duration::zero()
-                       ? "{number} succeeded, with a median of {time}; the baseline is {usual}"
-                       : "{number} succeeded, with a median of {time}",
-                   {{"number", render::withThousandsSeparators(count)},
-                    {"time", episodes::durationText(m_incident.median, m_about, m_vocabulary)},
-                    {"usual", episodes::durationText(m_incident.baselineLatency, m_about, m_vocabulary)}});
+        return formatPattern(
+            m_incident.baselineLatency > Duration::zero()
+                ? "{number} succeeded, with a median of {time}; the baseline is {usual}"
+                : "{number} succeeded, with a median of {time}",
+            {{"number", render::withThousandsSeparators(count)},
+             {"time", episodes::durationText(m_incident.median, m_about, m_vocabulary)},
+             {"usual", episodes::durationText(m_incident.baselineLatency, m_about, m_vocabulary)}});
     }
 
     [[nodiscard]] IncidentText::Row rowOf(const IncidentEvent& line) const
@@ -198,10 +207,12 @@ private:
         if (line.kind == IncidentEvent::Kind::Recovered) {
             return {.text = formatPattern("Clients are served as before"), .tone = Tone::Good};
         }
-        if (line.kind == IncidentEvent::Kind::LoadRise || line.kind == IncidentEvent::Kind::LoadFall) {
-            return {.text = formatPattern(line.kind == IncidentEvent::Kind::LoadRise ? "The load rose to {rate}"
-                                                                  : "The load fell to {rate}",
-                                {{"rate", line.episode.text}}),
+        if (line.kind == IncidentEvent::Kind::LoadRise
+            || line.kind == IncidentEvent::Kind::LoadFall) {
+            return {.text = formatPattern(line.kind == IncidentEvent::Kind::LoadRise
+                                              ? "The load rose to {rate}"
+                                              : "The load fell to {rate}",
+                                          {{"rate", line.episode.text}}),
                     .tone = Tone::Busy};
         }
         const auto& episode = line.episode;
@@ -210,25 +221,28 @@ private:
         IncidentText::Row row{.text = std::move(formatter.title), .tone = formatter.tone};
         if (line.kind == IncidentEvent::Kind::Change) {
             row.details = std::move(formatter.lines);
-        } else if (episode.is(
-                       EpisodeType::Divergence)) { // samples of states do not know the exact figures
-            row.text =
-                narrator.formatPattern(episode.open ? "{node} has entries that the new leader is missing"
-                                          : "The new leader replaced entries of {node}");
+        } else if (episode.is(EpisodeType::Divergence)) { // samples of states do not know the exact
+                                                          // figures
+            row.text = narrator.formatPattern(
+                episode.open ? "{node} has entries that the new leader is missing"
+                             : "The new leader replaced entries of {node}");
         } else if (episode.is(EpisodeType::CatchUp) && !episode.open) {
             row.text = narrator.formatPattern("{node} caught up");
         } else if (episode.is(EpisodeType::Labelled) && episode.sample && !episode.keys.empty()) {
-            row.text = formatPattern(episode.keys.size() == 1 ? "{what}, on 1 key"
-                                                    : "{what}, on {number} keys at once",
-                           {{"what", row.text}, {"number", render::withThousandsSeparators(episode.keys.size())}});
+            row.text = formatPattern(
+                episode.keys.size() == 1 ? "{what}, on 1 key" : "{what}, on {number} keys at once",
+                {{"what", row.text},
+                 {"number", render::withThousandsSeparators(episode.keys.size())}});
         }
         if (line.keys > 0) {
-            row.details.push_back(narrator.formatPattern("{node} has responded for {number} of {all} keys.",
-                                               {{"number", render::withThousandsSeparators(line.keys)},
-                                                {"all", render::withThousandsSeparators(m_incident.keysRequested)}}));
+            row.details.push_back(narrator.formatPattern(
+                "{node} has responded for {number} of {all} keys.",
+                {{"number", render::withThousandsSeparators(line.keys)},
+                 {"all", render::withThousandsSeparators(m_incident.keysRequested)}}));
         }
-        row.text =
-            line.hasRepeats ? formatPattern("{what} (first of several)", {{"what", row.text}}) : row.text;
+        row.text = line.hasRepeats
+            ? formatPattern("{what} (first of several)", {{"what", row.text}})
+            : row.text;
         return row;
     }
 
@@ -239,15 +253,19 @@ private:
         for (const auto& line : m_incident.lines) {
             const auto& fault = line.episode;
             const bool isOne = fault.nodes.size() == 1;
-            const auto* pattern = fault.is(EpisodeType::Crash, EpisodeType::Stop, EpisodeType::DiskFull)
+            const auto* pattern =
+                fault.is(EpisodeType::Crash, EpisodeType::Stop, EpisodeType::DiskFull)
                 ? (isOne ? "{node} was down" : "{node} were down")
-                : fault.is(EpisodeType::Pause)     ? (isOne ? "{node} was paused" : "{node} were paused")
-                : fault.is(EpisodeType::Partition) ? (isOne ? "{node} was cut off" : "{node} were cut off")
-                : fault.is(EpisodeType::Silence)   ? "{node} did not respond"
-                                            : nullptr;
+                : fault.is(EpisodeType::Pause)
+                ? (isOne ? "{node} was paused" : "{node} were paused")
+                : fault.is(EpisodeType::Partition)
+                ? (isOne ? "{node} was cut off" : "{node} were cut off")
+                : fault.is(EpisodeType::Silence) ? "{node} did not respond"
+                                                 : nullptr;
             if (pattern != nullptr && fault.from <= typical.request.submittedAt + typical.latency
                 && fault.to >= typical.request.submittedAt) {
-                all.push_back(EpisodeFormatter(fault, m_about, m_vocabulary).formatPattern(pattern));
+                all.push_back(
+                    EpisodeFormatter(fault, m_about, m_vocabulary).formatPattern(pattern));
             }
         }
         return all.empty() ? "" : m_formatter.joinAsList(all);
@@ -270,7 +288,9 @@ private:
                                               : "A typical request, {name}, has waited for {time}",
             {{"name", analysis::requests::nameOf(request.id, m_about)},
              {"failure",
-              outcome == Outcome::Failed ? m_vocabulary.translate(failures.at(request.failure).words) : ""},
+              outcome == Outcome::Failed
+                  ? m_vocabulary.translate(failures.at(request.failure).words)
+                  : ""},
              {"time", episodes::durationText(typical.latency, m_about, m_vocabulary)}});
         auto wait = typical.cause ? m_formatter.waitClause(*typical.cause) : "";
         if (typical.wasQueued) { // its cause is that of other requests, and may be long past
@@ -283,7 +303,8 @@ private:
             !faults.empty()) {
             text = formatPattern("{what}, while {faults}", {{"what", text}, {"faults", faults}});
         }
-        return wait.empty() ? text : formatPattern("{what}: {why}", {{"what", text}, {"why", wait}});
+        return wait.empty() ? text
+                            : formatPattern("{what}: {why}", {{"what", text}, {"why", wait}});
     }
 
     const Incident& m_incident;
@@ -296,7 +317,8 @@ private:
 
 } // namespace
 
-IncidentText textOf(const Incident& incident, const trace::RunInfo& about, const render::Vocabulary& vocabulary)
+IncidentText textOf(const Incident& incident, const trace::RunInfo& about,
+                    const render::Vocabulary& vocabulary)
 {
     return IncidentFormatter(incident, about, vocabulary).write();
 }

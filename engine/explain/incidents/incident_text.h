@@ -39,10 +39,12 @@ struct CostTableText
 };
 
 IncidentText textOf(const Incident&, const trace::RunInfo&, const render::Vocabulary&);
-CostTableText textOf(const Incident&, const CostTable&, const trace::RunInfo&, const render::Vocabulary&);
+CostTableText textOf(const Incident&, const CostTable&, const trace::RunInfo&,
+                     const render::Vocabulary&);
 
 /// For a terminal: the lines below the headline. `table` may be nullptr.
-std::vector<std::string> plainLinesOf(const IncidentText&, const CostTableText* table, bool isUnfolded);
+std::vector<std::string> plainLinesOf(const IncidentText&, const CostTableText* table,
+                                      bool isUnfolded);
 
 /// The words of JSON: "staleReads", "loadRise", "tooLong", "noneNeeded".
 std::string_view toText(ImpactMetric);

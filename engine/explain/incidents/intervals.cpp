@@ -11,8 +11,8 @@ using analysis::requests::Outcome;
 using episodes::Episode;
 using episodes::EpisodeType;
 
-IncidentInterval intervalOfFault(const Episode& fault, const analysis::requests::FaultConditions& conditions,
-                       Instant now)
+IncidentInterval intervalOfFault(const Episode& fault,
+                                 const analysis::requests::FaultConditions& conditions, Instant now)
 {
     // A replaced disk acts until its node has caught up.
     const bool rejoins = fault.is(EpisodeType::DiskReplaced) && conditions.isActive(fault.id());
@@ -23,7 +23,8 @@ IncidentInterval intervalOfFault(const Episode& fault, const analysis::requests:
 }
 
 /// Harm begins when it shows. So a request that is under way at a fault does not come before it.
-void addRequests(std::vector<IncidentInterval>& all, const analysis::requests::RequestAnalysis& facts, Instant now)
+void addRequests(std::vector<IncidentInterval>& all,
+                 const analysis::requests::RequestAnalysis& facts, Instant now)
 {
     const auto slowAfter = slowThresholdOf(facts);
     for (const auto& request : facts.requests().all()) {
@@ -42,7 +43,8 @@ void addRequests(std::vector<IncidentInterval>& all, const analysis::requests::R
 }
 
 /// Where many transactions abort without any fault, some do in a row.
-bool isRoutine(const analysis::requests::Outage& outage, const analysis::requests::RequestAnalysis& facts)
+bool isRoutine(const analysis::requests::Outage& outage,
+               const analysis::requests::RequestAnalysis& facts)
 {
     const auto& requests = facts.requests();
     const auto slowAfter = slowThresholdOf(facts);
@@ -91,11 +93,12 @@ bool isHarmfulError(const analysis::requests::RequestAnalysis& facts,
 }
 
 std::vector<IncidentInterval> incidentIntervalsOf(const analysis::requests::RequestAnalysis& facts,
-                                 const episodes::EpisodeLog& episodeLog)
+                                                  const episodes::EpisodeLog& episodeLog)
 {
     std::vector<IncidentInterval> all;
     for (const auto& each : episodeLog.findings) {
-        if (each.kind == episodes::EpisodeKind::Fault && !each.is(EpisodeType::Earlier) && !each.logged) {
+        if (each.kind == episodes::EpisodeKind::Fault && !each.is(EpisodeType::Earlier)
+            && !each.logged) {
             all.push_back(intervalOfFault(each, facts.conditions(), episodeLog.now));
         } else if (each.is(EpisodeType::LostWrite)) {
             all.push_back(
@@ -106,8 +109,8 @@ std::vector<IncidentInterval> incidentIntervalsOf(const analysis::requests::Requ
         if (isRoutine(outage, facts)) {
             continue;
         }
-        const auto shows =
-            std::min(outage.to, outage.from + analysis::requests::OutageDetector::minOutageThreshold);
+        const auto shows = std::min(
+            outage.to, outage.from + analysis::requests::OutageDetector::minOutageThreshold);
         all.push_back({.from = shows,
                        .to = outage.to,
                        .event = outage.first,

@@ -25,6 +25,7 @@ Duration slowThresholdOf(const analysis::requests::RequestAnalysis&);
 bool isHarmfulError(const analysis::requests::RequestAnalysis&, const analysis::requests::Request&);
 
 /// By time. They do not overlap.
-std::vector<IncidentInterval> incidentIntervalsOf(const analysis::requests::RequestAnalysis&, const episodes::EpisodeLog&);
+std::vector<IncidentInterval> incidentIntervalsOf(const analysis::requests::RequestAnalysis&,
+                                                  const episodes::EpisodeLog&);
 
 } // namespace lightcone::explain::incidents

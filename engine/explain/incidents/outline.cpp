@@ -25,14 +25,16 @@ const Request* middleOf(std::vector<const Request*> all, Instant now)
 }
 
 /// The time of the legs that end in the same kind of wait as the cause, and for the same nodes.
-Duration timeOfWait(const analysis::requests::CauseChain& cause, const analysis::requests::CriticalPath& path)
+Duration timeOfWait(const analysis::requests::CauseChain& cause,
+                    const analysis::requests::CriticalPath& path)
 {
     Duration time{};
     for (const auto& segment : path.segments) {
         if (segment.cause && !segment.cause->waits.empty() && !cause.waits.empty()) {
             const auto& own = segment.cause->waits.back();
             const auto& reported = cause.waits.back();
-            const bool isSame = own.row == reported.row && (own.row != 0 || own.peers == reported.peers);
+            const bool isSame =
+                own.row == reported.row && (own.row != 0 || own.peers == reported.peers);
             time += isSame ? segment.length() : Duration::zero();
         }
     }
@@ -42,7 +44,8 @@ Duration timeOfWait(const analysis::requests::CauseChain& cause, const analysis:
 class IncidentFinder
 {
 public:
-    IncidentFinder(const analysis::requests::RequestAnalysis& facts, const episodes::EpisodeLog& episodeLog)
+    IncidentFinder(const analysis::requests::RequestAnalysis& facts,
+                   const episodes::EpisodeLog& episodeLog)
         : m_facts(facts)
         , m_requests(facts.requests())
         , m_episodeLog(episodeLog)
@@ -54,10 +57,12 @@ public:
     {
         std::vector<Incident> all;
         const auto intervals = incidentIntervalsOf(m_facts, m_episodeLog);
-        const auto digest = std::ranges::find(m_episodeLog.episodes, EpisodeType::Earlier, &Episode::type);
+        const auto digest =
+            std::ranges::find(m_episodeLog.episodes, EpisodeType::Earlier, &Episode::type);
         auto earliest = Instant::min();
         for (const auto& interval : intervals) {
-            const bool isInDigest = digest != m_episodeLog.episodes.end() && interval.to <= digest->to;
+            const bool isInDigest =
+                digest != m_episodeLog.episodes.end() && interval.to <= digest->to;
             if (!isInDigest && (interval.repaired || hasCostEpisode(interval))) {
                 if (auto incident = incidentOf(interval, earliest, &interval == &intervals.back());
                     isKnown(incident)) {
@@ -94,7 +99,8 @@ private:
         const auto& impact = incident.impact;
         return impact != Impact{} && (incident.outages.empty() || isFound(EpisodeType::Outage))
             && (impact.slow + impact.waiting == 0
-                || isFound(EpisodeType::Slow, EpisodeType::Hanging, EpisodeType::Overload, EpisodeType::Backlog));
+                || isFound(EpisodeType::Slow, EpisodeType::Hanging, EpisodeType::Overload,
+                           EpisodeType::Backlog));
     }
 
     /// `earliest` is just after the incident before it.
@@ -119,7 +125,8 @@ private:
         const auto from = std::min(
             incident.begins, std::max(interval.outageFrom.value_or(incident.begins), earliest));
         incident.range = {from, interval.to, slowThresholdOf(m_facts)};
-        incident.open = interval.hasOpenFault || (isLast && m_episodeLog.now - interval.to < settlingTime);
+        incident.open =
+            interval.hasOpenFault || (isLast && m_episodeLog.now - interval.to < settlingTime);
         incident.isSimulated = !about.scenario.empty() && m_source.seesEachState
             && m_source.seesCauses && !m_source.hasWorkload
             && node::findProtocol(about.card.id) != nullptr;
@@ -177,8 +184,8 @@ private:
             std::ranges::find(m_episodeLog.findings, episodes::EpisodeKind::Fault, &Episode::kind);
         if (impact.tally.failed > 0 && fault != m_episodeLog.findings.end()
             && fault->from <= incident.begins) {
-            incident.before =
-                analysis::metrics::countOutcomes(m_requests, {}, fault->from - Duration(1), m_episodeLog.now);
+            incident.before = analysis::metrics::countOutcomes(
+                m_requests, {}, fault->from - Duration(1), m_episodeLog.now);
         }
         const auto usual = incident.before.failed * (impact.tally.succeeded + impact.tally.errors())
             / std::max<std::uint64_t>(incident.before.succeeded + incident.before.errors(), 1);
@@ -189,9 +196,11 @@ private:
 
     void addEnd(Incident& incident, const IncidentInterval& interval) const
     {
-        const bool endsWithRepair = std::ranges::any_of(incident.lines, [&](const IncidentEvent& each) {
-            return each.episode.kind == episodes::EpisodeKind::Recovery && each.at == interval.repaired;
-        });
+        const bool endsWithRepair =
+            std::ranges::any_of(incident.lines, [&](const IncidentEvent& each) {
+                return each.episode.kind == episodes::EpisodeKind::Recovery
+                    && each.at == interval.repaired;
+            });
         // Harm under a load that is still higher may be that of the load.
         bool isLoadHigher = false;
         for (const auto& line : incident.lines) {
@@ -293,7 +302,8 @@ private:
 bool belongsToIncident(const Incident& incident, const Episode& episode)
 {
     if (episode.logged || episode.isCondition || episode.dropped
-        || episode.kind == episodes::EpisodeKind::Start || episode.kind == episodes::EpisodeKind::BrokenCheck) {
+        || episode.kind == episodes::EpisodeKind::Start
+        || episode.kind == episodes::EpisodeKind::BrokenCheck) {
         return false;
     }
     const auto& range = incident.range;
@@ -314,11 +324,13 @@ RunOutline outlineOf(const episodes::EpisodeFinder& finder, const episodes::Epis
     const auto& facts = finder.requestAnalysis();
     const bool seesClients =
         trace::capabilitiesOf(facts.trace().about()).seesTimes && !facts.requests().all().empty();
-    auto incidents = seesClients ? IncidentFinder(facts, episodeLog).find() : std::vector<Incident>();
+    auto incidents =
+        seesClients ? IncidentFinder(facts, episodeLog).find() : std::vector<Incident>();
     RunOutline outline;
     for (std::size_t i = 0; i < episodeLog.episodes.size(); ++i) {
-        const auto teller = std::ranges::find_if(
-            incidents, [&](const Incident& each) { return belongsToIncident(each, episodeLog.episodes[i]); });
+        const auto teller = std::ranges::find_if(incidents, [&](const Incident& each) {
+            return belongsToIncident(each, episodeLog.episodes[i]);
+        });
         if (teller != incidents.end()) {
             teller->episodes.push_back(i);
         } else {
@@ -326,11 +338,12 @@ RunOutline outlineOf(const episodes::EpisodeFinder& finder, const episodes::Epis
         }
     }
     for (auto& incident : incidents) {
-        const auto later = std::ranges::find_if(outline.entries, [&](const RunOutline::Entry& each) {
-            const auto* episode = std::get_if<Episode>(&each);
-            return episode != nullptr && episode->kind != episodes::EpisodeKind::Start
-                && episode->from >= incident.begins;
-        });
+        const auto later =
+            std::ranges::find_if(outline.entries, [&](const RunOutline::Entry& each) {
+                const auto* episode = std::get_if<Episode>(&each);
+                return episode != nullptr && episode->kind != episodes::EpisodeKind::Start
+                    && episode->from >= incident.begins;
+            });
         outline.entries.emplace(later, std::move(incident));
     }
     return outline;

@@ -10,7 +10,8 @@ namespace lightcone::explain::incidents {
 
 namespace {
 
-std::string labelOfSegment(const analysis::requests::PathSegment& segment, const episodes::EpisodeFormatter& narrator)
+std::string labelOfSegment(const analysis::requests::PathSegment& segment,
+                           const episodes::EpisodeFormatter& narrator)
 {
     using Kind = analysis::requests::PathSegment::Kind;
     if (segment.kind == Kind::ClientQueue) { // its cause is that of other requests
@@ -19,8 +20,8 @@ std::string labelOfSegment(const analysis::requests::PathSegment& segment, const
     const auto who = segment.node ? narrator.joinNodeNames(std::span(&segment.node, 1)) : "";
     if (segment.kind == Kind::Travel || segment.kind == Kind::Disk) {
         return narrator.formatPattern(segment.kind == Kind::Disk ? "{who} waited for its disk"
-                                                   : "messages were in flight",
-                            {{"who", who}});
+                                                                 : "messages were in flight",
+                                      {{"who", who}});
     }
     if (segment.cause) {
         auto wait = narrator.waitClause(*segment.cause);
@@ -29,11 +30,11 @@ std::string labelOfSegment(const analysis::requests::PathSegment& segment, const
         }
     }
     return narrator.formatPattern(segment.kind == Kind::Work        ? "{who} processed the request"
-                            : segment.kind == Kind::Retry ? "{who} waited to retry"
-                            : segment.kind == Kind::Queue || segment.kind == Kind::Lock
-                            ? "the request was queued at {who}"
-                            : "the trace does not show where this time went",
-                        {{"who", who}});
+                                      : segment.kind == Kind::Retry ? "{who} waited to retry"
+                                      : segment.kind == Kind::Queue || segment.kind == Kind::Lock
+                                      ? "the request was queued at {who}"
+                                      : "the trace does not show where this time went",
+                                  {{"who", who}});
 }
 
 /// Without what differs between requests that wait for the same thing: clients, and the numbers of
@@ -60,9 +61,9 @@ analysis::requests::PathSegment anonymousSegment(analysis::requests::PathSegment
 }
 
 /// The key of the wait that took the most time within the range, and one of its legs.
-std::pair<std::string, analysis::requests::PathSegment> longestWaitIn(const analysis::requests::CriticalPath& path,
-                                                              const ImpactRange& range,
-                                                              const episodes::EpisodeFormatter& narrator)
+std::pair<std::string, analysis::requests::PathSegment>
+longestWaitIn(const analysis::requests::CriticalPath& path, const ImpactRange& range,
+              const episodes::EpisodeFormatter& narrator)
 {
     std::pair longest(labelOfSegment({}, narrator), analysis::requests::PathSegment{});
     std::map<std::string, Duration> times;

@@ -29,8 +29,9 @@ struct RangeSummary
 };
 
 /// Grows the analysis to `last`; the run ends at `now`. The result is incomplete if cancelled.
-RangeSummary summarizeRange(analysis::requests::RequestAnalysis&, EventId last, Instant now, Instant from,
-                            Instant to, const render::Vocabulary&, const Progress& = {});
+RangeSummary summarizeRange(analysis::requests::RequestAnalysis&, EventId last, Instant now,
+                            Instant from, Instant to, const render::Vocabulary&,
+                            const Progress& = {});
 
 /// What clients met in a whole run.
 struct RunImpact

@@ -19,7 +19,10 @@ struct VerbOfForm
         }
         return act.from ? Verb::ChangeLink : Verb::ChangeNetwork;
     }
-    Verb operator()(const TimerAction& act) const { return act.picked ? Verb::Pick : Verb::FireTimer; }
+    Verb operator()(const TimerAction& act) const
+    {
+        return act.picked ? Verb::Pick : Verb::FireTimer;
+    }
     Verb operator()(const AddRule&) const { return Verb::AddRule; }
     Verb operator()(const RemoveRule&) const { return Verb::RemoveRule; }
     Verb operator()(const SetClock&) const { return Verb::SetClock; }

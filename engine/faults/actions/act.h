@@ -197,8 +197,9 @@ struct Reseed
     friend bool operator==(const Reseed&, const Reseed&) = default;
 };
 
-using Act = std::variant<NodeAction, LinkAction, Partition, ConfigureLink, MessageAction, TimerAction, AddRule,
-                         RemoveRule, SetClock, SetDisk, Request, Load, Reseed, SetCpu>;
+using Act =
+    std::variant<NodeAction, LinkAction, Partition, ConfigureLink, MessageAction, TimerAction,
+                 AddRule, RemoveRule, SetClock, SetDisk, Request, Load, Reseed, SetCpu>;
 
 Verb verbOf(const Act&);
 

@@ -19,8 +19,8 @@ T parseNumber(const WordReader& words, const Setting& setting, std::string_view 
     const auto [last, error] = std::from_chars(begin, end, value);
     if (error != std::errc{} || last != end) {
         words.throwError("expected " + std::string(expected) + " for '" + setting.key + "', found '"
-                        + setting.value.substr(0, 40) + "'",
-                    setting.valuePosition);
+                             + setting.value.substr(0, 40) + "'",
+                         setting.valuePosition);
     }
     return value;
 }
@@ -36,8 +36,8 @@ double parseChance(const WordReader& words, Setting setting)
     const auto value = parseNumber<double>(words, setting, expected) / (percent ? 100 : 1);
     if (!(value >= 0 && value <= 1)) {
         words.throwError("expected " + std::string(expected) + ", found '" + setting.value
-                        + (percent ? "%'" : "'"),
-                    setting.valuePosition);
+                             + (percent ? "%'" : "'"),
+                         setting.valuePosition);
     }
     return value;
 }
@@ -48,8 +48,8 @@ double parseReal(const WordReader& words, const Setting& setting, double minimum
     const auto value = parseNumber<double>(words, setting, expected);
     if (!std::isfinite(value) || value < minimum || value > maximum) {
         words.throwError("expected " + std::string(expected) + " for '" + setting.key + "', found '"
-                        + setting.value.substr(0, 40) + "'",
-                    setting.valuePosition);
+                             + setting.value.substr(0, 40) + "'",
+                         setting.valuePosition);
     }
     return value;
 }
@@ -108,13 +108,13 @@ void ruleOption(WordReader& words, AddRule& rule)
         const auto name = value("a name");
         if (!isName(name.value)) {
             words.throwError("expected a name, found '" + name.value.substr(0, 40) + "'",
-                        name.valuePosition);
+                             name.valuePosition);
         }
         rule.name = name.value;
     } else {
         words.throwError("expected from, to, times, chance or as, found '"
-                        + std::string(word.substr(0, 40)) + "'",
-                    where);
+                             + std::string(word.substr(0, 40)) + "'",
+                         where);
     }
 }
 
@@ -175,7 +175,8 @@ Act parseLinkAction(WordReader& words, Verb verb)
 
 Act parseLinkOrNodeAction(WordReader& words, Verb verb)
 {
-    return words.remaining() <= 1 ? LinkAction{verb, words.readNodeReference()} : parseLinkAction(words, verb);
+    return words.remaining() <= 1 ? LinkAction{verb, words.readNodeReference()}
+                                  : parseLinkAction(words, verb);
 }
 
 Act parseAnyLinksAction(WordReader& words, Verb verb)
@@ -250,7 +251,7 @@ Act parsePickOrFire(WordReader& words, Verb verb)
     fire.timer = words.take("a timer name");
     if (!isName(fire.timer)) {
         words.throwError("expected a timer name, found '" + fire.timer.substr(0, 40) + "'",
-                    fire.timerPosition);
+                         fire.timerPosition);
     }
     if (!words.atEnd()) {
         const auto about = words.readSetting("about=NUMBER");
@@ -299,14 +300,15 @@ Act parseAddRule(WordReader& words, Verb)
         rule.verb = network::RuleAction::Duplicate;
     } else {
         words.throwError("expected " + std::string(expected) + ", found '"
-                        + std::string(verb.substr(0, 40)) + "'",
-                    where);
+                             + std::string(verb.substr(0, 40)) + "'",
+                         where);
     }
     rule.typePosition = words.sourcePosition();
     rule.type = words.take("a message type or 'any'");
     if (!isName(rule.type)) {
-        words.throwError("expected a message type or 'any', found '" + rule.type.substr(0, 40) + "'",
-                    rule.typePosition);
+        words.throwError("expected a message type or 'any', found '" + rule.type.substr(0, 40)
+                             + "'",
+                         rule.typePosition);
     }
     while (!words.atEnd()) {
         ruleOption(words, rule);
@@ -339,7 +341,7 @@ Act parseSetClock(WordReader& words, Verb)
             act.drift = parseReal(words, setting, 0.01, 100.0, "a factor from 0.01 to 100");
         } else {
             words.throwError("expected " + std::string(expected) + ", found '" + setting.key + "'",
-                        setting.position);
+                             setting.position);
         }
     }
     if (!act.skew && !act.drift) {
@@ -356,7 +358,7 @@ Act parseSetCpu(WordReader& words, Verb)
         const auto setting = words.readSetting(expected);
         if (setting.key != "slow") {
             words.throwError("expected " + std::string(expected) + ", found '" + setting.key + "'",
-                        setting.position);
+                             setting.position);
         } else if (const auto time = parseDuration(setting.value);
                    time && *time > Duration::zero()) {
             act.condition.time = *time;
@@ -392,7 +394,7 @@ Act parseSetDisk(WordReader& words, Verb)
                 parseNumber<std::uint32_t>(words, setting, "a number of writes from 0 to 100000");
         } else if (setting.key != "slow") {
             words.throwError("expected " + std::string(expected) + ", found '" + setting.key + "'",
-                        setting.position);
+                             setting.position);
         } else if (const auto latency = parseDuration(setting.value);
                    latency && *latency > Duration::zero()) {
             act.state = DiskState::Slow;
@@ -457,8 +459,8 @@ Act parseLoad(WordReader& words, Verb)
     for (const auto& setting : act.settings) {
         if (std::ranges::find(known, setting.key) == known.end()) {
             words.throwError("'" + setting.key
-                            + "' is not a load setting: " + suggestion(setting.key, known),
-                        setting.position);
+                                 + "' is not a load setting: " + suggestion(setting.key, known),
+                             setting.position);
         }
     }
     return act;

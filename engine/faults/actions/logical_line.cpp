@@ -21,8 +21,10 @@ struct SmartPunctuation
     char meant;
 };
 constexpr std::array typographic{
-    SmartPunctuation{"\u201C", '"'}, SmartPunctuation{"\u201D", '"'}, SmartPunctuation{"\u201E", '"'}, SmartPunctuation{"\u00A0", ' '},
-    SmartPunctuation{"\u2002", ' '}, SmartPunctuation{"\u2003", ' '}, SmartPunctuation{"\u2009", ' '}, SmartPunctuation{"\u202F", ' '},
+    SmartPunctuation{"\u201C", '"'}, SmartPunctuation{"\u201D", '"'},
+    SmartPunctuation{"\u201E", '"'}, SmartPunctuation{"\u00A0", ' '},
+    SmartPunctuation{"\u2002", ' '}, SmartPunctuation{"\u2003", ' '},
+    SmartPunctuation{"\u2009", ' '}, SmartPunctuation{"\u202F", ' '},
     SmartPunctuation{"\u3000", ' '}, SmartPunctuation{"\u2212", '-'},
 };
 
@@ -161,8 +163,7 @@ private:
             text.pop_back();
         }
         if (text.size() > maxLineBytes) {
-            return fail("this line is too long: at most " + std::to_string(maxLineBytes)
-                            + " bytes",
+            return fail("this line is too long: at most " + std::to_string(maxLineBytes) + " bytes",
                         m_line, 1);
         }
         return std::nullopt;
@@ -295,7 +296,8 @@ SourcePosition SourceText::positionAt(std::size_t offset) const
     const auto end = std::min(offset, text.size());
     const auto begin = std::min(before->offset, end);
     return {before->position.line,
-            before->position.column + codePoints(std::string_view(text).substr(begin, end - begin))};
+            before->position.column
+                + codePoints(std::string_view(text).substr(begin, end - begin))};
 }
 
 bool LogicalLine::beginsContinuation(std::size_t index) const

@@ -43,7 +43,7 @@ Verb applicableVerb(Life life, Verb verb)
 }
 
 std::vector<MenuAction> menuActions(MenuSection menu, const MenuTarget& target, Frontend surface,
-                                  const language::Phrases* phrases)
+                                    const language::Phrases* phrases)
 {
     std::vector<MenuAction> offered;
     for (const auto& card : verbCards()) {

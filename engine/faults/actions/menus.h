@@ -31,6 +31,6 @@ enum class Frontend : std::uint8_t { Window, Page };
 
 /// Whether a line is possible now, only the session knows. `phrases` may be nullptr.
 std::vector<MenuAction> menuActions(MenuSection, const MenuTarget&, Frontend,
-                                  const language::Phrases* phrases);
+                                    const language::Phrases* phrases);
 
 } // namespace lightcone::faults::actions

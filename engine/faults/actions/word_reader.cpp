@@ -58,7 +58,7 @@ SourcePosition WordReader::sourcePosition(std::size_t back) const
 {
     const auto at = m_next - back;
     return m_line->source.positionAt(at < m_line->words.size() ? m_line->words[at].begin
-                                                                   : m_line->source.text.size());
+                                                               : m_line->source.text.size());
 }
 
 void WordReader::throwError(std::string message, SourcePosition where) const
@@ -68,8 +68,9 @@ void WordReader::throwError(std::string message, SourcePosition where) const
 
 void WordReader::throwExpected(std::string_view what) const
 {
-    const auto found = atEnd() ? std::string("the end of the line")
-                               : "'" + std::string(peek().substr(0, 40)) + "'" + continuationHint(m_next);
+    const auto found = atEnd()
+        ? std::string("the end of the line")
+        : "'" + std::string(peek().substr(0, 40)) + "'" + continuationHint(m_next);
     throwError("expected " + std::string(what) + ", found " + found, sourcePosition());
 }
 
@@ -77,14 +78,14 @@ void WordReader::throwExpected(std::string_view what) const
 std::string WordReader::continuationHint(std::size_t index) const
 {
     return m_line->beginsContinuation(index) ? ": an indented line continues the line above it"
-                                                 : "";
+                                             : "";
 }
 
 void WordReader::expectEnd(std::string_view orWhat) const
 {
     if (!atEnd()) {
         throwExpected(orWhat.empty() ? "the end of the line"
-                              : std::string(orWhat) + " or the end of the line");
+                                     : std::string(orWhat) + " or the end of the line");
     }
 }
 
@@ -123,8 +124,8 @@ std::string WordReader::readQuotedText(std::string_view expected)
     const auto word = take(expected);
     if (!word.starts_with('"')) {
         throwError("expected " + std::string(expected) + " in quotes, found '"
-                  + std::string(word.substr(0, 40)) + "'",
-              where);
+                       + std::string(word.substr(0, 40)) + "'",
+                   where);
     }
     return unquoted(word, where);
 }
@@ -136,7 +137,7 @@ std::string WordReader::unquoted(std::string_view word, SourcePosition where) co
     const auto length = describe::readQuoted(word, out, wrongAt);
     if (length == 0) {
         throwError("this string has an unknown escape: expected \\\", \\\\, \\n, \\t or \\xNN",
-              {where.line, where.column + wrongAt});
+                   {where.line, where.column + wrongAt});
     }
     if (length != word.size()) {
         throwError("expected a space after the closing quote", {where.line, where.column + length});
@@ -152,9 +153,9 @@ EventId WordReader::readEventId(std::string_view expected)
     const auto* end = word.data() + word.size();
     if (word.size() < 2 || word.front() != '#'
         || std::from_chars(word.data() + 1, end, value) != std::from_chars_result{end, {}}) {
-        throwError("expected " + std::string(expected) + ", found '" + std::string(word.substr(0, 40))
-                  + "'",
-              where);
+        throwError("expected " + std::string(expected) + ", found '"
+                       + std::string(word.substr(0, 40)) + "'",
+                   where);
     }
     return EventId(value);
 }
@@ -174,9 +175,9 @@ NodeReference WordReader::readNodeReference()
         return {std::move(piece), true};
     }
     if (!isName(word)) {
-        throwError("expected " + std::string(expected) + ", found '" + std::string(word.substr(0, 40))
-                  + "'",
-              where);
+        throwError("expected " + std::string(expected) + ", found '"
+                       + std::string(word.substr(0, 40)) + "'",
+                   where);
     }
     return {m_line->part(bounds.begin, bounds.end), false};
 }
@@ -188,9 +189,9 @@ Setting WordReader::readSetting(std::string_view expected)
     const auto word = take(expected);
     const auto equals = word.find('=');
     if (equals == std::string_view::npos || !isName(word.substr(0, equals))) {
-        throwError("expected " + std::string(expected) + ", found '" + std::string(word.substr(0, 40))
-                  + "'" + continuationHint(m_next - 1),
-              where);
+        throwError("expected " + std::string(expected) + ", found '"
+                       + std::string(word.substr(0, 40)) + "'" + continuationHint(m_next - 1),
+                   where);
     }
     Setting setting{
         std::string(word.substr(0, equals)),

@@ -57,6 +57,7 @@ struct LegacyDiskCounters
     std::uint64_t boot = 0; ///< the id of the newest
     std::uint64_t records = 0;
 };
-std::string whyOutdated(std::string_view name, const LegacyDiskCounters& known, const LegacyDiskCounters& now);
+std::string whyOutdated(std::string_view name, const LegacyDiskCounters& known,
+                        const LegacyDiskCounters& now);
 
 } // namespace lightcone::faults::disk_guard

@@ -66,7 +66,10 @@ public:
     /// How much time passes while this clock advances by `local`.
     [[nodiscard]] Duration realDuration(Duration local) const;
 
-    [[nodiscard]] ClockCondition condition(Instant now) const { return {localTime(now) - now, m_rate}; }
+    [[nodiscard]] ClockCondition condition(Instant now) const
+    {
+        return {localTime(now) - now, m_rate};
+    }
 
     void set(Instant now, const ClockCondition& condition)
     {

@@ -38,7 +38,8 @@ Result<LatencyModel> readLongTailed(std::string_view text)
 {
     const auto words = trimmed(text);
     const auto space = words.rfind(' ');
-    const auto median = parseBoundedDuration(space == std::string_view::npos ? words : words.substr(0, space));
+    const auto median =
+        parseBoundedDuration(space == std::string_view::npos ? words : words.substr(0, space));
     if (!median) {
         return median.error();
     }

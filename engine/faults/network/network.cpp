@@ -53,7 +53,10 @@ struct Network::FaultApplier
         }
     }
 
-    void operator()(const ChangeNetwork& all) { changeAll(all.change.mergedOver(network.m_change)); }
+    void operator()(const ChangeNetwork& all)
+    {
+        changeAll(all.change.mergedOver(network.m_change));
+    }
     void operator()(const ChangeLink& link) { change(link, &link.change); }
     void operator()(const ResetLink& link) { change(link, nullptr); }
 
@@ -124,7 +127,7 @@ struct Network::FaultApplier
         if (changesThere || changesBack) {
             const auto ways = changesThere && changesBack ? Direction::Both : Direction::OneWay;
             addEffect(link.cut ? trace::Kind::Cut : trace::Kind::Heal, changesThere ? there : back,
-                 static_cast<std::uint8_t>(ways), {});
+                      static_cast<std::uint8_t>(ways), {});
         }
     }
 
@@ -152,7 +155,7 @@ struct Network::FaultApplier
             }
         }
         addEffect(trace::Kind::Link, there, static_cast<std::uint8_t>(link.direction),
-             payloadOfLink(network.model(link.from, link.to)));
+                  payloadOfLink(network.model(link.from, link.to)));
     }
 
     void removeRule(std::size_t index)
@@ -163,7 +166,8 @@ struct Network::FaultApplier
         network.m_rules.erase(rule);
     }
 
-    void addEffect(trace::Kind kind, const Link& link, std::uint8_t detail, node::PayloadPtr payload)
+    void addEffect(trace::Kind kind, const Link& link, std::uint8_t detail,
+                   node::PayloadPtr payload)
     {
         changes.push_back({kind, link.first, link.second, detail, std::move(payload)});
     }
@@ -232,7 +236,8 @@ Network::LinkTraffic& Network::trafficOn(NodeId from, NodeId to)
 std::size_t Network::memoryUsage() const
 {
     constexpr std::size_t mapEntry = sizeof(Link) + 4 * sizeof(void*);
-    return m_table.size() * sizeof(LinkTraffic) + m_otherTraffic.size() * (mapEntry + sizeof(LinkTraffic))
+    return m_table.size() * sizeof(LinkTraffic)
+        + m_otherTraffic.size() * (mapEntry + sizeof(LinkTraffic))
         + m_changes.size() * (mapEntry + sizeof(LinkChange)) + m_cuts.size() * sizeof(Link);
 }
 
@@ -265,15 +270,16 @@ const Network::ActiveRule* Network::ruleFor(NodeId from, NodeId to, std::string_
 }
 
 // The order of the draws is part of every simulated run: rule, loss, duplicate, order, latency.
-DeliveryOutcome Network::send(NodeId from, NodeId to, std::string_view type, Instant now, std::size_t bytes,
-                   Duration handOver)
+DeliveryOutcome Network::send(NodeId from, NodeId to, std::string_view type, Instant now,
+                              std::size_t bytes, Duration handOver)
 {
     auto& [dice, lastArrival, queueEnd, queuedAt, closedUntil] = trafficOn(from, to);
     const auto* active = ruleFor(from, to, type, dice);
     const auto does = [active](RuleAction action) {
         return active != nullptr && active->rule.action == action;
     };
-    DeliveryOutcome outcome{{}, now, does(RuleAction::Hold) ? active->id : 0, does(RuleAction::Duplicate)};
+    DeliveryOutcome outcome{
+        {}, now, does(RuleAction::Hold) ? active->id : 0, does(RuleAction::Duplicate)};
     if (from != to) {
         const auto how = model(from, to);
         const bool closed = now < closedUntil;

@@ -91,8 +91,8 @@ public:
 
     /// Decides the fate of a message of that type that is sent now. Its size matters only if the
     /// link isNarrow(). Its sender needs `handOver` to pass the last byte to the link.
-    DeliveryOutcome send(NodeId from, NodeId to, std::string_view type, Instant now, std::size_t bytes = 0,
-              Duration handOver = {});
+    DeliveryOutcome send(NodeId from, NodeId to, std::string_view type, Instant now,
+                         std::size_t bytes = 0, Duration handOver = {});
 
     /// When the last byte that was sent on a narrow link leaves.
     [[nodiscard]] Instant queueEndOf(NodeId from, NodeId to);

@@ -43,7 +43,7 @@ Result<scenario::parser::PlanPtr> planWithAText(const scenario::parser::PlanPtr&
 
 /// What the student did, for the teacher's lesson. Numbers of events count only in the same run.
 Result<LessonVariation> variationFor(const scenario::parser::Scenario& lesson,
-                               const StudentBranch& branch, const Progress& work)
+                                     const StudentBranch& branch, const Progress& work)
 {
     auto variation = branch.variation;
     std::vector<std::string> choices;
@@ -64,7 +64,8 @@ Result<LessonVariation> variationFor(const scenario::parser::Scenario& lesson,
     return variation;
 }
 
-Result<TaskGrade> gradeAttempt(LessonDriver& driver, std::size_t task, const LessonVariation& variation)
+Result<TaskGrade> gradeAttempt(LessonDriver& driver, std::size_t task,
+                               const LessonVariation& variation)
 {
     const auto status = driver.replayAttempt(task, variation);
     if (!status) {
@@ -209,7 +210,7 @@ Result<Grades> grade(const scenario::parser::PlanPtr& lesson, std::string_view s
 }
 
 std::string restartedSession(const scenario::parser::Plan& lesson, std::string_view session,
-                       const Grades& grades, bool keepsCurrent)
+                             const Grades& grades, bool keepsCurrent)
 {
     session::SessionMetadata marks;
     auto given = grades.answers.begin();

@@ -16,7 +16,14 @@ namespace lightcone::lessons {
 struct TaskGrade
 {
     /// From the worst to the best. A session gets the best of its branches.
-    enum class Outcome : std::uint8_t { NotTried, AfterTry, OtherRun, NotSolved, SolutionShown, Solved };
+    enum class Outcome : std::uint8_t {
+        NotTried,
+        AfterTry,
+        OtherRun,
+        NotSolved,
+        SolutionShown,
+        Solved
+    };
     Outcome outcome = Outcome::NotTried;
     std::string branch{}; ///< its name may be empty
     TaskStatus status{}; ///< in the teacher's run
@@ -52,6 +59,6 @@ Result<Grades> grade(const scenario::parser::PlanPtr& lesson, std::string_view s
 /// the answers, and the branches that decide a grade. keepsCurrent: the current branch stays too,
 /// as the last but one.
 std::string restartedSession(const scenario::parser::Plan& lesson, std::string_view session,
-                       const Grades&, bool keepsCurrent = false);
+                             const Grades&, bool keepsCurrent = false);
 
 } // namespace lightcone::lessons

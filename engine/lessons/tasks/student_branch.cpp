@@ -209,7 +209,8 @@ choicesIn(const scenario::parser::ClusterLine& cluster, const scenario::parser::
         const auto& value = each.second.second;
         const auto offersIt = [&](const scenario::parser::LessonControl& control) {
             return control.setting == key
-                && std::ranges::count(control.choices, value, &scenario::parser::ControlChoice::value)
+                && std::ranges::count(control.choices, value,
+                                      &scenario::parser::ControlChoice::value)
                 != 0;
         };
         if (value == each.second.first || key == node::releaseParameter
@@ -250,7 +251,8 @@ std::optional<StudentBranch> studentBranchOf(const session::RestoredBranch& bran
     StudentBranch read{branch.saved.name, {std::move(choices)}};
     read.isOtherRun = !count && !isCutShort && std::ranges::any_of(own, isAnAct);
     if (!isChoice
-        || variationIn(lesson.scenario, {}, *branch.simulation->trace(), {}, {}).continuesTryOrSolution) {
+        || variationIn(lesson.scenario, {}, *branch.simulation->trace(), {}, {})
+               .continuesTryOrSolution) {
         read.solutionsShown =
             solutionsIn(added, isChoice, lesson.scenario.exercises, plan.scenario.exercises);
         const auto plays = [&](const scenario::parser::TrySuggestion& each) {

@@ -16,7 +16,8 @@ namespace lightcone::lessons {
 namespace {
 
 Result<std::vector<TaskCondition>>
-boundConditions(const std::vector<scenario::parser::ConditionSpec>& all, const trace::TracePtr& trace)
+boundConditions(const std::vector<scenario::parser::ConditionSpec>& all,
+                const trace::TracePtr& trace)
 {
     std::vector<TaskCondition> conditions;
     for (const auto& each : all) {
@@ -192,7 +193,8 @@ private:
             asksStates = asksStates || condition.needsStates();
             if (condition.needsHistory()) {
                 history = history ? history : session::linearizabilityOf(m_trace, last).verdict;
-                condition.setNonLinearizableReply(history->isViolated() ? history->event : EventId{});
+                condition.setNonLinearizableReply(history->isViolated() ? history->event
+                                                                        : EventId{});
             }
         };
         std::ranges::for_each(m_forbidden, prepare);
@@ -359,7 +361,7 @@ TaskChecker& TaskChecker::operator=(TaskChecker&&) noexcept = default;
 TaskChecker::~TaskChecker() = default;
 
 Result<TaskChecker> TaskChecker::create(const scenario::parser::Task& task, trace::TracePtr trace,
-                                EventId after, bool changedSettings)
+                                        EventId after, bool changedSettings)
 {
     auto watch = std::make_unique<Impl>(std::move(trace), after, changedSettings);
     if (const auto bound = watch->bind(task); !bound) {
@@ -369,7 +371,7 @@ Result<TaskChecker> TaskChecker::create(const scenario::parser::Task& task, trac
 }
 
 EventId TaskChecker::advance(const trace::StateSource& states, EventId last, const Progress& work,
-                           Instant now)
+                             Instant now)
 {
     m_impl->advance(states, last, work, now);
     return status().state == TaskStatus::State::Solved ? status().event : EventId{};

@@ -19,7 +19,7 @@ public:
     /// line than the lesson, which counts as the act `set`. The error has the line of the task's
     /// part that cannot be read.
     static Result<TaskChecker> create(const scenario::parser::Task&, trace::TracePtr, EventId after,
-                                bool changedSettings = false);
+                                      bool changedSettings = false);
 
     TaskChecker(TaskChecker&&) noexcept;
     TaskChecker& operator=(TaskChecker&&) noexcept;

@@ -10,7 +10,7 @@
 namespace lightcone::lessons {
 
 Result<TaskCondition> TaskCondition::create(const scenario::parser::ConditionSpec& written,
-                                        const trace::TracePtr& trace)
+                                            const trace::TracePtr& trace)
 {
     TaskCondition bound;
     bound.m_parsed = written;
@@ -53,7 +53,7 @@ bool TaskCondition::holdsIn(const trace::ClusterState& state,
         return state.flights.empty();
     }
     return m_kind == Kind::Connected ? isConnected(state)
-                                 : m_query && !m_filter && m_query->holds(cluster);
+                                     : m_query && !m_filter && m_query->holds(cluster);
 }
 
 Result<void> TaskCondition::bind()
@@ -79,13 +79,14 @@ Result<void> TaskCondition::bind()
     constexpr std::string_view confirmation = "confirmation of ";
     constexpr std::string_view arrival = "arrival of ";
     m_kind = text.starts_with(confirmation) ? Kind::Confirmed
-        : text.starts_with(arrival)       ? Kind::Arrived
-                                          : Kind::Query;
+        : text.starts_with(arrival)         ? Kind::Arrived
+                                            : Kind::Query;
     const auto asked = text.substr(m_kind == Kind::Confirmed     ? confirmation.size()
                                        : m_kind == Kind::Arrived ? arrival.size()
-                                                             : 0);
+                                                                 : 0);
     auto query = analysis::query::Query::parse(
-        asked, analysis::query::QueryContext::forRun(m_trace->about(), analysis::query::Scope::Both));
+        asked,
+        analysis::query::QueryContext::forRun(m_trace->about(), analysis::query::Scope::Both));
     if (!query) {
         return query.error();
     }

@@ -16,7 +16,8 @@ class TaskCondition
 {
 public:
     /// The error has the condition's line.
-    static Result<TaskCondition> create(const scenario::parser::ConditionSpec&, const trace::TracePtr&);
+    static Result<TaskCondition> create(const scenario::parser::ConditionSpec&,
+                                        const trace::TracePtr&);
 
     [[nodiscard]] const scenario::parser::ConditionSpec& parsed() const { return m_parsed; }
     [[nodiscard]] bool needsEvents() const { return m_filter.has_value(); }
@@ -33,7 +34,8 @@ public:
                                const analysis::query::ClusterView&);
 
     /// False for a condition that is not about states alone.
-    [[nodiscard]] bool holdsIn(const trace::ClusterState&, const analysis::query::ClusterView&) const;
+    [[nodiscard]] bool holdsIn(const trace::ClusterState&,
+                               const analysis::query::ClusterView&) const;
 
 private:
     enum class Kind : std::uint8_t {
@@ -49,7 +51,8 @@ private:
     Result<void> bind();
     Result<void> bindInvariant(std::string name);
     Result<void> bindNodes(const std::vector<std::string>& names);
-    [[nodiscard]] bool isConfirmation(const trace::Event&, const analysis::query::ClusterView&) const;
+    [[nodiscard]] bool isConfirmation(const trace::Event&,
+                                      const analysis::query::ClusterView&) const;
     void trackMessages(EventId last, const analysis::query::ClusterView&);
     [[nodiscard]] bool isConnected(const trace::ClusterState&) const;
 

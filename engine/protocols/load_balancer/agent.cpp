@@ -47,8 +47,8 @@ void Agent::handleRequest(const Moment& moment, RequestId id, const Fetch& fetch
     }
     const bool underWay = std::any_of(m_open.begin(), m_open.end(),
                                       [&](const auto& each) { return each.second.request == id; });
-    if (underWay || repeatResponse(id, out) || redirectToHomeAgent(id, out) || redirectIfFailing(id, out)
-        || shedIfOverloaded(id, out)) {
+    if (underWay || repeatResponse(id, out) || redirectToHomeAgent(id, out)
+        || redirectIfFailing(id, out) || shedIfOverloaded(id, out)) {
         return; // A retry of a running request waits for the same answer.
     }
     const auto serial = ++m_serial;
@@ -281,7 +281,7 @@ void Agent::onMessage(const Moment& moment, NodeId from, const Relay& relay, Out
 }
 
 void Agent::onAttemptFailed(const Moment& moment, std::uint64_t serial, std::string_view why,
-                          Out& out)
+                            Out& out)
 {
     auto& open = m_open.at(serial);
     ++open.failures;

@@ -141,7 +141,7 @@ void Backend::updateRole(Instant now)
         m_waiting.size() >= parameters().queueLimit && m_running.size() >= parameters().concurrency;
     m_role = isFull                   ? Role::Full
         : m_slow > 1 || m_failing > 0 ? Role::Degraded
-        : coldStartFactor(now) > 1           ? Role::Warming
+        : coldStartFactor(now) > 1    ? Role::Warming
                                       : Role::Backend;
 }
 

@@ -63,8 +63,7 @@ void Balancer::onMessage(const Moment& moment, NodeId from, const Ask& ask, Out&
 {
     const bool known = std::any_of(m_forwarded.begin(), m_forwarded.end(), [&](const auto& each) {
         const auto& job = each.second;
-        return job.request == ask.request && job.attempt == ask.attempt
-            && job.agent == from;
+        return job.request == ask.request && job.attempt == ask.attempt && job.agent == from;
     });
     if (known) {
         out.ignoresBecause("it has this request already");
@@ -127,7 +126,7 @@ void Balancer::onUpstreamTimeout(const Moment& moment, Ticket ticket, Out& out)
 }
 
 void Balancer::finishAttempt(const Moment& moment, LoadBalancer::Jobs::const_iterator place,
-                      Outcome outcome, Out& out)
+                             Outcome outcome, Out& out)
 {
     const auto [ticket, job] = *place;
     m_forwarded.erase(place);
@@ -168,8 +167,7 @@ void Balancer::onMessage(const Moment& moment, NodeId from, const Cancel& cancel
 {
     const auto place = std::find_if(m_forwarded.begin(), m_forwarded.end(), [&](const auto& each) {
         const auto& job = each.second;
-        return job.agent == from && job.request == cancel.request
-            && job.attempt == cancel.attempt;
+        return job.agent == from && job.request == cancel.request && job.attempt == cancel.attempt;
     });
     if (place == m_forwarded.end()) {
         out.ignoresBecause("the attempt is over already");

@@ -99,7 +99,7 @@ NodeId chooseSmoothWeighted(std::span<const Candidate> candidates, Turn& turn, C
 }
 
 std::uint64_t loadBoundOf(const Candidate& candidate, std::span<const Candidate> candidates,
-                      double boundFactor)
+                          double boundFactor)
 {
     std::uint64_t open = 1;
     for (const auto& each : candidates) {
@@ -111,7 +111,8 @@ std::uint64_t loadBoundOf(const Candidate& candidate, std::span<const Candidate>
 }
 
 NodeId choose(Algorithm algorithm, std::span<const Candidate> candidates, std::string_view key,
-              Turn& turn, const HashingTables& tables, double boundFactor, Dice& dice, node::Marker* out)
+              Turn& turn, const HashingTables& tables, double boundFactor, Dice& dice,
+              node::Marker* out)
 {
     check(!candidates.empty(), "a backend to choose");
     const auto applies = [&](std::string_view rule, NodeId chosen) {

@@ -29,8 +29,8 @@ struct HashingTables
 };
 
 /// Chooses one of the candidates; there must be at least one.
-NodeId choose(Algorithm, std::span<const Candidate>, std::string_view key, Turn&, const HashingTables&,
-              double boundFactor, Dice&, node::Marker* = nullptr);
+NodeId choose(Algorithm, std::span<const Candidate>, std::string_view key, Turn&,
+              const HashingTables&, double boundFactor, Dice&, node::Marker* = nullptr);
 
 /// What a backend's credit is counted in.
 enum class CreditUnit : std::uint8_t {

@@ -64,7 +64,8 @@ void Configurator::applyNextWeight(const Moment& moment, Out& out)
 
 void Configurator::handleRequest(const Moment& moment, RequestId id, const Drain& drain, Out& out)
 {
-    if (!OperatorHandler(m_node).admitChange(Tier::Balancers, id, out) || !isBackend(drain.backend, id, out)) {
+    if (!OperatorHandler(m_node).admitChange(Tier::Balancers, id, out)
+        || !isBackend(drain.backend, id, out)) {
         return;
     }
     out.applies("drains", drain.backend);
@@ -76,7 +77,8 @@ void Configurator::handleRequest(const Moment& moment, RequestId id, const Drain
     OperatorHandler(m_node).confirmChange(id, out);
 }
 
-void Configurator::handleRequest(const Moment& moment, RequestId id, const Undrain& undrain, Out& out)
+void Configurator::handleRequest(const Moment& moment, RequestId id, const Undrain& undrain,
+                                 Out& out)
 {
     if (!OperatorHandler(m_node).admitChange(Tier::Balancers, id, out)
         || !isBackend(undrain.backend, id, out)) {

@@ -39,7 +39,7 @@ TierRoute routeOf(const Message& message)
 
 template <class View, class T>
 concept HandlesMessage = requires(View role, const node::Moment& moment, const T& message,
-                           LoadBalancer::Out& out)
+                                  LoadBalancer::Out& out)
 {
     role.onMessage(moment, NodeId{}, message, out);
 };

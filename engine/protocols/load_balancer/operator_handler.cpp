@@ -18,7 +18,7 @@ bool OperatorHandler::admitChange(Tier requested, RequestId id, Out& out) const
     out.applies("refusesChange");
     out.refuse(id,
                requested == Tier::Balancers ? "expected a balancer to be asked, as in 'to lb1'"
-                                         : "expected a backend to be asked, as in 'to b1'");
+                                            : "expected a backend to be asked, as in 'to b1'");
     return false;
 }
 

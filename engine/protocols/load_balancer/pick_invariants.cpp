@@ -346,7 +346,8 @@ public:
     Verdict observe(const node::Observation& observation)
     {
         const Step step(observation);
-        const auto after = step.isInTier(Tier::Balancers) ? step.machine().parameters().ejectAfter : 0;
+        const auto after =
+            step.isInTier(Tier::Balancers) ? step.machine().parameters().ejectAfter : 0;
         if (after == 0) {
             return std::nullopt;
         }
@@ -439,7 +440,8 @@ private:
         }
     }
 
-    static Verdict checkEjections(const Step& step, BackendFailures& failures, const Relay& relay, std::uint32_t after)
+    static Verdict checkEjections(const Step& step, BackendFailures& failures, const Relay& relay,
+                                  std::uint32_t after)
     {
         const bool isBusy = relay.outcome == Outcome::Overloaded
             || (relay.outcome == Outcome::TimedOut && step.machine().isOnlyBusy(relay.backend));

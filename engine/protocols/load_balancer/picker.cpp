@@ -121,7 +121,7 @@ std::vector<Candidate> Picker::candidates(const Moment& moment, NodeId agent) co
 /// The backends of the agent's own region. If that region is down or nearly full, those of the next
 /// nearest.
 std::vector<Candidate> Picker::filterByRegion(const Moment& moment, NodeId agent,
-                                               Candidates list) const
+                                              Candidates list) const
 {
     Candidates nearestAtAll;
     for (const auto region : m_topology.regionsByDistance(m_topology.regionOf(agent))) {
@@ -173,7 +173,8 @@ void Picker::thinOutSlowStarters(const Moment& moment, Candidates& list) const
     keepIfAny(list, [&](const Candidate& each) {
         const auto& upstream = m_backends.at(each.backend);
         return !upstream.startedSlowlyAt
-            || moment.dice.chance(std::max(minSlowStartShare, m_node.slowStartRamp(upstream, moment.now)));
+            || moment.dice.chance(
+                std::max(minSlowStartShare, m_node.slowStartRamp(upstream, moment.now)));
     });
 }
 

@@ -17,7 +17,7 @@ public:
 private:
     [[nodiscard]] std::vector<Candidate> candidates(const Moment&, NodeId agent) const;
     [[nodiscard]] std::vector<Candidate> filterByRegion(const Moment&, NodeId agent,
-                                                         std::vector<Candidate>) const;
+                                                        std::vector<Candidate>) const;
     void removeAvoided(const Ask&, std::vector<Candidate>&) const;
     void thinOutSlowStarters(const Moment&, std::vector<Candidate>&) const;
     void removeCostly(std::vector<Candidate>&) const;

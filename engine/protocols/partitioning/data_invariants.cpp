@@ -33,8 +33,9 @@ public:
             const auto& key = kv::keyOf(*asked->operation);
             const auto& history = m_history.history(key);
             if (claim && !history.allows(*claim, asked->begun)) {
-                verdict = fmt::format("{} answers that {} holds {}, but {} was acknowledged",
-                                      step.name(), key, claim->text(), history.valueBefore(asked->begun));
+                verdict =
+                    fmt::format("{} answers that {} holds {}, but {} was acknowledged", step.name(),
+                                key, claim->text(), history.valueBefore(asked->begun));
             }
         });
         return verdict;
@@ -74,7 +75,8 @@ public:
     [[nodiscard]] auto remembered() const { return std::tie(m_history); }
 
 private:
-    Verdict checkScan(const Step& step, const ClientHistory::Invocation& asked, const Found& found) const
+    Verdict checkScan(const Step& step, const ClientHistory::Invocation& asked,
+                      const Found& found) const
     {
         const auto cell =
             std::ranges::adjacent_find(found.cells, std::greater_equal<>(), &Cell::key);
@@ -90,7 +92,8 @@ private:
             if (!history.allows(claim, asked.begun)) {
                 return fmt::format("{}'s scan says that {} holds {}, but {} was acknowledged "
                                    "before it began",
-                                   step.name(), key, claim.text(), history.valueBefore(asked.begun));
+                                   step.name(), key, claim.text(),
+                                   history.valueBefore(asked.begun));
             }
         }
         return std::nullopt;
@@ -125,8 +128,8 @@ public:
         });
         step.forEachWritten<Execute>([&](const Execute& write) {
             const Execution now{step.node(), write.shard,
-                               step.machine().holdings().shards.at(write.shard).epoch,
-                               kv::keyOf(write.operation)};
+                                step.machine().holdings().shards.at(write.shard).epoch,
+                                kv::keyOf(write.operation)};
             const auto [known, isNew] = m_executed.emplace(write.request, now);
             if (!isNew && !verdict) {
                 const auto& before = known->second;

@@ -21,7 +21,8 @@ KeyHistory::Value valueAfter(const kv::Operation& operation)
 
 } // namespace
 
-std::optional<ObservedValue> observedValueOf(const kv::Operation& operation, const kv::Result& result)
+std::optional<ObservedValue> observedValueOf(const kv::Operation& operation,
+                                             const kv::Result& result)
 {
     switch (result.outcome) {
     case kv::Outcome::Found:
@@ -33,8 +34,9 @@ std::optional<ObservedValue> observedValueOf(const kv::Operation& operation, con
         if (const auto* swap = std::get_if<kv::Cas>(&operation)) {
             return ObservedValue{false, swap->expected};
         }
-        return std::holds_alternative<kv::Delete>(operation) ? std::optional(ObservedValue{true, {}})
-                                                             : std::nullopt;
+        return std::holds_alternative<kv::Delete>(operation)
+            ? std::optional(ObservedValue{true, {}})
+            : std::nullopt;
     default:
         return std::nullopt;
     }
@@ -43,7 +45,8 @@ std::optional<ObservedValue> observedValueOf(const kv::Operation& operation, con
 ObservedValue observedValueOf(const Found& found, const std::string& key)
 {
     const auto cell = std::ranges::lower_bound(found.cells, key, {}, &Cell::key);
-    return cell != found.cells.end() && cell->key == key ? ObservedValue{false, cell->value} : ObservedValue{};
+    return cell != found.cells.end() && cell->key == key ? ObservedValue{false, cell->value}
+                                                         : ObservedValue{};
 }
 
 void KeyHistory::write(RequestId request, Value value, Tick begun)
@@ -162,7 +165,7 @@ const ClientHistory::Invocation* ClientHistory::find(RequestId id) const
 {
     const auto found = m_invocations.find(id.client);
     return found != m_invocations.end() && found->second.sequence == id.sequence ? &found->second
-                                                                           : nullptr;
+                                                                                 : nullptr;
 }
 
 const KeyHistory& ClientHistory::history(const std::string& key) const

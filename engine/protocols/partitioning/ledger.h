@@ -34,7 +34,8 @@ void addInvariant(std::vector<std::unique_ptr<node::Invariant>>& list, std::stri
 {
     node::InvariantCard card{std::move(name), std::move(text), std::move(source)};
     using OncePerStep = node::EachStepOnce<Checker>;
-    list.push_back(std::make_unique<node::HostedInvariant<OncePerStep>>(std::move(card), OncePerStep()));
+    list.push_back(
+        std::make_unique<node::HostedInvariant<OncePerStep>>(std::move(card), OncePerStep()));
 }
 
 } // namespace lightcone::protocols::partitioning

@@ -325,7 +325,9 @@ void MapService::reassignLostShards(NodeId lost, Out& out)
         if (place.owner == lost && m_directory.changeOf(place.shard) == nullptr) {
             const auto wish = m_directory.wishes.find(place.shard);
             grantShard(place, lost,
-                  wish != m_directory.wishes.end() ? wish->second : planner().fallbackOwnerOf(place), out);
+                       wish != m_directory.wishes.end() ? wish->second
+                                                        : planner().fallbackOwnerOf(place),
+                       out);
         }
     }
 }
@@ -402,7 +404,8 @@ void MapService::retargetMoves(Out& out)
         if (!planner().isSilent(target) || isActive(m_directory.stores, place.owner)) {
             continue;
         }
-        if (const auto refuge = planner().fallbackOwnerOf(place); refuge && !planner().isSilent(refuge)) {
+        if (const auto refuge = planner().fallbackOwnerOf(place);
+            refuge && !planner().isSilent(refuge)) {
             out.note("{} does not report: shard {} goes to {} instead", nameOf(target), place.shard,
                      nameOf(refuge));
             out.applies("avoidsSilent", place.shard, target, refuge);

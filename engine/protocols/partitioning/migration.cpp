@@ -112,7 +112,8 @@ void Migration::nextPiece(ShardId id, Out& out)
             going.phase = Phase::CatchingUp;
         }
     }
-    const bool closes = going.dirty.size() <= parameters().chunk || going.rounds >= maxCatchUpRounds;
+    const bool closes =
+        going.dirty.size() <= parameters().chunk || going.rounds >= maxCatchUpRounds;
     if (going.phase == Phase::CatchingUp && closes) {
         going.cells = takeCells(going.dirty, entries, going.dirty.size());
         if (!hasBug(Mistake::OldOwnerServes)

@@ -112,7 +112,8 @@ void OperatorHandler::handleRequest(const Moment& moment, RequestId id, const Ad
     }
     // A node that was being drained may still serve under its lease.
     m_leases.try_emplace(order.node, moment.now);
-    changeMembership(id, order.node, {m_placement.weights().at(order.node), Membership::Active}, out);
+    changeMembership(id, order.node, {m_placement.weights().at(order.node), Membership::Active},
+                     out);
 }
 
 void OperatorHandler::handleRequest(const Moment&, RequestId id, const Drain& order, Out& out)
@@ -197,9 +198,9 @@ void OperatorHandler::handleRequest(const Moment&, RequestId id, const Move& ord
     if (was != order.to && planner().isSilent(was)) {
         MapService(m_node).cancelMerge(order.shard, out);
     }
-    planMoves(id,
-         was == order.to ? std::vector<Wish>{} : std::vector<Wish>{{order.shard, was, order.to}},
-         out);
+    planMoves(
+        id, was == order.to ? std::vector<Wish>{} : std::vector<Wish>{{order.shard, was, order.to}},
+        out);
 }
 
 void OperatorHandler::handleRequest(const Moment&, RequestId id, const Split& order, Out& out)

@@ -14,15 +14,15 @@ namespace lightcone::protocols::partitioning {
 namespace {
 
 template <class T>
-concept IsForOperators = requires(OperatorHandler role, const node::Moment& moment, const T& request,
-                                  Partitioning::Out& out)
+concept IsForOperators = requires(OperatorHandler role, const node::Moment& moment,
+                                  const T& request, Partitioning::Out& out)
 {
     role.handleRequest(moment, RequestId{}, request, out);
 };
 
 template <class View, class T>
 concept HandlesMessage = requires(View role, const node::Moment& moment, const T& message,
-                           Partitioning::Out& out)
+                                  Partitioning::Out& out)
 {
     role.onMessage(moment, NodeId{}, message, out);
 };
@@ -127,11 +127,11 @@ void Partitioning::onRequest(const Moment& moment, RequestId id, const Request& 
                 out.redirect(id, routerId(turn + 1));
             } else if constexpr (std::is_same_v<Held, Scan>) {
                 Router(*this).startQuery(moment, id, Query{held.from, held.to, held.columns},
-                                     m_placement->spansOfRows(held.from, held.to, held.columns),
-                                     out);
+                                         m_placement->spansOfRows(held.from, held.to, held.columns),
+                                         out);
             } else if constexpr (std::is_same_v<Held, Project>) {
                 Router(*this).startQuery(moment, id, Query{held.row, std::nullopt, held.columns},
-                                     m_placement->pointsOfRow(held.row, held.columns), out);
+                                         m_placement->pointsOfRow(held.row, held.columns), out);
             } else {
                 Router(*this).route(moment, id, held, out);
             }

@@ -150,7 +150,8 @@ bool Planner::isSkewLasting() const
         maximum = std::max(maximum, loads[shard.owner]);
         all += shard.weight;
     }
-    return maximum * static_cast<double>(eligibleStores(m_directory.stores).size()) >= maxSkew * all;
+    return maximum * static_cast<double>(eligibleStores(m_directory.stores).size())
+        >= maxSkew * all;
 }
 
 /// A shard's share of the whole: of the ring, or of the keys if points have no measure.
@@ -196,8 +197,8 @@ std::vector<Planner::WeightedShard> Planner::weightedShards(BalanceMode spread) 
 }
 
 /// The heaviest shard of `from` that surely weighs less than the gap; nullptr if there is none.
-Planner::WeightedShard* Planner::bestToMove(std::vector<WeightedShard>& shards, NodeId from, NodeId to,
-                                      double gap)
+Planner::WeightedShard* Planner::bestToMove(std::vector<WeightedShard>& shards, NodeId from,
+                                            NodeId to, double gap)
 {
     double variance = 0;
     for (const auto& shard : shards) {
@@ -217,7 +218,8 @@ Planner::WeightedShard* Planner::bestToMove(std::vector<WeightedShard>& shards, 
 /// asks for it, the heaviest useful shards move from the fullest store to the emptiest or the
 /// joining one. This repeats until no move improves the balance. Silent stores neither give nor
 /// take.
-std::vector<Wish> Planner::balancingMoves(const Stores& stores, BalanceMode spread, NodeId joins) const
+std::vector<Wish> Planner::balancingMoves(const Stores& stores, BalanceMode spread,
+                                          NodeId joins) const
 {
     auto shards = weightedShards(spread);
     std::map<NodeId, double> loads;
@@ -250,7 +252,8 @@ std::vector<Wish> Planner::balancingMoves(const Stores& stores, BalanceMode spre
             send(shard, lightest()->first);
         }
     }
-    for (std::size_t round = 0; spread != BalanceMode::Displaced && round < shards.size(); ++round) {
+    for (std::size_t round = 0; spread != BalanceMode::Displaced && round < shards.size();
+         ++round) {
         const auto heavy =
             std::ranges::max_element(loads, {}, [](const auto& each) { return each.second; });
         const auto light = spread == BalanceMode::ToOne ? loads.find(joins) : lightest();

@@ -47,14 +47,16 @@ public:
     [[nodiscard]] bool isHot(ShardId, std::uint64_t rate) const;
     [[nodiscard]] bool isSkewLasting() const;
     [[nodiscard]] std::vector<Wish> movesForLastingSkew() const;
-    [[nodiscard]] std::vector<Wish> balancingMoves(const Stores& stores, BalanceMode, NodeId joins = {}) const;
+    [[nodiscard]] std::vector<Wish> balancingMoves(const Stores& stores, BalanceMode,
+                                                   NodeId joins = {}) const;
     [[nodiscard]] double keySpaceShareOf(const Place&) const;
     [[nodiscard]] NodeId destinationOf(const Place&) const;
 
 private:
     [[nodiscard]] Stores eligibleStores(const Stores&) const;
     [[nodiscard]] double gainOf(const std::vector<Wish>&) const;
-    static WeightedShard* bestToMove(std::vector<WeightedShard>&, NodeId from, NodeId to, double gap);
+    static WeightedShard* bestToMove(std::vector<WeightedShard>&, NodeId from, NodeId to,
+                                     double gap);
     [[nodiscard]] std::vector<WeightedShard> weightedShards(BalanceMode) const;
     [[nodiscard]] NodeId emptiestStore(const Stores& stores) const;
 

@@ -158,8 +158,9 @@ void Rebalancer::considerMoves(const Moment& moment, Out& out)
     if (!rests || (averages && !planner().isSkewLasting())) {
         return;
     }
-    const auto wishes = averages ? planner().movesForLastingSkew()
-                                 : planner().balancingMoves(m_directory.stores, Planner::BalanceMode::All);
+    const auto wishes = averages
+        ? planner().movesForLastingSkew()
+        : planner().balancingMoves(m_directory.stores, Planner::BalanceMode::All);
     if (!wishes.empty()) {
         m_balancedAt = moment.now;
         out.note("one node is asked {:.1f} times as much as the mean: {} shards move", m_skew,

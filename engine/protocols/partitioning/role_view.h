@@ -20,7 +20,10 @@ public:
 protected:
     [[nodiscard]] NodeId self() const { return m_node.self(); }
     [[nodiscard]] const Parameters& parameters() const { return m_node.parameters(); }
-    [[nodiscard]] bool handlesOverload() const { return node::recoversFromOverload(parameters().release); }
+    [[nodiscard]] bool handlesOverload() const
+    {
+        return node::recoversFromOverload(parameters().release);
+    }
     [[nodiscard]] bool hasBug(Mistake mistake) const { return parameters().mistake == mistake; }
     [[nodiscard]] NodeId mapService() const { return m_node.mapService(); }
     [[nodiscard]] std::string nameOf(NodeId node) const { return m_node.nameOf(node); }

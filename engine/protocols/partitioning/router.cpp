@@ -36,7 +36,8 @@ void Router::start(const Moment& moment, Out& out)
 /// The retries of a few requests overload nothing.
 bool Router::isOverloaded() const
 {
-    return (!m_repeats.to.empty() || m_asks.size() * tryBytes > kv::Feed::little) && handlesOverload();
+    return (!m_repeats.to.empty() || m_asks.size() * tryBytes > kv::Feed::little)
+        && handlesOverload();
 }
 
 void Router::requestMap(const Moment& moment, Out& out)
@@ -195,7 +196,8 @@ void Router::send(const Moment& moment, const Ask& ask, NodeId owner, Message&& 
 void Router::armRetry(const Ask& ask, Out& out) const
 {
     const auto maximum = ask.query ? maxDoublings : isOverloaded() ? maxOverloadDoublings : 0;
-    out.arm(Timer::Again, kv::backedOff(parameters().retry, std::min(ask.tries, maximum)), ask.number);
+    out.arm(Timer::Again, kv::backedOff(parameters().retry, std::min(ask.tries, maximum)),
+            ask.number);
 }
 
 /// An owner that is only slow must not get all its work twice.

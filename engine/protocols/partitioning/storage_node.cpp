@@ -163,8 +163,8 @@ void StorageNode::serveHeldRequests(const Moment& moment, ShardId id, Out& out)
 }
 
 /// Appends the wanted cells of a span and adds up their bytes. Stops above mostScanBytes.
-void StorageNode::collectCells(const Shard& shard, const Span& span, const Gather& requested, Cells& cells,
-                          std::size_t& bytes) const
+void StorageNode::collectCells(const Shard& shard, const Span& span, const Gather& requested,
+                               Cells& cells, std::size_t& bytes) const
 {
     const auto to = requested.to ? *requested.to : requested.from + '\0';
     const auto bound = keyBoundOf(to);
@@ -239,7 +239,7 @@ std::optional<Place> StorageNode::knownLocationOf(std::string_view point) const
 }
 
 void StorageNode::sendMoved(const Moment& moment, NodeId router, RequestId request,
-                           const Spans& spans, Out& out)
+                            const Spans& spans, Out& out)
 {
     Moved moved{request, {}};
     for (const auto& span : spans) {

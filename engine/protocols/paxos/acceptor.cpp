@@ -45,8 +45,8 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Prepare& message,
         countLargeBallot(bytes);
         resetElectionTimer(moment, out);
     }
-    if (!kv::admitRepeat(m_backoffs, from, moment.now, backedOffTimeout(parameters().electionTimeoutLow),
-                         bytes)) {
+    if (!kv::admitRepeat(m_backoffs, from, moment.now,
+                         backedOffTimeout(parameters().electionTimeoutLow), bytes)) {
         out.ignoresBecause("its answer is on the way");
         return;
     }

@@ -315,7 +315,7 @@ void Paxos::resetElectionTimer(const Moment& moment, Out& out)
     if (!isSingleDecree() && m_topology->isProposer(self()) && m_role != Role::Leader) {
         out.arm(Timer::Election,
                 backedOffTimeout(moment.dice.between(parameters().electionTimeoutLow,
-                                              parameters().electionTimeoutHigh)));
+                                                     parameters().electionTimeoutHigh)));
     }
 }
 

@@ -55,7 +55,8 @@ void Paxos::countAccepted(const Moment& moment, NodeId acceptor, const Accepted&
         if (isSingleDecree() && m_role == Role::Proposing && message.ballot == m_ballot) {
             m_votes = tally.acceptors;
         }
-        if (!m_topology->quorums.isPhase2Quorum(tally.acceptors) || (!here && tally.value.isGap())) {
+        if (!m_topology->quorums.isPhase2Quorum(tally.acceptors)
+            || (!here && tally.value.isGap())) {
             if (acceptor != self()) {
                 out.applies("countsAcceptance", slot, tally.acceptors.size(), acceptor);
             }
@@ -311,7 +312,8 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Chosen& message, 
         return;
     }
     const auto before = m_chosenIndex;
-    learnChosen(moment, message.first, message.entries, message.first + message.entries.size() - 1, out);
+    learnChosen(moment, message.first, message.entries, message.first + message.entries.size() - 1,
+                out);
     if (m_chosenIndex == before) {
         out.ignoresBecause("it knows the chosen value already");
         return;

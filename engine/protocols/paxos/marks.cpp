@@ -79,7 +79,7 @@ void Paxos::markPhase1(std::string_view what, Out& out) const
 {
     if (out.isMarking()) {
         const auto lack = shortfallOf(*m_topology, m_topology->quorums.phase1Size(),
-                                 [&](NodeId acceptor) { return acceptor == self(); });
+                                      [&](NodeId acceptor) { return acceptor == self(); });
         out.waits(subjectOfBallot(), what, lack.peers, lack.needed, subjects::answer);
     }
 }
@@ -87,7 +87,7 @@ void Paxos::markPhase1(std::string_view what, Out& out) const
 void Paxos::markPhase2(Slot first, Slot last, Out& out) const
 {
     const auto lack = shortfallOf(*m_topology, m_topology->quorums.phase2Size(),
-                             [&](NodeId acceptor) { return acceptor == self(); });
+                                  [&](NodeId acceptor) { return acceptor == self(); });
     for (auto slot = first; slot <= last; ++slot) {
         out.waits(subjectOf(slot), "accept", lack.peers, lack.needed, subjects::answer);
     }
@@ -114,7 +114,7 @@ void Paxos::markSilence(const NodeSet& heard, Out& out) const
 {
     if (out.isMarking()) {
         const auto lack = shortfallOf(*m_topology, m_topology->quorums.phase2Size(),
-                                 [&](NodeId acceptor) { return heard.contains(acceptor); });
+                                      [&](NodeId acceptor) { return heard.contains(acceptor); });
         out.misses(subjects::leader, "quorum", lack.peers, lack.needed,
                    parameters().electionTimeoutHigh);
     }

@@ -46,7 +46,8 @@ Slot Paxos::admitResends(const Moment& moment, NodeId acceptor, Slot upTo)
 {
     std::uint64_t bytes = 0;
     for (const auto& [slot, tally] : m_tallies) {
-        bytes += slot < upTo && isAwaitingAccepted(acceptor, slot, tally) ? bytesIn(*entryAt(slot)) : 0;
+        bytes +=
+            slot < upTo && isAwaitingAccepted(acceptor, slot, tally) ? bytesIn(*entryAt(slot)) : 0;
     }
     if (bytes <= kv::Feed::little || !handlesOverload()) {
         m_overdue.erase(acceptor);

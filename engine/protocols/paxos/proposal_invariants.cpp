@@ -264,7 +264,8 @@ private:
         }
     }
 
-    static Verdict checkProposal(const Step& step, ProposerRecord& proposer, Slot slot, const Entry& issued)
+    static Verdict checkProposal(const Step& step, ProposerRecord& proposer, Slot slot,
+                                 const Entry& issued)
     {
         const Entry* highest = nullptr;
         NodeId holder{};
@@ -277,7 +278,8 @@ private:
             const auto* entry =
                 own ? LogRef{proposer.log, proposer.logStart}.at(slot) : machine->entryAt(slot);
             const bool unclear = !own
-                && (machine->isChosen(slot) || (entry != nullptr && entry->ballot >= issued.ballot));
+                && (machine->isChosen(slot)
+                    || (entry != nullptr && entry->ballot >= issued.ballot));
             if (unclear) {
                 return std::nullopt; // It has moved on since it promised.
             }

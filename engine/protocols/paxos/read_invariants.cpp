@@ -40,7 +40,8 @@ public:
         }
         noteExecuted(step, place.applied);
         place.applied = machine.lastApplied();
-        step.forEachAnswer([&](RequestId request, node::Answer, const Reply*) { recordRequest(request); });
+        step.forEachAnswer(
+            [&](RequestId request, node::Answer, const Reply*) { recordRequest(request); });
         Verdict verdict;
         step.forEachReply<kv::Result>([&](RequestId request, const kv::Result& result) {
             const auto command = m_newest.find(request.client);
@@ -57,7 +58,10 @@ public:
         return verdict;
     }
 
-    [[nodiscard]] auto remembered() const { return std::tie(m_replicas, m_asks, m_newest, m_reported); }
+    [[nodiscard]] auto remembered() const
+    {
+        return std::tie(m_replicas, m_asks, m_newest, m_reported);
+    }
 
 private:
     /// An answer that a client received: from that slot on the key had this value, or a newer one.

@@ -216,7 +216,8 @@ public:
         position.leads = paxos.role() == Role::Leader;
         position.epoch = paxos.ballot();
         position.last = position.leads ? paxos.nextSlot() - 1 : paxos.lastSlot();
-        position.members.assign(paxos.topology().acceptors.begin(), paxos.topology().acceptors.end());
+        position.members.assign(paxos.topology().acceptors.begin(),
+                                paxos.topology().acceptors.end());
         const auto* proposal = paxos.entryAt(1);
         if (withDetail && paxos.parameters().mode == Mode::Single && proposal != nullptr) {
             position.detail = describe::toBytes(*proposal);
@@ -303,7 +304,8 @@ public:
                 whole.insert(acceptor);
             }
         }
-        return paxos.topology().quorums.isPhase1Quorum(whole) && paxos.topology().quorums.isPhase2Quorum(whole);
+        return paxos.topology().quorums.isPhase1Quorum(whole)
+            && paxos.topology().quorums.isPhase2Quorum(whole);
     }
 
     /// §2.2, P2b: each later proposal has the value that was chosen.

@@ -53,7 +53,7 @@ void perform(Durable& disk, const AdoptSnapshot& write)
     disk.snapshot = std::make_shared<const Snapshot>(
         Snapshot{write.lastIndex, write.lastTerm, write.configuration, std::move(*store)});
     discardForSnapshot({disk.log, disk.logStart, disk.discardedTerm}, write.lastIndex,
-                     write.lastTerm);
+                       write.lastTerm);
 }
 
 } // namespace

@@ -263,9 +263,10 @@ private:
             m_known.resize(index - m_start + 1);
         }
         auto& known = m_known[index - m_start];
-        const auto found = std::find_if(known.begin(), known.end(), [&](const FirstSeenEntry& each) {
-            return each.entry[0].term == entry.term;
-        });
+        const auto found =
+            std::find_if(known.begin(), known.end(), [&](const FirstSeenEntry& each) {
+                return each.entry[0].term == entry.term;
+            });
         if (found == known.end()) {
             known.push_back({before, entries.slice(at, 1), who});
             return std::nullopt;
@@ -322,7 +323,8 @@ public:
         if (!verdict && leads && m_led[step.place()] != machine.term()) {
             m_led[step.place()] = machine.term();
             m_newest = std::max(m_newest, machine.term());
-            verdict = findMissingEntry(step.node(), machine, m_committedLog.first(), m_committedLog.last());
+            verdict = findMissingEntry(step.node(), machine, m_committedLog.first(),
+                                       m_committedLog.last());
         }
         m_committedLog.trim(step.nodes());
         while (m_inTerm.size() > m_committedLog.last() + 1 - m_committedLog.first()) {
@@ -332,7 +334,10 @@ public:
     }
 
     void afterGap() { m_led = {}; }
-    [[nodiscard]] auto remembered() const { return std::tie(m_committedLog, m_inTerm, m_led, m_newest); }
+    [[nodiscard]] auto remembered() const
+    {
+        return std::tie(m_committedLog, m_inTerm, m_led, m_newest);
+    }
 
 private:
     Verdict noteCommitted(const Step& step)
@@ -361,7 +366,8 @@ private:
             }
             const auto& leader = node::machineOf<Raft>(*other.node);
             if (other.up && leader.role() == Role::Leader && leader.term() > machine.term()) {
-                if (auto verdict = findMissingEntry(other.id, leader, known + 1, m_committedLog.last())) {
+                if (auto verdict =
+                        findMissingEntry(other.id, leader, known + 1, m_committedLog.last())) {
                     return verdict;
                 }
             }
@@ -369,7 +375,8 @@ private:
         return std::nullopt;
     }
 
-    [[nodiscard]] Verdict findMissingEntry(NodeId who, const Raft& leader, Index from, Index to) const
+    [[nodiscard]] Verdict findMissingEntry(NodeId who, const Raft& leader, Index from,
+                                           Index to) const
     {
         for (auto index = std::max({from, leader.logStart(), m_committedLog.first()}); index <= to;
              ++index) {
@@ -564,7 +571,8 @@ private:
                });
     }
 
-    static void remember(NodeReads& nodeReads, const std::vector<PendingRead>& reads, Index committed)
+    static void remember(NodeReads& nodeReads, const std::vector<PendingRead>& reads,
+                         Index committed)
     {
         std::vector<WaitingRead> waiting;
         auto known = nodeReads.reads.begin();

@@ -279,7 +279,8 @@ void Raft::advanceCatchUpRound(const Moment& moment, NodeId node, Index match, O
     } else if (progress.round == maxCatchUpRounds) {
         out.givesUp(m_change->request);
         abortMemberChange(
-            moment, fmt::format("n{} did not catch up in {} rounds", node.value, maxCatchUpRounds), out);
+            moment, fmt::format("n{} did not catch up in {} rounds", node.value, maxCatchUpRounds),
+            out);
     } else {
         progress = CatchUp{progress.round + 1, lastIndex(), moment.now, false};
     }

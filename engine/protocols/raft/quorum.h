@@ -31,13 +31,15 @@ template <class Function>
 std::uint64_t quorumValue(const Configuration& configuration, const Function& reachedBy)
 {
     const auto byNew = majorityValue(configuration.voters, reachedBy);
-    return configuration.joint() ? std::min(byNew, majorityValue(configuration.oldVoters, reachedBy))
-                                 : byNew;
+    return configuration.joint()
+        ? std::min(byNew, majorityValue(configuration.oldVoters, reachedBy))
+        : byNew;
 }
 
 inline bool isMajority(const Configuration& configuration, const NodeSet& nodes)
 {
-    return quorumValue(configuration, [&](NodeId node) { return nodes.contains(node) ? 1U : 0U; }) == 1;
+    return quorumValue(configuration, [&](NodeId node) { return nodes.contains(node) ? 1U : 0U; })
+        == 1;
 }
 
 } // namespace lightcone::protocols::raft

@@ -126,7 +126,8 @@ void Raft::handleRequest(const Moment& moment, RequestId id, const ChangeMembers
     }
 }
 
-void Raft::handleRequest(const Moment& moment, RequestId id, const TransferLeadership& transfer, Out& out)
+void Raft::handleRequest(const Moment& moment, RequestId id, const TransferLeadership& transfer,
+                         Out& out)
 {
     if (requireLeader(moment, id, out)) {
         beginTransfer(moment, id, transfer.to, out);

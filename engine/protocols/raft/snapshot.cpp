@@ -17,7 +17,8 @@ void Raft::considerSnapshot(const Moment& moment, Out& out)
                                                  m_snapshot ? m_snapshot->store.size() : 0);
     // A follower that is receiving a snapshot would have to start again with a new one.
     const bool patient = isSendingSnapshot() && fresh < 4 * threshold;
-    if (fresh >= threshold && !patient && m_lastApplied <= lastIndex() && !postponesCompaction(moment)) {
+    if (fresh >= threshold && !patient && m_lastApplied <= lastIndex()
+        && !postponesCompaction(moment)) {
         takeSnapshot(out);
     }
 }
@@ -161,7 +162,8 @@ bool Raft::storeSnapshotChunk(const Moment& moment, const InstallSnapshot& messa
     return true;
 }
 
-void Raft::installSnapshot(const Moment& moment, const InstallSnapshot& message, kv::Store store, Out& out)
+void Raft::installSnapshot(const Moment& moment, const InstallSnapshot& message, kv::Store store,
+                           Out& out)
 {
     // Figure 5.3: later entries stay only if this log agrees with the snapshot's last one.
     out.applies("installsSnapshot");

@@ -99,9 +99,10 @@ void HintedHandoff::onMessage(const Moment&, NodeId from, const HandedOff& hande
         return;
     }
     auto rest = held->second;
-    rest.erase(std::remove_if(rest.begin(), rest.end(),
-                              [&](const Version& each) { return handed.received.contains(each.dot); }),
-               rest.end());
+    rest.erase(
+        std::remove_if(rest.begin(), rest.end(),
+                       [&](const Version& each) { return handed.received.contains(each.dot); }),
+        rest.end());
     if (rest.size() == held->second.size()) {
         out.ignoresBecause("it has handed that over already");
         return;

@@ -85,9 +85,9 @@ Acknowledgements::StepResponses Acknowledgements::observe(const Step& step)
                 const auto& command = asked->second.command;
                 const auto first = std::ranges::find_if(
                     places, [&](const Token& copy) { return machine.containsToken(copy); });
-                responses.acknowledged.push_back({request, place, step.at(), step.node(), keyOf(command),
-                                     valueAfter(command), outcomeOf(reply) == kv::Outcome::Done,
-                                     *first, places.size() > 1});
+                responses.acknowledged.push_back(
+                    {request, place, step.at(), step.node(), keyOf(command), valueAfter(command),
+                     outcomeOf(reply) == kv::Outcome::Done, *first, places.size() > 1});
                 return;
             }
         }

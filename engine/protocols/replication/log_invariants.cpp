@@ -59,8 +59,8 @@ private:
     Verdict checkEntry(const Step& step, Index index, const Entry& entry)
     {
         const auto before = step.machine().epochAt(index - 1);
-        const auto [place, isNew] =
-            m_known.emplace(std::pair(index, entry.epoch), FirstSeenEntry{entry, before, step.node()});
+        const auto [place, isNew] = m_known.emplace(std::pair(index, entry.epoch),
+                                                    FirstSeenEntry{entry, before, step.node()});
         if (isNew) {
             return std::nullopt;
         }
@@ -191,7 +191,8 @@ private:
         };
         for (auto index = std::max(first, disk->logStart); index <= disk->last(); ++index) {
             const Token place{disk->at(index)->epoch, index};
-            const bool gone = !step.machine().containsToken(place) && !primary->containsToken(place);
+            const bool gone =
+                !step.machine().containsToken(place) && !primary->containsToken(place);
             if (gone && m_acknowledged.contains(place) && !isReported(place)) {
                 return fmt::format("{} throws away write {} of view {}, which was acknowledged, "
                                    "and does not report it",
@@ -200,7 +201,8 @@ private:
         }
         for (const auto& [epoch, range] : lost) {
             for (auto index = range.first; index <= range.last; ++index) {
-                if (primary->view().epoch == m_newest.epoch && primary->containsToken({epoch, index})) {
+                if (primary->view().epoch == m_newest.epoch
+                    && primary->containsToken({epoch, index})) {
                     return fmt::format("{} reports write {} of view {} as lost, which {} has",
                                        nameOf(step.node()), index, epoch, nameOf(m_newest.front()));
                 }

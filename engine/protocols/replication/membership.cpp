@@ -107,9 +107,9 @@ void Membership::heartbeat(const Moment& moment, Out& out)
     const auto requested =
         handsOver() ? std::optional(view()) : StallDetector(m_node).viewAfterStall(moment);
     out.applies("reports", m_epoch, lastIndex());
-    out.send(
-        monitor(),
-        Alive{m_epoch, moment.now, lastIndex(), epochAt(lastIndex()), isServing(moment) && !requested, m_lost});
+    out.send(monitor(),
+             Alive{m_epoch, moment.now, lastIndex(), epochAt(lastIndex()),
+                   isServing(moment) && !requested, m_lost});
     if (requested) {
         out.applies("reportsStall", requested->members.size(), m_members.size());
         out.send(monitor(), Lease{*requested, std::nullopt});

@@ -34,7 +34,10 @@ public:
     [[nodiscard]] std::uint64_t hashAt(const Versions&, std::uint32_t range, std::uint64_t place);
     [[nodiscard]] Versions keysOf(const Versions&, std::uint32_t range, std::uint64_t leaf);
 
-    [[nodiscard]] bool isValidPosition(std::uint64_t place) const { return place > 0 && place >> m_depth < 2; }
+    [[nodiscard]] bool isValidPosition(std::uint64_t place) const
+    {
+        return place > 0 && place >> m_depth < 2;
+    }
     [[nodiscard]] bool isLeaf(std::uint64_t place) const { return place >> m_depth != 0; }
     [[nodiscard]] std::uint64_t leafOf(std::string_view key) const;
 

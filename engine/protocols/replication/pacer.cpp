@@ -78,7 +78,7 @@ void Pacer::recordTimeout(NodeId peer, const Coordination& operation)
 
 /// Only a late answer tells a full link from a peer that is down.
 void Pacer::detectCongestion(const Moment& moment, NodeId from, std::uint64_t operation,
-                       std::uint64_t bytes, Out& out)
+                             std::uint64_t bytes, Out& out)
 {
     const auto overdue = m_overdue.find(from);
     if (overdue == m_overdue.end()) {
@@ -196,8 +196,8 @@ bool Pacer::sendNext(const Moment& moment, NodeId to, PacedPeer& peer, Out& out)
         const auto ask = peer.asks.back();
         peer.asks.pop_back();
         if (isStillNeeded(ask)) {
-            QuorumCoordinator(m_node).sendToReplica(moment, ask.operation, m_operations.at(ask.operation),
-                                              to, ask.owner, out);
+            QuorumCoordinator(m_node).sendToReplica(
+                moment, ask.operation, m_operations.at(ask.operation), to, ask.owner, out);
             return true;
         }
     }

@@ -52,7 +52,8 @@ public:
     void reviewPacing(const Moment&, Out&);
 
 private:
-    void detectCongestion(const Moment&, NodeId from, std::uint64_t operation, std::uint64_t bytes, Out&);
+    void detectCongestion(const Moment&, NodeId from, std::uint64_t operation, std::uint64_t bytes,
+                          Out&);
     void countSent(const Moment&, PacedPeer&, const Message&) const;
     [[nodiscard]] bool sendNext(const Moment&, NodeId to, PacedPeer&, Out&);
     void sendProbe(const Moment&, NodeId to, PacedPeer&, Out&) const;

@@ -55,7 +55,8 @@ void Primary::appendWrite(const Moment& moment, RequestId id, Command command, O
         WaitMarks(m_node).markWait(moment, id, earlier, out);
         return;
     }
-    LogStorage(m_node).append(lastIndex() + 1, Log{Entry{m_epoch, moment.now, id, std::move(command)}},
+    LogStorage(m_node).append(lastIndex() + 1,
+                              Log{Entry{m_epoch, moment.now, id, std::move(command)}},
                               node::Sync::Forced, out);
     out.applies("ordersWrite", lastIndex(), m_epoch);
     m_writes.push_back({id, lastIndex()});
@@ -102,8 +103,9 @@ void Primary::admitCaughtUpNodes(const Moment& moment, Out& out)
             continue;
         }
         const bool async = !isChain() && parameters().acknowledge == Acknowledge::Async;
-        const auto needed = async ? lastIndex() - std::min<Index>(lastIndex(), parameters().maxBatch)
-                                  : std::max(m_commit, m_readyAt);
+        const auto needed = async
+            ? lastIndex() - std::min<Index>(lastIndex(), parameters().maxBatch)
+            : std::max(m_commit, m_readyAt);
         // Where members may lag, so may a new one. Elsewhere commits wait until it has them all.
         const bool isClose = follower.match >= needed
             || (!needsEachMember() && isAlmostCaughtUp(moment, node, follower));

@@ -80,8 +80,8 @@ void QuorumCoordinator::coordinate(const Moment& moment, Coordination operation,
 }
 
 /// Asks all N nodes, and a stand-in for each node that seems to have failed.
-void QuorumCoordinator::beginPhase(const Moment& moment, std::uint64_t number, Coordination& operation,
-                              Out& out)
+void QuorumCoordinator::beginPhase(const Moment& moment, std::uint64_t number,
+                                   Coordination& operation, Out& out)
 {
     operation.asked.clear();
     const bool keepsIt = m_ring.isReplica(self(), m_ring.rangeOf(operation.key));
@@ -116,7 +116,8 @@ void QuorumCoordinator::ask(const Moment& moment, std::uint64_t number, Coordina
 }
 
 void QuorumCoordinator::sendToReplica(const Moment& moment, std::uint64_t number,
-                                const Coordination& operation, NodeId to, NodeId owner, Out& out)
+                                      const Coordination& operation, NodeId to, NodeId owner,
+                                      Out& out)
 {
     if (operation.phase == Phase::Reading) {
         Pacer(m_node).send(moment, to, Fetch{number, operation.key}, out);
@@ -127,7 +128,7 @@ void QuorumCoordinator::sendToReplica(const Moment& moment, std::uint64_t number
 }
 
 void QuorumCoordinator::executeLocally(const Moment& moment, std::uint64_t number, NodeId owner,
-                                     Out& out)
+                                       Out& out)
 {
     const auto& operation = m_operations.find(number)->second;
     if (operation.phase == Phase::Reading) {
@@ -241,7 +242,7 @@ void QuorumCoordinator::onMessage(const Moment& moment, NodeId from, const Fetch
 }
 
 void QuorumCoordinator::onReadResponse(const Moment& moment, std::uint64_t number, NodeId from,
-                                 const Siblings& versions, Out& out)
+                                       const Siblings& versions, Out& out)
 {
     auto& operation = m_operations.find(number)->second;
     if (operation.answered) {
@@ -329,7 +330,8 @@ void QuorumCoordinator::beginWriting(const Moment& moment, std::uint64_t number,
         return;
     }
     if (moment.now - operation.begunAt >= parameters().giveUpAfter) {
-        onOperationTimeout(moment, number, out); // This node was paused, so what it has read is old.
+        onOperationTimeout(moment, number,
+                           out); // This node was paused, so what it has read is old.
         return;
     }
     const bool isRepeat = caller.written.request == operation.request;

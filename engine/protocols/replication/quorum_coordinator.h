@@ -12,8 +12,8 @@ public:
     using RoleView::RoleView;
 
     void onRequest(const Moment&, RequestId, const Request&, Out&);
-    void sendToReplica(const Moment&, std::uint64_t number, const Coordination&, NodeId to, NodeId owner,
-                 Out&);
+    void sendToReplica(const Moment&, std::uint64_t number, const Coordination&, NodeId to,
+                       NodeId owner, Out&);
     void askFallbackNodes(const Moment&, std::uint64_t number, Out&);
     void onOperationTimeout(const Moment&, std::uint64_t number, Out&);
     void onMessage(const Moment&, NodeId from, const Fetched&, Out&);
@@ -27,7 +27,8 @@ private:
     void ask(const Moment&, std::uint64_t number, Coordination&, NodeId node, NodeId owner, Out&);
     void executeLocally(const Moment&, std::uint64_t number, NodeId owner, Out&);
     void endOperation(const Moment&, std::uint64_t number, Out&);
-    void onReadResponse(const Moment&, std::uint64_t number, NodeId from, const Siblings& versions, Out&);
+    void onReadResponse(const Moment&, std::uint64_t number, NodeId from, const Siblings& versions,
+                        Out&);
     void readRepair(const Moment&, const Coordination&, Out&);
     void beginWriting(const Moment&, std::uint64_t number, Coordination&, Out&);
     [[nodiscard]] Version newVersion(const Coordination&, Out&);

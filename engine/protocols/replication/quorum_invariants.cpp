@@ -39,8 +39,9 @@ public:
                 // It may be the client's second attempt, which returns the version of the first
                 // one.
                 const auto& [sequence, at] = m_firsts[request.client];
-                m_unsentAcks.push_back({begun->second.key,
-                                  {*found->written, sequence == request.sequence ? at : 0, m_now}});
+                m_unsentAcks.push_back(
+                    {begun->second.key,
+                     {*found->written, sequence == request.sequence ? at : 0, m_now}});
             } else if (!verdict) {
                 verdict = checkRead(step, request, begun->second, *found);
             }
@@ -117,13 +118,15 @@ private:
         });
     }
 
-    Verdict checkRead(const Step& step, RequestId request, const OperationStart& read, const Found& found)
+    Verdict checkRead(const Step& step, RequestId request, const OperationStart& read,
+                      const Found& found)
     {
         const bool byTime = step.parameters().versions == Versioning::LastWriterWins;
         for (const auto& write : m_writes[read.key]) {
             const bool counts = write.done < read.at;
             if (counts
-                && !(byTime ? isAsNew(read.key, write, found) : found.context.contains(write.dot))) {
+                && !(byTime ? isAsNew(read.key, write, found)
+                            : found.context.contains(write.dot))) {
                 return fmt::format("{} answers c{}'s read of {} without write {} of n{}, which "
                                    "was acknowledged before the read was asked",
                                    nameOf(step.node()), request.client.value - firstClient,
@@ -160,8 +163,8 @@ private:
     PerPlace<OpenOperations> m_coordinators;
     std::map<NodeId, std::pair<std::uint32_t, std::uint64_t>> m_firsts; ///< when a client's newest
                                                                         ///< operation began
-    std::vector<std::pair<std::string, Write>> m_unsentAcks; ///< acknowledged, but the reply may not have
-                                                       ///< left
+    std::vector<std::pair<std::string, Write>> m_unsentAcks; ///< acknowledged, but the reply may
+                                                             ///< not have left
     std::map<std::string, std::vector<Write>> m_writes;
 };
 

@@ -37,7 +37,8 @@ public:
             }
             const auto began = m_began.find(read.client);
             if (began == m_began.end() || began->second.sequence < read.sequence) {
-                verdict = checkRead(step, *answered, isNew ? NewestWrite{} : newestOf(answered->key));
+                verdict =
+                    checkRead(step, *answered, isNew ? NewestWrite{} : newestOf(answered->key));
             } else if (began->second.sequence == read.sequence) {
                 began->second.answered = true;
                 verdict = checkRead(step, *answered, began->second.newest);
@@ -173,7 +174,8 @@ public:
             // Writes that the new primary does not have are lost, so no node can be behind because
             // of them.
             m_epoch = view.epoch;
-            std::erase_if(m_writes, [&](const auto& each) { return !machine.containsToken(each.position); });
+            std::erase_if(m_writes,
+                          [&](const auto& each) { return !machine.containsToken(each.position); });
         }
         Verdict verdict;
         if (view.front() != step.node() && !news.reads.empty()) {
@@ -185,7 +187,8 @@ public:
                 // The answer of a deposed primary can leave after the new one has taken over.
                 const bool lost = write.position.epoch < view.epoch && primary != nullptr
                     && !primary->containsToken(write.position);
-                if (write.position.index > machine.appliedIndex() && age > bound && !lost && !verdict) {
+                if (write.position.index > machine.appliedIndex() && age > bound && !lost
+                    && !verdict) {
                     verdict = fmt::format("{} answers a read without write {}, which was "
                                           "acknowledged {} before",
                                           nameOf(step.node()), write.position.index,

@@ -30,7 +30,7 @@ Request Session::ask(const Request& request) const
 }
 
 void Reader::handleRead(const Moment& moment, RequestId id, const std::string& key,
-                  const GetAfter* session, Out& out)
+                        const GetAfter* session, Out& out)
 {
     const auto answers = isChain() ? back() : front();
     if (isMember(self()) && answers == self()) {
@@ -62,7 +62,7 @@ void Reader::handleRead(const Moment& moment, RequestId id, const std::string& k
 }
 
 void Reader::replyToRead(const Moment& moment, RequestId id, const std::string& key,
-                        const GetAfter* session, Out& out)
+                         const GetAfter* session, Out& out)
 {
     auto result = m_store.get(key);
     m_answered = PendingRead{id, key};
@@ -75,7 +75,8 @@ void Reader::replyToRead(const Moment& moment, RequestId id, const std::string& 
     sight.value = std::move(result.value);
     sight.token = {epochAt(m_applied), m_applied};
     sight.behind = front() == self() ? Duration{} : Duration(moment.now - m_freshAsOf);
-    sight.sessionLost = session != nullptr && !(containsToken(session->written) && containsToken(session->seen));
+    sight.sessionLost =
+        session != nullptr && !(containsToken(session->written) && containsToken(session->seen));
     if (sight.sessionLost) {
         out.note("c{}'s session had seen writes that are lost", id.client.value - firstClient);
     }

@@ -10,14 +10,15 @@ class Reader : public LogRole
 public:
     using LogRole::LogRole;
 
-    void handleRead(const Moment&, RequestId, const std::string& key, const GetAfter* session, Out&);
+    void handleRead(const Moment&, RequestId, const std::string& key, const GetAfter* session,
+                    Out&);
     void onMessage(const Moment&, NodeId from, const AskTail&, Out&);
     void onMessage(const Moment&, NodeId from, const TailSays&, Out&);
     void countStaleReads(Index index, const Entry& entry, Out&);
 
 private:
     void replyToRead(const Moment&, RequestId, const std::string& key, const GetAfter* session,
-                    Out&);
+                     Out&);
     void readAtBackup(const Moment&, RequestId, const std::string& key, const GetAfter* session,
                       Out&);
     void readAtChainNode(const Moment&, RequestId, const std::string& key, Out&);

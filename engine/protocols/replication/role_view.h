@@ -72,7 +72,10 @@ protected:
     [[nodiscard]] Index lastIndex() const { return m_node.lastIndex(); }
     [[nodiscard]] const Entry* entryAt(Index index) const { return m_node.entryAt(index); }
     [[nodiscard]] Epoch epochAt(Index index) const { return m_node.epochAt(index); }
-    [[nodiscard]] bool containsToken(const Token& token) const { return m_node.containsToken(token); }
+    [[nodiscard]] bool containsToken(const Token& token) const
+    {
+        return m_node.containsToken(token);
+    }
     [[nodiscard]] bool handsOver() const { return m_node.handsOver(); }
     [[nodiscard]] bool waitsForMembers() const { return lacksBackups() && !parameters().fallBack; }
     [[nodiscard]] NodeId predecessor() const;

@@ -45,7 +45,8 @@ public:
                                nameOf(successor));
         };
         if ((!news.acknowledged.empty() || !chain) && m_newest.front() != step.node()) {
-            return tooLate(news.acknowledged.empty() ? "read" : "write", m_newest, m_newest.front());
+            return tooLate(news.acknowledged.empty() ? "read" : "write", m_newest,
+                           m_newest.front());
         }
         if (!chain || !reads) {
             return verdict;
@@ -135,7 +136,8 @@ private:
         Verdict verdict;
         step.forEachWritten<Discard>([&](const Discard& write) {
             const auto view = step.machine().view();
-            if (view.epoch >= m_view && view.contains(step.node()) && write.first <= m_newest.index) {
+            if (view.epoch >= m_view && view.contains(step.node())
+                && write.first <= m_newest.index) {
                 verdict =
                     fmt::format("{}, a member of view {}, discards write {} of view {}, "
                                 "which was acknowledged",
@@ -178,7 +180,8 @@ private:
         }
         return fmt::format("{} acknowledges write {} of view {} when it is on {} other disks, and "
                            "{} were promised: {}",
-                           nameOf(step.node()), write.position.index, write.position.epoch, have, needed,
+                           nameOf(step.node()), write.position.index, write.position.epoch, have,
+                           needed,
                            lacking ? nameOf(lacking) + " has not written it down"
                                    : "its view has too few backups");
     }

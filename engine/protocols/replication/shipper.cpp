@@ -218,7 +218,7 @@ void Shipper::onMessage(const Moment& moment, NodeId from, const Missing& missin
 /// Several complaints about the same gap may be on their way. Each answer can cause the next
 /// complaint, so only one of them gets an answer. If this one does, that is recorded.
 bool Shipper::admitResend(const Moment& moment, NodeId from, const Missing& missing, Index gap,
-                         bool needsSnapshot)
+                          bool needsSnapshot)
 {
     auto& follower = m_followers[from];
     const bool goesOn =

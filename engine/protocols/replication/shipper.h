@@ -24,7 +24,7 @@ private:
     void openFeeds();
     void updateFeed(const Moment&, NodeId from, const Follower&);
     [[nodiscard]] bool admitResend(const Moment&, NodeId from, const Missing&, Index gap,
-                                  bool needsSnapshot);
+                                   bool needsSnapshot);
     void sendSnapshotPiece(const Moment&, NodeId to, const Missing&, Out&);
 
     kv::ImageReader& m_imageReader = m_node.m_imageReader;

@@ -54,8 +54,7 @@ SagaId Saga::finishedBoundOf(SagaId saga) const
 
 StepCall Saga::callOf(const Attempt& attempt) const
 {
-    return {attempt.saga,    m_plan->script.find(attempt.type),
-            attempt.step,    attempt.tries,
+    return {attempt.saga,    m_plan->script.find(attempt.type), attempt.step, attempt.tries,
             &attempt.values, finishedBoundOf(attempt.saga)};
 }
 
@@ -111,9 +110,9 @@ void Saga::tryExecute(const Moment& moment, Attempt attempt, Out& out)
         publishDone(call, outcome.values, *outcome.commit, out);
     } else if (outcome.commit) {
         publishBackward(call, false,
-                 Failed{call.saga, step.name, attempt.type, Verdict::Declined, outcome.reason,
-                        attempt.tries, call.below, 0},
-                 *outcome.commit, out);
+                        Failed{call.saga, step.name, attempt.type, Verdict::Declined,
+                               outcome.reason, attempt.tries, call.below, 0},
+                        *outcome.commit, out);
     }
     finishAttempt(moment, attempt, outcome, out);
 }
@@ -155,8 +154,8 @@ void Saga::tryCompensate(const Moment& moment, Attempt attempt, bool byHand, Out
     }
     if (outcome.commit) {
         publishBackward(call, outcome.ran,
-                 Undone{call.saga, step.name, attempt.type, outcome.ran, call.below, 0},
-                 *outcome.commit, out);
+                        Undone{call.saga, step.name, attempt.type, outcome.ran, call.below, 0},
+                        *outcome.commit, out);
     }
     finishAttempt(moment, attempt, outcome, out);
 }
@@ -188,7 +187,8 @@ void Saga::retryLater(const Moment& moment, const Attempt& attempt, std::uint32_
     const auto& step = callOf(attempt).stepPlan();
     out.infers(subjectOf(attempt.saga), "", forwardOf(attempt.saga));
     out.sleeps(subjectOf(attempt.saga), attempt.undo ? "undoAgain" : "again");
-    out.arm(Timer::Retry, backOffDelay(m_plan->policyOf(step), count, moment.dice), timerOf(attempt));
+    out.arm(Timer::Retry, backOffDelay(m_plan->policyOf(step), count, moment.dice),
+            timerOf(attempt));
 }
 
 void Saga::onRetry(const Moment& moment, std::uint64_t about, Out& out)
@@ -206,7 +206,8 @@ void Saga::onRetry(const Moment& moment, std::uint64_t about, Out& out)
 }
 
 /// Only this service knows that the saga has stopped.
-void Saga::parkHere(const Attempt& attempt, const StepCall& call, const std::string& reason, Out& out)
+void Saga::parkHere(const Attempt& attempt, const StepCall& call, const std::string& reason,
+                    Out& out)
 {
     Outcome outcome;
     outcome.commit = commitOf(call, Effect::None, EntryState::Parked);
@@ -251,7 +252,7 @@ void Saga::publishDone(const StepCall& call, const Values& values, Commit& commi
             out.applies("handsOn", call.saga, m_plan->nodeOf(steps[call.step + 1]));
         }
         addToOutbox(commit, m_plan->nodeOf(steps[call.step + 1]),
-             Done{call.saga, call.stepPlan().name, call.plan->name, values, call.below, 0});
+                    Done{call.saga, call.stepPlan().name, call.plan->name, values, call.below, 0});
     } else {
         out.applies("reportsEnd", call.saga, m_plan->originOf(call.saga));
         addToOutbox(commit, m_plan->originOf(call.saga), Over{call.saga, 0});
@@ -271,7 +272,7 @@ void Saga::publishBackward(const StepCall& call, bool ran, Event event, Commit& 
 
 /// The next step to undo, once `step` is undone or has not run; none if nothing is left.
 std::optional<std::uint32_t> Saga::nextCompensationAfter(const SagaPlan& plan, std::uint32_t step,
-                                               bool ran) const
+                                                         bool ran) const
 {
     if (!hasBug(Mistake::ForwardCompensation)) {
         return step > 0 ? std::optional(step - 1) : std::nullopt;
@@ -287,7 +288,8 @@ void Saga::addToOutbox(Commit& commit, NodeId to, Event event)
     commit.posts.push_back({number, to, std::move(event), 0});
 }
 
-void Saga::sendEvents(const Moment& moment, const std::vector<Post>& posts, Out& out, bool isRestart)
+void Saga::sendEvents(const Moment& moment, const std::vector<Post>& posts, Out& out,
+                      bool isRestart)
 {
     for (const auto& post : posts) {
         if (post.to == self()) {
@@ -377,8 +379,9 @@ bool Saga::withdrawNext(const Moment& moment, const Post& waiting, Out& out)
     }
     out.applies("withdrawsNext", done->saga, waiting.to, waiting.tries);
     Commit made;
-    addToOutbox(made, waiting.to,
-         Withdraw{done->saga, next.name, done->type, done->values, finishedBoundOf(done->saga), 0});
+    addToOutbox(
+        made, waiting.to,
+        Withdraw{done->saga, next.name, done->type, done->values, finishedBoundOf(done->saga), 0});
     Posts write{made.posts, {waiting.number}};
     serviceState().updateOutbox(write);
     if (hasBug(Mistake::NoSagaLog)) {
@@ -420,13 +423,14 @@ void Saga::onEvent(const Moment& moment, NodeId from, const Done& message, Out& 
 
 /// The step after this node's own was not completed or is undone: now this one must be undone.
 template <class Told>
-void Saga::compensateOnEvent(const Moment& moment, NodeId from, const Told& event, bool ran, Out& out)
+void Saga::compensateOnEvent(const Moment& moment, NodeId from, const Told& event, bool ran,
+                             Out& out)
 {
     pruneFinished(event.saga, event.below);
     const auto* plan = m_plan->script.find(event.type);
     const auto index = plan != nullptr ? plan->indexOf(event.step) : std::nullopt;
-    const auto mine =
-        index ? nextCompensationAfter(*plan, static_cast<std::uint32_t>(*index), ran) : std::nullopt;
+    const auto mine = index ? nextCompensationAfter(*plan, static_cast<std::uint32_t>(*index), ran)
+                            : std::nullopt;
     if (!mine || m_plan->nodeOf(plan->steps[*mine]) != self()) {
         out.ignoresBecause("the next step is not its own");
         return;
@@ -483,8 +487,9 @@ void Saga::onEvent(const Moment& moment, NodeId from, const Withdraw& message, O
         // With the mistake, nothing is remembered, but the event is sent.
         outcome.commit = Commit{};
     }
-    publishBackward(*call, false, Undone{message.saga, message.step, message.type, false, call->below, 0},
-             *outcome.commit, out);
+    publishBackward(*call, false,
+                    Undone{message.saga, message.step, message.type, false, call->below, 0},
+                    *outcome.commit, out);
     Attempt done;
     done.saga = message.saga;
     done.step = call->step;

@@ -12,8 +12,9 @@ bool isPartOf(const LocalTransaction& deed, const Operation& operation)
 }
 
 /// The last read into that name before the set, if it has read the set's own number.
-std::optional<DifferenceBasis> readInto(const std::string& name, const SagaPlan& plan, std::uint32_t step,
-                              const Operation& set, const Values& values)
+std::optional<DifferenceBasis> readInto(const std::string& name, const SagaPlan& plan,
+                                        std::uint32_t step, const Operation& set,
+                                        const Values& values)
 {
     std::optional<DifferenceBasis> basis;
     const auto follow = [&](const LocalTransaction& deed, std::uint32_t at) {
@@ -48,8 +49,8 @@ const std::string& keyOf(const Operation& operation, const Values& values)
     return operation.keyIsParameter && given != values.end() ? given->second : operation.key;
 }
 
-std::optional<DifferenceBasis> basisOf(const SagaPlan& plan, std::uint32_t step, const Operation& set,
-                             const Values& values)
+std::optional<DifferenceBasis> basisOf(const SagaPlan& plan, std::uint32_t step,
+                                       const Operation& set, const Values& values)
 {
     int fresh = 0;
     int old = 0;
@@ -74,7 +75,7 @@ std::optional<DifferenceBasis> basisOf(const SagaPlan& plan, std::uint32_t step,
 }
 
 bool overwritesNumber(const SagaPlan& plan, std::uint32_t step, const LocalTransaction& deed,
-              const std::string& key, const Values& values)
+                      const std::string& key, const Values& values)
 {
     return std::ranges::any_of(deed.operations, [&](const Operation& each) {
         return each.verb == OperationKind::Set && keyOf(each, values) == key

@@ -22,12 +22,12 @@ struct DifferenceBasis
 const std::string& keyOf(const Operation& operation, const Values& values);
 
 /// Nothing if the set replaces its number. It must be an element of that step's action or undo.
-std::optional<DifferenceBasis> basisOf(const SagaPlan& plan, std::uint32_t step, const Operation& set,
-                             const Values& values);
+std::optional<DifferenceBasis> basisOf(const SagaPlan& plan, std::uint32_t step,
+                                       const Operation& set, const Values& values);
 
 /// Whether this action or undo of the step has a set that replaces the number.
 bool overwritesNumber(const SagaPlan& plan, std::uint32_t step, const LocalTransaction& deed,
-              const std::string& key, const Values& values);
+                      const std::string& key, const Values& values);
 
 /// Whether a set that can run after this operation builds on an old value of the same number.
 bool isBuiltOnLater(const SagaPlan& plan, std::uint32_t step, const Operation& operation,

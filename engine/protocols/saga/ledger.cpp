@@ -40,8 +40,8 @@ std::vector<std::pair<ObservedTransaction, const Commit*>> Ledger::observe(const
         book.removeIf([&](const ObservedTransaction& fact) { return fact.index >= book.count; });
     }
     step.forEachWritten<Commit>([&](const Commit& commit) {
-        ObservedTransaction fact{book.count++, commit.entry.saga, commit.entry.type, commit.entry.step,
-                  commit.effect};
+        ObservedTransaction fact{book.count++, commit.entry.saga, commit.entry.type,
+                                 commit.entry.step, commit.effect};
         news.emplace_back(fact, &commit);
         if (commit.effect != Effect::None) {
             book.add(std::move(fact));
@@ -65,12 +65,14 @@ void Ledger::afterGap()
 /// Nobody asks for sagas that are over everywhere.
 void Ledger::trim(const Saga& machine, ServiceHistory& book)
 {
-    book.removeIf([&](const ObservedTransaction& fact) { return fact.saga < machine.finishedBelow(fact.saga); });
+    book.removeIf([&](const ObservedTransaction& fact) {
+        return fact.saga < machine.finishedBelow(fact.saga);
+    });
     book.trimAt = 2 * book.facts.size() + 64;
 }
 
 Ledger::StepCounts Ledger::countsOf(const Step& step, SagaId saga, const SagaPlan& plan,
-                         std::size_t index) const
+                                    std::size_t index) const
 {
     StepCounts counts;
     const auto node = step.plan().nodeOf(plan.steps[index]);

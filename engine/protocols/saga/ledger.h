@@ -50,7 +50,7 @@ public:
         std::uint32_t undos = 0; ///< by a compensation or by hand
     };
     [[nodiscard]] StepCounts countsOf(const Step& step, SagaId saga, const SagaPlan& plan,
-                           std::size_t index) const;
+                                      std::size_t index) const;
 
     /// Sagas with at least one completed step, and their types.
     [[nodiscard]] std::map<SagaId, std::string> begunSagas() const;

@@ -57,8 +57,9 @@ void Saga::markStep(const StepCall& call, const Outcome& outcome, Out& out) cons
         out.ends(subjectOf(call.saga));
     }
     if (outcome.kind == Kind::Busy) {
-        out.infers(forward, "lock",
-                   locksOf(lockHolderOf(call.stepPlan().action, *call.values, m_records, call.saga)));
+        out.infers(
+            forward, "lock",
+            locksOf(lockHolderOf(call.stepPlan().action, *call.values, m_records, call.saga)));
     } else if (outcome.isOnRequest) {
         out.infers(forward, "", forwardOf(nextSaga));
     } else if (outcome.kind != Kind::Done) {

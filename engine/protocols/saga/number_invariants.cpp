@@ -27,11 +27,13 @@ public:
     {
         m_data = disk.data;
         m_data.insert(service.data.begin(), service.data.end());
-        std::erase_if(m_bookings,
-                      [&](const TransactionDeltas& each) { return each.fact.index >= disk.transactions; });
+        std::erase_if(m_bookings, [&](const TransactionDeltas& each) {
+            return each.fact.index >= disk.transactions;
+        });
     }
 
-    Finding book(const Step& step, const ObservedTransaction& fact, const Commit& commit, const SagaPlan& plan)
+    Finding book(const Step& step, const ObservedTransaction& fact, const Commit& commit,
+                 const SagaPlan& plan)
     {
         const auto& planned = plan.steps[fact.step];
         const auto& deed =
@@ -108,11 +110,13 @@ private:
                 isKnown = isKnown && !used.contains(operation.into);
                 values[operation.into] = std::to_string(number(key));
             } else if (operation.verb == OperationKind::Set) {
-                const auto basis = basisOf(plan, fact.step, operation, values).value_or(DifferenceBasis{});
-                number(key) =
-                    clampAmount(sum + (basis.isFresh ? 0 : addedByOthers(fact.saga, basis.step, key)));
+                const auto basis =
+                    basisOf(plan, fact.step, operation, values).value_or(DifferenceBasis{});
+                number(key) = clampAmount(
+                    sum + (basis.isFresh ? 0 : addedByOthers(fact.saga, basis.step, key)));
             } else if (operation.verb != OperationKind::Need) {
-                number(key) = clampAmount(number(key) + (operation.verb == OperationKind::Add ? sum : -sum));
+                number(key) =
+                    clampAmount(number(key) + (operation.verb == OperationKind::Add ? sum : -sum));
             }
         }
         return isKnown ? std::optional(std::move(data)) : std::nullopt;

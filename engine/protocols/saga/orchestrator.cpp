@@ -11,7 +11,7 @@
 namespace lightcone::protocols::saga {
 
 void Saga::beginSaga(const Moment& moment, RequestId request, const SagaPlan& plan, Values values,
-                 Out& out)
+                     Out& out)
 {
     m_newest = m_plan->numberAfter(m_newest, self());
     Run run;
@@ -138,7 +138,7 @@ void Saga::completeStep(const Moment& moment, Run& run, const Values& values, Ou
         out.applies("logsStep", run.saga, run.at + 1);
     }
     appendToSagaLog(run, StepLogged{run.saga, run.at, StepState::Done, values},
-        maybeUndone ? node::Sync::Forced : node::Sync::Lazy, out);
+                    maybeUndone ? node::Sync::Forced : node::Sync::Lazy, out);
     if (run.at + 1 == planOf(run).pointOfNoReturn) {
         passPointOfNoReturn(moment, run, out);
     }
@@ -249,7 +249,8 @@ void Saga::onResponseTimeout(const Moment& moment, Run& run, Out& out)
     if (run.state == SagaState::Running && run.steps[run.at].state == StepState::Asked) {
         retryOrCompensate(moment, run, fmt::format("{}: no answer", step.name), out);
     } else if (run.state != SagaState::Parked) {
-        startBackOff(moment, run, out); // A step that must be undone is requested until it is answered.
+        startBackOff(moment, run,
+                     out); // A step that must be undone is requested until it is answered.
     }
 }
 

@@ -9,7 +9,7 @@
 namespace lightcone::protocols::saga {
 
 void Saga::beginCompensation(const Moment& moment, Run& run, std::uint32_t end, bool unsure,
-                    const std::string& reason, Out& out)
+                             const std::string& reason, Out& out)
 {
     out.disarm(Timer::Answer, run.saga);
     out.disarm(Timer::BackOff, run.saga);
@@ -70,9 +70,9 @@ void Saga::sendCompensate(const Moment& moment, Run& run, Out& out)
     }
     ++run.tries;
     run.steps[run.at].state = StepState::Undoing;
-    out.send(
-        m_plan->nodeOf(step),
-        Compensate{run.saga, step.name, run.type, run.tries, run.values, run.byHand, oldestUnfinished()});
+    out.send(m_plan->nodeOf(step),
+             Compensate{run.saga, step.name, run.type, run.tries, run.values, run.byHand,
+                        oldestUnfinished()});
     awaitResponse(moment, run, out);
 }
 

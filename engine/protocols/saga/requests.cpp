@@ -276,8 +276,8 @@ void Saga::resolveParked(const Moment& moment, RequestId id, SagaId saga, bool b
     if (orchestrated) {
         if (logs && canParkBefore(planOf(*run), run->at)) {
             const Values receipt{{receiptName(id), std::to_string(id.sequence)}};
-            appendToSagaLog(*run, StepLogged{saga, run->at, StepState::Parked, receipt}, node::Sync::Forced,
-                out);
+            appendToSagaLog(*run, StepLogged{saga, run->at, StepState::Parked, receipt},
+                            node::Sync::Forced, out);
         }
         appendToSagaLog(*run, SagaResumes{saga, byHand}, node::Sync::Forced, out);
         out.waits(subjectOf(saga), "undo", m_plan->nodeOf(stepOf(*run)));

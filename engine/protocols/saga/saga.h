@@ -147,8 +147,8 @@ private:
     void onBackOffExpired(const Moment&, Run&, Out&);
 
     // recovery.cpp: backward
-    void beginCompensation(const Moment&, Run&, std::uint32_t end, bool unsure, const std::string& reason,
-                  Out&);
+    void beginCompensation(const Moment&, Run&, std::uint32_t end, bool unsure,
+                           const std::string& reason, Out&);
     void compensateNextStep(const Moment&, Run&, Out&);
     [[nodiscard]] std::optional<std::uint32_t> nextToCompensate(const Run&) const;
     void sendCompensate(const Moment&, Run&, Out&);
@@ -162,8 +162,8 @@ private:
     void onMessage(const Moment&, NodeId, const Withdraw&, Out&);
     void onMessage(const Moment&, NodeId, const Confirm&, Out&);
     [[nodiscard]] std::optional<StepCall> callOf(SagaId, const std::string& type,
-                                             const std::string& step, const Values&,
-                                             std::uint32_t tryNumber, SagaId below) const;
+                                                 const std::string& step, const Values&,
+                                                 std::uint32_t tryNumber, SagaId below) const;
     [[nodiscard]] Outcome executeStep(const Moment&, const StepCall&, Out&);
     [[nodiscard]] Outcome compensateStep(const Moment&, const StepCall&, bool byHand, Out&) const;
     [[nodiscard]] Outcome compensateUnexecuted(const StepCall&, Out&) const;
@@ -183,8 +183,8 @@ private:
     void publishDone(const StepCall&, const Values&, Commit&, Out&);
     void compensateRefused(const StepCall&, Outcome&, Out&) const;
     void publishBackward(const StepCall&, bool ran, Event, Commit&, Out&);
-    [[nodiscard]] std::optional<std::uint32_t> nextCompensationAfter(const SagaPlan&, std::uint32_t step,
-                                                           bool ran) const;
+    [[nodiscard]] std::optional<std::uint32_t>
+    nextCompensationAfter(const SagaPlan&, std::uint32_t step, bool ran) const;
     void endFailedSaga(SagaId, Out&);
     void addToOutbox(Commit&, NodeId to, Event);
     void sendEvents(const Moment&, const std::vector<Post>&, Out&, bool isRestart = false);
@@ -257,7 +257,10 @@ private:
     }
     [[nodiscard]] const StepPlan& stepOf(const Run& run) const { return planOf(run).steps[run.at]; }
     [[nodiscard]] static Duration backOffDelay(const RetryPolicy&, std::uint32_t count, Dice&);
-    [[nodiscard]] ServiceStateRef serviceState() { return {m_data, m_records, m_entries, m_outbox, m_transactions}; }
+    [[nodiscard]] ServiceStateRef serviceState()
+    {
+        return {m_data, m_records, m_entries, m_outbox, m_transactions};
+    }
 
     node::Seat<Saga> m_seat;
     std::shared_ptr<const Plan> m_plan;

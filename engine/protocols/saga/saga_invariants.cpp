@@ -255,11 +255,12 @@ void addSagaInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
                                      "After a crash, a node still knows the unfinished sagas that "
                                      "it began and the events that it has not delivered.",
                                      "Garcia-Molina and Salem 1987, §4");
-    addInvariant<SagaEndsAtomically>(list, "an end is whole",
-                               "When a saga ends, every step is done, or every finished step is "
-                               "compensated. Nothing runs after that. A parked saga raises an "
-                               "alarm, and only a parked step can be compensated manually.",
-                               "Garcia-Molina and Salem 1987, §1");
+    addInvariant<SagaEndsAtomically>(
+        list, "an end is whole",
+        "When a saga ends, every step is done, or every finished step is "
+        "compensated. Nothing runs after that. A parked saga raises an "
+        "alarm, and only a parked step can be compensated manually.",
+        "Garcia-Molina and Salem 1987, §1");
 }
 
 } // namespace lightcone::protocols::saga

@@ -143,7 +143,9 @@ private:
         checkLimit(m_script.services, maxServices, "services");
         const auto token = name("a service's name");
         if (token.text == "orchestrator" || resemblesNodeName(token.text)) {
-            throwError(token, "expected a service's name, found " + tokenLabel(token) + ", which is a node's");
+            throwError(token,
+                       "expected a service's name, found " + tokenLabel(token)
+                           + ", which is a node's");
         }
         for (const auto& each : m_script.services) {
             if (each.name == token.text) {
@@ -228,9 +230,9 @@ private:
             const bool isNumber = amountOf(*parameter.defaultValue).has_value();
             if (isNumber != (parameter.valueType == ParameterPlan::ValueType::Number)) {
                 throwError(m_defaults[i],
-                     "expected " + std::string(isNumber ? "a name" : "a number") + " for '"
-                         + parameter.name + "', which is used as one, found "
-                         + tokenLabel(m_defaults[i]));
+                           "expected " + std::string(isNumber ? "a name" : "a number") + " for '"
+                               + parameter.name + "', which is used as one, found "
+                               + tokenLabel(m_defaults[i]));
             }
         }
     }
@@ -242,9 +244,11 @@ private:
         return found == m_plan.parameters.end() ? nullptr : &*found;
     }
 
-    void setValueType(const Token& token, ParameterPlan& parameter, ParameterPlan::ValueType requested)
+    void setValueType(const Token& token, ParameterPlan& parameter,
+                      ParameterPlan::ValueType requested)
     {
-        if (parameter.valueType != ParameterPlan::ValueType::None && parameter.valueType != requested) {
+        if (parameter.valueType != ParameterPlan::ValueType::None
+            && parameter.valueType != requested) {
             throwError(token, tokenLabel(token) + " is used as a number and as the name of one");
         }
         parameter.valueType = requested;
@@ -376,17 +380,17 @@ private:
                         [](const auto& each) { return each.kind != StepKind::Compensatable; });
         if (past && plan.kind == StepKind::Pivot) {
             throwError(token,
-                 named + " is a pivot after the pivot or a retriable step: expected one "
-                     + "pivot, and what follows it retriable");
+                       named + " is a pivot after the pivot or a retriable step: expected one "
+                           + "pivot, and what follows it retriable");
         }
         if (past && plan.kind != StepKind::Retriable) {
             throwError(token, named + " follows the pivot or a retriable step: expected retriable");
         }
         if (plan.kind != StepKind::Compensatable && plan.undo) {
             throwError(token,
-                 named + " is never undone, as it is "
-                     + (plan.kind == StepKind::Pivot ? "the pivot" : "retriable")
-                     + ": expected no undo");
+                       named + " is never undone, as it is "
+                           + (plan.kind == StepKind::Pivot ? "the pivot" : "retriable")
+                           + ": expected no undo");
         }
         if (plan.kind == StepKind::Compensatable && !plan.undo && plan.action.changesData()) {
             throwError(token, named + " changes numbers: expected undo, pivot or retriable");
@@ -401,8 +405,8 @@ private:
                });
         if (mayDecline) {
             throwError(token,
-                 named + " is retriable, so it must succeed in the end: expected no take, "
-                     + "need or declines");
+                       named + " is retriable, so it must succeed in the end: expected no take, "
+                           + "need or declines");
         }
     }
 
@@ -439,12 +443,14 @@ private:
             }
             if (findParameter(plan.into) != nullptr) {
                 throwError(m_tokens[m_at - 1],
-                     "'" + plan.into + "' is a parameter: expected 'as' and another name");
+                           "'" + plan.into + "' is a parameter: expected 'as' and another name");
             }
             m_values.insert(plan.into);
             return plan;
         }
-        plan.verb = isWord("add") ? OperationKind::Add : isWord("take") ? OperationKind::Take : OperationKind::Set;
+        plan.verb = isWord("add") ? OperationKind::Add
+            : isWord("take")      ? OperationKind::Take
+                                  : OperationKind::Set;
         if (!acceptWord("add") && !acceptWord("take") && !acceptWord("set")) {
             expected("add, take, set, read, need or nothing");
         }
@@ -461,7 +467,8 @@ private:
             setValueType(token, *parameter, ParameterPlan::ValueType::Key);
             plan.keyIsParameter = true;
         } else if (!m_service->data.contains(token.text)) {
-            throwError(token, m_service->name + " has no number " + tokenLabel(token) + numbersOf());
+            throwError(token,
+                       m_service->name + " has no number " + tokenLabel(token) + numbersOf());
         }
     }
 
@@ -525,9 +532,9 @@ private:
             plan.kind = SumTerm::Kind::Key;
         } else {
             throwError(token,
-                 tokenLabel(token) + " is no parameter of '" + m_plan.name
-                     + "', was not read before, and " + m_service->name + " has no such number"
-                     + numbersOf());
+                       tokenLabel(token) + " is no parameter of '" + m_plan.name
+                           + "', was not read before, and " + m_service->name
+                           + " has no such number" + numbersOf());
         }
         return plan;
     }

@@ -40,13 +40,14 @@ void Saga::pruneFinished(SagaId saga, SagaId below)
     if (known < below) {
         known = below;
         serviceState().prune(static_cast<std::uint32_t>(origin),
-                      static_cast<std::uint32_t>(m_plan->origins.size()), below);
+                             static_cast<std::uint32_t>(m_plan->origins.size()), below);
     }
 }
 
 /// Nothing if the script has no such step, or it belongs to another service.
 std::optional<StepCall> Saga::callOf(SagaId saga, const std::string& type, const std::string& step,
-                                 const Values& values, std::uint32_t tryNumber, SagaId below) const
+                                     const Values& values, std::uint32_t tryNumber,
+                                     SagaId below) const
 {
     const auto* plan = m_plan->script.find(type);
     const auto index = plan != nullptr ? plan->indexOf(step) : std::nullopt;
@@ -188,8 +189,8 @@ Outcome Saga::executeStep(const Moment& moment, const StepCall& call, Out& out)
         outcome.reason = "it fails this time";
         return outcome;
     }
-    const bool looks =
-        parameters().semanticLock && (step.action.changesData() || !hasBug(Mistake::ReadsPastLocks));
+    const bool looks = parameters().semanticLock
+        && (step.action.changesData() || !hasBug(Mistake::ReadsPastLocks));
     const auto holder = looks && !outcome.isOnRequest
         ? lockHolderOf(step.action, *call.values, m_records, call.saga)
         : 0;
@@ -227,7 +228,8 @@ Outcome Saga::executeStep(const Moment& moment, const StepCall& call, Out& out)
 }
 
 /// Undoes a step once. If the step has not run, ensures that it never will.
-Outcome Saga::compensateStep(const Moment& moment, const StepCall& call, bool byHand, Out& out) const
+Outcome Saga::compensateStep(const Moment& moment, const StepCall& call, bool byHand,
+                             Out& out) const
 {
     using Kind = Outcome::Kind;
     const auto* before = entry(call.saga, call.step);

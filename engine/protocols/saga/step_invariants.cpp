@@ -49,8 +49,8 @@ struct StepsInOrder
 {
     static constexpr bool needsWholeRun = true;
 
-    static Finding checkEffect(const Step& step, const Ledger& ledger, const ObservedTransaction& fact, const Commit&,
-                         const SagaPlan& plan)
+    static Finding checkEffect(const Step& step, const Ledger& ledger,
+                               const ObservedTransaction& fact, const Commit&, const SagaPlan& plan)
     {
         for (std::size_t i = 0; i < fact.step && fact.effect == Effect::Action; ++i) {
             const auto story = ledger.countsOf(step, fact.saga, plan, i);
@@ -71,8 +71,8 @@ struct CompensationsInReverse
 {
     static constexpr bool needsWholeRun = true;
 
-    static Finding checkEffect(const Step& step, const Ledger& ledger, const ObservedTransaction& fact, const Commit&,
-                         const SagaPlan& plan)
+    static Finding checkEffect(const Step& step, const Ledger& ledger,
+                               const ObservedTransaction& fact, const Commit&, const SagaPlan& plan)
     {
         for (std::size_t i = fact.step + 1; i < plan.steps.size() && undoes(fact); ++i) {
             const auto story = ledger.countsOf(step, fact.saga, plan, i);
@@ -90,8 +90,8 @@ struct OnlyExecutedAreCompensated
 {
     static constexpr bool needsWholeRun = true;
 
-    static Finding checkEffect(const Step& step, const Ledger& ledger, const ObservedTransaction& fact, const Commit&,
-                         const SagaPlan& plan)
+    static Finding checkEffect(const Step& step, const Ledger& ledger,
+                               const ObservedTransaction& fact, const Commit&, const SagaPlan& plan)
     {
         if (undoes(fact) && ledger.countsOf(step, fact.saga, plan, fact.step).actions == 0) {
             return fmt::format("{} is undone, and never ran",
@@ -106,8 +106,8 @@ struct ExactlyOnce
     static constexpr bool needsWholeRun = false;
     static constexpr bool isOfOneService = true;
 
-    static Finding checkEffect(const Step& step, const Ledger& ledger, const ObservedTransaction& fact, const Commit&,
-                         const SagaPlan& plan)
+    static Finding checkEffect(const Step& step, const Ledger& ledger,
+                               const ObservedTransaction& fact, const Commit&, const SagaPlan& plan)
     {
         const auto story = ledger.countsOf(step, fact.saga, plan, fact.step);
         if (story.actions > 1 || story.undos > 1) {
@@ -122,8 +122,8 @@ struct NoReturnAfterThePivot
 {
     static constexpr bool needsWholeRun = false;
 
-    static Finding checkEffect(const Step& step, const Ledger& ledger, const ObservedTransaction& fact, const Commit&,
-                         const SagaPlan& plan)
+    static Finding checkEffect(const Step& step, const Ledger& ledger,
+                               const ObservedTransaction& fact, const Commit&, const SagaPlan& plan)
     {
         for (std::size_t i = 0; i < plan.steps.size() && undoes(fact); ++i) {
             const bool final = plan.steps[i].kind != StepKind::Compensatable;
@@ -141,8 +141,8 @@ struct LockedNumbersAreLeftAlone
 {
     static constexpr bool needsWholeRun = false;
 
-    static Finding checkEffect(const Step& step, const Ledger&, const ObservedTransaction& fact, const Commit& commit,
-                         const SagaPlan& plan)
+    static Finding checkEffect(const Step& step, const Ledger&, const ObservedTransaction& fact,
+                               const Commit& commit, const SagaPlan& plan)
     {
         if (!step.machine().parameters().semanticLock || fact.effect != Effect::Action) {
             return std::nullopt;
@@ -171,13 +171,14 @@ struct LockedNumbersAreLeftAlone
 
 void addStepInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
 {
-    addInvariant<PerEffectChecker<StepsInOrder>>(list, "steps in order",
-                                           "A step runs only when all earlier steps are done and "
-                                           "on disk, and none of them is compensated.",
-                                           "Garcia-Molina and Salem 1987, §1: T1, T2, … Tn");
-    addInvariant<PerEffectChecker<OnlyExecutedAreCompensated>>(list, "only what ran is undone",
-                                          "A compensation runs only after its step has run.",
-                                          "Garcia-Molina and Salem 1987, §1: … Tj, Cj, … C2, C1");
+    addInvariant<PerEffectChecker<StepsInOrder>>(
+        list, "steps in order",
+        "A step runs only when all earlier steps are done and "
+        "on disk, and none of them is compensated.",
+        "Garcia-Molina and Salem 1987, §1: T1, T2, … Tn");
+    addInvariant<PerEffectChecker<OnlyExecutedAreCompensated>>(
+        list, "only what ran is undone", "A compensation runs only after its step has run.",
+        "Garcia-Molina and Salem 1987, §1: … Tj, Cj, … C2, C1");
     addInvariant<PerEffectChecker<NoReturnAfterThePivot>>(
         list, "no return after the pivot",
         "Nothing is compensated once the pivot, or a step that follows it, has run.",

@@ -46,7 +46,7 @@ Amount clampAmount(Amount value)
 }
 
 SagaId lockHolderOf(const LocalTransaction& deed, const Values& values, const Records& records,
-                SagaId saga)
+                    SagaId saga)
 {
     SagaId holder = 0;
     const auto look = [&](const std::string& key) {
@@ -71,8 +71,8 @@ SagaId lockHolderOf(const LocalTransaction& deed, const Values& values, const Re
 }
 
 Transaction::Transaction(const Data& data, const Records& records,
-                         const std::vector<Entry>& entries, const Countermeasures& rules, const ExecutingStep& doer,
-                         Values values)
+                         const std::vector<Entry>& entries, const Countermeasures& rules,
+                         const ExecutingStep& doer, Values values)
     : m_data(&data)
     , m_records(&records)
     , m_entries(&entries)
@@ -169,14 +169,17 @@ void Transaction::add(const std::string& key, Amount amount)
     if (m_countermeasures.versionFile) {
         addFileEntry(key, false, amount);
     }
-    put(key, number, m_countermeasures.versionFile ? replayVersionFile(number.record) : clampAmount(number.value + amount),
+    put(key, number,
+        m_countermeasures.versionFile ? replayVersionFile(number.record)
+                                      : clampAmount(number.value + amount),
         false);
 }
 
 std::optional<std::string> Transaction::set(const Operation& operation, Amount requested)
 {
     const auto& key = keyOf(operation, m_values);
-    const auto basis = m_countermeasures.countsOnce && (m_countermeasures.versionFile || m_countermeasures.commutative)
+    const auto basis = m_countermeasures.countsOnce
+            && (m_countermeasures.versionFile || m_countermeasures.commutative)
         ? basisOf(*m_step.plan, m_step.step, operation, m_values)
         : std::nullopt;
     if (m_countermeasures.versionFile && m_step.undo) {
@@ -193,7 +196,8 @@ std::optional<std::string> Transaction::set(const Operation& operation, Amount r
 
 /// Keeps what other sagas have added since the basis was read: the gaps between this saga's
 /// touches.
-void Transaction::setCommutatively(const std::string& key, Amount requested, const DifferenceBasis& basis)
+void Transaction::setCommutatively(const std::string& key, Amount requested,
+                                   const DifferenceBasis& basis)
 {
     auto& number = at(key);
     const Touch* since = nullptr;
@@ -254,7 +258,8 @@ std::optional<std::string> Transaction::overwrite(const std::string& key, Amount
         addDifference(key, seen->value, requested);
         return std::nullopt;
     }
-    const bool checks = m_countermeasures.reread && !m_step.undo && m_step.kind != StepKind::Retriable;
+    const bool checks =
+        m_countermeasures.reread && !m_step.undo && m_step.kind != StepKind::Retriable;
     if (lost && checks) {
         marker().applies("rereads", m_step.saga, number.record.writer);
         return fmt::format("{} was changed by saga {} since it was read", key,
@@ -270,7 +275,9 @@ std::optional<std::string> Transaction::overwrite(const std::string& key, Amount
     if (m_countermeasures.versionFile) {
         addFileEntry(key, true, requested);
     }
-    put(key, number, m_countermeasures.versionFile ? replayVersionFile(number.record) : clampAmount(requested), true);
+    put(key, number,
+        m_countermeasures.versionFile ? replayVersionFile(number.record) : clampAmount(requested),
+        true);
     return std::nullopt;
 }
 

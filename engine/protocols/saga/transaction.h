@@ -50,7 +50,7 @@ Amount replayVersionFile(const Record& record);
 /// Another saga that may still undo its change of a number that the action reads or changes; 0 if
 /// there is none. That saga has a semantic lock.
 SagaId lockHolderOf(const LocalTransaction& deed, const Values& values, const Records& records,
-                SagaId saga);
+                    SagaId saga);
 
 /// One local transaction of a service, in memory: the changes of an action. It also detects
 /// anomalies that arise because sagas are not isolated from each other.
@@ -103,9 +103,10 @@ private:
     Record& openVersionFile(const std::string& key);
     std::size_t addFileEntry(const std::string& key, bool overwrites, Amount amount);
     void fileDifference(const std::string& key, Amount requested, const DifferenceBasis& basis);
-    void removeFileEntries(const std::string& key, Amount requested, const std::optional<DifferenceBasis>& basis);
-    bool restoresOldValue(const std::string& key, Amount requested, const std::optional<DifferenceBasis>& basis,
-                  std::size_t first);
+    void removeFileEntries(const std::string& key, Amount requested,
+                           const std::optional<DifferenceBasis>& basis);
+    bool restoresOldValue(const std::string& key, Amount requested,
+                          const std::optional<DifferenceBasis>& basis, std::size_t first);
     void rebase(const std::string& key, std::size_t place);
     Amount differenceOf(const std::string& key, Amount requested, const DifferenceBasis& basis);
     [[nodiscard]] bool mustFollow(const std::string& key, const Mark& mark, bool overwrites,

@@ -69,14 +69,16 @@ bool Transaction::isOwnStep(const Mark& mark) const
 /// Only the numbers of one origin tell which saga began first.
 bool Transaction::hasOwnOrigin(const Mark& mark) const
 {
-    return m_countermeasures.plan->originIndex(mark.saga) == m_countermeasures.plan->originIndex(m_step.saga);
+    return m_countermeasures.plan->originIndex(mark.saga)
+        == m_countermeasures.plan->originIndex(m_step.saga);
 }
 
 /// A mark can hold the result of a difference. The script tells that from a replacement.
 bool Transaction::isReplacement(const std::string& key, const Mark& mark) const
 {
     const auto* entry = mark.overwrites ? findEntry(*m_entries, mark.saga, mark.step) : nullptr;
-    const auto* plan = entry != nullptr ? m_countermeasures.plan->script.find(entry->type) : nullptr;
+    const auto* plan =
+        entry != nullptr ? m_countermeasures.plan->script.find(entry->type) : nullptr;
     if (plan == nullptr || mark.step >= plan->steps.size()) {
         return mark.overwrites;
     }
@@ -168,7 +170,8 @@ std::size_t Transaction::addFileEntry(const std::string& key, bool overwrites, A
 }
 
 /// By how much the set would change the number if no other saga had changed it since the read.
-Amount Transaction::differenceOf(const std::string& key, Amount requested, const DifferenceBasis& basis)
+Amount Transaction::differenceOf(const std::string& key, Amount requested,
+                                 const DifferenceBasis& basis)
 {
     if (basis.isFresh) {
         return requested - at(key).value;
@@ -182,7 +185,8 @@ Amount Transaction::differenceOf(const std::string& key, Amount requested, const
     return requested - savedValue(basis.name) - own;
 }
 
-void Transaction::fileDifference(const std::string& key, Amount requested, const DifferenceBasis& basis)
+void Transaction::fileDifference(const std::string& key, Amount requested,
+                                 const DifferenceBasis& basis)
 {
     const auto place = addFileEntry(key, false, differenceOf(key, requested, basis));
     auto& record = at(key).record;
@@ -190,7 +194,7 @@ void Transaction::fileDifference(const std::string& key, Amount requested, const
     // entry whenever a mark before it is undone.
     bool showsResult = valueBefore(record, place + 1) == requested
         && !overwritesNumber(*m_step.plan, m_step.step, m_step.plan->steps[m_step.step].action, key,
-                     m_values);
+                             m_values);
     for (std::size_t i = 0; i < place && showsResult; ++i) {
         const auto& mark = record.file[i];
         showsResult =
@@ -204,7 +208,8 @@ void Transaction::fileDifference(const std::string& key, Amount requested, const
 
 /// A compensation that restores an old value removes the marks of its step instead. If it sets
 /// another value, it is a change like any other.
-void Transaction::removeFileEntries(const std::string& key, Amount requested, const std::optional<DifferenceBasis>& basis)
+void Transaction::removeFileEntries(const std::string& key, Amount requested,
+                                    const std::optional<DifferenceBasis>& basis)
 {
     auto& record = openVersionFile(key);
     const auto isOwn = [&](const Mark& mark) { return isOwnStep(mark); };
@@ -223,8 +228,8 @@ void Transaction::removeFileEntries(const std::string& key, Amount requested, co
 }
 
 /// Whether removing the marks of this step, which begin at `first`, does what the set asks for.
-bool Transaction::restoresOldValue(const std::string& key, Amount requested, const std::optional<DifferenceBasis>& basis,
-                           std::size_t first)
+bool Transaction::restoresOldValue(const std::string& key, Amount requested,
+                                   const std::optional<DifferenceBasis>& basis, std::size_t first)
 {
     const auto& record = at(key).record;
     const auto isLaterStep = [&](const Mark& mark) {

@@ -48,7 +48,8 @@ private:
     void noteAnswer(const Step& step, const AbortResponse& answer)
     {
         const auto has = [&](const std::vector<AbortResponse>& answers) {
-            return std::ranges::count(answers, answer.transaction, &AbortResponse::transaction) != 0;
+            return std::ranges::count(answers, answer.transaction, &AbortResponse::transaction)
+                != 0;
         };
         if (has(m_waiting) || has(m_sent)) {
             return;

@@ -214,7 +214,8 @@ public:
         });
         step.forEachReply<Aborted>([&](RequestId, const Aborted& reply) {
             const auto* known = m_known.find(reply.transaction);
-            if (known != nullptr && known->begun && !reasonOccurred(step, *known, reply.reason) && !verdict) {
+            if (known != nullptr && known->begun && !reasonOccurred(step, *known, reply.reason)
+                && !verdict) {
                 verdict =
                     fmt::format("{} aborts transaction {} ({}), and nothing of the kind has "
                                 "happened",
@@ -365,8 +366,8 @@ void addCommitmentInvariants(std::vector<std::unique_ptr<node::Invariant>>& list
                                     "A transaction aborts only after a failure or a no vote.",
                                     "Bernstein, Hadzilacos, Goodman 1987, §7.3, AC4");
     addInvariant<InDoubtKeepsAsking>(list, "AC5: doubt asks",
-                               "A participant in doubt keeps asking for the decision.",
-                               "Bernstein, Hadzilacos, Goodman 1987, §7.3, AC5");
+                                     "A participant in doubt keeps asking for the decision.",
+                                     "Bernstein, Hadzilacos, Goodman 1987, §7.3, AC5");
 }
 
 } // namespace lightcone::protocols::two_phase_commit

@@ -99,7 +99,7 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const VoteNo& 
 
 /// Bernstein et al., §7.4: Commit when all votes are yes, Abort as soon as one is no.
 void TwoPhaseCommit::countVote(const Moment& moment, NodeId from, TransactionId id, Ballot ballot,
-                           Out& out)
+                               Out& out)
 {
     auto* transaction = findInPhase(id, {Phase::Collecting});
     if (transaction == nullptr) {

@@ -83,7 +83,8 @@ void TwoPhaseCommit::decideAbort(const Moment& moment, TransactionId id, Reason 
         out.write(DecisionRecord{id, Outcome::Aborted, waits ? hearers : NodeSet{},
                                  transaction.request, logsAnswer ? finalAbort(reason) : Values{}});
     }
-    if (!waits && asked && !isVariant(Variant::PresumedAbort) && !isVariant(Variant::PresumedNothing)) {
+    if (!waits && asked && !isVariant(Variant::PresumedAbort)
+        && !isVariant(Variant::PresumedNothing)) {
         out.write(EndRecord{id}, node::Sync::Lazy); // completes the collecting record
     }
     sendDecision(id, transaction, out);
@@ -146,7 +147,7 @@ void TwoPhaseCommit::replyCommitted(TransactionId id, const Transaction& transac
 /// A transaction that died because of a lock is tried again with its old age, so it will not be the
 /// youngest forever (Rosenkrantz, Stearns, Lewis 1978).
 void TwoPhaseCommit::replyAborted(const Moment& moment, TransactionId id,
-                                   const Transaction& transaction, Out& out)
+                                  const Transaction& transaction, Out& out)
 {
     if (isTriedAgain(transaction, parameters())) {
         m_reruns[id] = {transaction.request, transaction.age, transaction.restarts + 1,

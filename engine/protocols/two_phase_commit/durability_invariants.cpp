@@ -233,7 +233,8 @@ public:
                 return;
             }
             known->isFinal = known->isFinal
-                || (outcome == Outcome::Committed && !isOperators && !step.machine().isCoordinator());
+                || (outcome == Outcome::Committed && !isOperators
+                    && !step.machine().isCoordinator());
             const bool learns = step.disk().heuristics.contains(id);
             if (known->acknowledged && (known->isFinal || !isAlone) && outcome == Outcome::Aborted
                 && !learns && !verdict) {

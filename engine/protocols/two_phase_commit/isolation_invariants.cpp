@@ -154,7 +154,7 @@ public:
 
 private:
     static constexpr std::size_t maxReaders = 64; ///< for each version; earlier readers are long
-                                                   ///< over
+                                                  ///< over
 
     struct KeyAtNode
     {
@@ -187,8 +187,9 @@ private:
     {
         for (auto& [id, known] : m_all) {
             if (!known.votedAt.contains(step.node())) {
-                std::erase_if(known.reads,
-                              [&](const Access& each) { return each.location.node == step.node(); });
+                std::erase_if(known.reads, [&](const Access& each) {
+                    return each.location.node == step.node();
+                });
             }
         }
     }
@@ -231,7 +232,10 @@ private:
             commitReads(step, record.transaction);
         }
     }
-    void observeOutput(const Step& step, const Committed& reply) { commitReads(step, reply.transaction); }
+    void observeOutput(const Step& step, const Committed& reply)
+    {
+        commitReads(step, reply.transaction);
+    }
 
     /// The values that a transaction reads for the first time.
     void observeOutput(const Step& step, const Worked& worked)

@@ -72,7 +72,8 @@ LockResult LockTable::request(const LockRequest& requested, Instant now) const
         held->since = now;
         return LockResult::Granted;
     }
-    list.push_back({requested.transaction, requested.key, requested.exclusive, !free, requested.age, now});
+    list.push_back(
+        {requested.transaction, requested.key, requested.exclusive, !free, requested.age, now});
     return free ? LockResult::Granted : LockResult::Waits;
 }
 

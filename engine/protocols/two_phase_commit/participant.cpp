@@ -154,7 +154,8 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId, const Abort& messag
 }
 
 /// The end of a transaction for which it has voted yes.
-void TwoPhaseCommit::applyDecision(const Moment& moment, TransactionId id, Outcome outcome, Out& out)
+void TwoPhaseCommit::applyDecision(const Moment& moment, TransactionId id, Outcome outcome,
+                                   Out& out)
 {
     const auto found = m_branches.find(id);
     const auto& branch = found->second;

@@ -6,12 +6,14 @@
 // The requests of clients and operators.
 namespace lightcone::protocols::two_phase_commit {
 
-void TwoPhaseCommit::handleRequest(const Moment& moment, RequestId id, const Transact& transact, Out& out)
+void TwoPhaseCommit::handleRequest(const Moment& moment, RequestId id, const Transact& transact,
+                                   Out& out)
 {
     this->transact(moment, id, transact.operations, out);
 }
 
-void TwoPhaseCommit::handleRequest(const Moment& moment, RequestId id, const Transfer& transfer, Out& out)
+void TwoPhaseCommit::handleRequest(const Moment& moment, RequestId id, const Transfer& transfer,
+                                   Out& out)
 {
     if (transfer.from == transfer.to) {
         out.applies("refusesMalformed");
@@ -27,14 +29,14 @@ void TwoPhaseCommit::handleRequest(const Moment& moment, RequestId id, const Tra
     transact(moment, id, {Take{transfer.from, transfer.amount}, Add{transfer.to, amount}}, out);
 }
 
-void TwoPhaseCommit::handleRequest(const Moment& moment, RequestId id, const two_phase_commit::Read& read,
-                             Out& out)
+void TwoPhaseCommit::handleRequest(const Moment& moment, RequestId id,
+                                   const two_phase_commit::Read& read, Out& out)
 {
     transact(moment, id, {read}, out);
 }
 
 void TwoPhaseCommit::handleRequest(const Moment& moment, RequestId id,
-                             const two_phase_commit::Write& write, Out& out)
+                                   const two_phase_commit::Write& write, Out& out)
 {
     transact(moment, id, {write}, out);
 }
@@ -129,7 +131,7 @@ void TwoPhaseCommit::beginTransaction(const Moment& moment, Rerun requested, Out
 /// Releasing the locks of a participant in doubt may matter more than atomicity. An operator
 /// guesses the decision, which frees the locks. The guess may be wrong.
 void TwoPhaseCommit::handleRequest(const Moment& moment, RequestId id, const Heuristic& heuristic,
-                             Out& out)
+                                   Out& out)
 {
     if (isCoordinator()) {
         out.applies("refusesGuess");

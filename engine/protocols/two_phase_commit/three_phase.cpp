@@ -196,8 +196,8 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const StateRep
 
 /// The termination rules of Bernstein et al., §7.5. TR1 and TR2 (a process has decided) need no
 /// code here, because such a process answers with its decision.
-void TwoPhaseCommit::applyTerminationRules(const Moment& moment, TransactionId id, bool waitedLongEnough,
-                                  Out& out)
+void TwoPhaseCommit::applyTerminationRules(const Moment& moment, TransactionId id,
+                                           bool waitedLongEnough, Out& out)
 {
     const auto place = m_terminations.find(id);
     const auto found = m_branches.find(id);
@@ -227,7 +227,8 @@ void TwoPhaseCommit::applyTerminationRules(const Moment& moment, TransactionId i
         // All processes may have crashed. Only if all are back is it certain that none has decided.
         if (reports.size() == asked) {
             out.applies("decidesWithAll", id);
-            decideAsCoordinator(moment, id, committable ? Outcome::Committed : Outcome::Aborted, out);
+            decideAsCoordinator(moment, id, committable ? Outcome::Committed : Outcome::Aborted,
+                                out);
         } else {
             out.note("somebody is missing: transaction {} may be decided already", id);
             out.applies("waitsForAll", id, reports.size(), asked);
@@ -257,7 +258,8 @@ void TwoPhaseCommit::applyTerminationRules(const Moment& moment, TransactionId i
 }
 
 /// Decides like a coordinator.
-void TwoPhaseCommit::decideAsCoordinator(const Moment& moment, TransactionId id, Outcome outcome, Out& out)
+void TwoPhaseCommit::decideAsCoordinator(const Moment& moment, TransactionId id, Outcome outcome,
+                                         Out& out)
 {
     auto hearers = m_branches.at(id).participants;
     hearers.erase(self());
@@ -272,9 +274,10 @@ void TwoPhaseCommit::decideAsCoordinator(const Moment& moment, TransactionId id,
 
 /// The participants have decided while the coordinator was down, or one answers its question.
 void TwoPhaseCommit::adoptDecision(const Moment& moment, TransactionId id, Outcome outcome,
-                                         Out& out)
+                                   Out& out)
 {
-    auto* transaction = findInPhase(id, {Phase::Recovering, Phase::Collecting, Phase::PreCommitting});
+    auto* transaction =
+        findInPhase(id, {Phase::Recovering, Phase::Collecting, Phase::PreCommitting});
     if (transaction == nullptr) {
         out.ignoresBecause("it does not wait for a decision");
         return;

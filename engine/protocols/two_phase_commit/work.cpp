@@ -56,8 +56,9 @@ void TwoPhaseCommit::sendStep(TransactionId id, const Transaction& transaction, 
     const auto& operations = transaction.operations;
     const auto begin = transaction.done;
     const auto owner = m_placement->ownerOf(keyOf(operations[begin]));
-    Work work{id, transaction.age, transaction.step, transaction.parts.at(owner).boot, oldestActiveId(),
-              {}};
+    Work work{
+        id, transaction.age, transaction.step, transaction.parts.at(owner).boot, oldestActiveId(),
+        {}};
     work.operations.assign(operations.begin() + begin,
                            operations.begin() + endOfStep(operations, begin, *m_placement));
     out.send(owner, std::move(work));
@@ -295,7 +296,8 @@ std::string TwoPhaseCommit::reasonToVoteNo(const Branch& branch) const
 }
 
 /// A participant may abort alone until it has voted yes.
-void TwoPhaseCommit::abortUnilaterally(const Moment& moment, TransactionId id, Reason reason, Out& out)
+void TwoPhaseCommit::abortUnilaterally(const Moment& moment, TransactionId id, Reason reason,
+                                       Out& out)
 {
     const auto found = m_branches.find(id);
     if (found == m_branches.end() || !found->second.participants.empty()) {

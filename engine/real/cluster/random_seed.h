@@ -21,8 +21,8 @@ inline std::uint64_t randomSeed()
 inline NodeId randomClient(Dice& dice)
 {
     constexpr auto minimum = firstClient + trace::maxPlannedClients + 1;
-    return NodeId(
-        static_cast<std::uint32_t>(dice.between(minimum, std::numeric_limits<std::uint32_t>::max())));
+    return NodeId(static_cast<std::uint32_t>(
+        dice.between(minimum, std::numeric_limits<std::uint32_t>::max())));
 }
 
 } // namespace lightcone::real::cluster

@@ -84,7 +84,7 @@ std::string_view newestReleaseLike(const node::Card& card, const ReleasedProtoco
 
 /// The parameters that the release had keep their values, and the others get its defaults.
 ReplayParameters repetitionOfRelease(const node::Card& card, const ReleasedProtocol& released,
-                               const describe::Value& parameters)
+                                     const describe::Value& parameters)
 {
     const auto changes = changesAfter(card, released, parameters);
     if (changes.empty()) {
@@ -212,7 +212,7 @@ std::uint64_t announcedShapes(const node::Card& card, const describe::Value& par
 }
 
 std::optional<LegacyNodeFormat> legacyFormatOf(const node::Card& card,
-                                           const describe::Value& parameters)
+                                               const describe::Value& parameters)
 {
     for (const auto& released : releasedProtocols) {
         if (released.id != card.id || changesAfter(card, released, parameters).empty()) {
@@ -268,7 +268,7 @@ Result<describe::Value> decodeParameters(const node::Protocol& protocol, std::ui
 }
 
 Result<ReplayParameters> replayParametersOf(const node::Protocol& protocol, std::uint64_t shapes,
-                                BytesView parameters)
+                                            BytesView parameters)
 {
     const auto all = decodeParameters(protocol, shapes, parameters);
     if (!all) {
@@ -276,7 +276,8 @@ Result<ReplayParameters> replayParametersOf(const node::Protocol& protocol, std:
     }
     const auto& card = protocol.card();
     const auto* released = releasedOf(card, shapes);
-    return released != nullptr ? repetitionOfRelease(card, *released, *all) : ReplayParameters{*all};
+    return released != nullptr ? repetitionOfRelease(card, *released, *all)
+                               : ReplayParameters{*all};
 }
 
 } // namespace lightcone::real::cluster

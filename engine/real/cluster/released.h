@@ -49,7 +49,8 @@ struct LegacyNodeFormat
 };
 
 /// Nothing unless the parameter `release` makes it take exactly the steps of such a node.
-std::optional<LegacyNodeFormat> legacyFormatOf(const node::Card&, const describe::Value& parameters);
+std::optional<LegacyNodeFormat> legacyFormatOf(const node::Card&,
+                                               const describe::Value& parameters);
 
 /// The parameters with which this build repeats a node.
 struct ReplayParameters
@@ -59,6 +60,7 @@ struct ReplayParameters
 };
 
 /// From what the node announces, for which hasOurTypes() must hold, and its encoded parameters.
-Result<ReplayParameters> replayParametersOf(const node::Protocol&, std::uint64_t shapes, BytesView parameters);
+Result<ReplayParameters> replayParametersOf(const node::Protocol&, std::uint64_t shapes,
+                                            BytesView parameters);
 
 } // namespace lightcone::real::cluster

@@ -97,7 +97,8 @@ std::string longerTimeouts(const node::Card& card, const describe::Value& parame
         return {};
     }
     // The nearest multiple gives round numbers.
-    const auto requested = (roundTrip + defaultsRoundTrip / 2) / defaultsRoundTrip * defaultsRoundTrip;
+    const auto requested =
+        (roundTrip + defaultsRoundTrip / 2) / defaultsRoundTrip * defaultsRoundTrip;
     std::string settings;
     for (const auto& parameter : card.parameters) {
         if (followsNetwork(parameter) && isShorter(parameter, requested)) {

@@ -54,7 +54,8 @@ std::size_t containerBytes(const describe::Layout& layout, const void* container
     // An element of a map comes as two parts, but in a run as one pair.
     const auto parts = count * (hasRuns ? 1 : layout.parts.size());
     return 1 + sampler.bytes * parts / std::max<std::size_t>(sampler.parts, 1)
-        + (of == SizeMeasure::Copy && layout.kind == describe::ShapeKind::Map ? count * nodeOfMap : 0);
+        + (of == SizeMeasure::Copy && layout.kind == describe::ShapeKind::Map ? count * nodeOfMap
+                                                                              : 0);
 }
 
 } // namespace

@@ -96,8 +96,9 @@ Error refusalOf(std::span<const InputFile> inputs)
                  input->name};
 }
 
-Result<std::vector<ImportedRun>> readChoice(const ImporterMatch& choice, std::span<const InputFile> inputs,
-                                    const Mapping* mapping, const Progress& progress)
+Result<std::vector<ImportedRun>> readChoice(const ImporterMatch& choice,
+                                            std::span<const InputFile> inputs,
+                                            const Mapping* mapping, const Progress& progress)
 {
     std::vector<std::string_view> leftOut;
     for (std::size_t i = 0; i < choice.fits.size(); ++i) {
@@ -126,7 +127,8 @@ Result<std::vector<ImportedRun>> readChoice(const ImporterMatch& choice, std::sp
 }
 
 /// One journal may have both etcd and a user of hashicorp/raft.
-Result<std::vector<ImportedRun>> readByContent(std::span<const InputFile> inputs, const Progress& progress)
+Result<std::vector<ImportedRun>> readByContent(std::span<const InputFile> inputs,
+                                               const Progress& progress)
 {
     const auto choice = bestChoice(inputs);
     auto runs = readChoice(choice, inputs, nullptr, progress);
@@ -144,8 +146,9 @@ Result<std::vector<ImportedRun>> readByContent(std::span<const InputFile> inputs
     return runs;
 }
 
-Result<std::vector<ImportedRun>> readByOptions(std::span<const InputFile> inputs, const ImportOptions& options,
-                                       const Progress& progress)
+Result<std::vector<ImportedRun>> readByOptions(std::span<const InputFile> inputs,
+                                               const ImportOptions& options,
+                                               const Progress& progress)
 {
     const auto mapping = options.mapping ? options.mapping : presetNamed(options.format, inputs);
     if (!mapping && options.format.empty()) {
@@ -204,7 +207,8 @@ DetectedFormat recognise(std::span<const InputFile> inputs)
     if (id != textFormat) {
         return {Is::Known, id, std::string(choice.importer->title)};
     }
-    if (const auto preset = choice.best > FormatMatch::Possible ? presetFor(inputs) : std::nullopt) {
+    if (const auto preset =
+            choice.best > FormatMatch::Possible ? presetFor(inputs) : std::nullopt) {
         return {Is::Known, id, titleOf(*preset)};
     }
     const auto mapping = proposeMapping(inputs);
@@ -214,16 +218,17 @@ DetectedFormat recognise(std::span<const InputFile> inputs)
             titleOf(mapping)};
 }
 
-Result<std::vector<ImportedRun>> importRuns(std::span<const InputFile> inputs, const ImportOptions& options,
-                                    const Progress& progress)
+Result<std::vector<ImportedRun>> importRuns(std::span<const InputFile> inputs,
+                                            const ImportOptions& options, const Progress& progress)
 {
-    const auto largest =
-        std::ranges::max_element(inputs, {}, [](const InputFile& each) { return each.text.size(); });
+    const auto largest = std::ranges::max_element(
+        inputs, {}, [](const InputFile& each) { return each.text.size(); });
     return catchOutOfMemory(inputs.empty() ? "" : largest->name,
-                        [&] { return readByOptions(inputs, options, progress); });
+                            [&] { return readByOptions(inputs, options, progress); });
 }
 
-Result<ImportedRun> preview(std::span<const InputFile> inputs, const Mapping& mapping, std::size_t lines)
+Result<ImportedRun> preview(std::span<const InputFile> inputs, const Mapping& mapping,
+                            std::size_t lines)
 {
     std::vector<InputFile> beginnings;
     for (const auto& input : inputs) {

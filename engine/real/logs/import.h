@@ -38,7 +38,7 @@ std::vector<std::string> formatNames();
 /// All runs of the inputs, at least one; ImportReport::name tells them apart. The error is
 /// "cancelled" if the work was.
 Result<std::vector<ImportedRun>> importRuns(std::span<const InputFile>, const ImportOptions& = {},
-                                    const Progress& = {});
+                                            const Progress& = {});
 
 /// The first run of the first `lines` lines of each input; some milliseconds for 2,000.
 Result<ImportedRun> preview(std::span<const InputFile>, const Mapping&, std::size_t lines);
@@ -70,7 +70,8 @@ struct SampleLine
 };
 
 /// One line of each kind among the first few thousand, in their order.
-Result<std::vector<SampleLine>> sampleLines(std::span<const InputFile>, const Mapping&, std::size_t maximum);
+Result<std::vector<SampleLine>> sampleLines(std::span<const InputFile>, const Mapping&,
+                                            std::size_t maximum);
 
 /// The mapping that also knows what this word of the line means, there and in lines like it.
 Result<Mapping> assignWordMeaning(const Mapping&, std::string_view line, const WordMeaning&);

@@ -25,7 +25,8 @@ std::string howItEnded(const support::process::Process::ExitStatus& ending,
         return fmt::format("by signal {} ({})", ending.signal, ::strsignal(ending.signal));
     }
     const auto diagnostic = support::process::diagnoseScriptExit(program, ending.status);
-    return fmt::format("with exit status {}{}", ending.status, diagnostic ? ", because " + *diagnostic : "");
+    return fmt::format("with exit status {}{}", ending.status,
+                       diagnostic ? ", because " + *diagnostic : "");
 }
 
 } // namespace
@@ -120,14 +121,14 @@ std::optional<RunInput> ProgramHost::nextInputFrom(NodeId node) const
     }
     if (process->hasOverlongLine()) {
         return RunInput{Is::Failure, node,
-                     fmt::format("{} wrote a line of more than {} MB to stdout",
-                                 m_programRun.cluster().nameOf(node),
-                                 support::process::Process::longestLine >> 20)};
+                        fmt::format("{} wrote a line of more than {} MB to stdout",
+                                    m_programRun.cluster().nameOf(node),
+                                    support::process::Process::longestLine >> 20)};
     }
     if (process->unsentBytes() > maxUnread) {
         return RunInput{Is::Failure, node,
-                     fmt::format("{} does not read its messages: more than {} MB wait for it",
-                                 m_programRun.cluster().nameOf(node), maxUnread >> 20)};
+                        fmt::format("{} does not read its messages: more than {} MB wait for it",
+                                    m_programRun.cluster().nameOf(node), maxUnread >> 20)};
     }
     if (const auto& ending = process->exitStatus()) {
         return RunInput{Is::Exit, node, howItEnded(*ending, m_programRun.cluster().program())};
@@ -152,7 +153,8 @@ bool ProgramHost::runOnce(Duration maximum, const StopCondition& enough)
     };
     const bool plays = m_mode == Mode::Playing;
     readClock();
-    wait(plays ? std::min({maximum, cluster.due() - m_now, m_programRun.due() - m_played}) : maximum);
+    wait(plays ? std::min({maximum, cluster.due() - m_now, m_programRun.due() - m_played})
+               : maximum);
     for (const auto node : cluster.nodes()) {
         while (auto input = nextInputFrom(node)) {
             if (ends(std::move(*input))) {

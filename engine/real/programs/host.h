@@ -24,7 +24,7 @@ struct ReplayableRun
 
 /// Like run().
 std::shared_ptr<const ReplayableRun> runReplayable(std::shared_ptr<const ProgramSettings>,
-                                          const std::function<bool()>& stopped);
+                                                   const std::function<bool()>& stopped);
 
 /// Feeds a World with real time and with what its programs write. The programs end with the thread
 /// that has started them.
@@ -42,7 +42,7 @@ public:
 
     /// tape: where to keep the inputs; may be nullptr.
     ProgramHost(const ProgramSettings& settings, const support::process::Watchdog& watchdog,
-         std::shared_ptr<RecordedInputs> tape = {})
+                std::shared_ptr<RecordedInputs> tape = {})
         : m_programRun(settings, watchdog)
         , m_tape(std::move(tape))
     {

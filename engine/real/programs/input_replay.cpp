@@ -79,10 +79,11 @@ Result<void> InputReplay::collectOutput()
 void InputReplay::recordDifference(NodeId node, EventId event, const std::string& how)
 {
     if (++m_differences <= maxRemarks) {
-        m_remarks.push_back({RunInput::Kind::Remark, node,
-                             fmt::format("{} answered differently at #{}: {}",
-                                         m_host->programRun().cluster().nameOf(node), event.value, how),
-                             event});
+        m_remarks.push_back(
+            {RunInput::Kind::Remark, node,
+             fmt::format("{} answered differently at #{}: {}",
+                         m_host->programRun().cluster().nameOf(node), event.value, how),
+             event});
     }
 }
 
@@ -102,8 +103,8 @@ bool InputReplay::compare(const RunInput& input)
             lines, [&](const OutputLine& each) { return corresponds(each.message, old); });
         if (found != lines.end()) {
             recordDifference(input.node, sent,
-                   fmt::format("it sent {} to {} instead of {}", bodyText(found->message), old.to,
-                               bodyText(old)));
+                             fmt::format("it sent {} to {} instead of {}", bodyText(found->message),
+                                         old.to, bodyText(old)));
         }
     }
     if (found != lines.end()) {
@@ -112,12 +113,14 @@ bool InputReplay::compare(const RunInput& input)
         lines.erase(found);
     } else {
         const auto timeout = output.missed ? Duration::zero()
-            : output.spoke                  ? extraTime
-                                            : m_startTimeout;
-        if (late < m_lag + timeout && !m_host->programRun().cluster().processOf(input.node)->exitStatus()) {
+            : output.spoke                 ? extraTime
+                                           : m_startTimeout;
+        if (late < m_lag + timeout
+            && !m_host->programRun().cluster().processOf(input.node)->exitStatus()) {
             return false;
         }
-        recordDifference(input.node, sent, fmt::format("it did not send {} to {}", bodyText(old), old.to));
+        recordDifference(input.node, sent,
+                         fmt::format("it did not send {} to {}", bodyText(old), old.to));
         if (std::exchange(output.missed, true)) {
             return true;
         }
@@ -206,8 +209,9 @@ void InputReplay::finish()
         }
         for (auto& each : output.lines) {
             if (each.overtaken) {
-                recordDifference(node, cluster.stepOf(node),
-                       fmt::format("by then it had also written {}", quoteLine(each.line)));
+                recordDifference(
+                    node, cluster.stepOf(node),
+                    fmt::format("by then it had also written {}", quoteLine(each.line)));
             }
             if (same || !each.overtaken) {
                 news.push_back({RunInput::Kind::Line, node, std::move(each.line)});

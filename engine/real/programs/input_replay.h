@@ -20,7 +20,7 @@ class InputReplay
 public:
     /// Repeats the first `length` inputs on a host that has had none.
     InputReplay(ProgramHost& host, std::shared_ptr<const RecordedInputs> tape, std::size_t length,
-               Duration startTimeout)
+                Duration startTimeout)
         : m_host(&host)
         , m_tape(std::move(tape))
         , m_length(length)

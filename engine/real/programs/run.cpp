@@ -15,7 +15,8 @@ void playToTheEnd(ProgramHost& host, const std::function<bool()>& stopped)
     while (!host.programRun().over()) {
         host.runOnce(std::chrono::milliseconds(50));
         if (stopped()) {
-            (void)host.submitInput({RunInput::Kind::Failure, {}, "it was stopped before it could be judged"});
+            (void)host.submitInput(
+                {RunInput::Kind::Failure, {}, "it was stopped before it could be judged"});
         }
     }
 }
@@ -31,7 +32,7 @@ bool ProgramRunResult::passed() const
 }
 
 ProgramRunResult run(const ProgramSettings& settings, const std::function<bool()>& stopped,
-             const LineListener& listener)
+                     const LineListener& listener)
 {
     const support::process::Watchdog watchdog;
     ProgramHost host(settings, watchdog);
@@ -41,13 +42,14 @@ ProgramRunResult run(const ProgramSettings& settings, const std::function<bool()
 }
 
 std::shared_ptr<const ReplayableRun> runReplayable(std::shared_ptr<const ProgramSettings> settings,
-                                          const std::function<bool()>& stopped)
+                                                   const std::function<bool()>& stopped)
 {
     const support::process::Watchdog watchdog;
     ProgramHost host(*settings, watchdog, std::make_shared<RecordedInputs>());
     playToTheEnd(host, stopped);
-    return std::make_shared<const ReplayableRun>(ReplayableRun{std::move(settings), host.programRun().result(),
-                                                   host.tape(), host.programRun().acts(), host.now()});
+    return std::make_shared<const ReplayableRun>(
+        ReplayableRun{std::move(settings), host.programRun().result(), host.tape(),
+                      host.programRun().acts(), host.now()});
 }
 
 } // namespace lightcone::real::programs

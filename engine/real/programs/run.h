@@ -43,6 +43,7 @@ std::vector<std::vector<std::uint32_t>> neighboursOf(std::string_view topology,
                                                      std::uint32_t nodes);
 
 /// Starts the programs, puts the workload on them and judges it. Ends early when stopped() says so.
-ProgramRunResult run(const ProgramSettings&, const std::function<bool()>& stopped, const LineListener& = {});
+ProgramRunResult run(const ProgramSettings&, const std::function<bool()>& stopped,
+                     const LineListener& = {});
 
 } // namespace lightcone::real::programs

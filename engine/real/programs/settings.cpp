@@ -190,7 +190,8 @@ std::map<std::string, SettingReader> readersOf(ProgramSettings& settings,
         {"asMaelstrom", readerOf(settings.load.asMaelstrom, readTruth)},
         {"nemesis", readerOf(settings.nemesis, readNemesis)},
         {"nemesisInterval", readerOf(settings.nemesisInterval, readInterval)},
-        {"consistencyModels", readerOf(settings.workloadSettings.consistencyModels, readConsistencyModels)},
+        {"consistencyModels",
+         readerOf(settings.workloadSettings.consistencyModels, readConsistencyModels)},
         {"keyCount", numberReader(settings.workloadSettings.keyCount, 1, 1000)},
         {"maxTxnLength", numberReader(settings.workloadSettings.maxTxnLength, 1, 1000)},
         {"maxWritesPerKey", numberReader(settings.workloadSettings.maxWritesPerKey, 1, 1'000'000)},
@@ -255,7 +256,8 @@ Result<void> readClusterLine(ProgramSettings& settings)
 
 } // namespace
 
-Result<void> applySetting(ProgramSettings& settings, const std::string& key, const std::string& value)
+Result<void> applySetting(ProgramSettings& settings, const std::string& key,
+                          const std::string& value)
 {
     std::vector<std::string> command;
     const auto readers = readersOf(settings, command);
@@ -275,7 +277,7 @@ Result<double> readRate(std::string_view text)
 }
 
 Result<ProgramSettings> settingsOf(scenario::parser::Scenario scenario,
-                            const std::vector<scenario::parser::Setting>& overrides)
+                                   const std::vector<scenario::parser::Setting>& overrides)
 {
     ProgramSettings settings;
     settings.load = {0, 50, std::chrono::seconds(1)};

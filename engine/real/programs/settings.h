@@ -43,7 +43,7 @@ struct ProgramSettings
 /// Reads a scenario that begins with `cluster program`, finds its program and checks its lines. It
 /// starts nothing. Overrides replace settings of the cluster line.
 Result<ProgramSettings> settingsOf(scenario::parser::Scenario,
-                            const std::vector<scenario::parser::Setting>& overrides = {});
+                                   const std::vector<scenario::parser::Setting>& overrides = {});
 
 /// Applies one setting of a cluster line, such as nodes=5. The error does not name the key.
 /// `concurrency` depends on `nodes`, so it comes after it.

@@ -17,15 +17,15 @@ using support::hosting::Journal;
 
 using support::hosting::longestTime;
 
-using analysis::checkers::truncatedText;
 using analysis::checkers::canonicalJsonText;
 using analysis::checkers::isWideNumber;
 using analysis::checkers::jsonText;
 using analysis::checkers::memberOf;
-using analysis::checkers::ProgramNames;
 using analysis::checkers::parseExactly;
+using analysis::checkers::ProgramNames;
 using analysis::checkers::quoteLine;
 using analysis::checkers::Remark;
+using analysis::checkers::truncatedText;
 using analysis::checkers::Verdict;
 using analysis::checkers::WorkloadChecker;
 using analysis::checkers::WorkloadOperation;

@@ -162,7 +162,7 @@ void DescriptorWatcher::await(int descriptor, Operation what, std::function<void
     AsioError ignored; // the wait then ends at once
     m_inner->descriptor.assign(descriptor, ignored);
     m_inner->descriptor.async_wait(what == Operation::Reading ? Descriptor::wait_read
-                                                        : Descriptor::wait_write,
+                                                              : Descriptor::wait_write,
                                    [self = m_inner, mine = m_inner->round](const AsioError&) {
                                        if (mine == self->round) {
                                            self->release();
@@ -625,7 +625,8 @@ Acceptor::Acceptor(std::shared_ptr<Inner> inner)
 {
 }
 
-Result<std::unique_ptr<Acceptor>> Acceptor::open(IoLoop& loop, std::uint16_t port, Accepted accepted)
+Result<std::unique_ptr<Acceptor>> Acceptor::open(IoLoop& loop, std::uint16_t port,
+                                                 Accepted accepted)
 {
     auto inner = std::make_shared<Inner>(loop, std::move(accepted));
     inner->port = port;

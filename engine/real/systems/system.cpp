@@ -12,7 +12,8 @@ namespace lightcone::real::systems {
 
 namespace {
 
-std::vector<node::RequestCard> requestCardsOf(const SystemTypes& types, const describe::Shape& shape)
+std::vector<node::RequestCard> requestCardsOf(const SystemTypes& types,
+                                              const describe::Shape& shape)
 {
     const auto blank = types.blankRequest();
     std::vector<node::RequestCard> cards;

@@ -261,7 +261,7 @@ public:
         return {};
     }
     [[nodiscard]] virtual std::unique_ptr<FaultProcedure> procedure(const ClusterLayout&,
-                                                               std::string_view /*name*/) const
+                                                                    std::string_view /*name*/) const
     {
         return nullptr;
     }
@@ -274,17 +274,23 @@ public:
     [[nodiscard]] virtual std::unique_ptr<Decoder> decoder(const ClusterLayout&, NodeId dialler,
                                                            NodeId listener) const = 0;
 
-    [[nodiscard]] virtual std::unique_ptr<Client> client(IoLoop&, const ConnectionConfig&) const = 0;
-    [[nodiscard]] virtual std::unique_ptr<Probe> probe(IoLoop&, const ConnectionConfig&, MemberResolver) const = 0;
+    [[nodiscard]] virtual std::unique_ptr<Client> client(IoLoop&,
+                                                         const ConnectionConfig&) const = 0;
+    [[nodiscard]] virtual std::unique_ptr<Probe> probe(IoLoop&, const ConnectionConfig&,
+                                                       MemberResolver) const = 0;
 
     // For a member that we have started: by default, client() and probe() at its clientPort. The
     // layout outlives them.
-    [[nodiscard]] virtual std::unique_ptr<Client> clientAt(IoLoop&, const ClusterLayout&, NodeId) const;
+    [[nodiscard]] virtual std::unique_ptr<Client> clientAt(IoLoop&, const ClusterLayout&,
+                                                           NodeId) const;
     [[nodiscard]] virtual std::unique_ptr<Probe> probeAt(IoLoop&, const ClusterLayout&, NodeId,
                                                          MemberResolver) const;
 
     /// nullptr if the card has no invariants. The layout outlives it.
-    [[nodiscard]] virtual std::unique_ptr<Checker> checker(const ClusterLayout&) const { return nullptr; }
+    [[nodiscard]] virtual std::unique_ptr<Checker> checker(const ClusterLayout&) const
+    {
+        return nullptr;
+    }
 
     /// nullptr if the polls tell the whole state. The layout outlives it.
     [[nodiscard]] virtual std::unique_ptr<MessageObserver> observer(const ClusterLayout&) const
@@ -295,15 +301,16 @@ public:
     /// Completes a fresh reading with what only the others know, such as its lag. `newest` has each
     /// member's newest completed state, without its age, at id - 1; one that is unknown does not
     /// exist.
-    [[nodiscard]] virtual describe::Value completeState(const describe::Value& state, NodeId /*self*/,
-                                                std::span<const describe::Value> /*newest*/) const
+    [[nodiscard]] virtual describe::Value
+    completeState(const describe::Value& state, NodeId /*self*/,
+                  std::span<const describe::Value> /*newest*/) const
     {
         return state;
     }
 
     /// What a watch does not see of that member's peers; empty if nothing. `newest`: as above.
-    [[nodiscard]] virtual std::string unwatchedPeers(NodeId,
-                                                std::span<const describe::Value> /*newest*/) const
+    [[nodiscard]] virtual std::string
+    unwatchedPeers(NodeId, std::span<const describe::Value> /*newest*/) const
     {
         return {};
     }
@@ -316,7 +323,10 @@ public:
     }
 
     /// Whether a client that may choose should ask a member with this polled state.
-    [[nodiscard]] virtual bool acceptsRequests(const describe::Value& /*state*/) const { return true; }
+    [[nodiscard]] virtual bool acceptsRequests(const describe::Value& /*state*/) const
+    {
+        return true;
+    }
 
     /// The writes in a request, or in the entries of a message. An entry without a request is
     /// another client's. A system whose messages do not show each write has Reading::changes.

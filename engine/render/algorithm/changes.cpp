@@ -48,7 +48,8 @@ bool isPlainValue(const describe::Value& value)
 }
 
 /// "[n1, n3]". Empty for anything but a short list or set of plain values.
-std::string wholeList(const describe::Value& list, const trace::RunInfo& about, const Vocabulary& vocabulary)
+std::string wholeList(const describe::Value& list, const trace::RunInfo& about,
+                      const Vocabulary& vocabulary)
 {
     using describe::ShapeKind;
     constexpr std::size_t longest = 40;
@@ -60,7 +61,8 @@ std::string wholeList(const describe::Value& list, const trace::RunInfo& about, 
         if (!each.exists() || each.kind() > ShapeKind::Enum) {
             return {};
         }
-        text += valueDisplayText(each, about, vocabulary) + (&each == &list.children().back() ? "" : ", ");
+        text += valueDisplayText(each, about, vocabulary)
+            + (&each == &list.children().back() ? "" : ", ");
         if (text.size() > longest) {
             return {};
         }
@@ -87,8 +89,9 @@ std::vector<describe::Change> tellingChanges(std::vector<describe::Change> all)
 } // namespace
 
 std::vector<ExplanationText::Line> changesBetween(const describe::Value& before,
-                                          const describe::Value& after, const trace::RunInfo& about,
-                                          const Vocabulary& vocabulary)
+                                                  const describe::Value& after,
+                                                  const trace::RunInfo& about,
+                                                  const Vocabulary& vocabulary)
 {
     constexpr std::size_t maxLines = 6;
     if (!before.exists() || !after.exists() || after.kind() != describe::ShapeKind::Record) {
@@ -109,16 +112,18 @@ std::vector<ExplanationText::Line> changesBetween(const describe::Value& before,
         const auto changes = tellingChanges(describe::diff(*old, *now));
         const auto sizes = std::pair(ValueFormatter(about, &before).textAt(field.name + ".size"),
                                      ValueFormatter(about, &after).textAt(field.name + ".size"));
-        const auto lists = std::pair(wholeList(*old, about, vocabulary), wholeList(*now, about, vocabulary));
+        const auto lists =
+            std::pair(wholeList(*old, about, vocabulary), wholeList(*now, about, vocabulary));
         if (lines.size() < maxLines && !lists.first.empty() && !lists.second.empty()) {
-            lines.push_back(
-                {ExplanationText::Section::Changed, field.name, lists.first + " → " + lists.second});
+            lines.push_back({ExplanationText::Section::Changed, field.name,
+                             lists.first + " → " + lists.second});
         } else if (lines.size() < maxLines && changes.size() <= maxChangesOfField) {
             for (const auto& change : changes) {
                 const bool isReadable = field.facet == describe::Facet::Log
                     || field.facet == describe::Facet::Epoch
                     || (isPlainValue(*old) && isPlainValue(*now));
-                lines.push_back({isReadable ? ExplanationText::Section::Changed : ExplanationText::Section::Structures,
+                lines.push_back({isReadable ? ExplanationText::Section::Changed
+                                            : ExplanationText::Section::Structures,
                                  field.name + readablePath(*now, change.path, about),
                                  changeText(change, about, vocabulary)});
             }

@@ -1,7 +1,7 @@
 #include "engine/render/algorithm/explanation.h"
 
-#include "engine/render/algorithm/step_rules.h"
 #include "engine/render/algorithm/rule_template.h"
+#include "engine/render/algorithm/step_rules.h"
 #include "engine/render/drawing/label.h"
 #include "engine/render/drawing/meaning.h"
 #include "engine/render/drawing/sentence.h"
@@ -47,7 +47,8 @@ public:
             const auto& row = *main->row;
             add({Part::Rule,
                  m_vocabulary.translate(row.text),
-                 joined(isViolatedByInjectedBug(m_about, row) ? say("This run breaks the rule.") : "",
+                 joined(isViolatedByInjectedBug(m_about, row) ? say("This run breaks the rule.")
+                                                              : "",
                         m_vocabulary.translate(row.purpose)),
                  Link::Rule,
                  {},
@@ -125,8 +126,14 @@ private:
             + second;
     }
 
-    [[nodiscard]] std::string name(NodeId id) const { return displayNameOf(m_about, id, m_vocabulary); }
-    [[nodiscard]] std::string label(EventId id) const { return labelOf(m_trace, id, m_vocabulary).text; }
+    [[nodiscard]] std::string name(NodeId id) const
+    {
+        return displayNameOf(m_about, id, m_vocabulary);
+    }
+    [[nodiscard]] std::string label(EventId id) const
+    {
+        return labelOf(m_trace, id, m_vocabulary).text;
+    }
 
     [[nodiscard]] std::string timeBetween(EventId first, EventId last) const
     {
@@ -201,10 +208,11 @@ private:
     /// States are costly, and few sentences need them.
     std::string ruleTextOf(EventId step, const StepRule& rule)
     {
-        auto reported = fillRuleTemplate(rule.row->told, m_trace, step, rule.values, {}, m_vocabulary);
+        auto reported =
+            fillRuleTemplate(rule.row->told, m_trace, step, rule.values, {}, m_vocabulary);
         if (!reported.isComplete) {
-            reported =
-                fillRuleTemplate(rule.row->told, m_trace, step, rule.values, statesAround(step), m_vocabulary);
+            reported = fillRuleTemplate(rule.row->told, m_trace, step, rule.values,
+                                        statesAround(step), m_vocabulary);
         }
         return reported.text.empty() ? m_vocabulary.translate(rule.row->text) : reported.text;
     }
@@ -215,7 +223,8 @@ private:
         const auto padded = reported + " ";
         const std::string_view stop = padded.find("。") < padded.find(". ") ? "。" : ". ";
         const auto end = std::min(padded.find(stop), reported.size());
-        return {reported.substr(0, end), reported.substr(std::min(end + stop.size(), reported.size()))};
+        return {reported.substr(0, end),
+                reported.substr(std::min(end + stop.size(), reported.size()))};
     }
 
     /// What a step did by one rule. Without a rule, its reason or its first note tells it.
@@ -233,7 +242,8 @@ private:
              line.text.empty() && id <= m_source.last && m_trace[id].cause == step; ++id.value) {
             if (m_trace[id].kind == EventKind::Note) {
                 const auto note = trace::textOf(m_trace[id]);
-                line.text = noteWithNodeName(m_about, m_trace[id].node, note, m_vocabulary.translate(note));
+                line.text =
+                    noteWithNodeName(m_about, m_trace[id].node, note, m_vocabulary.translate(note));
             }
         }
         return line;
@@ -264,13 +274,14 @@ private:
 
     /// The node's newest pauses and crashes that touch the time between these events.
     [[nodiscard]] std::vector<ExplanationText::Line> stopsOf(Part part, NodeId id, EventId since,
-                                                     EventId now) const
+                                                             EventId now) const
     {
         constexpr std::size_t maxReported = 2;
         const auto& lanes = m_trace.lanes();
         std::vector<ExplanationText::Line> lines;
         auto end = now;
-        for (auto i = lanes.firstIndexAfter(now); i > 0 && end > since && lines.size() < maxReported; --i) {
+        for (auto i = lanes.firstIndexAfter(now);
+             i > 0 && end > since && lines.size() < maxReported; --i) {
             const auto& change = lanes[i - 1];
             if (change.node != id || !change.event || change.event > now) {
                 continue;
@@ -281,7 +292,7 @@ private:
                 lines.push_back(
                     {part,
                      say(kind == EventKind::Pause ? "{node} itself was paused for {time}"
-                                           : "{node} itself was down for {time}",
+                                                  : "{node} itself was down for {time}",
                          {{"node", name(id)}, {"time", timeBetween(change.event, end)}}),
                      {},
                      Link::Event,
@@ -351,11 +362,13 @@ private:
                 "{node} receives “{message}” from {peer}",
                 {{"node", name(event.node)}, {"message", label(step)}, {"peer", name(event.peer)}});
         }
-        return say(event.kind == EventKind::Timer       ? "The “{timer}” timer of {node} expires"
-                       : event.kind == EventKind::Start ? "{node} starts for the first time"
+        return say(
+            event.kind == EventKind::Timer       ? "The “{timer}” timer of {node} expires"
+                : event.kind == EventKind::Start ? "{node} starts for the first time"
                                                  : "{node} restarts from its disk",
-                   {{"node", name(event.node)},
-                    {"timer", event.tag < timers.size() ? m_vocabulary.displayName(timers[event.tag]) : "?"}});
+            {{"node", name(event.node)},
+             {"timer",
+              event.tag < timers.size() ? m_vocabulary.displayName(timers[event.tag]) : "?"}});
     }
 
     void addTrigger(EventId step, bool hasGround)
@@ -388,11 +401,12 @@ private:
             if (event.kind == EventKind::Send && event.cause == set) {
                 partners.insert(event.peer);
             }
-            const bool isLost = !hasGround && event.kind == EventKind::Drop && sendEventOf(m_trace, id)
+            const bool isLost = !hasGround && event.kind == EventKind::Drop
+                && sendEventOf(m_trace, id)
                 && (event.peer == own || m_trace[event.cause].cause == set);
             const auto other = event.node == own ? event.peer : event.node;
-            if ((!isLost && event.kind != EventKind::Crash && event.kind != EventKind::Pause) || !other
-                || !partners.contains(other) || reported.size() == maxReported
+            if ((!isLost && event.kind != EventKind::Crash && event.kind != EventKind::Pause)
+                || !other || !partners.contains(other) || reported.size() == maxReported
                 || !reported.insert(other).second) {
                 return;
             }
@@ -402,7 +416,7 @@ private:
             } else {
                 add({Part::Trigger,
                      say(event.kind == EventKind::Crash ? "Meanwhile {node} crashed"
-                                                 : "Meanwhile {node} was paused",
+                                                        : "Meanwhile {node} was paused",
                          {{"node", name(other)}}),
                      {},
                      Link::Event,
@@ -465,7 +479,9 @@ private:
                  each.first});
         }
         if (untold > 0) {
-            add({part, {}, say("The node sends {more} more.", {{"more", withThousandsSeparators(untold)}})});
+            add({part,
+                 {},
+                 say("The node sends {more} more.", {{"more", withThousandsSeparators(untold)}})});
         }
     }
 
@@ -486,7 +502,8 @@ private:
         const auto value = event.payload->describe();
         const auto channel = static_cast<trace::Channel>(event.detail);
         std::string_view text;
-        if (const auto* row = ValueFormatter(m_about, &value).firstMatching(m_about.card.pictures.meanings, type)) {
+        if (const auto* row = ValueFormatter(m_about, &value)
+                                  .firstMatching(m_about.card.pictures.meanings, type)) {
             text = row->words;
         } else if (channel == trace::Channel::Request) {
             text = "Client {from} sends this request to {to}.";
@@ -517,7 +534,11 @@ private:
         for (const auto id : effectsOf(message)) {
             const auto& event = m_trace[id];
             if (event.kind == EventKind::Duplicate) {
-                add({Part::DeliveryOutcome, say("The message was duplicated."), {}, Link::Message, id});
+                add({Part::DeliveryOutcome,
+                     say("The message was duplicated."),
+                     {},
+                     Link::Message,
+                     id});
             } else if (event.kind == EventKind::Drop && !std::exchange(hasEnded, true)) {
                 add({Part::DeliveryOutcome, lossOf(event), {}, Link::Event, id});
             } else if (event.kind == EventKind::Deliver && !std::exchange(hasEnded, true)) {
@@ -534,7 +555,9 @@ private:
             }
         }
         if (!hasEnded) {
-            add({Part::DeliveryOutcome, {}, say(whereIs(message), {{"to", name(m_trace[message].peer)}})});
+            add({Part::DeliveryOutcome,
+                 {},
+                 say(whereIs(message), {{"to", name(m_trace[message].peer)}})});
         }
     }
 
@@ -543,7 +566,8 @@ private:
         const auto state = m_source.states != nullptr && !m_sees.readsLines
             ? m_source.states->at(m_source.last)
             : trace::ClusterState();
-        const auto flight = std::ranges::find(state.flights, message, &trace::InFlightMessage::message);
+        const auto flight =
+            std::ranges::find(state.flights, message, &trace::InFlightMessage::message);
         if (flight == state.flights.end()) {
             return "The trace does not show whether the message arrived.";
         }
@@ -591,7 +615,8 @@ private:
     {
         for (EventId id(1); id <= now; ++id.value) {
             const auto kind = m_trace[id].kind;
-            if (kind == EventKind::Crash || kind == EventKind::Pause || kind == EventKind::Cut || kind == EventKind::Drop) {
+            if (kind == EventKind::Crash || kind == EventKind::Pause || kind == EventKind::Cut
+                || kind == EventKind::Drop) {
                 return id;
             }
         }
@@ -602,7 +627,8 @@ private:
 
     /// Of the node's newest use of each rule, those that are rarest and most recent. A rule is
     /// usual if the healthy cluster followed it too, and the core goes before the housekeeping.
-    [[nodiscard]] Steps unusualStepsOf(NodeId id, EventId now, const std::set<EventId>& reported) const
+    [[nodiscard]] Steps unusualStepsOf(NodeId id, EventId now,
+                                       const std::set<EventId>& reported) const
     {
         constexpr std::size_t maxSteps = 5;
         constexpr std::uint64_t maxUsesRead = 5000;
@@ -666,7 +692,8 @@ ExplanationText explainMessage(const ExplanationContext& source, EventId message
     return ExplanationBuilder(source).ofMessage(message);
 }
 
-ExplanationText explainNode(const ExplanationContext& source, NodeId id, EventId lastStep, EventId now)
+ExplanationText explainNode(const ExplanationContext& source, NodeId id, EventId lastStep,
+                            EventId now)
 {
     return ExplanationBuilder(source).ofNode(id, lastStep, now);
 }

@@ -61,7 +61,8 @@ struct ExplanationContext
     const trace::StateSource* states; ///< may be nullptr
     EventId last; ///< later events are not told
     const Vocabulary& vocabulary;
-    std::function<StepRootCause(EventId step)> rootCauseOf{}; ///< see explain::episodes::groundOfStep()
+    std::function<StepRootCause(EventId step)>
+        rootCauseOf{}; ///< see explain::episodes::groundOfStep()
 };
 
 /// What the node did and by which rule, what led to it, what changed, and what it sent.
@@ -79,7 +80,7 @@ EventId sendEventOf(const trace::Trace&, EventId);
 
 /// The lines of Part::Changed and Part::Structures for two states of a node.
 std::vector<ExplanationText::Line> changesBetween(const describe::Value& before,
-                                          const describe::Value& after, const trace::RunInfo&,
-                                          const Vocabulary&);
+                                                  const describe::Value& after,
+                                                  const trace::RunInfo&, const Vocabulary&);
 
 } // namespace lightcone::render

@@ -17,7 +17,10 @@ struct PlaceholderResolver
     StepStates states;
     const Vocabulary& vocabulary;
 
-    [[nodiscard]] std::string nameOf(NodeId id) const { return displayNameOf(about, id, vocabulary); }
+    [[nodiscard]] std::string nameOf(NodeId id) const
+    {
+        return displayNameOf(about, id, vocabulary);
+    }
 
     [[nodiscard]] std::optional<std::string> below(const describe::Value* value,
                                                    std::string_view path) const
@@ -48,8 +51,9 @@ struct PlaceholderResolver
         for (std::size_t i = 0; i < values.size(); ++i) {
             if (root == std::to_string(i + 1)) {
                 const NodeId id(static_cast<std::uint32_t>(values[i].number));
-                return values[i].isNode ? nameOf(analysis::requests::traceRequestId({id, 0}, about).client)
-                                        : std::to_string(values[i].number);
+                return values[i].isNode
+                    ? nameOf(analysis::requests::traceRequestId({id, 0}, about).client)
+                    : std::to_string(values[i].number);
             }
         }
         return std::nullopt;
@@ -62,11 +66,14 @@ std::string displayNameOf(const trace::RunInfo& about, NodeId id, const Vocabula
 {
     const auto& names = stagingOf(vocabulary).nodeNames;
     const auto renamed = names.find(id);
-    return renamed != names.end() ? renamed->second : id ? about.nameOf(id) : vocabulary.translate("none");
+    return renamed != names.end() ? renamed->second
+        : id                      ? about.nameOf(id)
+                                  : vocabulary.translate("none");
 }
 
 FilledTemplate fillRuleTemplate(std::string_view reported, const trace::Trace& trace, EventId id,
-                    std::span<const node::RuleValue> values, StepStates states, const Vocabulary& vocabulary)
+                                std::span<const node::RuleValue> values, StepStates states,
+                                const Vocabulary& vocabulary)
 {
     constexpr std::size_t longest = 1000;
     const PlaceholderResolver places{trace.about(), trace[id], values, states, vocabulary};

@@ -28,6 +28,6 @@ struct FilledTemplate
 /// Translates RuleCard::told for a step, or a row of Pictures::meanings for a message, and fills in
 /// its places.
 FilledTemplate fillRuleTemplate(std::string_view reported, const trace::Trace&, EventId,
-                    std::span<const node::RuleValue>, StepStates, const Vocabulary&);
+                                std::span<const node::RuleValue>, StepStates, const Vocabulary&);
 
 } // namespace lightcone::render

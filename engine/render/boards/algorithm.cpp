@@ -179,7 +179,8 @@ private:
     {
         const auto places = rowRectsFrom(m_view.first);
         for (std::size_t row = 0; row < m_rows.size(); ++row) {
-            if (m_isHighlighted[row] && (places[row].width == 0 || places[titleOf(row)].width == 0)) {
+            if (m_isHighlighted[row]
+                && (places[row].width == 0 || places[titleOf(row)].width == 0)) {
                 return false;
             }
         }
@@ -284,8 +285,9 @@ private:
             const auto broken = isViolatedByInjectedBug(m_context.about, rule)
                 ? words.translate("This run breaks the rule.") + " "
                 : "";
-            m_purpose = linesOf(broken + words.translate(rule.purpose) + " " + words.translate(rule.source),
-                                smallType, m_width - indent - 6);
+            m_purpose =
+                linesOf(broken + words.translate(rule.purpose) + " " + words.translate(rule.source),
+                        smallType, m_width - indent - 6);
         }
         return m_purpose;
     }
@@ -345,18 +347,19 @@ private:
                         : std::vector<Point>{{x - 1.5, y - 3}, {x + 1.5, y}, {x - 1.5, y + 3}},
             {ColorRole::Muted, 1.3}});
         m_context.drawText({{place.x + indent, place.y + pitch},
-                      title,
-                      hidesHighlighted ? ColorRole::Calm : ColorRole::Text,
-                      type,
-                      Typeface::UiBold},
-                     m_width - indent);
+                            title,
+                            hidesHighlighted ? ColorRole::Calm : ColorRole::Text,
+                            type,
+                            Typeface::UiBold},
+                           m_width - indent);
     }
 
     void addRule(std::size_t row, const Rect& place)
     {
         const auto& rule = *m_rows[row].rule;
         const bool isOpened = m_view.opened == row;
-        m_view.controls.push_back({{row, Control::Rule}, place, m_context.vocabulary.translate(rule.text)});
+        m_view.controls.push_back(
+            {{row, Control::Rule}, place, m_context.vocabulary.translate(rule.text)});
         if (place.width == 0) {
             return;
         }
@@ -373,12 +376,12 @@ private:
         Point at{place.x + indent, place.y + pitch - 1};
         if (counts) {
             m_context.drawText({{place.x + m_width - 6, at.y},
-                          withThousandsSeparators(count),
-                          ColorRole::Muted,
-                          smallType,
-                          Typeface::Ui,
-                          Align::Right},
-                         countSpace - 8);
+                                withThousandsSeparators(count),
+                                ColorRole::Muted,
+                                smallType,
+                                Typeface::Ui,
+                                Align::Right},
+                               countSpace - 8);
         }
         const auto write = [&](const Lines& lines, ColorRole color, double size, double room) {
             for (const auto& line : lines) {
@@ -386,8 +389,10 @@ private:
                 at.y += pitch;
             }
         };
-        const auto colorRole = counts && count == 0 && !isOpened ? ColorRole::Muted : ColorRole::Text;
-        write(textOf(row), isViolatedByInjectedBug(m_context.about, rule) ? ColorRole::Bad : colorRole, type,
+        const auto colorRole =
+            counts && count == 0 && !isOpened ? ColorRole::Muted : ColorRole::Text;
+        write(textOf(row),
+              isViolatedByInjectedBug(m_context.about, rule) ? ColorRole::Bad : colorRole, type,
               m_width - indent - countSpace);
         if (isOpened) {
             write(purposeOf(rule), ColorRole::Muted, smallType, m_width - indent - 6);
@@ -406,7 +411,8 @@ private:
         const auto link = [&](Control kind, std::string_view words, bool leads, EventId event) {
             const auto text = m_context.vocabulary.translate(words);
             const double width = m_context.measure.width(text, Typeface::Ui, smallType);
-            m_context.drawText({at, text, leads ? ColorRole::Calm : ColorRole::Faint, smallType}, right - at.x);
+            m_context.drawText({at, text, leads ? ColorRole::Calm : ColorRole::Faint, smallType},
+                               right - at.x);
             m_view.controls.push_back({{row, kind},
                                        {at.x - 4, at.y - 13, width + 8, 18},
                                        text,
@@ -417,7 +423,8 @@ private:
             const auto& marks = m_context.trace->marks().rules();
             const auto passed =
                 marks.count(rule.name, m_isHighlighted[row] ? m_view.step : m_context.state.event);
-            const auto previous = marks.nthStepOf(rule.name, passed - (m_isHighlighted[row] ? 2 : 1));
+            const auto previous =
+                marks.nthStepOf(rule.name, passed - (m_isHighlighted[row] ? 2 : 1));
             const auto next = marks.nthStepOf(rule.name, passed);
             link(Control::Previous, "Previous use", bool(previous), previous);
             link(Control::Next, "Next use", next && next <= m_view.last, next);
@@ -443,7 +450,8 @@ private:
                 m_main ? "highlighted: step of {} at {}" : "no rule applies: step of {} at {}";
             m_context.drawText(
                 {{body.x + indent, m_context.captionBaseline()},
-                 fillPlaceholders(words.translate(text), {m_context.about.nameOf(step.node), toText(step.at)}),
+                 fillPlaceholders(words.translate(text),
+                                  {m_context.about.nameOf(step.node), toText(step.at)}),
                  ColorRole::Muted,
                  smallType},
                 body.width - indent - 64);
@@ -462,11 +470,12 @@ private:
             ++below;
         }
         const auto arrow = [&](std::size_t row, double fromRight, double tip) {
-            const Rect place{body.x + body.width - fromRight, m_context.captionBaseline() - 13, 28, 19};
+            const Rect place{body.x + body.width - fromRight, m_context.captionBaseline() - 13, 28,
+                             19};
             const auto [x, y] = place.centre();
             m_context.drawing.add(RectItem{place, 5, {ColorRole::Raised}});
-            m_context.drawing.add(
-                PathItem{{{x - 4, y - tip}, {x, y + tip}, {x + 4, y - tip}}, {ColorRole::Calm, 1.5}});
+            m_context.drawing.add(PathItem{{{x - 4, y - tip}, {x, y + tip}, {x + 4, y - tip}},
+                                           {ColorRole::Calm, 1.5}});
             m_view.controls.push_back({{row, Control::Scroll}, place});
         };
         if (above < m_view.first) {
@@ -481,7 +490,8 @@ private:
     {
         const auto focused = m_view.focused();
         if (m_view.showsFocus && focused && focused->rect.width > 0) {
-            m_context.drawing.add(RectItem{focused->rect, 5, {}, false, {ColorRole::Calm, 1.5}, true});
+            m_context.drawing.add(
+                RectItem{focused->rect, 5, {}, false, {ColorRole::Calm, 1.5}, true});
         }
     }
 

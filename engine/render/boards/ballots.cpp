@@ -103,7 +103,8 @@ public:
         : m_context(context)
         , m_quorums(context)
         , m_history(ballotHistoryOf(context, m_quorums.acceptors))
-        , m_rows(context.drawNodeRows(rowNodes(), context.body.y + 20, context.body.y + context.body.height))
+        , m_rows(context.drawNodeRows(rowNodes(), context.body.y + 20,
+                                      context.body.y + context.body.height))
         , m_choices(choicesIn(m_history, m_quorums))
     {
     }
@@ -181,9 +182,13 @@ private:
 
     void drawHead(const std::string& text, const Rect& cell, double room)
     {
-        m_context.drawText(
-            {{cell.centre().x, m_rows.top - 9}, text, ColorRole::Muted, 11, Typeface::Ui, Align::Centre},
-            room);
+        m_context.drawText({{cell.centre().x, m_rows.top - 9},
+                            text,
+                            ColorRole::Muted,
+                            11,
+                            Typeface::Ui,
+                            Align::Centre},
+                           room);
     }
 
     void drawColumn(std::size_t column)
@@ -204,8 +209,9 @@ private:
                 drawExecution(*action, node, ballot, cellAt(column, row));
             } else if (m_quorums.accepts(node.id)) {
                 const bool unknown = round != nullptr && isUntold(node, ballot);
-                m_context.drawCell(cellAt(column, row),
-                             {unknown ? CellStyle::Variant::Unknown : CellStyle::Variant::Empty}, {}, {});
+                m_context.drawCell(
+                    cellAt(column, row),
+                    {unknown ? CellStyle::Variant::Unknown : CellStyle::Variant::Empty}, {}, {});
             }
         }
     }
@@ -240,11 +246,13 @@ private:
                        std::uint64_t ballot, const Rect& rect)
     {
         const bool accepted = action.kind == AcceptorAction::Kind::Accepted;
-        CellStyle look{CellStyle::Variant::Dashed, m_context.vocabulary.translate("promised"), ColorRole::Muted};
+        CellStyle look{CellStyle::Variant::Dashed, m_context.vocabulary.translate("promised"),
+                       ColorRole::Muted};
         if (accepted) {
             look = {CellStyle::Variant::Solid, action.value, colorOfValue(action.value)};
         } else if (action.kind == AcceptorAction::Kind::Refused) {
-            look = {CellStyle::Variant::Dashed, m_context.vocabulary.translate("refused"), ColorRole::Bad};
+            look = {CellStyle::Variant::Dashed, m_context.vocabulary.translate("refused"),
+                    ColorRole::Bad};
         }
         const auto promised = numberIn(m_context.field(node, "epoch", Facet::Epoch));
         look.struck = action.disk == AcceptorAction::DiskState::Lost
@@ -253,12 +261,14 @@ private:
         auto source = accepted ? sourceOf(node.id, "log", Facet::Log)
                                : sourceOf(node.id, "epoch", Facet::Epoch);
         source.event = action.event;
-        source.tip = m_context.vocabulary.translate(fmt::format("ballot {}", ballot)) + ": " + look.text;
-        m_context.drawCell(rect, look, fmt::format("{} {}", node.id.value, ballot), std::move(source));
+        source.tip =
+            m_context.vocabulary.translate(fmt::format("ballot {}", ballot)) + ": " + look.text;
+        m_context.drawCell(rect, look, fmt::format("{} {}", node.id.value, ballot),
+                           std::move(source));
         if (action.disk == AcceptorAction::DiskState::Writing && m_context.staging.shows("disks")) {
             m_hasUnwritten = true;
-            m_context.drawing.add(
-                IconItem{IconKind::Disk, {rect.x + rect.width - 3, rect.y + 1}, 13, ColorRole::Cursor});
+            m_context.drawing.add(IconItem{
+                IconKind::Disk, {rect.x + rect.width - 3, rect.y + 1}, 13, ColorRole::Cursor});
         }
     }
 
@@ -278,7 +288,8 @@ private:
     {
         Rect rect{m_rows.right - learnedWidth, 0, learnedWidth, m_rows.height};
         const double x = rect.x - 7;
-        m_context.drawing.add(LineItem{{x, m_rows.top - 18}, {x, m_rows.bottom()}, {ColorRole::Line, 1}});
+        m_context.drawing.add(
+            LineItem{{x, m_rows.top - 18}, {x, m_rows.bottom()}, {ColorRole::Line, 1}});
         drawHead(m_context.vocabulary.translate("has learned"), rect, learnedWidth + 6);
         for (std::size_t row = 0; row < m_rows.nodes.size(); ++row) {
             const auto& node = *m_rows.nodes[row];
@@ -294,7 +305,7 @@ private:
                 look.variant = CellStyle::Variant::Unknown;
             }
             m_context.drawCell(rect, look, fmt::format("{} learned", node.id.value),
-                         sourceOf(node.id, "committed", Facet::Committed));
+                               sourceOf(node.id, "committed", Facet::Committed));
         }
     }
 
@@ -366,7 +377,8 @@ private:
                                       m_quorums.promises),
                  ColorRole::Cursor, ballot);
         } else if (isBound && (!m_learned || round.hasProposal())) {
-            tell(fmt::format("must propose {}", m_choices.front().value), ColorRole::Cursor, ballot);
+            tell(fmt::format("must propose {}", m_choices.front().value), ColorRole::Cursor,
+                 ballot);
         } else if (!round.hasProposal() && (!m_learned || !m_context.path("slots").empty())) {
             tell(isGrid ? "a whole row has promised"
                         : fmt::format("promised by {}: a quorum", promisers.size()),
@@ -393,7 +405,8 @@ private:
     void tell(const std::string& text, ColorRole color, std::uint64_t ballot)
     {
         color = color == ColorRole::Good ? colorNamedBy(text).value_or(color) : color;
-        m_context.drawCaption(m_context.vocabulary.translate(text), color, cellAt(columnOf(ballot), 0).centre().x);
+        m_context.drawCaption(m_context.vocabulary.translate(text), color,
+                              cellAt(columnOf(ballot), 0).centre().x);
     }
 
     void drawKey()

@@ -25,7 +25,8 @@ struct ProposerBallot
 class BallotDuelChart
 {
 public:
-    BallotDuelChart(BoardContext& context, const BallotHistory& history, const std::vector<ChosenValue>& choices)
+    BallotDuelChart(BoardContext& context, const BallotHistory& history,
+                    const std::vector<ChosenValue>& choices)
         : m_context(context)
         , m_choices(choices)
     {
@@ -63,7 +64,10 @@ public:
     }
 
 private:
-    [[nodiscard]] double right() const { return m_context.body.x + m_context.body.width - rivalWidth; }
+    [[nodiscard]] double right() const
+    {
+        return m_context.body.x + m_context.body.width - rivalWidth;
+    }
 
     [[nodiscard]] Point at(std::size_t place) const
     {
@@ -76,8 +80,8 @@ private:
     /// Neither green nor blue, which are often the values.
     [[nodiscard]] ColorRole colorOfRival(NodeId rival) const
     {
-        static constexpr std::array colors{ColorRole::Strong, ColorRole::Cursor, ColorRole::Owner3, ColorRole::Busy,
-                                         ColorRole::Owner7};
+        static constexpr std::array colors{ColorRole::Strong, ColorRole::Cursor, ColorRole::Owner3,
+                                           ColorRole::Busy, ColorRole::Owner7};
         const auto& members = m_context.about.members;
         const auto place = std::ranges::find(members, rival, &node::Member::id) - members.begin();
         return colors.at(static_cast<std::size_t>(place) % colors.size());
@@ -89,11 +93,16 @@ private:
         const Point corner{body.x + 4, body.y + body.height - 4};
         m_context.drawing.add(LineItem{corner, {corner.x, body.y}, {ColorRole::Faint, 1}, true});
         m_context.drawing.add(LineItem{corner, {right(), corner.y}, {ColorRole::Faint, 1}, true});
-        m_context.drawText(
-            {{corner.x + 9, body.y + 8}, m_context.vocabulary.translate("higher ballot"), ColorRole::Muted, 11},
-            body.width / 2);
-        m_context.drawText({{right() + 8, corner.y + 4}, m_context.vocabulary.translate("later"), ColorRole::Muted, 11},
-                     rivalWidth - 8);
+        m_context.drawText({{corner.x + 9, body.y + 8},
+                            m_context.vocabulary.translate("higher ballot"),
+                            ColorRole::Muted,
+                            11},
+                           body.width / 2);
+        m_context.drawText({{right() + 8, corner.y + 4},
+                            m_context.vocabulary.translate("later"),
+                            ColorRole::Muted,
+                            11},
+                           rivalWidth - 8);
     }
 
     /// Solid while its ballot is the highest, and dashed from the next one on.
@@ -131,17 +140,20 @@ private:
         }
         const HitTarget target{HitTarget::Kind::Node, node->lastStep, rival};
         const auto name = fitText(m_context.measure,
-                              {{right() + 8, at(place).y + 4.5},
-                               m_context.about.nameOf(rival),
-                               colorOfRival(rival),
-                               13,
-                               Typeface::UiBold},
-                              rivalWidth / 2);
+                                  {{right() + 8, at(place).y + 4.5},
+                                   m_context.about.nameOf(rival),
+                                   colorOfRival(rival),
+                                   13,
+                                   Typeface::UiBold},
+                                  rivalWidth / 2);
         const auto box = textBounds(m_context.measure, name);
         const bool isOutbid = m_bids[place].ballot < m_bids.back().ballot && !m_chosen;
         auto state = node->life != trace::Life::Up
             ? m_context.roleText(*node)
-            : TextItem{{}, isOutbid ? m_context.vocabulary.translate("preempted") : "", ColorRole::Muted, 11};
+            : TextItem{{},
+                       isOutbid ? m_context.vocabulary.translate("preempted") : "",
+                       ColorRole::Muted,
+                       11};
         state.at = {box.x + box.width + 6, name.at.y};
         m_context.drawing.add(name, target);
         m_context.drawText(std::move(state), rivalWidth - box.width - 10, target);
@@ -152,28 +164,32 @@ private:
         const auto [ballot, proposer] = m_bids[place];
         const auto centre = at(place);
         const auto color = colorOfRival(proposer);
-        const bool chose =
-            !m_context.isQuestionOpen() && std::ranges::count(m_choices, ballot, &ChosenValue::ballot) > 0;
+        const bool chose = !m_context.isQuestionOpen()
+            && std::ranges::count(m_choices, ballot, &ChosenValue::ballot) > 0;
         const bool isFilled = chose || ballot == m_bids.back().ballot;
         const HitTarget target{HitTarget::Kind::Node, {}, proposer};
         const auto text = std::to_string(ballot);
         const double wide = std::clamp(m_context.measure.width(text, Typeface::UiBold, 12) / 2 + 4,
                                        bidRadius, 2 * bidRadius);
         if (chose) {
-            m_context.drawing.add(
-                EllipseItem{centre, wide + 4, bidRadius + 4, {}, false, {ColorRole::Good, 2.5}, true});
+            m_context.drawing.add(EllipseItem{
+                centre, wide + 4, bidRadius + 4, {}, false, {ColorRole::Good, 2.5}, true});
         }
-        m_context.drawing.add(
-            EllipseItem{
-                centre, wide, bidRadius, {isFilled ? color : ColorRole::Panel}, true, {color, 1.8}, true},
-            target);
+        m_context.drawing.add(EllipseItem{centre,
+                                          wide,
+                                          bidRadius,
+                                          {isFilled ? color : ColorRole::Panel},
+                                          true,
+                                          {color, 1.8},
+                                          true},
+                              target);
         m_context.drawText({{centre.x, centre.y + 4.3},
-                      text,
-                      isFilled ? ColorRole::Panel : color,
-                      12,
-                      Typeface::UiBold,
-                      Align::Centre},
-                     2 * wide - 3, target);
+                            text,
+                            isFilled ? ColorRole::Panel : color,
+                            12,
+                            Typeface::UiBold,
+                            Align::Centre},
+                           2 * wide - 3, target);
     }
 
     void conclude()
@@ -183,10 +199,10 @@ private:
             : m_chosen                         ? *m_chosen + " is chosen"
                                                : "nothing is chosen yet";
         m_context.drawCaption(m_context.vocabulary.translate(text),
-                        m_choices.size() > 1 ? ColorRole::Bad
-                            : m_chosen       ? colorNamedBy(*m_chosen).value_or(ColorRole::Good)
+                              m_choices.size() > 1 ? ColorRole::Bad
+                                  : m_chosen ? colorNamedBy(*m_chosen).value_or(ColorRole::Good)
                                              : ColorRole::Text,
-                        m_context.body.centre().x);
+                              m_context.body.centre().x);
     }
 
     BoardContext& m_context;

@@ -34,7 +34,8 @@ bool isBallotWord(std::string_view name, std::string_view choices)
 class BallotReader
 {
 public:
-    BallotReader(const BoardContext& context, const std::vector<NodeId>& acceptors, BallotHistory& history)
+    BallotReader(const BoardContext& context, const std::vector<NodeId>& acceptors,
+                 BallotHistory& history)
         : m_context(context)
         , m_history(history)
     {
@@ -91,15 +92,15 @@ private:
             round.proposers.insert(event.node);
             return;
         }
-        AcceptorAction action{event.node,
-                              refuses ? AcceptorAction::Kind::Refused : AcceptorAction::Kind::Promised};
+        AcceptorAction action{
+            event.node, refuses ? AcceptorAction::Kind::Refused : AcceptorAction::Kind::Promised};
         if (accepts) {
             action.kind = AcceptorAction::Kind::Accepted;
             action.value = valueDisplayText(*proposal, m_context.about, m_context.vocabulary);
         }
         if (event.kind == Kind::Write && id.value > disk->synced) {
-            action.disk =
-                disk->crashed ? AcceptorAction::DiskState::Lost : AcceptorAction::DiskState::Writing;
+            action.disk = disk->crashed ? AcceptorAction::DiskState::Lost
+                                        : AcceptorAction::DiskState::Writing;
         }
         action.event = id;
         round.actions.push_back(std::move(action));
@@ -118,7 +119,8 @@ private:
         const auto asked = trace[send].payload->describe();
         return isBallotWord(trace[send].payload->name(), m_asks)
             && (proposalIn(asked) != nullptr
-                || ValueFormatter(m_context.about, &asked).find(m_context.path("writeEntries")) == nullptr);
+                || ValueFormatter(m_context.about, &asked).find(m_context.path("writeEntries"))
+                    == nullptr);
     }
 
     /// The proposal for the board's slot in an acceptance; nullptr if it is about other slots.
@@ -155,8 +157,8 @@ void addBallotsOfState(const BoardContext& context, const LogRow& log, BallotHis
         auto& round = history.rounds[entryEpoch(*entry)];
         const auto* shown = round.shownActionOf(node);
         if (shown == nullptr || shown->kind != AcceptorAction::Kind::Accepted) {
-            round.actions.push_back(
-                {node, AcceptorAction::Kind::Accepted, valueDisplayText(*entry, context.about, context.vocabulary)});
+            round.actions.push_back({node, AcceptorAction::Kind::Accepted,
+                                     valueDisplayText(*entry, context.about, context.vocabulary)});
         }
     }
     if (log.epoch != 0 && history.rounds[log.epoch].shownActionOf(node) == nullptr) {
@@ -227,8 +229,9 @@ BallotHistory ballotHistoryOf(const BoardContext& context, const std::vector<Nod
     }
     history.slot = asked != 0 ? asked : history.slot;
     BallotReader reader(context, acceptors, history);
-    context.visitEventsBackwards(farthestBallotEvent,
-                   [&](EventId id, const trace::Event& event) { return reader.read(id, event); });
+    context.visitEventsBackwards(farthestBallotEvent, [&](EventId id, const trace::Event& event) {
+        return reader.read(id, event);
+    });
     const bool reportedAll = history.complete && !context.path("accepts").empty();
     for (const auto& log : logs) {
         if (!reportedAll && std::ranges::find(acceptors, log.node->id) != acceptors.end()) {
@@ -244,14 +247,15 @@ BallotHistory ballotHistoryOf(const BoardContext& context, const std::vector<Nod
 }
 
 std::optional<std::string> valueLearnedBy(const BoardContext& context, const trace::NodeState& node,
-                                     std::uint64_t slot)
+                                          std::uint64_t slot)
 {
     const auto log = logOf(context, node);
     if (!log.isCommitted(slot)) {
         return std::nullopt;
     }
     const auto* entry = log.at(slot);
-    return entry != nullptr ? valueDisplayText(*entry, context.about, context.vocabulary) : std::string();
+    return entry != nullptr ? valueDisplayText(*entry, context.about, context.vocabulary)
+                            : std::string();
 }
 
 } // namespace lightcone::render

@@ -14,7 +14,11 @@ namespace lightcone::render {
 /// What one acceptor did in one ballot.
 struct AcceptorAction
 {
-    enum class Kind : std::uint8_t { Promised, Refused, Accepted }; ///< a later one hides the earlier
+    enum class Kind : std::uint8_t {
+        Promised,
+        Refused,
+        Accepted
+    }; ///< a later one hides the earlier
     enum class DiskState : std::uint8_t { Written, Writing, Lost };
     NodeId node{};
     Kind kind = Kind::Promised;
@@ -59,6 +63,7 @@ struct ChosenValue
 void drawBallotDuel(BoardContext&, const BallotHistory&, const std::vector<ChosenValue>&);
 
 /// The value that the node knows to be chosen in the slot; empty if only its snapshot has it.
-std::optional<std::string> valueLearnedBy(const BoardContext&, const trace::NodeState&, std::uint64_t slot);
+std::optional<std::string> valueLearnedBy(const BoardContext&, const trace::NodeState&,
+                                          std::uint64_t slot);
 
 } // namespace lightcone::render

@@ -113,11 +113,11 @@ double drawTabs(BoardContext& context, const std::vector<node::BoardCard>& cards
         const auto subject =
             cards.size() > 1 ? HitTarget{HitTarget::Kind::Tab, {}, {}, {}, i} : HitTarget{};
         context.drawing.add(TextItem{{x, 23},
-                                   title,
-                                   chosen ? ColorRole::Text : ColorRole::Muted,
-                                   13,
-                                   chosen ? Typeface::UiBold : Typeface::Ui},
-                          subject);
+                                     title,
+                                     chosen ? ColorRole::Text : ColorRole::Muted,
+                                     13,
+                                     chosen ? Typeface::UiBold : Typeface::Ui},
+                            subject);
         if (chosen && cards.size() > 1) {
             context.drawing.add(LineItem{{x, 28}, {x + width, 28}, {ColorRole::Calm, 2}});
         }
@@ -171,8 +171,9 @@ std::vector<node::BoardCard> boardsOf(const trace::RunInfo& about)
     return cards;
 }
 
-Board drawBoard(const trace::RunInfo& about, const trace::ClusterState& state, const trace::Trace* trace,
-            const TopologyOptions& options, const TextMeasure& measure, std::size_t which)
+Board drawBoard(const trace::RunInfo& about, const trace::ClusterState& state,
+                const trace::Trace* trace, const TopologyOptions& options,
+                const TextMeasure& measure, std::size_t which)
 {
     return drawBoard(about, state, trace, options, measure, which, nullptr);
 }
@@ -187,12 +188,13 @@ std::vector<node::BoardCard> boardTabsOf(const trace::RunInfo& about, const Voca
     return cards;
 }
 
-Board drawBoard(const trace::RunInfo& about, const trace::ClusterState& state, const trace::Trace* trace,
-            const TopologyOptions& options, const TextMeasure& measure, std::size_t which,
-            AlgorithmViewState* view)
+Board drawBoard(const trace::RunInfo& about, const trace::ClusterState& state,
+                const trace::Trace* trace, const TopologyOptions& options,
+                const TextMeasure& measure, std::size_t which, AlgorithmViewState* view)
 {
-    const auto cards =
-        view != nullptr || options.vocabulary.staging ? boardTabsOf(about, options.vocabulary) : boardsOf(about);
+    const auto cards = view != nullptr || options.vocabulary.staging
+        ? boardTabsOf(about, options.vocabulary)
+        : boardsOf(about);
     if (view != nullptr) {
         view->controls.clear();
     }
@@ -209,13 +211,14 @@ Board drawBoard(const trace::RunInfo& about, const trace::ClusterState& state, c
     const auto renamed = withDisplayNames(about, options.vocabulary);
     BoardContext context(renamed ? *renamed : about, state, trace, inUnits, measure, cards[which]);
     context.drawing.add(RectItem{Rect{0, 0, inUnits.width, inUnits.height}.grown(-0.5),
-                               10,
-                               {ColorRole::Panel},
-                               true,
-                               {ColorRole::Line, 1},
-                               true});
-    context.titleEnd = staging.hasSinglePicture() || !staging.shows("legend") ? context.body.x
-                                                                   : drawTabs(context, cards, which);
+                                 10,
+                                 {ColorRole::Panel},
+                                 true,
+                                 {ColorRole::Line, 1},
+                                 true});
+    context.titleEnd = staging.hasSinglePicture() || !staging.shows("legend")
+        ? context.body.x
+        : drawTabs(context, cards, which);
     context.algorithm = view;
     kind.draw(context);
     for (std::size_t i = 0; view != nullptr && i < view->controls.size(); ++i) {

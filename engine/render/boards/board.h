@@ -37,7 +37,7 @@ std::vector<node::BoardCard> boardsOf(const trace::RunInfo&);
 
 /// Draws one of boardsOf() in the size of the options. The trace may be nullptr.
 Board drawBoard(const trace::RunInfo&, const trace::ClusterState&, const trace::Trace*,
-            const TopologyOptions&, const TextMeasure&, std::size_t which = 0);
+                const TopologyOptions&, const TextMeasure&, std::size_t which = 0);
 
 /// The boards among which a reader chooses: boardsOf(), and last the algorithm. A lesson's stage
 /// has that only where it asks for it.
@@ -45,7 +45,7 @@ std::vector<node::BoardCard> boardTabsOf(const trace::RunInfo&, const Vocabulary
 
 /// Draws one of tabsOf() for a reader who can click. Without a view, it is the function above.
 Board drawBoard(const trace::RunInfo&, const trace::ClusterState&, const trace::Trace*,
-            const TopologyOptions&, const TextMeasure&, std::size_t which, AlgorithmViewState*);
+                const TopologyOptions&, const TextMeasure&, std::size_t which, AlgorithmViewState*);
 
 /// The event at or before `cursor` that gave a cell its content; none if that is unknown. It asks
 /// for a few dozen states.

@@ -48,8 +48,8 @@ std::set<NodeId> nodesFarBehind(const BoardContext& context,
 } // namespace
 
 BoardContext::BoardContext(const trace::RunInfo& theAbout, const trace::ClusterState& theState,
-             const trace::Trace* theTrace, const TopologyOptions& theOptions,
-             const TextMeasure& theMeasure, const node::BoardCard& theCard)
+                           const trace::Trace* theTrace, const TopologyOptions& theOptions,
+                           const TextMeasure& theMeasure, const node::BoardCard& theCard)
     : about(theAbout)
     , state(theState)
     , trace(theTrace)
@@ -79,7 +79,7 @@ std::string_view BoardContext::path(std::string_view meaning, Facet facet) const
 }
 
 const describe::Value* BoardContext::field(const trace::NodeState& node, std::string_view meaning,
-                                    Facet facet) const
+                                           Facet facet) const
 {
     const auto where = path(meaning, facet);
     return where.empty() ? nullptr : ValueFormatter(about, node).find(where);
@@ -98,7 +98,8 @@ std::vector<const trace::NodeState*> BoardContext::members(std::string_view mean
     return nodes;
 }
 
-std::vector<const trace::NodeState*> BoardContext::visibleNodes(std::vector<const trace::NodeState*> nodes) const
+std::vector<const trace::NodeState*>
+BoardContext::visibleNodes(std::vector<const trace::NodeState*> nodes) const
 {
     std::erase_if(nodes, [&](const trace::NodeState* node) { return !staging.shows(node->id); });
     return nodes;
@@ -124,9 +125,9 @@ void BoardContext::centreBody(double height)
     }
 }
 
-std::vector<const trace::NodeState*>
-BoardContext::selectNodesToFit(std::vector<const trace::NodeState*> nodes, std::size_t room, std::size_t maximum,
-              const std::function<std::string(const trace::NodeState&)>& more) const
+std::vector<const trace::NodeState*> BoardContext::selectNodesToFit(
+    std::vector<const trace::NodeState*> nodes, std::size_t room, std::size_t maximum,
+    const std::function<std::string(const trace::NodeState&)>& more) const
 {
     constexpr std::size_t minShown = 5;
     if (nodes.size() <= room) {
@@ -193,7 +194,10 @@ TextItem BoardContext::roleText(const trace::NodeState& node) const
     }
     if (isUnheard) {
         const bool isLog = trace::capabilitiesOf(about).readsLines;
-        return {{}, vocabulary.translate(isLog ? "log ends here" : "no response"), ColorRole::Muted, 10.5};
+        return {{},
+                vocabulary.translate(isLog ? "log ends here" : "no response"),
+                ColorRole::Muted,
+                10.5};
     }
     const auto& covered = options.coveredFields;
     if (std::ranges::find(covered, path("role", Facet::Role)) != covered.end()) {
@@ -205,7 +209,8 @@ TextItem BoardContext::roleText(const trace::NodeState& node) const
     return {{}, repeatsName ? "" : role.name, plain ? ColorRole::Muted : colorOf(role.tone), 10.5};
 }
 
-NodeRows BoardContext::drawNodeRows(std::vector<const trace::NodeState*> nodes, double top, double bottom)
+NodeRows BoardContext::drawNodeRows(std::vector<const trace::NodeState*> nodes, double top,
+                                    double bottom)
 {
     const auto maximum = static_cast<std::size_t>(std::max(2.0, (bottom - top) / minPitch));
     nodes = visibleNodes(std::move(nodes));
@@ -222,11 +227,11 @@ NodeRows BoardContext::drawNodeRows(std::vector<const trace::NodeState*> nodes, 
     names = std::min(names, body.width / 4);
     const double gutter = twoLines ? std::max(names, roleSpace) : names + 6 + roleSpace;
     NodeRows rows{std::move(nodes),
-              std::ceil(body.x + gutter + 6),
-              body.x + body.width,
-              top,
-              pitch,
-              std::min(30.0, std::floor(pitch * 0.76))};
+                  std::ceil(body.x + gutter + 6),
+                  body.x + body.width,
+                  top,
+                  pitch,
+                  std::min(30.0, std::floor(pitch * 0.76))};
     for (std::size_t i = 0; i < rows.nodes.size(); ++i) {
         const auto& node = *rows.nodes[i];
         const HitTarget target{HitTarget::Kind::Node, node.lastStep, node.id};
@@ -234,20 +239,20 @@ NodeRows BoardContext::drawNodeRows(std::vector<const trace::NodeState*> nodes, 
         const double middle = rows.y(i) + rows.height / 2;
         const double base = twoLines && !role.text.empty() ? middle - 2 : middle + 4.5;
         drawText({{body.x, base},
-              about.nameOf(node.id),
-              isHighlighted(node.id) ? ColorRole::Cursor : ColorRole::Text,
-              12.5,
-              Typeface::UiBold},
-             names + 1, target);
+                  about.nameOf(node.id),
+                  isHighlighted(node.id) ? ColorRole::Cursor : ColorRole::Text,
+                  12.5,
+                  Typeface::UiBold},
+                 names + 1, target);
         role.at = twoLines ? Point{body.x, base + 12} : Point{body.x + names + 6, base};
         drawText(std::move(role), (twoLines ? gutter : roleSpace) + 4, target);
     }
     if (rows.nodes.size() < all) {
         drawText({{body.x, rows.y(rows.nodes.size()) + 11},
-              vocabulary.counted(all - rows.nodes.size(), "1 more node", "{} more nodes"),
-              ColorRole::Muted,
-              10.5},
-             body.width);
+                  vocabulary.counted(all - rows.nodes.size(), "1 more node", "{} more nodes"),
+                  ColorRole::Muted,
+                  10.5},
+                 body.width);
     }
     return rows;
 }
@@ -258,7 +263,8 @@ HitTarget BoardContext::hitTargetOf(CellSource cell)
     return {HitTarget::Kind::Cell, cells.back().event, cells.back().node, {}, cells.size() - 1};
 }
 
-void BoardContext::drawCell(const Rect& rect, const CellStyle& look, std::string_view name, CellSource cell)
+void BoardContext::drawCell(const Rect& rect, const CellStyle& look, std::string_view name,
+                            CellSource cell)
 {
     using Style = CellStyle::Variant;
     const double radius = std::min(5.0, rect.height / 4);
@@ -267,12 +273,12 @@ void BoardContext::drawCell(const Rect& rect, const CellStyle& look, std::string
     if (look.variant == Style::Empty || look.variant == Style::Unknown) {
         drawing.add(RectItem{rect, radius, {ColorRole::Raised}});
         drawText({{rect.centre().x, base},
-              look.variant == Style::Unknown ? "?" : look.text,
-              ColorRole::Muted,
-              size - 1,
-              Typeface::Ui,
-              Align::Centre},
-             rect.width - 4);
+                  look.variant == Style::Unknown ? "?" : look.text,
+                  ColorRole::Muted,
+                  size - 1,
+                  Typeface::Ui,
+                  Align::Centre},
+                 rect.width - 4);
         return;
     }
     const auto subject = hitTargetOf(std::move(cell));
@@ -293,14 +299,14 @@ void BoardContext::drawCell(const Rect& rect, const CellStyle& look, std::string
     const double right = rect.x + rect.width - 3;
     if (look.text.empty()) {
         drawText({{rect.centre().x, base},
-              look.number,
-              ColorRole::Text,
-              size,
-              Typeface::UiBold,
-              Align::Centre,
-              1,
-              look.struck},
-             rect.width - 2, subject);
+                  look.number,
+                  ColorRole::Text,
+                  size,
+                  Typeface::UiBold,
+                  Align::Centre,
+                  1,
+                  look.struck},
+                 rect.width - 2, subject);
     } else {
         if (!look.number.empty()) {
             drawing.add(
@@ -309,17 +315,17 @@ void BoardContext::drawCell(const Rect& rect, const CellStyle& look, std::string
             left += measure.width(look.number, Typeface::UiBold, size - 1.5) + 6;
         }
         drawText({{(left + right) / 2, base},
-              look.text,
-              ColorRole::Text,
-              size,
-              Typeface::Data,
-              Align::Centre,
-              1,
-              look.struck},
-             right - left, subject);
+                  look.text,
+                  ColorRole::Text,
+                  size,
+                  Typeface::Data,
+                  Align::Centre,
+                  1,
+                  look.struck},
+                 right - left, subject);
     }
-    drawing.assignKeys(first,
-                 fmt::format("{} {} {} {} {}", name, look.number, look.text, solid, look.struck));
+    drawing.assignKeys(
+        first, fmt::format("{} {} {} {} {}", name, look.number, look.text, solid, look.struck));
 }
 
 void BoardContext::drawFrame(const Rect& around, ColorRole color)
@@ -332,7 +338,8 @@ void BoardContext::drawCaption(const std::string& text, ColorRole color, double 
     if (!staging.shows("conclusions")) {
         return;
     }
-    auto item = fitText(measure, {{0, captionBaseline()}, text, color, 12, Typeface::UiBold}, body.width);
+    auto item =
+        fitText(measure, {{0, captionBaseline()}, text, color, 12, Typeface::UiBold}, body.width);
     auto box = textBounds(measure, item);
     const double last = std::max(body.x, body.x + body.width - box.width);
     constexpr double gap = 14;
@@ -372,12 +379,12 @@ void BoardContext::drawLegendText(const std::vector<std::string>& parts)
         }
     }
     drawText({{right, staging.hasSinglePicture() ? body.y - 11 : 23},
-          line,
-          ColorRole::Muted,
-          11,
-          Typeface::Ui,
-          Align::Right},
-         right - titleEnd);
+              line,
+              ColorRole::Muted,
+              11,
+              Typeface::Ui,
+              Align::Right},
+             right - titleEnd);
 }
 
 } // namespace lightcone::render

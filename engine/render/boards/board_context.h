@@ -53,7 +53,7 @@ class BoardContext
 {
 public:
     BoardContext(const trace::RunInfo&, const trace::ClusterState&, const trace::Trace*,
-          const TopologyOptions&, const TextMeasure&, const node::BoardCard&);
+                 const TopologyOptions&, const TextMeasure&, const node::BoardCard&);
 
     const trace::RunInfo& about;
     const trace::ClusterState& state;
@@ -104,7 +104,7 @@ public:
     /// else this board shows of a node.
     [[nodiscard]] std::vector<const trace::NodeState*>
     selectNodesToFit(std::vector<const trace::NodeState*>, std::size_t room, std::size_t maximum,
-           const std::function<std::string(const trace::NodeState&)>& more = {}) const;
+                     const std::function<std::string(const trace::NodeState&)>& more = {}) const;
 
     /// Whether a question is open. The board then shows facts, but predicts and concludes nothing.
     [[nodiscard]] bool isQuestionOpen() const { return !options.coveredFields.empty(); }
@@ -116,7 +116,8 @@ public:
     void visitEventsBackwards(std::uint64_t maximum, Visit visit) const
     {
         auto id = trace != nullptr ? std::min(state.event.value, trace->size()) : 0;
-        for (; id > 0 && maximum > 0 && visit(EventId(id), (*trace)[EventId(id)]); --id, --maximum) { }
+        for (; id > 0 && maximum > 0 && visit(EventId(id), (*trace)[EventId(id)]);
+             --id, --maximum) { }
     }
 
     /// Adds a text that fit() has made to fit.

@@ -16,7 +16,7 @@ constexpr double minFieldColumn = 44;
 constexpr double minFieldRow = 17;
 
 CellStyle styleOfField(const BoardContext& context, const trace::NodeState& node,
-                     const describe::FieldShape& field)
+                       const describe::FieldShape& field)
 {
     using describe::Facet;
     const ValueFormatter scope(context.about, node);
@@ -31,8 +31,9 @@ CellStyle styleOfField(const BoardContext& context, const trace::NodeState& node
         || std::ranges::find(covered, field.name) != covered.end()) {
         return {CellStyle::Variant::Unknown};
     }
-    CellStyle look{node.life == trace::Life::Up ? CellStyle::Variant::Solid : CellStyle::Variant::Dashed,
-                  scope.formatPath(field.name, context.vocabulary), ColorRole::Line};
+    CellStyle look{node.life == trace::Life::Up ? CellStyle::Variant::Solid
+                                                : CellStyle::Variant::Dashed,
+                   scope.formatPath(field.name, context.vocabulary), ColorRole::Line};
     if (field.facet == Facet::Role) {
         const auto role = context.roleText(node);
         look.text = role.text;
@@ -87,18 +88,21 @@ void drawFields(BoardContext& context)
     for (std::size_t column = 0; column < nodes.size(); ++column) {
         const auto& node = *nodes[column];
         context.drawText({{xOf(column) + width / 2, body.y + 12},
-                    context.about.nameOf(node.id),
-                    ColorRole::Text,
-                    12.5,
-                    Typeface::UiBold,
-                    Align::Centre},
-                   width - 4, {HitTarget::Kind::Node, node.lastStep, node.id});
+                          context.about.nameOf(node.id),
+                          ColorRole::Text,
+                          12.5,
+                          Typeface::UiBold,
+                          Align::Centre},
+                         width - 4, {HitTarget::Kind::Node, node.lastStep, node.id});
     }
     for (std::size_t row = 0; row < rows; ++row) {
         const auto& field = fields[row];
         const double y = body.y + fieldsHead + pitch * static_cast<double>(row);
-        context.drawText({{body.x, y + pitch / 2 + 2}, context.vocabulary.translate(field.name), ColorRole::Muted, 11},
-                   gutter - 4);
+        context.drawText({{body.x, y + pitch / 2 + 2},
+                          context.vocabulary.translate(field.name),
+                          ColorRole::Muted,
+                          11},
+                         gutter - 4);
         const auto read = [name = field.name](const describe::Value& state) {
             const auto* value = state.find(name);
             return value != nullptr ? describe::toText(*value) : std::string();
@@ -107,16 +111,19 @@ void drawFields(BoardContext& context)
             const auto& node = *nodes[column];
             const auto look = styleOfField(context, node, field);
             context.drawCell({xOf(column) + 2, y, width - 4, pitch - 4}, look,
-                       fmt::format("{} {}", node.id.value, row), {node.id, read, {}, look.text});
+                             fmt::format("{} {}", node.id.value, row),
+                             {node.id, read, {}, look.text});
         }
     }
     if (nodes.size() < all) {
-        context.drawCaption(context.vocabulary.counted(all - nodes.size(), "1 more node", "{} more nodes"),
-                      ColorRole::Muted, body.x + body.width);
+        context.drawCaption(
+            context.vocabulary.counted(all - nodes.size(), "1 more node", "{} more nodes"),
+            ColorRole::Muted, body.x + body.width);
     }
     if (rows < fields.size()) {
-        context.drawCaption(context.vocabulary.counted(fields.size() - rows, "1 more field", "{} more fields"),
-                      ColorRole::Muted, body.x);
+        context.drawCaption(
+            context.vocabulary.counted(fields.size() - rows, "1 more field", "{} more fields"),
+            ColorRole::Muted, body.x);
     }
     context.drawLegendText({context.vocabulary.translate("click a value to see where it was set")});
 }

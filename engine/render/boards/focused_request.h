@@ -21,7 +21,10 @@ struct FocusedRequest
     {
         return std::ranges::binary_search(events, event);
     }
-    [[nodiscard]] bool involvesNode(NodeId node) const { return std::ranges::count(nodes, node) > 0; }
+    [[nodiscard]] bool involvesNode(NodeId node) const
+    {
+        return std::ranges::count(nodes, node) > 0;
+    }
 };
 
 } // namespace lightcone::render

@@ -76,7 +76,8 @@ const trace::NodeState* keeperOfParts(const BoardContext& context)
 
 void readPlannedMoves(const BoardContext& context, KeyMap& map)
 {
-    const auto& pairs = elementsOf(valueOfKind(context.field(*map.mapOwner, "planned"), ShapeKind::Map));
+    const auto& pairs =
+        elementsOf(valueOfKind(context.field(*map.mapOwner, "planned"), ShapeKind::Map));
     std::map<std::uint64_t, NodeId> planned;
     for (std::size_t i = 0; i + 1 < pairs.size(); i += 2) {
         planned[numberIn(&pairs[i]).value_or(0)] = keyOwnerIn(&pairs[i + 1]);
@@ -110,7 +111,7 @@ void readCopiesOf(const BoardContext& context, const trace::NodeState& node, Cop
             const auto leaving = context.path("leaving");
             add(numberIn(&pairs[i]).value_or(0),
                 arrives                                        ? CopyState::Arriving
-                    : shard.holds(context.path("owned"))         ? CopyState::Owned
+                    : shard.holds(context.path("owned"))       ? CopyState::Owned
                     : !leaving.empty() && shard.holds(leaving) ? CopyState::Leaving
                                                                : CopyState::Old,
                 shard.find(context.path("entries")));
@@ -266,7 +267,7 @@ double KeyMap::shareOf(NodeId owner) const
 }
 
 std::vector<KeyPartition> partitionsAt(const BoardContext& context, const trace::NodeState& node,
-                             std::string_view meaning)
+                                       std::string_view meaning)
 {
     std::vector<KeyPartition> parts;
     double whole = 0;
@@ -364,7 +365,8 @@ CellSource cellOfKey(const BoardContext& context, const StoredKey& key)
 
 CellSource cellOfPartition(const BoardContext& context, const KeyMap& map, const KeyPartition& part)
 {
-    auto read = [begin = part.begin, where = std::string(context.path("parts"))](const Value& state) {
+    auto read = [begin = part.begin,
+                 where = std::string(context.path("parts"))](const Value& state) {
         for (const auto& element : partListIn(state, where)) {
             const auto* each = valueOfKind(&element, ShapeKind::Record);
             if (each != nullptr && beginOfPart(*each) == begin) {
@@ -399,13 +401,13 @@ std::vector<std::string> keyMovesText(const BoardContext& context, const KeyMap&
     std::vector<std::string> lines;
     const auto [node, joins, moved, moving] = movesOf(context, map);
     if (node) {
-        lines.push_back(
-            context.vocabulary.translate(context.about.nameOf(node) + (joins ? " joins" : " leaves")));
+        lines.push_back(context.vocabulary.translate(context.about.nameOf(node)
+                                                     + (joins ? " joins" : " leaves")));
     }
     if (moved + moving > 0) {
-        lines.push_back(
-            context.vocabulary.translate(fmt::format("{} of {} keys {}", withThousandsSeparators(moved + moving),
-                                         withThousandsSeparators(map.total), moving > 0 ? "move" : "moved")));
+        lines.push_back(context.vocabulary.translate(
+            fmt::format("{} of {} keys {}", withThousandsSeparators(moved + moving),
+                        withThousandsSeparators(map.total), moving > 0 ? "move" : "moved")));
     }
     return lines;
 }

@@ -64,7 +64,8 @@ struct KeyMap
 KeyMap keyMapOf(const BoardContext&);
 
 /// The parts in a node's state at the path of that meaning.
-std::vector<KeyPartition> partitionsAt(const BoardContext&, const trace::NodeState&, std::string_view meaning);
+std::vector<KeyPartition> partitionsAt(const BoardContext&, const trace::NodeState&,
+                                       std::string_view meaning);
 
 /// The part of a key that decides where it lies.
 std::string_view partitionKeyOf(const BoardContext&, std::string_view key);

@@ -66,26 +66,26 @@ private:
         const double x = left(column) + m_width / 2 - 2;
         const auto subject = m_context.hitTargetOf(cellOfPartition(m_context, m_map, part));
         m_context.drawText({{x, m_context.body.y + 12},
-                      m_context.vocabulary.translate(range),
-                      ColorRole::Text,
-                      12,
-                      Typeface::UiBold,
-                      Align::Centre},
-                     m_width - 4, subject);
+                            m_context.vocabulary.translate(range),
+                            ColorRole::Text,
+                            12,
+                            Typeface::UiBold,
+                            Align::Centre},
+                           m_width - 4, subject);
         m_context.drawText({{x, m_context.body.y + 26},
-                      m_context.staging.shows("shards")
-                          ? m_context.vocabulary.translate(fmt::format("shard {}", part.number))
-                          : "",
-                      ColorRole::Muted,
-                      10.5,
-                      Typeface::Ui,
-                      Align::Centre},
-                     m_width - 4, subject);
+                            m_context.staging.shows("shards") ? m_context.vocabulary.translate(
+                                fmt::format("shard {}", part.number))
+                                                              : "",
+                            ColorRole::Muted,
+                            10.5,
+                            Typeface::Ui,
+                            Align::Centre},
+                           m_width - 4, subject);
     }
 
     /// What the copy is, unless it is simply the owner's.
-    [[nodiscard]] static std::string copyStateText(const PartitionCopy* copy, const KeyPartition& part,
-                                                      NodeId node)
+    [[nodiscard]] static std::string copyStateText(const PartitionCopy* copy,
+                                                   const KeyPartition& part, NodeId node)
     {
         if (copy == nullptr) {
             return part.movesTo == node ? "incoming" : "";
@@ -115,21 +115,21 @@ private:
         const auto state = copyStateText(copy, part, node.id);
         const auto color = ownerColor(m_context.about, node.id);
         m_context.drawing.add(RectItem{box,
-                                     6,
-                                     owns ? Fill{color, 0.1} : Fill{ColorRole::Raised, 0.6},
-                                     true,
-                                     {color, 1.4, owns ? Dash::Solid : Dash::Dashed},
-                                     owns || part.movesTo == node.id || part.owner == node.id});
+                                       6,
+                                       owns ? Fill{color, 0.1} : Fill{ColorRole::Raised, 0.6},
+                                       true,
+                                       {color, 1.4, owns ? Dash::Solid : Dash::Dashed},
+                                       owns || part.movesTo == node.id || part.owner == node.id});
         auto room = box.grown(-4);
         if (!state.empty() && room.height >= 30) {
             const bool clashes = owns && copy != nullptr && !copy->isCurrent;
             m_context.drawText({{room.x + room.width, room.y + room.height - 1},
-                          m_context.vocabulary.translate(state),
-                          clashes ? ColorRole::Bad : ColorRole::Muted,
-                          10.5,
-                          Typeface::UiBold,
-                          Align::Right},
-                         room.width);
+                                m_context.vocabulary.translate(state),
+                                clashes ? ColorRole::Bad : ColorRole::Muted,
+                                10.5,
+                                Typeface::UiBold,
+                                Align::Right},
+                               room.width);
             room.height -= 12;
         }
         if (!node.state.exists() && owns) {
@@ -142,7 +142,8 @@ private:
                 chips.push_back(chipOf(m_context, m_map, key));
             }
         }
-        drawKeyChips(m_context, room, chips, std::max(chips.size(), copy != nullptr ? copy->keys : 0));
+        drawKeyChips(m_context, room, chips,
+                     std::max(chips.size(), copy != nullptr ? copy->keys : 0));
     }
 
     /// The copies of the map that name a wrong owner.
@@ -162,20 +163,22 @@ private:
                 continue;
             }
             const HitTarget target{HitTarget::Kind::Node, node.lastStep, node.id};
-            m_context.drawText({{body.x, y + 13},
-                          m_context.vocabulary.translate(m_context.about.nameOf(node.id) + " believes"),
-                          ColorRole::Muted,
-                          10.5},
-                         rangeGutter - 4, target);
+            m_context.drawText(
+                {{body.x, y + 13},
+                 m_context.vocabulary.translate(m_context.about.nameOf(node.id) + " believes"),
+                 ColorRole::Muted,
+                 10.5},
+                rangeGutter - 4, target);
             for (std::size_t column = 0; column < m_map.parts.size(); ++column) {
                 const auto& part = m_map.parts[column];
-                m_context.drawText({{left(column) + m_width / 2 - 2, y + 13},
-                              m_context.about.nameOf(partitionContaining(old, part.begin).owner),
-                              isWrong(part) ? ColorRole::Bad : ColorRole::Muted,
-                              11.5,
-                              isWrong(part) ? Typeface::UiBold : Typeface::Ui,
-                              Align::Centre},
-                             m_width - 4, target);
+                m_context.drawText(
+                    {{left(column) + m_width / 2 - 2, y + 13},
+                     m_context.about.nameOf(partitionContaining(old, part.begin).owner),
+                     isWrong(part) ? ColorRole::Bad : ColorRole::Muted,
+                     11.5,
+                     isWrong(part) ? Typeface::UiBold : Typeface::Ui,
+                     Align::Centre},
+                    m_width - 4, target);
             }
             y += oldMapPitch;
         }

@@ -143,15 +143,16 @@ private:
             const double sweep = 360 * parts[i - 1].to - from;
             const Stroke stroke{ownerColor(m_context.about, part.owner), keyRingWidth, Dash::Solid,
                                 0.6};
-            m_context.drawing.add(ArcItem{m_centre, m_radius, from, sweep, stroke},
-                                sweep > 2 ? m_context.hitTargetOf(cellOfPartition(m_context, m_map, part))
-                                          : HitTarget{});
+            m_context.drawing.add(
+                ArcItem{m_centre, m_radius, from, sweep, stroke},
+                sweep > 2 ? m_context.hitTargetOf(cellOfPartition(m_context, m_map, part))
+                          : HitTarget{});
             if (part.movesTo) {
                 m_context.drawing.add(ArcItem{m_centre,
-                                            m_radius - keyRingWidth / 2 - 4,
-                                            from,
-                                            sweep,
-                                            {ownerColor(m_context.about, part.movesTo), 5}});
+                                              m_radius - keyRingWidth / 2 - 4,
+                                              from,
+                                              sweep,
+                                              {ownerColor(m_context.about, part.movesTo), 5}});
             }
         }
     }
@@ -197,7 +198,8 @@ private:
                          {ownerColor(m_context.about, node), 2.2}});
             const auto first = m_context.drawing.items.size();
             drawDisc(node, centre);
-            m_context.drawing.assignKeys(first, fmt::format("token {} {}", node.value, ends[i]->to));
+            m_context.drawing.assignKeys(first,
+                                         fmt::format("token {} {}", node.value, ends[i]->to));
         }
     }
 
@@ -206,21 +208,22 @@ private:
         const auto* node = m_context.state.node(id);
         const bool crashed = node != nullptr && node->life == trace::Life::Crashed;
         const HitTarget target{HitTarget::Kind::Node, {}, id};
-        m_context.drawing.add(EllipseItem{centre,
-                                        tokenDisc,
-                                        tokenDisc,
-                                        {crashed ? ColorRole::Panel : ownerColor(m_context.about, id)},
-                                        true,
-                                        {ColorRole::Bad, 1.5, Dash::Dashed},
-                                        crashed},
-                            target);
+        m_context.drawing.add(
+            EllipseItem{centre,
+                        tokenDisc,
+                        tokenDisc,
+                        {crashed ? ColorRole::Panel : ownerColor(m_context.about, id)},
+                        true,
+                        {ColorRole::Bad, 1.5, Dash::Dashed},
+                        crashed},
+            target);
         m_context.drawText({{centre.x, centre.y + 4},
-                      m_context.about.nameOf(id),
-                      crashed ? ColorRole::Bad : ColorRole::Panel,
-                      11.5,
-                      Typeface::UiBold,
-                      Align::Centre},
-                     2 * tokenDisc - 3, target);
+                            m_context.about.nameOf(id),
+                            crashed ? ColorRole::Bad : ColorRole::Panel,
+                            11.5,
+                            Typeface::UiBold,
+                            Align::Centre},
+                           2 * tokenDisc - 3, target);
     }
 
     void drawTokens()
@@ -238,8 +241,8 @@ private:
             }
             const auto color = ownerColor(m_context.about, part.owner);
             m_context.drawing.add(LineItem{at(part.to, m_radius - keyRingWidth / 2 - 4),
-                                         at(part.to, m_radius + keyRingWidth / 2 + 1),
-                                         {color, 2.5}});
+                                           at(part.to, m_radius + keyRingWidth / 2 + 1),
+                                           {color, 2.5}});
             if (namesTokens(m_map)) {
                 writeBeside(part.to, -keyRingWidth / 2 - 7,
                             {{}, m_context.about.nameOf(part.owner), color, 11, Typeface::UiBold},
@@ -273,7 +276,8 @@ private:
         const auto* part = m_map.part(key.copy.part);
         const bool moves =
             part != nullptr && (part->movesTo || (m_moves.joins && part->owner == m_moves.changed));
-        return moves && m_isLarge ? ownerColor(m_context.about, finalOwnerOf(*part)) : ColorRole::Text;
+        return moves && m_isLarge ? ownerColor(m_context.about, finalOwnerOf(*part))
+                                  : ColorRole::Text;
     }
 
     /// Inside the large ring. A name that has no room there stands further in, on a line.
@@ -284,15 +288,16 @@ private:
             if (writeBeside(place, -nearest - further, name, target)) {
                 if (further > 0) {
                     m_context.drawing.add(LineItem{at(place, m_radius - keyRingWidth / 2),
-                                                 at(place, m_radius - nearest - further + 2),
-                                                 {ColorRole::Faint, 0.7, Dash::Solid, 0.6}});
+                                                   at(place, m_radius - nearest - further + 2),
+                                                   {ColorRole::Faint, 0.7, Dash::Solid, 0.6}});
                 }
                 return;
             }
         }
     }
 
-    void drawPoint(const std::string& key, bool highlighted, const HitTarget& target, ColorRole color = ColorRole::Text)
+    void drawPoint(const std::string& key, bool highlighted, const HitTarget& target,
+                   ColorRole color = ColorRole::Text)
     {
         const auto place = hashPosition(m_context, key);
         if (!place) {
@@ -301,17 +306,19 @@ private:
         if (highlighted) {
             drawPathToToken(*place);
         }
-        const double size = highlighted || m_map.total <= 12 ? 4.5 : m_map.total <= maxNamesOnRing ? 3 : 2;
+        const double size = highlighted || m_map.total <= 12 ? 4.5
+            : m_map.total <= maxNamesOnRing                  ? 3
+                                                             : 2;
         const bool isNamed = highlighted || m_map.total <= maxNamesOnRing;
         const auto first = m_context.drawing.items.size();
         m_context.drawing.add(EllipseItem{at(*place, m_radius),
-                                        size,
-                                        size,
-                                        {highlighted ? ColorRole::Text : ColorRole::Panel},
-                                        true,
-                                        {ColorRole::Text, size / 3},
-                                        true},
-                            target);
+                                          size,
+                                          size,
+                                          {highlighted ? ColorRole::Text : ColorRole::Panel},
+                                          true,
+                                          {ColorRole::Text, size / 3},
+                                          true},
+                              target);
         m_context.drawing.assignKeys(first, "point " + key);
         if (isNamed && m_isLarge) {
             nameInside(*place,
@@ -343,8 +350,8 @@ private:
             for (std::size_t i = 0; i < m_map.keys.size(); i += requested == 0 ? 1 : every) {
                 const auto& key = m_map.keys[i];
                 if (key.copy.isCurrent && key.name != m_map.hotKey && rank(key) == requested) {
-                    drawPoint(key.name, requested == 0, m_context.hitTargetOf(cellOfKey(m_context, key)),
-                              colorOfKey(key));
+                    drawPoint(key.name, requested == 0,
+                              m_context.hitTargetOf(cellOfKey(m_context, key)), colorOfKey(key));
                 }
             }
         }
@@ -366,17 +373,19 @@ void drawKeyCounts(BoardContext& context, const KeyMap& map, const Rect& room)
     constexpr double pitch = 30;
     constexpr std::size_t maximum = 5;
     double y = room.centre().y - 110;
-    for (const auto* node : context.selectNodesToFit(context.visibleNodes(map.holders), maximum, maximum)) {
+    for (const auto* node :
+         context.selectNodesToFit(context.visibleNodes(map.holders), maximum, maximum)) {
         std::size_t keys = 0;
         for (const auto& copy : map.copies) {
             keys += copy.isCurrent && copy.node == node->id ? copy.keys : 0;
         }
         drawNodeSummary(context, map, *node, {room.x, y, room.width / 2, pitch - 2});
-        context.drawText({{room.x + room.width / 2, y + 13},
-                    node->state.exists() ? context.vocabulary.counted(keys, "1 key", "{} keys") : "?",
-                    ColorRole::Text,
-                    13},
-                   room.width / 2);
+        context.drawText(
+            {{room.x + room.width / 2, y + 13},
+             node->state.exists() ? context.vocabulary.counted(keys, "1 key", "{} keys") : "?",
+             ColorRole::Text,
+             13},
+            room.width / 2);
         y += pitch;
     }
     drawKeyMoves(context, map, {room.x, room.centre().y + 44, room.width, 72});
@@ -389,7 +398,8 @@ void drawKeyRing(BoardContext& context, const KeyMap& map)
     const auto& body = context.body;
     if (context.staging.hasSinglePicture()) {
         const double side = std::min(150.0, body.width / 3);
-        KeyRingBoard(context, map, {body.x, body.y - 4, body.width - side - 12, body.height + 10}).draw();
+        KeyRingBoard(context, map, {body.x, body.y - 4, body.width - side - 12, body.height + 10})
+            .draw();
         drawKeyCounts(context, map, {body.x + body.width - side, body.y, side, body.height});
         return;
     }

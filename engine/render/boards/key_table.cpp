@@ -30,7 +30,8 @@ struct TableColumn
 std::vector<TableColumn> tableColumnsOf(const BoardContext& context)
 {
     const auto path = context.path("groups");
-    const auto* text = valueOfKind(ValueFormatter(context.about, nullptr).find(path), describe::ShapeKind::Text);
+    const auto* text =
+        valueOfKind(ValueFormatter(context.about, nullptr).find(path), describe::ShapeKind::Text);
     std::vector<TableColumn> columns;
     for (const auto& group : analysis::requests::groupsIn(text != nullptr ? text->asText() : "")) {
         for (const auto& name : group) {
@@ -79,20 +80,24 @@ public:
         const auto& body = m_context.body;
         for (const auto& column : m_columns) {
             m_context.drawText({{column.x + column.width / 2, body.y + tableHead - 8},
-                          column.name.empty() ? m_context.vocabulary.translate("value")
-                                              : dataDisplayName(column.name, m_context.vocabulary),
-                          ColorRole::Text,
-                          12,
-                          Typeface::UiBold,
-                          Align::Centre},
-                         column.width);
+                                column.name.empty()
+                                    ? m_context.vocabulary.translate("value")
+                                    : dataDisplayName(column.name, m_context.vocabulary),
+                                ColorRole::Text,
+                                12,
+                                Typeface::UiBold,
+                                Align::Centre},
+                               column.width);
         }
         double y = body.y + tableHead;
         std::size_t shown = 0;
         for (const auto& [row, cells] : m_rows) {
-            m_context.drawText(
-                {{body.x, y + 20}, dataDisplayName(row, m_context.vocabulary), ColorRole::Text, 12, Typeface::Data},
-                m_gutter - 10);
+            m_context.drawText({{body.x, y + 20},
+                                dataDisplayName(row, m_context.vocabulary),
+                                ColorRole::Text,
+                                12,
+                                Typeface::Data},
+                               m_gutter - 10);
             for (const auto& column : m_columns) {
                 const Rect box{column.x, y, column.width, tablePitch - 6};
                 const auto found = cells.find(column.name);
@@ -123,7 +128,8 @@ private:
         const auto& measure = m_context.measure;
         for (const auto& [row, cells] : m_rows) {
             m_gutter = std::max(
-                m_gutter, measure.width(dataDisplayName(row, m_context.vocabulary), Typeface::Data, 12) + 12);
+                m_gutter,
+                measure.width(dataDisplayName(row, m_context.vocabulary), Typeface::Data, 12) + 12);
         }
         m_gutter = std::min(m_gutter, body.width / 4);
         const double pitch = minTableColumn + tableGroupGap;
@@ -132,11 +138,12 @@ private:
         double room = body.width - m_gutter + 4;
         double requested = 0;
         for (auto& column : m_columns) {
-            double width =
-                measure.width(dataDisplayName(column.name, m_context.vocabulary), Typeface::UiBold, 12);
+            double width = measure.width(dataDisplayName(column.name, m_context.vocabulary),
+                                         Typeface::UiBold, 12);
             for (const auto& [row, cells] : m_rows) {
                 if (const auto found = cells.find(column.name); found != cells.end()) {
-                    const auto value = dataDisplayName(found->second->value, m_context.vocabulary).substr(0, 40);
+                    const auto value =
+                        dataDisplayName(found->second->value, m_context.vocabulary).substr(0, 40);
                     width = std::max(width, measure.width(value, Typeface::Data, 12) + 8);
                 }
             }
@@ -150,7 +157,7 @@ private:
             column.x = x;
             column.width = minTableColumn
                 + (requested > room ? column.width * room / requested
-                                 : column.width + (room - requested) / count);
+                                    : column.width + (room - requested) / count);
             x += column.width + tableGroupGap;
         }
     }
@@ -158,24 +165,25 @@ private:
     void drawGroup(const TableColumn& first, const TableColumn& last)
     {
         const auto& body = m_context.body;
-        const auto& part = partitionContaining(m_map, first.group + std::string(m_context.path("groupEnd")));
+        const auto& part =
+            partitionContaining(m_map, first.group + std::string(m_context.path("groupEnd")));
         const auto color = ownerColor(m_context.about, part.owner);
         const auto rows = static_cast<double>(std::max<std::size_t>(m_rows.size(), 1));
         const Rect box{first.x - 4, body.y, last.x + last.width - first.x + 8,
                        tableHead + tablePitch * rows};
         m_context.drawing.add(RectItem{box, 7, {color, 0.07}, true, {color, 1.4}, true},
-                            m_context.hitTargetOf(cellOfPartition(m_context, m_map, part)));
+                              m_context.hitTargetOf(cellOfPartition(m_context, m_map, part)));
         if (const auto* node = m_context.state.node(part.owner)) {
             drawNodeSummary(m_context, m_map, *node, {box.x + 6, box.y + 4, box.width - 8, 30});
         }
         if (part.movesTo) {
             m_context.drawText({{box.x + box.width - 5, box.y + 17},
-                          "→ " + m_context.about.nameOf(part.movesTo),
-                          ownerColor(m_context.about, part.movesTo),
-                          11,
-                          Typeface::UiBold,
-                          Align::Right},
-                         box.width - 28);
+                                "→ " + m_context.about.nameOf(part.movesTo),
+                                ownerColor(m_context.about, part.movesTo),
+                                11,
+                                Typeface::UiBold,
+                                Align::Right},
+                               box.width - 28);
         }
     }
 

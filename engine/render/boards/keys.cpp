@@ -29,12 +29,13 @@ double loadOfHolder(const BoardContext& context, const KeyMap& map, NodeId node)
 {
     return map.mapOwner == nullptr
         ? 0
-        : std::clamp(numberOrZero(valueForNode(map.mapOwner->state, context.path("load"), node)), 0.0, 1e12);
+        : std::clamp(numberOrZero(valueForNode(map.mapOwner->state, context.path("load"), node)),
+                     0.0, 1e12);
 }
 
 /// The lines below a node's name, the most important one first.
-std::vector<std::pair<std::string, ColorRole>> factsOfHolder(BoardContext& context, const KeyMap& map,
-                                                       const trace::NodeState& node)
+std::vector<std::pair<std::string, ColorRole>>
+factsOfHolder(BoardContext& context, const KeyMap& map, const trace::NodeState& node)
 {
     const auto& words = context.vocabulary;
     if (node.life != trace::Life::Up) {
@@ -50,9 +51,10 @@ std::vector<std::pair<std::string, ColorRole>> factsOfHolder(BoardContext& conte
         until != nullptr && hasLeases(context)) {
         const auto left = std::chrono::ceil<std::chrono::milliseconds>(
             until->asInstant() - (context.options.now + node.clockOffset));
-        facts.emplace_back(
-            words.translate(left.count() > 0 ? "lease " + trace::millisecondsText(left) : "no lease"),
-            left.count() > 0 ? ColorRole::Good : ColorRole::Bad);
+        facts.emplace_back(words.translate(left.count() > 0
+                                               ? "lease " + trace::millisecondsText(left)
+                                               : "no lease"),
+                           left.count() > 0 ? ColorRole::Good : ColorRole::Bad);
         context.showsAges = true;
     }
     if (map.hasSizes && context.staging.shows("shares")) {
@@ -104,7 +106,8 @@ void drawKeyStrip(BoardContext& context, const KeyMap& map, const Rect& room)
         const auto& part = map.parts[i];
         const Rect box{room.x + pitch * static_cast<double>(i), room.y + 14,
                        pitch > 6 ? pitch - 2 : pitch, 20};
-        const auto subject = pitch > 6 ? context.hitTargetOf(cellOfPartition(context, map, part)) : HitTarget{};
+        const auto subject =
+            pitch > 6 ? context.hitTargetOf(cellOfPartition(context, map, part)) : HitTarget{};
         const auto write = [&](const std::string& text, double y, ColorRole color, Typeface face) {
             const double size = pitch < 24 ? 9.5 : 11;
             if (!text.empty() && context.measure.width(text, face, size) <= box.width - 1) {
@@ -114,22 +117,24 @@ void drawKeyStrip(BoardContext& context, const KeyMap& map, const Rect& room)
         };
         const auto first = context.drawing.items.size();
         const auto colorRole = ownerColor(context.about, part.owner);
-        context.drawing.add(RectItem{box, 3, {colorRole, 0.3}, true, {colorRole, 1}, pitch > 6}, subject);
+        context.drawing.add(RectItem{box, 3, {colorRole, 0.3}, true, {colorRole, 1}, pitch > 6},
+                            subject);
         if (pitch > 12) {
             write(context.about.nameOf(part.owner), box.y + 14, ColorRole::Text, Typeface::UiBold);
-            context.drawing.assignKeys(first, fmt::format("part {} {}", part.number, part.owner.value));
-            write(numbered ? std::to_string(part.number) : part.begin, room.y + 10, ColorRole::Muted,
-                  Typeface::Data);
+            context.drawing.assignKeys(first,
+                                       fmt::format("part {} {}", part.number, part.owner.value));
+            write(numbered ? std::to_string(part.number) : part.begin, room.y + 10,
+                  ColorRole::Muted, Typeface::Data);
         }
         if (part.movesTo) {
             const auto next = ownerColor(context.about, part.movesTo);
             context.drawing.add(RectItem{{box.x, box.y + 22, box.width, 16},
-                                       3,
-                                       {next, 0.1},
-                                       true,
-                                       {next, 1, Dash::Dashed},
-                                       true},
-                              subject);
+                                         3,
+                                         {next, 0.1},
+                                         true,
+                                         {next, 1, Dash::Dashed},
+                                         true},
+                                subject);
             write(context.about.nameOf(part.movesTo), box.y + 34, next, Typeface::UiBold);
         }
     }
@@ -141,16 +146,18 @@ void concludeKeys(BoardContext& context, const KeyMap& map, bool withMoves)
     const double middle = context.body.centre().x;
     const auto moves = withMoves ? keyMovesText(context, map) : std::vector<std::string>();
     if (const auto& request = context.options.request; request && !request->key.empty()) {
-        context.drawCaption(fillPlaceholders(words.translate("this request is for {}"), {request->key}), ColorRole::Cursor,
-                      middle);
+        context.drawCaption(
+            fillPlaceholders(words.translate("this request is for {}"), {request->key}),
+            ColorRole::Cursor, middle);
     } else if (!map.asked.empty()) {
         context.drawCaption(words.translate(fmt::format("the last request needed {} of {} nodes",
-                                             map.asked.size(), map.holders.size())),
-                      ColorRole::Cursor, middle);
+                                                        map.asked.size(), map.holders.size())),
+                            ColorRole::Cursor, middle);
     } else if (!map.hotKey.empty()) {
-        context.drawCaption(words.translate(fmt::format("{} % of the last requests were for {}",
-                                             std::lround(100 * map.hotKeyShare), map.hotKey)),
-                      ColorRole::Bad, middle);
+        context.drawCaption(
+            words.translate(fmt::format("{} % of the last requests were for {}",
+                                        std::lround(100 * map.hotKeyShare), map.hotKey)),
+            ColorRole::Bad, middle);
     } else if (!moves.empty()) {
         context.drawCaption(fmt::format("{}", fmt::join(moves, " · ")), ColorRole::Text, middle);
     }
@@ -164,9 +171,9 @@ KeyChip chipOf(const BoardContext& context, const KeyMap& map, const StoredKey& 
     const bool withValue = !isNarrow && map.total <= maxKeysWithValues && key.value.size() <= 6;
     const bool settled = key.copy.isCurrent || key.copy.copyState == CopyState::Owned;
     CellStyle look{settled ? CellStyle::Variant::Solid : CellStyle::Variant::Dashed,
-                  withValue ? key.name + "=" + key.value : key.name,
-                  key.copy.copyState == CopyState::Old ? ColorRole::Faint
-                                                     : ownerColor(context.about, key.copy.node)};
+                   withValue ? key.name + "=" + key.value : key.name,
+                   key.copy.copyState == CopyState::Old ? ColorRole::Faint
+                                                        : ownerColor(context.about, key.copy.node)};
     look.highlighted = key.copy.isCurrent && map.touched.contains(key.name);
     const bool glides = key.copy.isCurrent && key.copy.part != 0;
     const bool dimmed = !map.asked.empty() && !look.highlighted;
@@ -183,12 +190,15 @@ void drawChip(BoardContext& context, const Rect& rect, const KeyChip& chip)
     }
 }
 
-void drawKeyChips(BoardContext& context, const Rect& room, std::span<const KeyChip> chips, std::size_t all)
+void drawKeyChips(BoardContext& context, const Rect& room, std::span<const KeyChip> chips,
+                  std::size_t all)
 {
     const bool isLarge = context.staging.hasSinglePicture();
     const double height = std::min(room.height, isLarge ? 24.0 : 18.0);
-    const double fold =
-        context.measure.width(fillPlaceholders(context.vocabulary.more, {withThousandsSeparators(all)}), Typeface::UiBold, 10.5) + 2;
+    const double fold = context.measure.width(fillPlaceholders(context.vocabulary.more,
+                                                               {withThousandsSeparators(all)}),
+                                              Typeface::UiBold, 10.5)
+        + 2;
     const double right = room.x + room.width;
     Point at{room.x, room.y};
     std::size_t shown = 0;
@@ -215,25 +225,27 @@ void drawKeyChips(BoardContext& context, const Rect& room, std::span<const KeyCh
                 && at.y + 2 * height < room.y + room.height
             ? Point{room.x, at.y + height + keyChipGap}
             : at;
-        context.drawText({{at.x, at.y + height / 2 + 4},
-                    fillPlaceholders(context.vocabulary.more, {withThousandsSeparators(all - shown)}),
-                    ColorRole::Muted,
-                    10.5,
-                    Typeface::UiBold},
-                   right - at.x + keyChipGap);
+        context.drawText(
+            {{at.x, at.y + height / 2 + 4},
+             fillPlaceholders(context.vocabulary.more, {withThousandsSeparators(all - shown)}),
+             ColorRole::Muted,
+             10.5,
+             Typeface::UiBold},
+            right - at.x + keyChipGap);
     }
 }
 
-void drawNodeSummary(BoardContext& context, const KeyMap& map, const trace::NodeState& node, const Rect& room)
+void drawNodeSummary(BoardContext& context, const KeyMap& map, const trace::NodeState& node,
+                     const Rect& room)
 {
     const HitTarget target{HitTarget::Kind::Node, node.lastStep, node.id};
     double y = room.y + 13;
     context.drawText({{room.x, y},
-                context.about.nameOf(node.id),
-                ownerColor(context.about, node.id),
-                13,
-                Typeface::UiBold},
-               room.width, target);
+                      context.about.nameOf(node.id),
+                      ownerColor(context.about, node.id),
+                      13,
+                      Typeface::UiBold},
+                     room.width, target);
     for (const auto& [text, color] : factsOfHolder(context, map, node)) {
         y += 13;
         if (y <= room.y + room.height) {
@@ -246,13 +258,13 @@ void drawKeyRows(BoardContext& context, const KeyMap& map, const Rect& room)
 {
     const auto all = context.visibleNodes(map.holders).size();
     const auto maximum = static_cast<std::size_t>(std::max(2.0, room.height / 20));
-    const auto holders =
-        context.selectNodesToFit(context.visibleNodes(map.holders), maximum, maximum - 1, [&](const trace::NodeState& node) {
+    const auto holders = context.selectNodesToFit(
+        context.visibleNodes(map.holders), maximum, maximum - 1, [&](const trace::NodeState& node) {
             const bool holds = std::ranges::any_of(
                 map.keys, [&](const StoredKey& key) { return key.copy.node == node.id; });
             return std::ranges::count(map.parts, node.id, &KeyPartition::movesTo) > 0 ? "gets keys"
-                : holds                                                          ? "has keys"
-                                                                                 : "";
+                : holds                                                               ? "has keys"
+                                                                                      : "";
         });
     const auto shown = holders.size();
     const double pitch = std::floor(std::min(
@@ -276,17 +288,18 @@ void drawKeyRows(BoardContext& context, const KeyMap& map, const Rect& room)
         } else if (map.total == 0 && busiest > 0) {
             const double share = loadOfHolder(context, map, node.id) / busiest;
             const auto first = context.drawing.items.size();
-            context.drawing.add(RectItem{
-                {keys.x, y + 1, keys.width * share, 16}, 4, {ownerColor(context.about, node.id), 0.6}});
+            context.drawing.add(RectItem{{keys.x, y + 1, keys.width * share, 16},
+                                         4,
+                                         {ownerColor(context.about, node.id), 0.6}});
             context.drawing.assignKeys(first, fmt::format("load of {}", node.id.value));
         }
     }
     if (shown < all) {
         context.drawText({{room.x, room.y + pitch * static_cast<double>(shown) + 12},
-                    context.vocabulary.counted(all - shown, "1 more node", "{} more nodes"),
-                    ColorRole::Muted,
-                    10.5},
-                   room.width);
+                          context.vocabulary.counted(all - shown, "1 more node", "{} more nodes"),
+                          ColorRole::Muted,
+                          10.5},
+                         room.width);
     }
 }
 
@@ -298,18 +311,22 @@ void drawKeyMoves(BoardContext& context, const KeyMap& map, const Rect& room)
         || !context.staging.shows("conclusions")) {
         return;
     }
-    context.drawText(
-        {{room.x, room.y + 12}, keyMovesText(context, map).back(), ColorRole::Cursor, 13, Typeface::UiBold},
-        room.width);
+    context.drawText({{room.x, room.y + 12},
+                      keyMovesText(context, map).back(),
+                      ColorRole::Cursor,
+                      13,
+                      Typeface::UiBold},
+                     room.width);
     const auto perLine = static_cast<std::size_t>(std::max(1.0, room.width / pitch));
     const auto lines = static_cast<std::size_t>(std::max(0.0, (room.height - 20) / pitch));
     for (std::size_t i = 0; i < map.total && map.total <= perLine * lines; ++i) {
         const std::size_t line = i / perLine;
-        context.drawing.add(EllipseItem{{room.x + 5 + pitch * static_cast<double>(i % perLine),
-                                       room.y + 27 + pitch * static_cast<double>(line)},
-                                      4.8,
-                                      4.8,
-                                      {i < moves.moved + moves.moving ? ColorRole::Cursor : ColorRole::Line}});
+        context.drawing.add(
+            EllipseItem{{room.x + 5 + pitch * static_cast<double>(i % perLine),
+                         room.y + 27 + pitch * static_cast<double>(line)},
+                        4.8,
+                        4.8,
+                        {i < moves.moved + moves.moving ? ColorRole::Cursor : ColorRole::Line}});
     }
 }
 
@@ -338,12 +355,14 @@ void drawKeys(BoardContext& context)
         drawKeyStrip(context, map, body);
         tellsMoves = !context.staging.hasSinglePicture();
         const double tally = tellsMoves ? 0 : 36;
-        drawKeyRows(context, map, {body.x, body.y + strip, body.width, body.height - strip - tally});
+        drawKeyRows(context, map,
+                    {body.x, body.y + strip, body.width, body.height - strip - tally});
         if (!tellsMoves) {
             drawKeyMoves(context, map, {body.x, body.y + body.height - tally, body.width, tally});
         }
-        context.drawLegendText({words.translate(shape == "slots" ? "number: slot" : "colour: owner"),
-                       words.translate("dashed: incoming")});
+        context.drawLegendText(
+            {words.translate(shape == "slots" ? "number: slot" : "colour: owner"),
+             words.translate("dashed: incoming")});
     }
     concludeKeys(context, map, tellsMoves);
 }

@@ -58,7 +58,8 @@ bool namesShownRequest(const BoardContext& context, const describe::Value& value
 
 std::uint64_t indexOfRequest(const BoardContext& context, const LogRow& log)
 {
-    const auto maximum = context.options.request ? std::min<std::size_t>(log.entries.size(), 500) : 0;
+    const auto maximum =
+        context.options.request ? std::min<std::size_t>(log.entries.size(), 500) : 0;
     for (std::size_t back = 0; back < maximum; ++back) {
         if (namesShownRequest(context, log.entries[log.entries.size() - 1 - back])) {
             return log.last() - back;

@@ -38,8 +38,9 @@ public:
     explicit LogsBoard(BoardContext& context)
         : m_context(context)
         , m_rows(context.drawNodeRows(context.members("rows"), context.body.y + 17,
-                            context.body.y + context.body.height - 14))
-        , m_highlights(context.options.highlight, context.state, context.trace, context.about.names())
+                                      context.body.y + context.body.height - 14))
+        , m_highlights(context.options.highlight, context.state, context.trace,
+                       context.about.names())
     {
         for (const auto* node : m_rows.nodes) {
             m_logs.push_back(logOf(context, *node));
@@ -57,8 +58,8 @@ public:
             drawRow(row);
             drawProgress(row);
         }
-        if (!m_context.isQuestionOpen() && m_context.staging.shows("conclusions") && !frameReplaced()
-            && !m_context.options.request) {
+        if (!m_context.isQuestionOpen() && m_context.staging.shows("conclusions")
+            && !frameReplaced() && !m_context.options.request) {
             frameNewest();
         }
         drawKey();
@@ -87,18 +88,21 @@ private:
         }
     }
 
-    [[nodiscard]] CellStyle styleOf(const LogRow& log, std::uint64_t index, const Value& entry) const
+    [[nodiscard]] CellStyle styleOf(const LogRow& log, std::uint64_t index,
+                                    const Value& entry) const
     {
         const auto epoch = entryEpoch(entry);
         const bool committed = !log.committed || !m_showsCommitted || log.isCommitted(index);
         CellStyle look{committed ? CellStyle::Variant::Solid : CellStyle::Variant::Dashed,
-                      valueDisplayText(entry, m_context.about, m_context.vocabulary), colorOfEpoch(epoch),
-                      epoch != 0 && m_showsEpochs ? std::to_string(epoch) : ""};
+                       valueDisplayText(entry, m_context.about, m_context.vocabulary),
+                       colorOfEpoch(epoch),
+                       epoch != 0 && m_showsEpochs ? std::to_string(epoch) : ""};
         shortenKey(look.text);
         look.color = colorNamedBy(look.text).value_or(look.color);
         look.struck = log.node->life == trace::Life::Crashed && log.isUnwritten(index);
         look.highlighted = m_asked.at(log.node->id) == index
-            || (m_highlights.isActive() && m_highlights.hasEntry(entryText(entry, m_context.about.names()), epoch));
+            || (m_highlights.isActive()
+                && m_highlights.hasEntry(entryText(entry, m_context.about.names()), epoch));
         return look;
     }
 
@@ -253,27 +257,27 @@ private:
                 : fits ? range
                        : "···";
             m_context.drawing.add(TextItem{{column.x + column.width / 2, m_rows.top - 7},
-                                         text,
-                                         ColorRole::Muted,
-                                         10.5,
-                                         text == "···" ? Typeface::Ui : Typeface::Data,
-                                         Align::Centre});
+                                           text,
+                                           ColorRole::Muted,
+                                           10.5,
+                                           text == "···" ? Typeface::Ui : Typeface::Data,
+                                           Align::Centre});
         }
     }
 
     /// An entry's cell leads to the event that put it there.
     [[nodiscard]] CellSource sourceOf(const LogRow& log, std::uint64_t index, std::string tip) const
     {
-        const auto read =
-            [index, logPath = std::string(m_context.path("log", Facet::Log)),
-             startPath = std::string(m_context.path("start", Facet::LogStart))](const Value& state) {
-                const auto start =
-                    numberIn(startPath.empty() ? nullptr : state.findPath(startPath)).value_or(1);
-                const auto& entries = elementsOf(state.findPath(logPath));
-                return index < start                 ? "snapshot"
-                    : index - start < entries.size() ? describe::toText(entries[index - start])
-                                                     : std::string();
-            };
+        const auto read = [index, logPath = std::string(m_context.path("log", Facet::Log)),
+                           startPath = std::string(m_context.path("start", Facet::LogStart))](
+                              const Value& state) {
+            const auto start =
+                numberIn(startPath.empty() ? nullptr : state.findPath(startPath)).value_or(1);
+            const auto& entries = elementsOf(state.findPath(logPath));
+            return index < start                 ? "snapshot"
+                : index - start < entries.size() ? describe::toText(entries[index - start])
+                                                 : std::string();
+        };
         return {log.node->id, read, {}, std::move(tip)};
     }
 
@@ -289,9 +293,10 @@ private:
             const auto word = m_context.vocabulary.translate(
                 !trace::capabilitiesOf(m_context.about).seesEachState ? "earlier" : "snapshot");
             const Rect rect{m_rows.left, y, right - m_rows.left, m_rows.height};
-            m_context.drawCell(rect, {CellStyle::Variant::Solid, rect.width >= 50 ? word : "", ColorRole::Faint},
-                         fmt::format("{} snapshot {}", log.node->id.value, log.start),
-                         sourceOf(log, log.start - 1, fmt::format("{} 1–{}", word, log.start - 1)));
+            m_context.drawCell(
+                rect, {CellStyle::Variant::Solid, rect.width >= 50 ? word : "", ColorRole::Faint},
+                fmt::format("{} snapshot {}", log.node->id.value, log.start),
+                sourceOf(log, log.start - 1, fmt::format("{} 1–{}", word, log.start - 1)));
         }
         return right;
     }
@@ -308,22 +313,24 @@ private:
                 continue;
             }
             if (entry == nullptr && !column.folded && column.first < log.last()) {
-                m_context.drawCell(
-                    rect, {CellStyle::Variant::Empty, m_withTexts ? m_context.vocabulary.translate("hole") : ""},
-                    {}, {});
+                m_context.drawCell(rect,
+                                   {CellStyle::Variant::Empty,
+                                    m_withTexts ? m_context.vocabulary.translate("hole") : ""},
+                                   {}, {});
             } else if (entry == nullptr) {
                 const bool unknown = !log.known && &column == &m_columns.front();
-                m_context.drawCell(rect, {unknown ? CellStyle::Variant::Unknown : CellStyle::Variant::Empty},
-                             {}, {});
+                m_context.drawCell(
+                    rect, {unknown ? CellStyle::Variant::Unknown : CellStyle::Variant::Empty}, {},
+                    {});
             } else if (column.folded) {
                 m_context.drawing.add(RectItem{rect, 4, {colorOfEpoch(entryEpoch(*entry)), 0.26}});
                 m_context.drawText({{rect.centre().x, rect.centre().y + 4},
-                              "···",
-                              ColorRole::Muted,
-                              10.5,
-                              Typeface::Ui,
-                              Align::Centre},
-                             rect.width);
+                                    "···",
+                                    ColorRole::Muted,
+                                    10.5,
+                                    Typeface::Ui,
+                                    Align::Centre},
+                                   rect.width);
             } else {
                 drawEntry(log, column.first, rect);
             }
@@ -332,7 +339,8 @@ private:
         if (column != nullptr && m_showsCommitted) {
             const double x = column->x + column->width + columnGap / 2;
             const auto first = m_context.drawing.items.size();
-            m_context.drawing.add(LineItem{{x, y - 2}, {x, y + m_rows.height + 2}, {ColorRole::Good, 2.6}});
+            m_context.drawing.add(
+                LineItem{{x, y - 2}, {x, y + m_rows.height + 2}, {ColorRole::Good, 2.6}});
             m_context.drawing.assignKeys(first, fmt::format("{} committed", log.node->id.value));
         }
     }
@@ -340,14 +348,15 @@ private:
     void drawEntry(const LogRow& log, std::uint64_t index, const Rect& rect)
     {
         auto look = styleOf(log, index, *log.at(index));
-        auto source = sourceOf(
-            log, index, m_context.vocabulary.translate(fmt::format("entry {}", index)) + ": " + look.text);
+        auto source = sourceOf(log, index,
+                               m_context.vocabulary.translate(fmt::format("entry {}", index)) + ": "
+                                   + look.text);
         m_hasEpochs = m_hasEpochs || !look.number.empty();
         if (!m_withTexts) {
             look.text.clear();
         }
         m_context.drawCell(rect, look, fmt::format("{} {}", log.node->id.value, index),
-                     std::move(source));
+                           std::move(source));
         if (log.isUnwritten(index) && m_context.staging.shows("disks")) {
             (look.struck ? m_hasLost : m_hasUnwritten) = true;
             m_context.drawing.add(diskMark({rect.x + rect.width - 3, rect.y + 1}, look.struck));
@@ -356,7 +365,8 @@ private:
 
     static IconItem diskMark(Point at, bool lost)
     {
-        return {lost ? IconKind::Crash : IconKind::Clock, at, 12, lost ? ColorRole::Bad : ColorRole::Cursor};
+        return {lost ? IconKind::Crash : IconKind::Clock, at, 12,
+                lost ? ColorRole::Bad : ColorRole::Cursor};
     }
     static EllipseItem matchMark(Point at) { return {at, 2.6, 2.6, {ColorRole::Strong}}; }
     static PathItem nextMark(Point at)
@@ -376,7 +386,8 @@ private:
             return;
         }
         for (const std::string_view meaning : {"match", "next"}) {
-            const auto index = numberIn(entryFor(m_context.field(*m_leader->node, meaning), node.id));
+            const auto index =
+                numberIn(entryFor(m_context.field(*m_leader->node, meaning), node.id));
             const auto* column = index ? columnOf(*index) : nullptr;
             if (column == nullptr || !m_context.showsField(meaning)) {
                 continue;
@@ -410,8 +421,9 @@ private:
             }
         }
         if (middle) {
-            m_context.drawCaption(m_context.vocabulary.translate("differs from the leader: will be replaced"),
-                            ColorRole::Bad, *middle);
+            m_context.drawCaption(
+                m_context.vocabulary.translate("differs from the leader: will be replaced"),
+                ColorRole::Bad, *middle);
         }
         return middle.has_value();
     }
@@ -438,7 +450,8 @@ private:
             }
         }
         if (middle) {
-            m_context.drawCaption(m_context.vocabulary.translate("differs from what was chosen"), ColorRole::Bad, *middle);
+            m_context.drawCaption(m_context.vocabulary.translate("differs from what was chosen"),
+                                  ColorRole::Bad, *middle);
         }
         return middle.has_value();
     }
@@ -454,11 +467,12 @@ private:
             }
             const auto copies = copiesOf(*entry, index);
             if (copies < m_logs.size() && m_logs.size() == m_context.members("rows").size()) {
-                const auto text = fmt::format("{} is in {} of {} logs",
-                                              valueDisplayText(*entry, m_context.about, m_context.vocabulary),
-                                              copies, m_logs.size());
+                const auto text =
+                    fmt::format("{} is in {} of {} logs",
+                                valueDisplayText(*entry, m_context.about, m_context.vocabulary),
+                                copies, m_logs.size());
                 m_context.drawCaption(m_context.vocabulary.translate(text), ColorRole::Cursor,
-                                column->x + column->width / 2);
+                                      column->x + column->width / 2);
             }
             return;
         }
@@ -481,7 +495,8 @@ private:
         std::size_t maximum = 0;
         for (const auto& log : m_logs) {
             const auto* entry = log.at(index);
-            if (const auto copies = entry != nullptr ? copiesOf(*entry, index) : 0; copies > maximum) {
+            if (const auto copies = entry != nullptr ? copiesOf(*entry, index) : 0;
+                copies > maximum) {
                 commonest = entry;
                 maximum = copies;
             }
@@ -499,13 +514,16 @@ private:
             parts.push_back(
                 words.translate(hasSlots ? "solid: known to be chosen" : "solid: committed"));
         }
-        if (const auto epoch = m_context.path("epoch", Facet::Epoch); m_hasEpochs && !epoch.empty()) {
-            parts.push_back(fillPlaceholders(words.translate("number and colour: {}"), {words.displayName(epoch)}));
+        if (const auto epoch = m_context.path("epoch", Facet::Epoch);
+            m_hasEpochs && !epoch.empty()) {
+            parts.push_back(fillPlaceholders(words.translate("number and colour: {}"),
+                                             {words.displayName(epoch)}));
         }
         m_context.drawLegendText(parts);
         Point at{m_context.body.x + 5, m_context.body.y + m_context.body.height - 4};
         const auto add = [&](bool used, Shape mark, std::string_view meaning) {
-            const TextItem text{{at.x + 10, at.y + 3.8}, words.translate(meaning), ColorRole::Muted, 10.5};
+            const TextItem text{
+                {at.x + 10, at.y + 3.8}, words.translate(meaning), ColorRole::Muted, 10.5};
             const auto box = textBounds(m_context.measure, text);
             if (used && m_context.staging.shows("legend") && box.x + box.width <= m_rows.right) {
                 m_context.drawing.add(std::move(mark));

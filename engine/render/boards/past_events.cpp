@@ -28,8 +28,8 @@ struct EventPattern
 };
 
 std::vector<EventPattern> pastPatternsOf(const node::BoardCard& card,
-                                        std::initializer_list<std::string_view> meanings,
-                                        std::initializer_list<std::string_view> heard)
+                                         std::initializer_list<std::string_view> meanings,
+                                         std::initializer_list<std::string_view> heard)
 {
     std::vector<EventPattern> patterns;
     for (const auto& field : card.fields) {
@@ -74,7 +74,9 @@ struct DiskHistory
 
     [[nodiscard]] WriteStatus writeStatusOf(EventId write) const
     {
-        return write <= synced ? WriteStatus::OnDisk : crashes ? WriteStatus::Lost : WriteStatus::Writing;
+        return write <= synced ? WriteStatus::OnDisk
+            : crashes          ? WriteStatus::Lost
+                               : WriteStatus::Writing;
     }
 };
 
@@ -85,7 +87,8 @@ bool PastEvents::isCompleteFor(NodeId node) const
     return std::ranges::find(completeNodes, node) != completeNodes.end();
 }
 
-PastEvents pastEventsOf(const BoardContext& context, std::initializer_list<std::string_view> meanings,
+PastEvents pastEventsOf(const BoardContext& context,
+                        std::initializer_list<std::string_view> meanings,
                         std::initializer_list<std::string_view> heard)
 {
     const auto patterns = pastPatternsOf(context.card, meanings, heard);
@@ -137,7 +140,8 @@ PastEvents pastEventsOf(const BoardContext& context, std::initializer_list<std::
 CardValue CardValue::operator[](std::string_view meaning) const
 {
     const auto path = m_value != nullptr ? m_context->path(meaning) : std::string_view();
-    return {*m_context, path.empty() ? nullptr : ValueFormatter(m_context->about, m_value).find(path)};
+    return {*m_context,
+            path.empty() ? nullptr : ValueFormatter(m_context->about, m_value).find(path)};
 }
 
 bool CardValue::satisfies(std::string_view meaning) const
@@ -157,8 +161,9 @@ std::string CardValue::text() const
         return {};
     }
     const auto& held = m_value->held();
-    return held.kind() == ShapeKind::Text ? held.asText()
-                                          : valueDisplayText(held, m_context->about, m_context->vocabulary);
+    return held.kind() == ShapeKind::Text
+        ? held.asText()
+        : valueDisplayText(held, m_context->about, m_context->vocabulary);
 }
 
 std::vector<CardValue> CardValue::elements() const

@@ -77,7 +77,8 @@ struct ActivitySpan
 
 /// The numbers of those that are open, or else of the last active one, and of all that ran beside
 /// them. The most important come first. If the sheet shows a request, only its own.
-std::vector<std::uint64_t> concurrentAmong(const BoardContext&, const std::map<std::uint64_t, ActivitySpan>&);
+std::vector<std::uint64_t> concurrentAmong(const BoardContext&,
+                                           const std::map<std::uint64_t, ActivitySpan>&);
 
 /// A cell that leads to the event, or else to the last change of the state at that path.
 CellSource cellWrittenBy(NodeId, EventId, std::string path, std::string tip);

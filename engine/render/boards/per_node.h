@@ -12,7 +12,7 @@ namespace lightcone::render {
 /// The value at a path whose step "*" stands for a node: "backends.*.share". In a list it stands
 /// for the element at `place`. nullptr if there is none.
 inline const describe::Value* valueForNode(const describe::Value& state, std::string_view path,
-                                         NodeId node, std::size_t place = 0)
+                                           NodeId node, std::size_t place = 0)
 {
     const auto star = path.find(".*");
     const auto* all = star != std::string_view::npos && state.exists()

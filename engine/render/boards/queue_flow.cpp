@@ -33,8 +33,8 @@ double shareOfSpan(Duration part, Duration whole)
 class QueueFlowPainter
 {
 public:
-    QueueFlowPainter(BoardContext& context, const QueueBoardData& queues, const std::vector<QueueLane>& lanes,
-              const Rect& room, double pitch)
+    QueueFlowPainter(BoardContext& context, const QueueBoardData& queues,
+                     const std::vector<QueueLane>& lanes, const Rect& room, double pitch)
         : m_context(context)
         , m_queues(queues)
         , m_lanes(lanes)
@@ -45,7 +45,8 @@ public:
     {
         const auto maximum = static_cast<std::size_t>(std::max(1.0, room.height / 48));
         if (!context.path("choosers").empty()) {
-            m_choosers = context.selectNodesToFit(context.visibleNodes(context.members("choosers")), maximum, maximum);
+            m_choosers = context.selectNodesToFit(context.visibleNodes(context.members("choosers")),
+                                                  maximum, maximum);
         }
     }
 
@@ -66,7 +67,8 @@ public:
             drawLane(lane);
         }
         for (const auto* chooser : m_choosers) {
-            drawCard(*chooser, *chooserBox(chooser->id), ColorRole::Strong, m_context.roleText(*chooser));
+            drawCard(*chooser, *chooserBox(chooser->id), ColorRole::Strong,
+                     m_context.roleText(*chooser));
         }
         m_context.showsAges = true;
     }
@@ -118,14 +120,16 @@ private:
         for (const auto& lane : m_lanes) {
             const bool isNewest =
                 newest != m_queues.sends.end() && (*newest)->peer == lane.node->id;
-            m_context.drawing.add(LineItem{
-                exitOf(box), *mouthOf(lane.node->id), {isNewest ? ColorRole::Strong : ColorRole::Line, 1.5}});
+            m_context.drawing.add(LineItem{exitOf(box),
+                                           *mouthOf(lane.node->id),
+                                           {isNewest ? ColorRole::Strong : ColorRole::Line, 1.5}});
         }
     }
 
     /// Requests between a chooser and a queue. Without a stream, also those that come to a chooser,
     /// and the answers.
-    void drawFlights(const std::vector<trace::InFlightMessage>& flights, const QueueBoardData& moving, Instant now)
+    void drawFlights(const std::vector<trace::InFlightMessage>& flights,
+                     const QueueBoardData& moving, Instant now)
     {
         for (const auto& flight : flights) {
             const bool asks = std::ranges::count(moving.sendIds, flight.message) > 0;
@@ -228,7 +232,8 @@ private:
         for (std::uint64_t i = 0; i < atWork; ++i) {
             const auto color = lane.arrivals.empty()
                 ? ColorRole::Faint
-                : waitColor(m_context.options.now + node.clockOffset - lane.arrivals.front(), timeout);
+                : waitColor(m_context.options.now + node.clockOffset - lane.arrivals.front(),
+                            timeout);
             dot({card.x + card.width - 13 - (2 * flowDot + 2) * static_cast<double>(i), middle - 8},
                 color);
             lane.length = *lane.length - 1;
@@ -258,11 +263,11 @@ private:
                      true},
             target);
         m_context.drawText({{box.x + 8, box.centre().y - 3},
-                      m_context.about.nameOf(node.id),
-                      m_context.isHighlighted(node.id) ? ColorRole::Cursor : ColorRole::Text,
-                      13,
-                      Typeface::UiBold},
-                     box.width - 14, target);
+                            m_context.about.nameOf(node.id),
+                            m_context.isHighlighted(node.id) ? ColorRole::Cursor : ColorRole::Text,
+                            13,
+                            Typeface::UiBold},
+                           box.width - 14, target);
         if (!brief.empty()
             && m_context.measure.width(remark.text, remark.face, 9.5) > box.width - 12) {
             remark.text = brief;
@@ -283,8 +288,8 @@ private:
 
 } // namespace
 
-void drawQueueFlow(BoardContext& context, const QueueBoardData& queues, const std::vector<QueueLane>& lanes,
-                   const Rect& room, double pitch)
+void drawQueueFlow(BoardContext& context, const QueueBoardData& queues,
+                   const std::vector<QueueLane>& lanes, const Rect& room, double pitch)
 {
     QueueFlowPainter(context, queues, lanes, room, pitch).draw();
 }

@@ -30,8 +30,9 @@ std::vector<Instant> arrivalsIn(const Value& field)
     std::vector<Instant> arrivals;
     for (std::size_t i = map != nullptr ? 1 : 0; i < elements.size(); i += map != nullptr ? 2 : 1) {
         const auto& fields = elementsOf(valueOfKind(&elements[i], ShapeKind::Record));
-        const auto found = std::ranges::find_if(
-            fields, [](const Value& each) { return valueOfKind(&each, ShapeKind::Instant) != nullptr; });
+        const auto found = std::ranges::find_if(fields, [](const Value& each) {
+            return valueOfKind(&each, ShapeKind::Instant) != nullptr;
+        });
         if (found == fields.end()) {
             return {};
         }
@@ -73,7 +74,8 @@ void readOpinions(const BoardContext& context, const QueueBoardData& queues, Que
     double timed = 0;
     for (const auto* chooser : queues.balancers) {
         const auto about = [&](std::string_view meaning) {
-            return valueForNode(chooser->state, context.path(meaning), lane.node->id, lane.rowIndex);
+            return valueForNode(chooser->state, context.path(meaning), lane.node->id,
+                                lane.rowIndex);
         };
         const auto sent = std::ranges::count(queues.sends, chooser->id, &trace::Event::node);
         const double share =
@@ -106,7 +108,7 @@ void readCondition(const BoardContext& context, QueueLane& lane)
     const double slower = numberOrZero(context.field(node, "slower"));
     const auto role = roleOf(context.about, node, words);
     const bool alarms = role.tone == describe::Tone::Bad || role.tone == describe::Tone::Busy;
-    auto own = node.life != trace::Life::Up          ? context.roleText(node).text
+    auto own = node.life != trace::Life::Up                ? context.roleText(node).text
         : numberOrZero(context.field(node, "failing")) > 0 ? words.translate("failing")
         : slower > 1 ? words.translate(fmt::format("{:g}× slower", slower))
         : alarms     ? role.name
@@ -115,15 +117,16 @@ void readCondition(const BoardContext& context, QueueLane& lane)
         return;
     }
     lane.healthColor = node.life == trace::Life::Crashed ? ColorRole::Bad
-        : node.life != trace::Life::Up                 ? ColorRole::Muted
-        : alarms                                       ? colorOf(role.tone)
-                                                       : ColorRole::Bad;
+        : node.life != trace::Life::Up                   ? ColorRole::Muted
+        : alarms                                         ? colorOf(role.tone)
+                                                         : ColorRole::Bad;
     lane.health = lane.health.empty() ? own : own + " · " + lane.health;
     lane.briefHealth = std::move(own);
 }
 
 /// A request's cell changes when it arrives and when it leaves.
-CellSource cellOfRequest(const BoardContext& context, const QueueLane& lane, Instant arrived, Duration waited)
+CellSource cellOfRequest(const BoardContext& context, const QueueLane& lane, Instant arrived,
+                         Duration waited)
 {
     auto read = [arrived](const Value& state) {
         const bool has = std::ranges::any_of(state.children(), [&](const Value& field) {
@@ -132,8 +135,10 @@ CellSource cellOfRequest(const BoardContext& context, const QueueLane& lane, Ins
         });
         return std::string(has ? "here" : "");
     };
-    return {
-        lane.node->id, read, {}, context.vocabulary.translate("here for " + trace::millisecondsText(waited))};
+    return {lane.node->id,
+            read,
+            {},
+            context.vocabulary.translate("here for " + trace::millisecondsText(waited))};
 }
 
 } // namespace
@@ -147,14 +152,15 @@ void readLastSends(const BoardContext& context, EventId last, QueueBoardData& qu
         }
     }
     const auto later = context.state.event.value - std::min(last, context.state.event).value;
-    context.visitEventsBackwards(names.empty() ? 0 : later + 1000, [&](EventId id, const trace::Event& event) {
-        if (id <= last && event.kind == trace::Kind::Send && event.payload
-            && std::ranges::find(names, event.payload->name()) != names.end()) {
-            queues.sends.push_back(&event);
-            queues.sendIds.push_back(id);
-        }
-        return queues.sends.size() < maxSendsRead;
-    });
+    context.visitEventsBackwards(
+        names.empty() ? 0 : later + 1000, [&](EventId id, const trace::Event& event) {
+            if (id <= last && event.kind == trace::Kind::Send && event.payload
+                && std::ranges::find(names, event.payload->name()) != names.end()) {
+                queues.sends.push_back(&event);
+                queues.sendIds.push_back(id);
+            }
+            return queues.sends.size() < maxSendsRead;
+        });
 }
 
 QueueBoardData queuesOf(const BoardContext& context)
@@ -194,7 +200,8 @@ std::string laneLatencyText(const QueueLane& lane)
     return lane.time ? trace::durationText(*lane.time, std::chrono::milliseconds(1)) : "–";
 }
 
-void drawQueueTrack(BoardContext& context, const QueueLane& lane, const Rect& track, bool withHealth)
+void drawQueueTrack(BoardContext& context, const QueueLane& lane, const Rect& track,
+                    bool withHealth)
 {
     if (!lane.length) {
         context.drawCell(track, {CellStyle::Variant::Unknown}, {}, {});
@@ -204,14 +211,16 @@ void drawQueueTrack(BoardContext& context, const QueueLane& lane, const Rect& tr
     auto read = [path = std::string(context.path("queue", Facet::Level))](const Value& state) {
         return std::to_string(lengthOfQueue(state.findPath(path)).value_or(0));
     };
-    const auto whole = context.hitTargetOf({lane.node->id, std::move(read), {}, withThousandsSeparators(length)});
-    context.drawing.add(RectItem{track, track.height / 2, {ColorRole::Raised}, true, {ColorRole::Line, 1}, true},
-                      whole);
+    const auto whole =
+        context.hitTargetOf({lane.node->id, std::move(read), {}, withThousandsSeparators(length)});
+    context.drawing.add(
+        RectItem{track, track.height / 2, {ColorRole::Raised}, true, {ColorRole::Line, 1}, true},
+        whole);
     double left = track.x + 3;
     const auto write = [&](const std::string& text, ColorRole color) {
-        auto item =
-            fitText(context.measure, {{left + 5, track.centre().y + 4}, text, color, 11, Typeface::UiBold},
-                track.x + track.width - left - 24);
+        auto item = fitText(context.measure,
+                            {{left + 5, track.centre().y + 4}, text, color, 11, Typeface::UiBold},
+                            track.x + track.width - left - 24);
         left += context.measure.width(item.text, item.face, item.size) + 8;
         context.drawing.add(std::move(item), whole);
     };
@@ -251,15 +260,15 @@ void drawQueueTrack(BoardContext& context, const QueueLane& lane, const Rect& tr
                                    * pitch};
         const bool isOwn = known && lines == 1;
         const auto first = context.drawing.items.size();
-        context.drawing.add(EllipseItem{centre,
-                                      pitch * 0.38,
-                                      pitch * 0.38,
-                                      {known ? waitColor(waited, timeout) : ColorRole::Faint},
-                                      true,
-                                      {ColorRole::Text, pitch / 9},
-                                      i < lane.inService},
-                          isOwn ? context.hitTargetOf(cellOfRequest(context, lane, arrived, waited))
-                                : whole);
+        context.drawing.add(
+            EllipseItem{centre,
+                        pitch * 0.38,
+                        pitch * 0.38,
+                        {known ? waitColor(waited, timeout) : ColorRole::Faint},
+                        true,
+                        {ColorRole::Text, pitch / 9},
+                        i < lane.inService},
+            isOwn ? context.hitTargetOf(cellOfRequest(context, lane, arrived, waited)) : whole);
         if (isOwn && (i == 0 || lane.arrivals[i - 1] != arrived)) {
             context.drawing.assignKeys(
                 first, fmt::format("request {} {}", lane.rowIndex, (arrived - Instant{}).count()));

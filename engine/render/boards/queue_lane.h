@@ -45,8 +45,8 @@ void drawQueueTrack(BoardContext&, const QueueLane&, const Rect&, bool withHealt
 std::string laneLatencyText(const QueueLane&);
 
 /// The lanes in rows of this pitch, right of the choosers, with the requests on their way to them.
-void drawQueueFlow(BoardContext&, const QueueBoardData&, const std::vector<QueueLane>&, const Rect& room,
-                   double pitch);
+void drawQueueFlow(BoardContext&, const QueueBoardData&, const std::vector<QueueLane>&,
+                   const Rect& room, double pitch);
 
 /// Returns false, and draws nothing, if the run has no regions.
 bool drawQueueRegions(BoardContext&, const QueueBoardData&);

@@ -59,14 +59,14 @@ public:
         const auto count = static_cast<double>(m_names.size());
         m_width = (body.width + regionGap) / std::max(1.0, count) - regionGap;
         m_bottom = body.y + body.height - distancePitch * (count - 1) - 6;
-        if (m_names.size() < 2 || m_width < minRegionWidth
-            || m_bottom < body.y + regionHead + 40) {
+        if (m_names.size() < 2 || m_width < minRegionWidth || m_bottom < body.y + regionHead + 40) {
             return false;
         }
         for (std::size_t region = 0; region < m_names.size(); ++region) {
             drawArea(region);
         }
-        for (const auto& each : analysis::requests::distancesIn(regionText(m_context, "distances"))) {
+        for (const auto& each :
+             analysis::requests::distancesIn(regionText(m_context, "distances"))) {
             const auto one = indexOf(each.from);
             const auto other = indexOf(each.to);
             if (one != other && std::max(one, other) < m_names.size()) {
@@ -103,18 +103,23 @@ private:
         }
         const bool isDark = std::ranges::all_of(
             lanes, [](const auto* lane) { return lane->node->life == trace::Life::Crashed; });
-        const Rect area{left(region), m_context.body.y + 2, m_width, m_bottom - m_context.body.y - 2};
+        const Rect area{left(region), m_context.body.y + 2, m_width,
+                        m_bottom - m_context.body.y - 2};
         const auto color = isDark ? ColorRole::Bad : ColorRole::Calm;
-        m_context.drawing.add(RectItem{
-            area, 12, {color, 0.06}, true, {color, 1.3, isDark ? Dash::Dashed : Dash::Solid}, true});
+        m_context.drawing.add(RectItem{area,
+                                       12,
+                                       {color, 0.06},
+                                       true,
+                                       {color, 1.3, isDark ? Dash::Dashed : Dash::Solid},
+                                       true});
         const auto inside = area.grown(-8);
         m_context.drawText({{area.centre().x, area.y + 19},
-                      m_context.vocabulary.translate(m_names[region]),
-                      isDark ? ColorRole::Bad : ColorRole::Text,
-                      14,
-                      Typeface::UiBold,
-                      Align::Centre},
-                     inside.width);
+                            m_context.vocabulary.translate(m_names[region]),
+                            isDark ? ColorRole::Bad : ColorRole::Text,
+                            14,
+                            Typeface::UiBold,
+                            Align::Centre},
+                           inside.width);
         drawOthers(region, {inside.x, area.y + 27, inside.width, 19});
         const double room = area.height - regionHead;
         const auto maximum = static_cast<std::size_t>(std::max(1.0, room / 34));
@@ -148,19 +153,21 @@ private:
             const bool crashed = node->life == trace::Life::Crashed;
             const HitTarget target{HitTarget::Kind::Node, node->lastStep, id};
             const Rect box{x, line.y, pitch - 4, line.height};
-            const auto color = crashed ? ColorRole::Bad : m_context.isHighlighted(id) ? ColorRole::Cursor : ColorRole::Muted;
+            const auto color = crashed        ? ColorRole::Bad
+                : m_context.isHighlighted(id) ? ColorRole::Cursor
+                                              : ColorRole::Muted;
             m_context.drawing.add(
                 RectItem{box, 5, {}, true, {color, 1, crashed ? Dash::Dashed : Dash::Solid}, true},
                 target);
             m_context.drawText({{box.centre().x, box.y + 13.5},
-                          m_context.about.nameOf(id),
-                          crashed ? ColorRole::Bad : ColorRole::Text,
-                          11,
-                          Typeface::UiBold,
-                          Align::Centre,
-                          1,
-                          crashed},
-                         box.width - 2, target);
+                                m_context.about.nameOf(id),
+                                crashed ? ColorRole::Bad : ColorRole::Text,
+                                11,
+                                Typeface::UiBold,
+                                Align::Centre,
+                                1,
+                                crashed},
+                               box.width - 2, target);
             x += pitch;
         }
     }
@@ -172,11 +179,11 @@ private:
         const bool isTall = room.height >= 50;
         const double height = isTall ? 22 : 16;
         m_context.drawText({{room.x, room.y + 12},
-                      m_context.about.nameOf(node.id),
-                      m_context.isHighlighted(node.id) ? ColorRole::Cursor : ColorRole::Text,
-                      12.5,
-                      Typeface::UiBold},
-                     26, target);
+                            m_context.about.nameOf(node.id),
+                            m_context.isHighlighted(node.id) ? ColorRole::Cursor : ColorRole::Text,
+                            12.5,
+                            Typeface::UiBold},
+                           26, target);
         const TextItem health{
             {room.x, room.y + 28 + height}, lane.health, lane.healthColor, 10.5, Typeface::UiBold};
         const auto& staging = m_context.staging;
@@ -213,7 +220,8 @@ private:
         const double from = left(west) + m_width - inset - m_width * 0.2;
         const double to = left(east) + inset + m_width * 0.2;
         const double y = m_bottom + distancePitch * span - 3;
-        const auto stroke = eastward || westward ? Stroke{ColorRole::Cursor, 2.2} : Stroke{ColorRole::Faint, 1};
+        const auto stroke =
+            eastward || westward ? Stroke{ColorRole::Cursor, 2.2} : Stroke{ColorRole::Faint, 1};
         TextItem label{{(from + to) / 2, y + 4},
                        toText(distance),
                        eastward || westward ? ColorRole::Cursor : ColorRole::Muted,

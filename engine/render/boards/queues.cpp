@@ -85,11 +85,12 @@ public:
             drawLanes();
         }
         if (m_shown < all) {
-            m_context.drawText({{body.x, y(m_shown) + 12},
-                          m_context.vocabulary.counted(all - m_shown, "1 more node", "{} more nodes"),
-                          ColorRole::Muted,
-                          10.5},
-                         body.width);
+            m_context.drawText(
+                {{body.x, y(m_shown) + 12},
+                 m_context.vocabulary.counted(all - m_shown, "1 more node", "{} more nodes"),
+                 ColorRole::Muted,
+                 10.5},
+                body.width);
         }
         const double top = std::min(y(std::min(m_shown + 1, all)) + 4, body.y + body.height - 22);
         if (hasChoices && (m_context.options.request || m_context.path("waited").empty())) {
@@ -112,8 +113,8 @@ private:
         for (const auto& lane : m_lanes) {
             nodes.push_back(lane.node);
         }
-        nodes =
-            m_context.selectNodesToFit(std::move(nodes), maximum, maximum - 1, [this](const trace::NodeState& node) {
+        nodes = m_context.selectNodesToFit(
+            std::move(nodes), maximum, maximum - 1, [this](const trace::NodeState& node) {
                 return std::ranges::find(m_lanes, &node, &QueueLane::node)->health;
             });
         std::erase_if(m_lanes, [&](const QueueLane& lane) {
@@ -133,8 +134,11 @@ private:
         const double left = body.x + std::min(names, body.width / 4) + 8;
         const double right = drawColumns(left + minTrack);
         const auto path = m_context.path("queue", describe::Facet::Level);
-        m_context.drawText({{left + 4, body.y + 11}, m_context.vocabulary.displayName(path), ColorRole::Muted, 10.5},
-                     right - left);
+        m_context.drawText({{left + 4, body.y + 11},
+                            m_context.vocabulary.displayName(path),
+                            ColorRole::Muted,
+                            10.5},
+                           right - left);
         for (std::size_t i = 0; i < m_shown; ++i) {
             drawLane(m_lanes[i], {left, y(i), right - left, m_height});
         }
@@ -147,11 +151,11 @@ private:
         const double x = m_context.body.x;
         const double base = track.centre().y + 4.5;
         m_context.drawText({{x, base},
-                      m_context.about.nameOf(node.id),
-                      m_context.isHighlighted(node.id) ? ColorRole::Cursor : ColorRole::Text,
-                      13,
-                      Typeface::UiBold},
-                     track.x - x - 6, target);
+                            m_context.about.nameOf(node.id),
+                            m_context.isHighlighted(node.id) ? ColorRole::Cursor : ColorRole::Text,
+                            13,
+                            Typeface::UiBold},
+                           track.x - x - 6, target);
         drawQueueTrack(m_context, lane, track, true);
         if (m_context.options.request && m_context.options.request->involvesNode(node.id)) {
             m_context.drawFrame(track.grown(-2), ColorRole::Cursor);
@@ -160,7 +164,7 @@ private:
 
     /// Where a click on what a chooser knows about the lane's node leads.
     [[nodiscard]] CellSource cellAbout(const QueueLane& lane, const trace::NodeState* chooser,
-                                 std::string_view meaning) const
+                                       std::string_view meaning) const
     {
         auto read = [path = std::string(m_context.path(meaning)), node = lane.node->id,
                      place = lane.rowIndex](const Value& state) {
@@ -197,9 +201,9 @@ private:
         addColumn(title, 30, meaning, chooser, [&](const QueueLane& lane) {
             double sum = 0;
             for (const auto& field : m_context.card.fields) {
-                sum += field.meaning == meaning
-                    ? numberOrZero(valueForNode(chooser->state, field.path, lane.node->id, lane.rowIndex))
-                    : 0;
+                sum += field.meaning == meaning ? numberOrZero(
+                           valueForNode(chooser->state, field.path, lane.node->id, lane.rowIndex))
+                                                : 0;
             }
             return fmt::format("{:.0f}", std::round(sum * factor) + 0.0);
         });
@@ -213,8 +217,8 @@ private:
         std::from_chars(text.data(), text.data() + text.size(), request);
         double weights = 0;
         for (const auto& lane : m_queues.lanes) {
-            weights += numberOrZero(
-                valueForNode(chooser.state, m_context.path("weight"), lane.node->id, lane.rowIndex));
+            weights += numberOrZero(valueForNode(chooser.state, m_context.path("weight"),
+                                                 lane.node->id, lane.rowIndex));
         }
         return request > 0 ? weights / static_cast<double>(request) : 1;
     }
@@ -226,7 +230,8 @@ private:
         for (const auto* send : m_queues.sends) {
             if (send->peer == lane.node->id) {
                 const auto message = send->payload->describe();
-                ++counts[ValueFormatter(m_context.about, &message).formatPath(m_context.path("key"), m_context.vocabulary)];
+                ++counts[ValueFormatter(m_context.about, &message)
+                             .formatPath(m_context.path("key"), m_context.vocabulary)];
             }
         }
         std::vector<std::string> keys;
@@ -280,20 +285,21 @@ private:
                 break;
             }
             m_context.drawText({{right, m_context.body.y + 11},
-                          column.title,
-                          ColorRole::Muted,
-                          10.5,
-                          Typeface::Ui,
-                          Align::Right},
-                         column.width - 2);
+                                column.title,
+                                ColorRole::Muted,
+                                10.5,
+                                Typeface::Ui,
+                                Align::Right},
+                               column.width - 2);
             for (std::size_t i = 0; i < m_shown; ++i) {
                 m_context.drawText({{right, y(i) + m_height / 2 + 4},
-                              column.texts[i],
-                              column.alarms[i] ? ColorRole::Bad : ColorRole::Text,
-                              12,
-                              Typeface::Data,
-                              Align::Right},
-                             column.width - 2, m_context.hitTargetOf(std::move(column.cells[i])));
+                                    column.texts[i],
+                                    column.alarms[i] ? ColorRole::Bad : ColorRole::Text,
+                                    12,
+                                    Typeface::Data,
+                                    Align::Right},
+                                   column.width - 2,
+                                   m_context.hitTargetOf(std::move(column.cells[i])));
             }
             right -= column.width;
         }
@@ -306,8 +312,10 @@ private:
     {
         constexpr double pitch = 84;
         const auto& body = m_context.body;
-        const TextItem title{{body.x, top + 14}, m_context.vocabulary.translate("waited"), ColorRole::Muted, 10.5};
-        const double left = body.x + m_context.measure.width(title.text, title.face, title.size) + 10;
+        const TextItem title{
+            {body.x, top + 14}, m_context.vocabulary.translate("waited"), ColorRole::Muted, 10.5};
+        const double left =
+            body.x + m_context.measure.width(title.text, title.face, title.size) + 10;
         const auto maximum = static_cast<std::size_t>((body.x + body.width + 3 - left) / pitch);
         std::vector<std::tuple<EventId, NodeId, Duration>> answers;
         m_context.visitEventsBackwards(1000, [&](EventId id, const trace::Event& event) {
@@ -316,8 +324,8 @@ private:
                 const ValueFormatter scope(m_context.about, &reply);
                 const auto* node =
                     valueOfKind(scope.find(m_context.path("servedBy")), describe::ShapeKind::Node);
-                const auto* waited =
-                    valueOfKind(scope.find(m_context.path("waited")), describe::ShapeKind::Duration);
+                const auto* waited = valueOfKind(scope.find(m_context.path("waited")),
+                                                 describe::ShapeKind::Duration);
                 if (node != nullptr && waited != nullptr) {
                     answers.emplace(answers.begin(), id, node->asNode(), waited->asDuration());
                 }
@@ -330,14 +338,16 @@ private:
         Rect box{left, top, pitch - 3, 20};
         for (const auto& [id, node, waited] : answers) {
             const auto subject = m_context.hitTargetOf({node, {}, id});
-            m_context.drawing.add(RectItem{box, 5, {ownerColor(m_context.about, node), 0.25}}, subject);
-            m_context.drawText({{box.centre().x, top + 14},
-                          m_context.about.nameOf(node) + " · " + laneLatencyText({.time = waited}),
-                          ColorRole::Text,
-                          11,
-                          Typeface::Ui,
-                          Align::Centre},
-                         box.width - 2, subject);
+            m_context.drawing.add(RectItem{box, 5, {ownerColor(m_context.about, node), 0.25}},
+                                  subject);
+            m_context.drawText(
+                {{box.centre().x, top + 14},
+                 m_context.about.nameOf(node) + " · " + laneLatencyText({.time = waited}),
+                 ColorRole::Text,
+                 11,
+                 Typeface::Ui,
+                 Align::Centre},
+                box.width - 2, subject);
             box.x += pitch;
         }
     }
@@ -346,7 +356,8 @@ private:
     [[nodiscard]] std::vector<EventId> choices() const
     {
         auto sends = m_queues.sendIds;
-        if (const auto& request = m_context.options.request; request && m_context.trace != nullptr) {
+        if (const auto& request = m_context.options.request;
+            request && m_context.trace != nullptr) {
             sends.assign(request->events.rbegin(), request->events.rend());
         }
         std::erase_if(sends, [&](EventId id) {
@@ -363,12 +374,14 @@ private:
     void drawChoices(double top)
     {
         const auto& body = m_context.body;
-        const TextItem title{
-            {body.x, top + 14},
-            m_context.vocabulary.translate(m_context.options.request ? "this request went to" : "recent picks"),
-            ColorRole::Muted,
-            10.5};
-        const double left = body.x + m_context.measure.width(title.text, title.face, title.size) + 10;
+        const TextItem title{{body.x, top + 14},
+                             m_context.vocabulary.translate(m_context.options.request
+                                                                ? "this request went to"
+                                                                : "recent picks"),
+                             ColorRole::Muted,
+                             10.5};
+        const double left =
+            body.x + m_context.measure.width(title.text, title.face, title.size) + 10;
         constexpr double pitch = 30;
         auto chosen = choices();
         const double room = std::max(body.x + body.width + 3 - left, 0.0);
@@ -382,19 +395,19 @@ private:
             const Rect box{left + pitch * static_cast<double>(place), top, pitch - 3, 20};
             const auto subject = m_context.hitTargetOf({send.node, {}, chosen[place]});
             m_context.drawing.add(RectItem{box,
-                                         5,
-                                         {ownerColor(m_context.about, send.peer), 0.25},
-                                         true,
-                                         {ColorRole::Text, 1.3},
-                                         place + 1 == chosen.size()},
-                                subject);
+                                           5,
+                                           {ownerColor(m_context.about, send.peer), 0.25},
+                                           true,
+                                           {ColorRole::Text, 1.3},
+                                           place + 1 == chosen.size()},
+                                  subject);
             m_context.drawText({{box.centre().x, top + 14},
-                          m_context.about.nameOf(send.peer),
-                          ColorRole::Text,
-                          11,
-                          Typeface::Ui,
-                          Align::Centre},
-                         box.width - 2, subject);
+                                m_context.about.nameOf(send.peer),
+                                ColorRole::Text,
+                                11,
+                                Typeface::Ui,
+                                Align::Centre},
+                               box.width - 2, subject);
         }
     }
 
@@ -470,7 +483,8 @@ void drawQueueTotals(BoardContext& context)
     for (const auto& [kind, word] :
          {std::pair(trace::Kind::Request, "arriving"), std::pair(trace::Kind::Reply, "leaving")}) {
         if (const auto rate = recentRate(context, kind); rate && context.staging.shows("rates")) {
-            write(context.vocabulary.translate(fmt::format("{}: {}/s", word, *rate)), ColorRole::Text, Typeface::Ui);
+            write(context.vocabulary.translate(fmt::format("{}: {}/s", word, *rate)),
+                  ColorRole::Text, Typeface::Ui);
         }
     }
 }
@@ -483,7 +497,7 @@ void drawQueues(BoardContext& context)
     const bool flows = context.staging.board == "flow";
     if (flows) {
         context.centreBody(queueHead + choicesHeight
-                         + flowPitch * static_cast<double>(queues.lanes.size()));
+                           + flowPitch * static_cast<double>(queues.lanes.size()));
     }
     if (flows || context.options.request || !drawQueueRegions(context, queues)) {
         QueueBoard(context, queues).draw();

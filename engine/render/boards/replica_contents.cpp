@@ -237,8 +237,8 @@ bool ReplicaContents::isUnapplied(const LogRow& log, std::uint64_t index) const
 std::string ReplicaContents::finalValueOf(const LogRow& log, const std::string& key) const
 {
     const auto index = lastWriteOf(log, key);
-    const auto* value =
-        isUnapplied(log, index) ? replicaContentOf(*log.at(index)) : replicaValueAt(storeOf(log), key);
+    const auto* value = isUnapplied(log, index) ? replicaContentOf(*log.at(index))
+                                                : replicaValueAt(storeOf(log), key);
     return value != nullptr ? textOf(value) : std::string();
 }
 
@@ -267,13 +267,14 @@ std::vector<ReplicaValue> ReplicaContents::valuesOf(const LogRow& log, const std
                lag && finalValueOf(*leaderAmong(m_context, replicas), key) != held.text) {
         // Copies are polled one after the other, so one that does not lag may even be ahead.
         held.state = hasDiverged(log) && !m_context.isQuestionOpen() ? ReplicaValue::State::Diverged
-            : *lag > 0                               ? ReplicaValue::State::Stale
-                                                     : held.state;
+            : *lag > 0                                               ? ReplicaValue::State::Stale
+                                                                     : held.state;
     }
     return {held};
 }
 
-std::vector<ReplicaContents::Version> ReplicaContents::versionsOf(const LogRow& log, const std::string& key) const
+std::vector<ReplicaContents::Version> ReplicaContents::versionsOf(const LogRow& log,
+                                                                  const std::string& key) const
 {
     std::vector<Version> versions;
     const auto add = [&](const Value* list, NodeId owner) {
@@ -316,7 +317,8 @@ bool ReplicaContents::supersedes(const Value& newer, const Value& older) const
         || std::ranges::find(others, *dot) != others.end();
 }
 
-std::vector<ReplicaValue> ReplicaContents::classifyVersions(const LogRow& log, const std::string& key) const
+std::vector<ReplicaValue> ReplicaContents::classifyVersions(const LogRow& log,
+                                                            const std::string& key) const
 {
     const auto own = versionsOf(log, key);
     std::vector<Version> all;
@@ -353,7 +355,8 @@ std::vector<ReplicaValue> ReplicaContents::classifyVersions(const LogRow& log, c
         }
         if (version.heldFor) {
             held.state = ReplicaValue::State::Hint;
-            held.remark = m_context.vocabulary.translate("kept for " + m_context.about.nameOf(version.heldFor));
+            held.remark = m_context.vocabulary.translate("kept for "
+                                                         + m_context.about.nameOf(version.heldFor));
         } else if (placeOf(version) == current.end()) {
             held.state = ReplicaValue::State::Stale;
         } else if (current.size() > 1) {
@@ -366,14 +369,15 @@ std::vector<ReplicaValue> ReplicaContents::classifyVersions(const LogRow& log, c
 }
 
 std::function<std::string(const Value&)> ReplicaContents::readerOf(const std::string& key,
-                                                          ReplicaValue::State is) const
+                                                                   ReplicaValue::State is) const
 {
     const bool isHint = is == ReplicaValue::State::Hint;
     if (isHint || is == ReplicaValue::State::Unapplied) {
         // The newest element of the hints or of the log that is about the key.
         return [key, isHint, hintKey = std::string(m_context.path("hintKey")),
-                path = std::string(isHint ? m_context.path("hints")
-                                          : m_context.path("log", Facet::Log))](const Value& state) {
+                path =
+                    std::string(isHint ? m_context.path("hints")
+                                       : m_context.path("log", Facet::Log))](const Value& state) {
             const auto& elements = elementsOf(state.findPath(path));
             const std::size_t step = isHint ? 2 : 1;
             for (auto end = elements.size(); end >= step; end -= step) {

@@ -76,7 +76,8 @@ private:
     [[nodiscard]] const describe::Value* storeOf(const LogRow&) const;
     [[nodiscard]] std::vector<Version> versionsOf(const LogRow&, const std::string& key) const;
     [[nodiscard]] bool supersedes(const describe::Value& newer, const describe::Value& older) const;
-    [[nodiscard]] std::vector<ReplicaValue> classifyVersions(const LogRow&, const std::string& key) const;
+    [[nodiscard]] std::vector<ReplicaValue> classifyVersions(const LogRow&,
+                                                             const std::string& key) const;
     /// The index of the newest write of the key near the end of the log; 0 if there is none.
     [[nodiscard]] std::uint64_t lastWriteOf(const LogRow&, const std::string& key) const;
     /// The value of the key once the replica has applied its whole log; empty if there is none.

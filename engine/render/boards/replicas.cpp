@@ -28,7 +28,8 @@ bool isWrite(const trace::RunInfo& about, const describe::Value& entry)
     const auto isRead = [&](const describe::Value& part) {
         return part.exists() && part.kind() == describe::ShapeKind::Variant
             && std::ranges::any_of(about.card.requests, [&](const node::RequestCard& request) {
-                   return request.readOnly && hyphenatedName(request.name) == hyphenatedName(part.name());
+                   return request.readOnly
+                       && hyphenatedName(request.name) == hyphenatedName(part.name());
                });
     };
     return findDeep(entry, Facet::Key) != nullptr
@@ -108,9 +109,9 @@ private:
     {
         const auto& body = m_context.body;
         const bool hasLag = m_copies.newest() != nullptr || !m_context.path("lagBytes").empty();
-        const double foot = hasLag         ? replicaFoot
+        const double foot = hasLag           ? replicaFoot
             : m_context.path("time").empty() ? 2
-                                           : replicaFoot / 2;
+                                             : replicaFoot / 2;
         const double height = m_bottom - m_top - replicaHead - foot;
         const auto room = static_cast<std::size_t>(std::max(1.0, height / (21 + remarkSpace())));
         const auto keys = m_copies.keys();
@@ -164,10 +165,11 @@ private:
         return column;
     }
 
-    void centred(const std::string& text, const Rect& box, double y, ColorRole color, double size = 10.5)
+    void centred(const std::string& text, const Rect& box, double y, ColorRole color,
+                 double size = 10.5)
     {
         m_context.drawText({{box.centre().x, y}, text, color, size, Typeface::Ui, Align::Centre},
-                     box.width - 4);
+                           box.width - 4);
     }
 
     void drawBox(std::size_t column)
@@ -177,20 +179,20 @@ private:
         const HitTarget target{HitTarget::Kind::Node, node.lastStep, node.id};
         const auto first = m_context.drawing.items.size();
         const bool crashed = node.life == Life::Crashed;
-        m_context.drawing.add(
-            RectItem{box,
-                     8,
-                     {},
-                     false,
-                     {crashed ? ColorRole::Bad : ColorRole::Faint, 1, crashed ? Dash::Dashed : Dash::Solid},
-                     true});
+        m_context.drawing.add(RectItem{
+            box,
+            8,
+            {},
+            false,
+            {crashed ? ColorRole::Bad : ColorRole::Faint, 1, crashed ? Dash::Dashed : Dash::Solid},
+            true});
         m_context.drawText({{box.centre().x, box.y + 18},
-                      m_context.about.nameOf(node.id),
-                      m_context.isHighlighted(node.id) ? ColorRole::Cursor : ColorRole::Text,
-                      13,
-                      Typeface::UiBold,
-                      Align::Centre},
-                     box.width - 4, target);
+                            m_context.about.nameOf(node.id),
+                            m_context.isHighlighted(node.id) ? ColorRole::Cursor : ColorRole::Text,
+                            13,
+                            Typeface::UiBold,
+                            Align::Centre},
+                           box.width - 4, target);
         auto role = m_context.roleText(node);
         role.at = {box.centre().x, box.y + 32};
         role.align = Align::Centre;
@@ -250,7 +252,8 @@ private:
                                       : language::plural(count, " entry", " entries"));
         return count == 0
             ? ""
-            : m_context.vocabulary.translate(withThousandsSeparators(count) + (m_pitch < 120 ? "" : unit) + " behind");
+            : m_context.vocabulary.translate(withThousandsSeparators(count)
+                                             + (m_pitch < 120 ? "" : unit) + " behind");
     }
 
     /// How the replica stands to the newest one, at the foot of its box.
@@ -283,12 +286,14 @@ private:
         }
         const auto* waits = m_context.field(*log.node, "waitsFor", Facet::WaitingFor);
         if (runs && !elementsOf(waits).empty() && !m_context.isQuestionOpen()) {
-            lines.emplace_back(fillPlaceholders(words.waitsFor, {valueDisplayText(*waits, m_context.about, words)}),
+            lines.emplace_back(fillPlaceholders(words.waitsFor,
+                                                {valueDisplayText(*waits, m_context.about, words)}),
                                ColorRole::Cursor);
         }
         if (lines.empty() && stray == 0 && runs && log.last() > 0) {
             lines.emplace_back(
-                words.translate(log.last() < newest->last() ? "all writes" : "up to date"), ColorRole::Good);
+                words.translate(log.last() < newest->last() ? "all writes" : "up to date"),
+                ColorRole::Good);
         }
         lines.resize(std::min<std::size_t>(lines.size(), 2));
         double y = m_bottom - 8 - 13 * static_cast<double>(lines.size());
@@ -313,7 +318,8 @@ private:
                                   ? " B behind"
                                   : language::plural(*lag, " byte behind", " bytes behind"));
         const auto color = *lag > 0 ? ColorRole::Cursor : ColorRole::Good;
-        centred(m_context.vocabulary.translate(text), boxAt(column), m_bottom - 8, strays ? ColorRole::Bad : color, 11);
+        centred(m_context.vocabulary.translate(text), boxAt(column), m_bottom - 8,
+                strays ? ColorRole::Bad : color, 11);
     }
 
     /// Where time orders the versions, a wrong clock matters.
@@ -323,7 +329,8 @@ private:
         if (offset / std::chrono::milliseconds(1) != 0 && !m_context.path("time").empty()) {
             const auto text =
                 (offset > Duration{} ? "clock +" : "clock ") + trace::millisecondsText(offset);
-            centred(m_context.vocabulary.translate(text), boxAt(column), m_bottom - 8, ColorRole::Cursor, 11);
+            centred(m_context.vocabulary.translate(text), boxAt(column), m_bottom - 8,
+                    ColorRole::Cursor, 11);
         }
     }
 
@@ -332,11 +339,11 @@ private:
         using ValueState = ReplicaValue::State;
         const bool settled = held.state != ValueState::Unapplied && held.state != ValueState::Hint;
         const auto color = held.state == ValueState::Stale ? ColorRole::Cursor
-            : held.state == ValueState::Diverged          ? ColorRole::Bad
-            : held.state == ValueState::Sibling        ? termColor(2 + held.sibling % 3)
-                                            : ColorRole::Calm;
+            : held.state == ValueState::Diverged           ? ColorRole::Bad
+            : held.state == ValueState::Sibling            ? termColor(2 + held.sibling % 3)
+                                                           : ColorRole::Calm;
         CellStyle look{settled ? CellStyle::Variant::Solid : CellStyle::Variant::Dashed, held.text,
-                      colorNamedBy(held.text).value_or(color)};
+                       colorNamedBy(held.text).value_or(color)};
         look.struck = crashed && held.unwritten;
         return look;
     }
@@ -344,9 +351,12 @@ private:
     void drawKeyRow(const ReplicaKey& row, double top)
     {
         const double height = m_line - remarkSpace() - (m_line > 30 ? 6 : 3);
-        m_context.drawText(
-            {{m_context.body.x, top + height / 2 + 4.5}, row.key, ColorRole::Text, 13, Typeface::Data},
-            m_left - m_context.body.x - 6);
+        m_context.drawText({{m_context.body.x, top + height / 2 + 4.5},
+                            row.key,
+                            ColorRole::Text,
+                            13,
+                            Typeface::Data},
+                           m_left - m_context.body.x - 6);
         for (std::size_t column = 0; column < m_count; ++column) {
             const auto& log = m_copies.replicas[column];
             const auto box = boxAt(column);
@@ -354,14 +364,15 @@ private:
             Rect rect{box.x + 5, top, box.width - 10, height};
             if (values.empty()) {
                 const bool known = m_copies.isKnown(log);
-                m_context.drawCell(rect, {known ? CellStyle::Variant::Empty : CellStyle::Variant::Unknown}, {},
-                             {});
+                m_context.drawCell(
+                    rect, {known ? CellStyle::Variant::Empty : CellStyle::Variant::Unknown}, {},
+                    {});
             }
             for (std::size_t line = 0; line < std::min(values.size(), row.lines); ++line) {
                 auto held = values[line];
                 if (line + 1 == row.lines && values.size() > row.lines) {
-                    held.remark =
-                        m_context.vocabulary.translate(fmt::format("and {} more", values.size() - row.lines));
+                    held.remark = m_context.vocabulary.translate(
+                        fmt::format("and {} more", values.size() - row.lines));
                 }
                 drawValue(held, log, row.key, rect);
                 rect.y += m_line;
@@ -378,15 +389,16 @@ private:
         if (held.state == ValueState::Stale) {
             // Colour alone does not say it.
             const auto word = m_context.vocabulary.translate("stale");
-            const double needed = m_context.measure.width(word + look.text, Typeface::Data, 12) + 12;
+            const double needed =
+                m_context.measure.width(word + look.text, Typeface::Data, 12) + 12;
             look.number = needed <= rect.width ? word : "";
         }
         m_hasComing = m_hasComing || held.state == ValueState::Unapplied;
         m_context.drawCell(rect, look, fmt::format("{} {} {}", node.value, key, held.remark),
-                     {node, m_copies.readerOf(key, held.state), {}, key + ": " + held.text});
+                           {node, m_copies.readerOf(key, held.state), {}, key + ": " + held.text});
         if (held.unwritten && !look.struck) {
-            m_context.drawing.add(
-                IconItem{IconKind::Disk, {rect.x + rect.width - 3, rect.y + 1}, 13, ColorRole::Cursor});
+            m_context.drawing.add(IconItem{
+                IconKind::Disk, {rect.x + rect.width - 3, rect.y + 1}, 13, ColorRole::Cursor});
         }
         centred(held.remark, rect.grown(5), rect.y + rect.height + 11,
                 held.state == ValueState::Hint ? ColorRole::Calm : ColorRole::Muted, 10);
@@ -427,8 +439,9 @@ private:
                 return std::ranges::find(values, is, &ReplicaValue::state) != values.end();
             };
             hasSiblings = hasSiblings || has(ValueState::Sibling);
-            old +=
-                has(ValueState::Stale) ? " " + m_context.about.nameOf(m_copies.replicas[column].node->id) : "";
+            old += has(ValueState::Stale)
+                ? " " + m_context.about.nameOf(m_copies.replicas[column].node->id)
+                : "";
         }
         const auto* newest = m_copies.newest();
         if (hasSiblings) {
@@ -461,8 +474,9 @@ private:
                     && !log.isUnwritten(index));
         });
         const auto all = m_copies.replicas.size();
-        tell(fmt::format("{} is on {} of {} disks", valueDisplayText(*entry, m_context.about, m_context.vocabulary),
-                         disks, all),
+        tell(fmt::format("{} is on {} of {} disks",
+                         valueDisplayText(*entry, m_context.about, m_context.vocabulary), disks,
+                         all),
              static_cast<std::size_t>(disks) == all ? ColorRole::Good : ColorRole::Cursor);
     }
 
@@ -483,8 +497,8 @@ private:
             const bool reads = operation.holds(m_context.path("reading"));
             const auto needed = parameter(reads ? "readQuorum" : "writeQuorum");
             if (needed && operation.holds(m_context.path("open"))) {
-                const auto answers =
-                    operation.formatPath(m_context.path(reads ? "readAnswers" : "writeAnswers"), {});
+                const auto answers = operation.formatPath(
+                    m_context.path(reads ? "readAnswers" : "writeAnswers"), {});
                 tell(fmt::format("{} has {} of {} responses", m_context.about.nameOf(log.node->id),
                                  answers, *needed),
                      ColorRole::Cursor);
@@ -509,7 +523,7 @@ private:
         if (parameter("readQuorum") && parameter("writeQuorum")) {
             parts.push_back(
                 words.translate(fmt::format("quorums: write {}, read {}", *parameter("writeQuorum"),
-                                       *parameter("readQuorum"))));
+                                            *parameter("readQuorum"))));
         }
         if (m_keys.empty()) {
             const bool known = std::ranges::all_of(

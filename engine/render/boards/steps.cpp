@@ -35,7 +35,8 @@ struct StepColumns
     StepColumns(const BoardContext& context, std::size_t count, std::size_t requested)
     {
         const auto& body = context.body;
-        const double widest = context.staging.hasSinglePicture() ? body.width / 2 + stepGap / 2 : 190;
+        const double widest =
+            context.staging.hasSinglePicture() ? body.width / 2 + stepGap / 2 : 190;
         constexpr double foldRoom = 28;
         const bool fits = static_cast<double>(count) * minStepPitch <= body.width + stepGap;
         const double room = body.width + stepGap - (fits ? 0 : 2 * foldRoom);
@@ -58,7 +59,8 @@ struct StepColumns
 class SagaPainter
 {
 public:
-    SagaPainter(BoardContext& context, const SagaInstance& chain, std::size_t place, double top, double height)
+    SagaPainter(BoardContext& context, const SagaInstance& chain, std::size_t place, double top,
+                double height)
         : m_context(context)
         , m_chain(chain)
         , m_bandIndex(place)
@@ -83,10 +85,16 @@ public:
         const auto& body = m_context.body;
         const double y = m_forward + m_height / 2 + 4;
         if (m_columns.first > 0) {
-            m_context.drawText({{body.x, y}, "+" + withThousandsSeparators(m_columns.first), ColorRole::Muted, 11}, 26);
+            m_context.drawText(
+                {{body.x, y}, "+" + withThousandsSeparators(m_columns.first), ColorRole::Muted, 11},
+                26);
         }
         if (const auto rest = m_chain.steps.size() - m_columns.end; rest > 0) {
-            m_context.drawText({{body.x + body.width - 24, y}, "+" + withThousandsSeparators(rest), ColorRole::Muted, 11}, 26);
+            m_context.drawText({{body.x + body.width - 24, y},
+                                "+" + withThousandsSeparators(rest),
+                                ColorRole::Muted,
+                                11},
+                               26);
         }
     }
 
@@ -116,7 +124,9 @@ private:
         case SagaInstance::Outcome::Completed:
             return {"completed", ColorRole::Good};
         case SagaInstance::Outcome::Compensated:
-            return any([](const SagaStep& step) { return step.compensation.state == StepState::Done; })
+            return any([](const SagaStep& step) {
+                return step.compensation.state == StepState::Done;
+            })
                 ? StepRemark{"compensated", ColorRole::Cursor}
                 : StepRemark{"nothing done", ColorRole::Bad};
         case SagaInstance::Outcome::Forgotten:
@@ -124,7 +134,9 @@ private:
         case SagaInstance::Outcome::Open:
             break;
         }
-        if (any([](const SagaStep& step) { return step.compensation.state == StepState::Parked; })) {
+        if (any([](const SagaStep& step) {
+                return step.compensation.state == StepState::Parked;
+            })) {
             return {"needs an operator", ColorRole::Bad};
         }
         return any([](const SagaStep& step) { return step.compensation.state != StepState::Ahead; })
@@ -138,22 +150,23 @@ private:
         const auto type = dataDisplayName(m_chain.type, m_context.vocabulary);
         const auto name = m_chain.number == 0
             ? type
-            : fmt::format("{} {} · {}", m_context.vocabulary.displayName(m_context.path("chainWord")),
+            : fmt::format("{} {} · {}",
+                          m_context.vocabulary.displayName(m_context.path("chainWord")),
                           m_chain.number, type);
         m_context.drawText({{body.x, m_top + 10}, name, ColorRole::Text, 11.5, Typeface::UiBold},
-                     body.width * 0.6);
+                           body.width * 0.6);
         const auto text = status();
         m_context.drawText({{body.x + body.width, m_top + 10},
-                      m_context.vocabulary.translate(text.text),
-                      text.color,
-                      11.5,
-                      Typeface::UiBold,
-                      Align::Right},
-                     body.width * 0.38);
+                            m_context.vocabulary.translate(text.text),
+                            text.color,
+                            11.5,
+                            Typeface::UiBold,
+                            Align::Right},
+                           body.width * 0.38);
     }
 
-    void centred(std::size_t index, double y, const std::string& text, ColorRole color, Typeface face,
-                 const HitTarget& target = {})
+    void centred(std::size_t index, double y, const std::string& text, ColorRole color,
+                 Typeface face, const HitTarget& target = {})
     {
         m_context.drawText(
             {{m_columns.rect(index, 0, 0).centre().x, y}, text, color, m_size, face, Align::Centre},
@@ -162,8 +175,8 @@ private:
 
     void remark(std::size_t index, double cellTop, const StepRemark& text)
     {
-        centred(index, cellTop + m_height + m_size + 1.5, m_context.vocabulary.translate(text.text), text.color,
-                Typeface::UiBold);
+        centred(index, cellTop + m_height + m_size + 1.5, m_context.vocabulary.translate(text.text),
+                text.color, Typeface::UiBold);
     }
 
     [[nodiscard]] StepRemark troubleOf(const StepExecution& action) const
@@ -179,7 +192,8 @@ private:
                     ColorRole::Bad};
         }
         if (action.state == StepState::Asked) {
-            return {action.requestCount > 1 ? fmt::format("sent {}×", action.requestCount) : "pending"};
+            return {action.requestCount > 1 ? fmt::format("sent {}×", action.requestCount)
+                                            : "pending"};
         }
         if (action.state == StepState::Done && action.writeStatus == WriteStatus::Writing
             && m_context.staging.shows("disks")) {
@@ -204,8 +218,9 @@ private:
             return {"timed out", ColorRole::Bad};
         }
         if (!step.read.empty() && action.writeStatus != WriteStatus::Lost) {
-            return step.dirty ? StepRemark{"dirty read of " + step.read, warningColor(m_context.vocabulary)}
-                              : StepRemark{"has read " + step.read, ColorRole::Calm};
+            return step.dirty
+                ? StepRemark{"dirty read of " + step.read, warningColor(m_context.vocabulary)}
+                : StepRemark{"has read " + step.read, ColorRole::Calm};
         }
         return troubleOf(action);
     }
@@ -215,15 +230,16 @@ private:
         const auto& step = m_chain.steps[index];
         const auto& action = undo ? step.compensation : step.action;
         look.struck = look.struck || action.writeStatus == WriteStatus::Lost;
-        auto source =
-            cellWrittenBy(step.node, action.event, std::string(m_context.path("entries")),
-                          action.reason.empty() ? look.text : m_context.vocabulary.translate(action.reason));
+        auto source = cellWrittenBy(
+            step.node, action.event, std::string(m_context.path("entries")),
+            action.reason.empty() ? look.text : m_context.vocabulary.translate(action.reason));
         if (action.state == StepState::Ahead || action.state == StepState::Asked) {
             source.read = nullptr; // its service has written nothing of it
         }
-        m_context.drawCell(m_columns.rect(index, undo ? m_back : m_forward, m_height), look,
-                     fmt::format("{} {} {} {}", m_bandIndex, index, undo, static_cast<int>(action.state)),
-                     std::move(source));
+        m_context.drawCell(
+            m_columns.rect(index, undo ? m_back : m_forward, m_height), look,
+            fmt::format("{} {} {} {}", m_bandIndex, index, undo, static_cast<int>(action.state)),
+            std::move(source));
     }
 
     void drawAction(std::size_t index)
@@ -234,25 +250,26 @@ private:
             const bool crashed = node->life == trace::Life::Crashed;
             const auto name = m_context.about.nameOf(step.node);
             centred(index, m_forward - 5,
-                    crashed ? fillPlaceholders(downNodeLabels(m_context.about, m_context.trace, step.node,
-                                                m_context.state.event, m_context.vocabulary)
-                                       .sign,
-                                   {name})
+                    crashed ? fillPlaceholders(downNodeLabels(m_context.about, m_context.trace,
+                                                              step.node, m_context.state.event,
+                                                              m_context.vocabulary)
+                                                   .sign,
+                                               {name})
                             : name,
-                    crashed                        ? ColorRole::Bad
+                    crashed                                  ? ColorRole::Bad
                         : m_context.isHighlighted(step.node) ? ColorRole::Cursor
-                                                   : ColorRole::Muted,
+                                                             : ColorRole::Muted,
                     Typeface::Ui, {HitTarget::Kind::Node, node->lastStep, step.node});
         }
         const auto is = step.action.state;
-        CellStyle look{is == StepState::Unknown                         ? Style::Unknown
-                          : is == StepState::Done || is == StepState::Refused ? Style::Solid
-                                                                : Style::Dashed,
-                      dataDisplayName(step.name, m_context.vocabulary),
-                      is == StepState::Done          ? ColorRole::Good
-                          : is == StepState::Refused ? ColorRole::Bad
-                          : is == StepState::Asked   ? ColorRole::Cursor
-                                              : ColorRole::Muted};
+        CellStyle look{is == StepState::Unknown                                ? Style::Unknown
+                           : is == StepState::Done || is == StepState::Refused ? Style::Solid
+                                                                               : Style::Dashed,
+                       dataDisplayName(step.name, m_context.vocabulary),
+                       is == StepState::Done          ? ColorRole::Good
+                           : is == StepState::Refused ? ColorRole::Bad
+                           : is == StepState::Asked   ? ColorRole::Cursor
+                                                      : ColorRole::Muted};
         look.struck = is == StepState::Withdrawn;
         cell(index, false, look);
         remark(index, m_forward, remarkOn(step));
@@ -266,7 +283,9 @@ private:
         const bool divides =
             step.pivot && index + 1 < m_chain.steps.size() && m_context.staging.shows("pivot");
         const auto text = m_context.vocabulary.translate(
-            is == StepState::Withdrawn ? "tombstone" : "undo " + dataDisplayName(step.name, m_context.vocabulary));
+            is == StepState::Withdrawn
+                ? "tombstone"
+                : "undo " + dataDisplayName(step.name, m_context.vocabulary));
         if (is != StepState::Ahead) {
             cell(index, true,
                  {is == StepState::Asked ? Style::Dashed : Style::Solid, text,
@@ -277,15 +296,18 @@ private:
         } else if (divides) {
             const bool passed = step.action.state == StepState::Done && !m_context.isQuestionOpen();
             const double y = m_back + m_height / 2 + 4;
-            centred(index, y, m_context.vocabulary.translate("pivot"), ColorRole::Strong, Typeface::UiBold);
-            centred(index, y + m_size + 3, passed ? m_context.vocabulary.translate("cannot undo") : "",
-                    ColorRole::Strong, Typeface::Ui);
+            centred(index, y, m_context.vocabulary.translate("pivot"), ColorRole::Strong,
+                    Typeface::UiBold);
+            centred(index, y + m_size + 3,
+                    passed ? m_context.vocabulary.translate("cannot undo") : "", ColorRole::Strong,
+                    Typeface::Ui);
         }
         if (divides) {
             const auto rect = m_columns.rect(index, m_forward, m_height);
             const double x = rect.x + rect.width + 4;
-            m_context.drawing.add(LineItem{
-                {x, m_forward - 12}, {x, m_back + m_height + 8}, {ColorRole::Strong, 1.5, Dash::Dashed}});
+            m_context.drawing.add(LineItem{{x, m_forward - 12},
+                                           {x, m_back + m_height + 8},
+                                           {ColorRole::Strong, 1.5, Dash::Dashed}});
         }
     }
 
@@ -346,37 +368,40 @@ std::string stepNumberText(const BoardContext& context, const ServiceValue& numb
     }
 }
 
-void drawNumbersOfService(BoardContext& context, NodeId node, const std::vector<ServiceValue>& numbers,
-                          const Rect& place, bool locks)
+void drawNumbersOfService(BoardContext& context, NodeId node,
+                          const std::vector<ServiceValue>& numbers, const Rect& place, bool locks)
 {
     const auto* state = context.state.node(node);
     const auto shown = std::min<std::size_t>(numbers.size(), 2);
-    const auto more = numbers.size() > shown ? " +" + withThousandsSeparators(numbers.size() - shown) : "";
+    const auto more =
+        numbers.size() > shown ? " +" + withThousandsSeparators(numbers.size() - shown) : "";
     context.drawText({{place.centre().x, place.y + 8},
-                context.about.nameOf(node) + more,
-                context.isHighlighted(node) ? ColorRole::Cursor : ColorRole::Muted,
-                10.5,
-                Typeface::Ui,
-                Align::Centre},
-               place.width, {HitTarget::Kind::Node, state->lastStep, node});
+                      context.about.nameOf(node) + more,
+                      context.isHighlighted(node) ? ColorRole::Cursor : ColorRole::Muted,
+                      10.5,
+                      Typeface::Ui,
+                      Align::Centre},
+                     place.width, {HitTarget::Kind::Node, state->lastStep, node});
     Rect rect{place.x, place.y + 12, place.width, shown > 1 ? 15.0 : 26.0};
     if (numbers.empty()) {
         const bool unknown = !state->state.exists() && state->life != trace::Life::NotStarted;
-        context.drawCell(rect, {unknown ? CellStyle::Variant::Unknown : CellStyle::Variant::Empty}, {}, {});
+        context.drawCell(rect, {unknown ? CellStyle::Variant::Unknown : CellStyle::Variant::Empty},
+                         {}, {});
     }
     for (std::size_t i = 0; i < shown; ++i, rect.y += rect.height + 2) {
         const auto& number = numbers[i];
         const auto path =
             fmt::format("{}.{}", context.path("store", describe::Facet::Store), number.key);
-        context.drawCell(rect,
-                   {number.pending ? CellStyle::Variant::Dashed : CellStyle::Variant::Solid,
-                    stepNumberText(context, number, rect.width - 6),
-                    number.pending && locks                          ? warningColor(context.vocabulary)
-                        : number.pending || number.values.size() > 1 ? ColorRole::Calm
-                                                                     : ColorRole::Faint},
-                   fmt::format("{} {}", node.value, number.key),
-                   cellWrittenBy(node, {}, path,
-                                 fmt::format("{} {}", number.key, fmt::join(number.values, "→"))));
+        context.drawCell(
+            rect,
+            {number.pending ? CellStyle::Variant::Dashed : CellStyle::Variant::Solid,
+             stepNumberText(context, number, rect.width - 6),
+             number.pending && locks                          ? warningColor(context.vocabulary)
+                 : number.pending || number.values.size() > 1 ? ColorRole::Calm
+                                                              : ColorRole::Faint},
+            fmt::format("{} {}", node.value, number.key),
+            cellWrittenBy(node, {}, path,
+                          fmt::format("{} {}", number.key, fmt::join(number.values, "→"))));
     }
 }
 
@@ -408,18 +433,24 @@ std::string drawNumbersOfSteps(BoardContext& context, const SagaBoardData& facts
         ++index;
     }
     if (const auto rest = facts.numbers.size() - (columns.end - columns.first); rest > 0) {
-        context.drawText({{body.x + body.width - 20, top + 34}, "+" + withThousandsSeparators(rest), ColorRole::Muted, 11}, 26);
+        context.drawText({{body.x + body.width - 20, top + 34},
+                          "+" + withThousandsSeparators(rest),
+                          ColorRole::Muted,
+                          11},
+                         26);
     }
     return locked;
 }
 
 /// The counters that the card calls warnings, and then why a step was refused.
-void drawCaptionsOfSteps(BoardContext& context, const SagaBoardData& facts, const std::string& locked)
+void drawCaptionsOfSteps(BoardContext& context, const SagaBoardData& facts,
+                         const std::string& locked)
 {
     const auto& words = context.vocabulary;
     const double right = context.body.x + context.body.width;
     if (!locked.empty()) {
-        context.drawCaption(words.translate(dataDisplayName(locked, words) + " is locked"), warningColor(words), 0);
+        context.drawCaption(words.translate(dataDisplayName(locked, words) + " is locked"),
+                            warningColor(words), 0);
     }
     for (const auto& field : context.card.fields) {
         std::uint64_t count = 0;
@@ -431,7 +462,8 @@ void drawCaptionsOfSteps(BoardContext& context, const SagaBoardData& facts, cons
         if (count > 0 && !context.isQuestionOpen()) {
             auto name = hyphenatedName(field.path);
             std::ranges::replace(name, '-', ' ');
-            context.drawCaption(fmt::format("{} ×{}", words.translate(name), count), warningColor(words), 0);
+            context.drawCaption(fmt::format("{} ×{}", words.translate(name), count),
+                                warningColor(words), 0);
         }
     }
     for (const auto& chain : facts.chains) {
@@ -458,14 +490,16 @@ void drawSteps(BoardContext& context)
     }
     const double height = std::floor(room / static_cast<double>(facts.chains.size()));
     for (std::size_t i = 0; i < facts.chains.size(); ++i) {
-        SagaPainter(context, facts.chains[i], i, context.body.y + height * static_cast<double>(i), height)
+        SagaPainter(context, facts.chains[i], i, context.body.y + height * static_cast<double>(i),
+                    height)
             .draw();
     }
     drawCaptionsOfSteps(context, facts, drawNumbersOfSteps(context, facts, context.body.y + room));
     std::vector<std::string> parts{context.vocabulary.translate("dashed: pending")};
     if (facts.hidden > 0) {
-        parts.insert(parts.begin(),
-                     context.vocabulary.translate(fmt::format("{} more in progress", facts.hidden)));
+        parts.insert(
+            parts.begin(),
+            context.vocabulary.translate(fmt::format("{} more in progress", facts.hidden)));
     }
     context.drawLegendText(parts);
 }

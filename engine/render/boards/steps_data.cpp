@@ -103,7 +103,8 @@ private:
         if (const auto known = m_chains.find(number); known != m_chains.end()) {
             return &known->second;
         }
-        const auto plan = std::ranges::find(m_plans.chains, value["type"].text(), &SagaInstance::type);
+        const auto plan =
+            std::ranges::find(m_plans.chains, value["type"].text(), &SagaInstance::type);
         if (number == 0 || plan == m_plans.chains.end()) {
             return nullptr;
         }
@@ -128,7 +129,7 @@ private:
     {
         return value.satisfies("isCompleted")  ? SagaInstance::Outcome::Completed
             : value.satisfies("isCompensated") ? SagaInstance::Outcome::Compensated
-                                        : SagaInstance::Outcome::Open;
+                                               : SagaInstance::Outcome::Open;
     }
 
     void replay(const PastEvent& event)
@@ -148,7 +149,8 @@ private:
         if (step == nullptr) {
             return;
         }
-        auto& action = meaning == "askUndo" || meaning == "undoFails" ? step->compensation : step->action;
+        auto& action =
+            meaning == "askUndo" || meaning == "undoFails" ? step->compensation : step->action;
         if (meaning == "record") {
             auto& written = takeEntry(*step, value);
             written.event = event.id;
@@ -194,7 +196,8 @@ private:
             step.action.state = step.compensation.state = StepState::Withdrawn;
             return step.compensation;
         }
-        step.action.state = step.action.state == StepState::Refused ? StepState::Refused : StepState::Done;
+        step.action.state =
+            step.action.state == StepState::Refused ? StepState::Refused : StepState::Done;
         if (entry.satisfies("isDone")) {
             return step.action;
         }
@@ -292,7 +295,8 @@ private:
             undo.state = undo.state == StepState::Asked ? StepState::Ahead : undo.state;
         } else if (mark.satisfies("isDone") || mark.satisfies("isUndone")) {
             action.state = action.state <= StepState::Asked ? StepState::Done : action.state;
-            undo.state = mark.satisfies("isUndone") && step.compensable ? StepState::Done : undo.state;
+            undo.state =
+                mark.satisfies("isUndone") && step.compensable ? StepState::Done : undo.state;
         }
     }
 
@@ -301,9 +305,11 @@ private:
     {
         for (auto& step : chain.steps) {
             const auto* node = m_context.state.node(step.node);
-            if (step.action.state <= StepState::Asked && chain.end == SagaInstance::Outcome::Completed) {
+            if (step.action.state <= StepState::Asked
+                && chain.end == SagaInstance::Outcome::Completed) {
                 step.action.state = StepState::Done;
-            } else if (step.action.state == StepState::Ahead && (node == nullptr || !node->state.exists())) {
+            } else if (step.action.state == StepState::Ahead
+                       && (node == nullptr || !node->state.exists())) {
                 step.action.state = StepState::Unknown;
             }
         }
@@ -323,17 +329,19 @@ private:
         if (next->action.state == StepState::Ahead) {
             next->action.state = StepState::Asked;
         }
-        const bool turned = next->action.state == StepState::Refused || next->action.state == StepState::Withdrawn;
+        const bool turned =
+            next->action.state == StepState::Refused || next->action.state == StepState::Withdrawn;
         const auto last = std::find_if(
-            std::make_reverse_iterator(next), chain.steps.rend(),
-            [](const SagaStep& step) { return step.compensable && step.compensation.state != StepState::Done; });
+            std::make_reverse_iterator(next), chain.steps.rend(), [](const SagaStep& step) {
+                return step.compensable && step.compensation.state != StepState::Done;
+            });
         if (turned && last != chain.steps.rend() && last->compensation.state == StepState::Ahead) {
             last->compensation.state = StepState::Asked;
         }
     }
 
     [[nodiscard]] std::vector<ServiceValue> numbersOf(const trace::NodeState& node,
-                                                    std::uint64_t since) const
+                                                      std::uint64_t since) const
     {
         const auto changed = changesOf(node.id, since);
         const auto pending = CardValue(m_context, &node.state)["pending"].elements();
@@ -373,7 +381,7 @@ private:
                     values.clear();
                 } else if (values.empty()) {
                     const auto first = m_plans.values.find({node, key});
-                    values.push_back(!m_past.isCompleteFor(node)            ? "?"
+                    values.push_back(!m_past.isCompleteFor(node)         ? "?"
                                          : first != m_plans.values.end() ? first->second
                                                                          : "");
                 }
@@ -395,7 +403,8 @@ private:
 SagaBoardData sagaBoardDataOf(const BoardContext& context, std::size_t maximum)
 {
     auto plans = stepPlansOf(context);
-    return plans.chains.empty() ? SagaBoardData{} : SagaReader(context, std::move(plans)).read(maximum);
+    return plans.chains.empty() ? SagaBoardData{}
+                                : SagaReader(context, std::move(plans)).read(maximum);
 }
 
 } // namespace lightcone::render

@@ -44,7 +44,8 @@ ProgressMark progressMarkOf(const BoardContext& context, const describe::Value& 
     return mark;
 }
 
-void drawProgressRow(BoardContext& context, const NodeRows& rows, std::size_t row, std::size_t columns)
+void drawProgressRow(BoardContext& context, const NodeRows& rows, std::size_t row,
+                     std::size_t columns)
 {
     using describe::Tone;
     using Style = CellStyle::Variant;
@@ -78,19 +79,19 @@ void drawProgressRow(BoardContext& context, const NodeRows& rows, std::size_t ro
             mark.tone == Tone::Good || mark.tone == Tone::Bad || mark.tone == Tone::Calm;
         const auto color = mark.tone == Tone::Neutral ? ColorRole::Muted : colorOf(mark.tone);
         context.drawCell(rect,
-                   {settled ? Style::Solid : Style::Dashed, mark.name, color,
-                    steps.size() > columns ? std::to_string(i + 1) : ""},
-                   fmt::format("{} {}", node.id.value, i),
-                   cellWrittenBy(node.id, {}, fmt::format("{}.{}", path, i),
-                                 mark.name + " " + mark.state));
+                         {settled ? Style::Solid : Style::Dashed, mark.name, color,
+                          steps.size() > columns ? std::to_string(i + 1) : ""},
+                         fmt::format("{} {}", node.id.value, i),
+                         cellWrittenBy(node.id, {}, fmt::format("{}.{}", path, i),
+                                       mark.name + " " + mark.state));
         if (rows.pitch - rows.height >= 12) {
             context.drawText({{rect.centre().x, rect.y + rect.height + 10.5},
-                        mark.state,
-                        color,
-                        10,
-                        Typeface::Ui,
-                        Align::Centre},
-                       pitch - 4);
+                              mark.state,
+                              color,
+                              10,
+                              Typeface::Ui,
+                              Align::Centre},
+                             pitch - 4);
         }
     }
 }
@@ -100,12 +101,13 @@ void drawProgressRow(BoardContext& context, const NodeRows& rows, std::size_t ro
 void drawProgressOfNodes(BoardContext& context)
 {
     constexpr double minPitch = 84;
-    const auto rows =
-        context.drawNodeRows(context.members("rows"), context.body.y + 6, context.body.y + context.body.height);
+    const auto rows = context.drawNodeRows(context.members("rows"), context.body.y + 6,
+                                           context.body.y + context.body.height);
     std::size_t longest = 1;
     for (const auto* node : rows.nodes) {
         longest = std::max(
-            longest, elementsOf(context.field(*node, "progress", describe::Facet::Progress)).size());
+            longest,
+            elementsOf(context.field(*node, "progress", describe::Facet::Progress)).size());
     }
     const auto fitting =
         static_cast<std::size_t>(std::max(1.0, (rows.right - rows.left) / minPitch));

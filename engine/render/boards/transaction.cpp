@@ -69,11 +69,13 @@ private:
         m_height = std::floor(std::min(32.0, (pitch - 10) / lanes - 3));
         for (std::size_t row = 0; row < m_nodes.size(); ++row) {
             m_tops.push_back(top + pitch * static_cast<double>(row));
-            const auto one = m_context.drawNodeRows({m_nodes[row]}, m_tops.back(), m_tops.back() + 40);
+            const auto one =
+                m_context.drawNodeRows({m_nodes[row]}, m_tops.back(), m_tops.back() + 40);
             m_left = std::max(m_left, one.left);
             if (row > 0 && m_shown.size() > 1) {
                 const double y = m_tops.back() - 6;
-                m_context.drawing.add(LineItem{{m_context.body.x, y}, {one.right, y}, {ColorRole::Line, 1}});
+                m_context.drawing.add(
+                    LineItem{{m_context.body.x, y}, {one.right, y}, {ColorRole::Line, 1}});
             }
         }
     }
@@ -101,24 +103,25 @@ private:
     void layOutColumns()
     {
         const auto third = m_context.path("threePhases");
-        m_threePhases =
-            !third.empty() && ValueFormatter(m_context.about, &m_context.about.parameters).holds(third);
+        m_threePhases = !third.empty()
+            && ValueFormatter(m_context.about, &m_context.about.parameters).holds(third);
         const std::array titles{"vote", "pre-commit", "decision", "locks", "data"};
         const std::array shares{0.9, m_threePhases ? 0.9 : 0, 1.0, 0.9, 1.3};
         double x = m_left + (m_shown.size() > 1 ? labelWidth() + 5 : 0);
-        const double room =
-            m_context.body.x + m_context.body.width - x - arrowSpace - gap * (m_threePhases ? 4 : 3);
+        const double room = m_context.body.x + m_context.body.width - x - arrowSpace
+            - gap * (m_threePhases ? 4 : 3);
         for (std::size_t i = 0; i < titles.size(); ++i) {
             const double width = std::floor(room * shares[i] / (4.1 + shares[PreCommit]));
             m_columns[i] = {x, 0, width, m_height};
             if (width > 0) {
-                m_context.drawText({{x + width / 2, m_context.body.y + 11},
-                              shows(static_cast<Column>(i)) ? m_vocabulary.translate(titles[i]) : "",
-                              ColorRole::Muted,
-                              11,
-                              Typeface::Ui,
-                              Align::Centre},
-                             width + gap - 1);
+                m_context.drawText(
+                    {{x + width / 2, m_context.body.y + 11},
+                     shows(static_cast<Column>(i)) ? m_vocabulary.translate(titles[i]) : "",
+                     ColorRole::Muted,
+                     11,
+                     Typeface::Ui,
+                     Align::Centre},
+                    width + gap - 1);
                 x += width + gap + (i == Locks ? arrowSpace : 0);
             }
         }
@@ -165,13 +168,14 @@ private:
             source.read = locksReader(path, number);
         }
         m_context.drawCell(rectOf(row, lane, column), look,
-                     fmt::format("{} {} {}", node.value, meaning == "store" ? 0 : number,
-                                 static_cast<int>(column)),
-                     std::move(source));
+                           fmt::format("{} {} {}", node.value, meaning == "store" ? 0 : number,
+                                       static_cast<int>(column)),
+                           std::move(source));
     }
 
     /// Reads one transaction's locks, so that those of others do not count as a change.
-    [[nodiscard]] decltype(CellSource::read) locksReader(std::string path, std::uint64_t number) const
+    [[nodiscard]] decltype(CellSource::read) locksReader(std::string path,
+                                                         std::uint64_t number) const
     {
         return [path = std::move(path), owner = std::string(m_context.path("number")),
                 number](const describe::Value& state) {
@@ -190,11 +194,11 @@ private:
         if (m_shown.size() > 1) {
             const auto number = m_shown[lane].number;
             m_context.drawText({{m_left, rectOf(row, lane, Vote).centre().y + 4},
-                          fmt::format("T{}", number),
-                          termColor(number),
-                          11,
-                          Typeface::UiBold},
-                         labelWidth() + 1);
+                                fmt::format("T{}", number),
+                                termColor(number),
+                                11,
+                                Typeface::UiBold},
+                               labelWidth() + 1);
         }
         if (!node.state.exists()) {
             const auto style = node.life == trace::Life::NotStarted ? Style::Empty : Style::Unknown;
@@ -207,14 +211,15 @@ private:
             drawCoordinator(row, lane, part);
         } else {
             // Who has committed has voted yes, even if that is too long ago to be found.
-            const bool implied = part.vote.kind == VoteKind::Nothing && part.decision.kind == VoteKind::Commit;
+            const bool implied =
+                part.vote.kind == VoteKind::Nothing && part.decision.kind == VoteKind::Commit;
             drawVoteOrDecision(row, lane, Vote, implied ? VoteOrDecision{VoteKind::Yes} : part.vote,
                                part.open ? "branches" : "outcomes");
             if (m_threePhases) {
                 cell(row, lane, PreCommit,
-                     part.preCommitted
-                         ? CellStyle{Style::Solid, m_vocabulary.translate("received"), ColorRole::Strong}
-                         : CellStyle{},
+                     part.preCommitted ? CellStyle{Style::Solid, m_vocabulary.translate("received"),
+                                                   ColorRole::Strong}
+                                       : CellStyle{},
                      part.preCommit, "branches");
             }
             drawVoteOrDecision(row, lane, Decision, part.decision,
@@ -241,9 +246,11 @@ private:
             return;
         }
         const auto& [text, color] = looks.at(static_cast<std::size_t>(position.kind));
-        const bool unsettled = position.kind == VoteKind::InDoubt || position.writeStatus == WriteStatus::Lost
+        const bool unsettled = position.kind == VoteKind::InDoubt
+            || position.writeStatus == WriteStatus::Lost
             || (position.writeStatus == WriteStatus::Writing && position.forced);
-        CellStyle look{unsettled ? Style::Dashed : Style::Solid, m_vocabulary.translate(text), color};
+        CellStyle look{unsettled ? Style::Dashed : Style::Solid, m_vocabulary.translate(text),
+                       color};
         look.struck = position.writeStatus == WriteStatus::Lost;
         cell(row, lane, column, look, position.event, meaning);
         drawRecord(row, lane, column, position);
@@ -251,10 +258,11 @@ private:
 
     static IconItem markOf(RecordBadge sign, Point at)
     {
-        static constexpr std::array<std::pair<IconKind, ColorRole>, 4> marks{{{IconKind::Disk, ColorRole::Text},
-                                                                    {IconKind::Clock, ColorRole::Cursor},
-                                                                    {IconKind::Crash, ColorRole::Bad},
-                                                                    {IconKind::Rule, ColorRole::Bad}}};
+        static constexpr std::array<std::pair<IconKind, ColorRole>, 4> marks{
+            {{IconKind::Disk, ColorRole::Text},
+             {IconKind::Clock, ColorRole::Cursor},
+             {IconKind::Crash, ColorRole::Bad},
+             {IconKind::Rule, ColorRole::Bad}}};
         return {marks.at(sign).first, at, 13, marks.at(sign).second};
     }
 
@@ -271,7 +279,8 @@ private:
             m_context.drawing.add(markOf(sign, {x, rect.y + 1}));
         };
         const double corner = rect.x + rect.width - 4;
-        if (position.writeStatus == WriteStatus::Lost || position.writeStatus == WriteStatus::Writing) {
+        if (position.writeStatus == WriteStatus::Lost
+            || position.writeStatus == WriteStatus::Writing) {
             add(position.writeStatus == WriteStatus::Lost ? Lost : Writing, corner);
         } else if (position.forced) {
             add(Forced, corner);
@@ -298,7 +307,8 @@ private:
         drawRecord(row, lane, Vote, part.vote);
         if (m_threePhases) {
             cell(row, lane, PreCommit,
-                 tally(part.ready.size(), part.preCommitted ? part.asked.size() : 0, ColorRole::Strong),
+                 tally(part.ready.size(), part.preCommitted ? part.asked.size() : 0,
+                       ColorRole::Strong),
                  part.preCommit, "coordinated");
         }
         drawVoteOrDecision(row, lane, Decision, part.decision, "coordinated");
@@ -317,10 +327,10 @@ private:
         }
         const auto rect = rectOf(row, lane, Locks);
         m_context.drawText({{rect.x + 4, rect.centre().y + 4},
-                      m_vocabulary.translate(memory),
-                      part.open ? ColorRole::Cursor : ColorRole::Muted,
-                      11},
-                     m_context.body.x + m_context.body.width - rect.x - 4);
+                            m_vocabulary.translate(memory),
+                            part.open ? ColorRole::Cursor : ColorRole::Muted,
+                            11},
+                           m_context.body.x + m_context.body.width - rect.x - 4);
     }
 
     /// The texts of all keys if they fit into a cell, or else the number of keys.
@@ -330,7 +340,8 @@ private:
         const auto line = fmt::format("{}", fmt::join(texts, " "));
         const bool fits = texts.size() == all
             && m_context.measure.width(line, Typeface::Data, 10.5) <= m_columns[column].width - 6;
-        return fits || all <= 1 ? line : m_vocabulary.translate(withThousandsSeparators(all) + " keys");
+        return fits || all <= 1 ? line
+                                : m_vocabulary.translate(withThousandsSeparators(all) + " keys");
     }
 
     void drawLocks(std::size_t row, std::size_t lane, const NodeTransactionState& part)
@@ -338,7 +349,9 @@ private:
         const auto requested = std::ranges::find_if(part.locks, &TransactionLock::waits);
         if (requested != part.locks.end() && shows(Locks)) {
             cell(row, lane, Locks,
-                 {Style::Dashed, m_vocabulary.translate("wants " + requested->key), ColorRole::Cursor}, {}, "locks");
+                 {Style::Dashed, m_vocabulary.translate("wants " + requested->key),
+                  ColorRole::Cursor},
+                 {}, "locks");
             drawWait(row, lane, requested->key);
             return;
         }
@@ -407,8 +420,9 @@ private:
         }
         const bool shows = lane == 0 && untouched && !texts.empty();
         cell(row, lane, Data,
-             shows ? CellStyle{Style::Solid, folded(texts, store.size() / 2, Data), ColorRole::Faint}
-                   : CellStyle{},
+             shows
+                 ? CellStyle{Style::Solid, folded(texts, store.size() / 2, Data), ColorRole::Faint}
+                 : CellStyle{},
              {}, "store");
     }
 
@@ -492,8 +506,8 @@ private:
                 }
                 const auto age = doubt.empty() ? ageOf(part.doubtsSince, node) : "";
                 if (!age.empty()) {
-                    doubt =
-                        fmt::format("{} has been in doubt for {}", m_context.about.nameOf(node), age);
+                    doubt = fmt::format("{} has been in doubt for {}", m_context.about.nameOf(node),
+                                        age);
                 }
             }
         }
@@ -518,11 +532,12 @@ private:
         if (m_shown.size() > 1) {
             parts.push_back(m_vocabulary.translate("T: transaction"));
         } else if (m_count > 0) {
-            parts.push_back(m_vocabulary.translate(fmt::format("transaction {}", m_shown.front().number)));
+            parts.push_back(
+                m_vocabulary.translate(fmt::format("transaction {}", m_shown.front().number)));
         }
         if (m_count > m_shown.size()) {
-            parts.push_back(
-                m_vocabulary.translate(fmt::format("{} more in progress", m_count - m_shown.size())));
+            parts.push_back(m_vocabulary.translate(
+                fmt::format("{} more in progress", m_count - m_shown.size())));
         }
         parts.push_back(m_vocabulary.translate("dashed: pending"));
         m_context.drawLegendText(parts);
@@ -530,8 +545,10 @@ private:
                                   "manual decision"};
         Point at{m_context.body.x + 6, m_context.body.y + m_context.body.height - 4};
         for (const auto sign : {Forced, Writing, Lost, Manual}) {
-            const TextItem text{
-                {at.x + 10, at.y + 3.8}, m_vocabulary.translate(meanings.at(sign)), ColorRole::Muted, 10.5};
+            const TextItem text{{at.x + 10, at.y + 3.8},
+                                m_vocabulary.translate(meanings.at(sign)),
+                                ColorRole::Muted,
+                                10.5};
             const auto box = textBounds(m_context.measure, text);
             if (m_signs.at(sign) && m_context.staging.shows("legend")
                 && box.x + box.width <= m_context.body.x + m_context.body.width) {

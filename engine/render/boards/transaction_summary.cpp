@@ -95,7 +95,8 @@ private:
             return;
         }
         auto& facts = m_all[number];
-        facts.isComplete = facts.isComplete || (event.meaning == "begin" && !m_lifetimes.contains(number));
+        facts.isComplete =
+            facts.isComplete || (event.meaning == "begin" && !m_lifetimes.contains(number));
         m_lifetimes[number].include(event.id);
         const bool isWork = event.meaning == "begin" || event.meaning == "givesUp";
         facts.messages += event.kind == Kind::Send && !isWork ? 1 : 0;
@@ -130,7 +131,8 @@ private:
         }
     }
 
-    void replayParticipant(NodeTransactionState& part, const PastEvent& event, const CardValue& value)
+    void replayParticipant(NodeTransactionState& part, const PastEvent& event,
+                           const CardValue& value)
     {
         const auto meaning = event.meaning;
         if (meaning == "yes") {
@@ -215,7 +217,8 @@ private:
         part.preCommitted = part.preCommitted || own.satisfies("isPreCommitted");
         const bool decided = own.satisfies("isCommitted") || own.satisfies("isAborted");
         if (decided) {
-            correct(part.decision, own.satisfies("isCommitted") ? VoteKind::Commit : VoteKind::Abort);
+            correct(part.decision,
+                    own.satisfies("isCommitted") ? VoteKind::Commit : VoteKind::Abort);
         }
         for (const auto& [key, other] : own["parts"].pairs()) {
             if (!key || key.get()->kind() != describe::ShapeKind::Node) {
@@ -240,8 +243,8 @@ private:
         auto& part = facts.parts[node.id];
         for (const auto& lock : state["locks"].elements()) {
             if (lock["number"].number() == facts.number) {
-                part.locks.push_back({lock["key"].text(), lock.satisfies("shared"), lock.satisfies("waits"),
-                                      instantIn(lock["since"])});
+                part.locks.push_back({lock["key"].text(), lock.satisfies("shared"),
+                                      lock.satisfies("waits"), instantIn(lock["since"])});
             }
         }
         const auto branch = state["branches"].at(facts.number);
@@ -250,7 +253,8 @@ private:
         if (outcome) {
             const auto& held = outcome.get()->held();
             const bool commits = held.exists() && held.name() == m_context.path("committed");
-            correct(part.decision, commits ? VoteKind::Commit : VoteKind::Abort, static_cast<bool>(byHand));
+            correct(part.decision, commits ? VoteKind::Commit : VoteKind::Abort,
+                    static_cast<bool>(byHand));
         }
         if (!branch) {
             return;
@@ -263,7 +267,8 @@ private:
         if (byHand) {
             return;
         }
-        const bool doubts = part.vote.kind == VoteKind::Yes && part.vote.writeStatus != WriteStatus::Lost;
+        const bool doubts =
+            part.vote.kind == VoteKind::Yes && part.vote.writeStatus != WriteStatus::Lost;
         part.decision = {doubts ? VoteKind::InDoubt : VoteKind::Nothing, part.vote.event};
         part.doubtsSince = doubts ? instantIn(branch["since"]) : std::nullopt;
         part.installed = false;
@@ -272,7 +277,8 @@ private:
         for (const auto& [key, content] : branch["writes"].pairs()) {
             const auto* before =
                 store != nullptr && store->exists() ? store->find(key.text()) : nullptr;
-            part.writes.push_back({key.text(), CardValue(m_context, before).text(), content.text()});
+            part.writes.push_back(
+                {key.text(), CardValue(m_context, before).text(), content.text()});
         }
     }
 
@@ -293,7 +299,7 @@ bool coordinatesTransactions(const BoardContext& context, const trace::NodeState
 }
 
 std::vector<TransactionSummary> transactionsOf(const BoardContext& context,
-                                             const std::vector<const trace::NodeState*>& nodes)
+                                               const std::vector<const trace::NodeState*>& nodes)
 {
     return TransactionReader(context).read(nodes);
 }

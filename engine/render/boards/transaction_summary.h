@@ -67,7 +67,7 @@ struct TransactionSummary
 
 /// The transactions to show, the most important first.
 std::vector<TransactionSummary> transactionsOf(const BoardContext&,
-                                             const std::vector<const trace::NodeState*>&);
+                                               const std::vector<const trace::NodeState*>&);
 
 bool coordinatesTransactions(const BoardContext&, const trace::NodeState&);
 

@@ -5,7 +5,8 @@
 
 namespace lightcone::render {
 
-DownNodeLabels downNodeLabels(const trace::RunInfo& about, const trace::Event& begin, const Vocabulary& vocabulary)
+DownNodeLabels downNodeLabels(const trace::RunInfo& about, const trace::Event& begin,
+                              const Vocabulary& vocabulary)
 {
     const auto source = trace::capabilitiesOf(about);
     if (trace::contactOf(about, begin)) {
@@ -18,19 +19,22 @@ DownNodeLabels downNodeLabels(const trace::RunInfo& about, const trace::Event& b
     }
     if (begin.kind == trace::Kind::Crash
         && begin.detail == static_cast<std::uint8_t>(trace::CrashReason::Stopped)) {
-        return {vocabulary.translate("stopped"), vocabulary.translate("{} stops"), vocabulary.translate("stops")};
+        return {vocabulary.translate("stopped"), vocabulary.translate("{} stops"),
+                vocabulary.translate("stops")};
     }
     // Nobody has seen how the process of a real node ended, unless an act ended it.
     if (!source.seesStart && !begin.cause) {
-        return {vocabulary.translate("down"), vocabulary.translate("{} is down"), vocabulary.translate("down")};
+        return {vocabulary.translate("down"), vocabulary.translate("{} is down"),
+                vocabulary.translate("down")};
     }
     return {vocabulary.isCrashed, vocabulary.crashed, vocabulary.translate("crashes")};
 }
 
 DownNodeLabels downNodeLabels(const trace::RunInfo& about, const trace::Trace* trace, NodeId node,
-                          EventId now, const Vocabulary& vocabulary)
+                              EventId now, const Vocabulary& vocabulary)
 {
-    for (auto count = trace != nullptr ? trace->lanes().firstIndexAfter(now) : 0; count > 0; --count) {
+    for (auto count = trace != nullptr ? trace->lanes().firstIndexAfter(now) : 0; count > 0;
+         --count) {
         if (const auto& change = trace->lanes()[count - 1]; change.node == node && change.event) {
             return downNodeLabels(about, (*trace)[change.event], vocabulary);
         }
@@ -44,7 +48,8 @@ std::string unstartedLabel(const trace::RunInfo& about, const trace::Trace* trac
     if (trace != nullptr && trace::isRemoved(*trace, node, now)) {
         return vocabulary.translate("removed");
     }
-    return trace::capabilitiesOf(about).seesStart ? vocabulary.notStarted : vocabulary.translate("not seen");
+    return trace::capabilitiesOf(about).seesStart ? vocabulary.notStarted
+                                                  : vocabulary.translate("not seen");
 }
 
 } // namespace lightcone::render

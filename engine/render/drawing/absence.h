@@ -18,7 +18,7 @@ DownNodeLabels downNodeLabels(const trace::RunInfo&, const trace::Event& begin, 
 
 /// Of a node that is absent at `now`. The trace may be nullptr.
 DownNodeLabels downNodeLabels(const trace::RunInfo&, const trace::Trace*, NodeId, EventId now,
-                          const Vocabulary&);
+                              const Vocabulary&);
 
 /// Of a node without a state: "not started", "removed", or "not seen" for a real one that may run.
 std::string unstartedLabel(const trace::RunInfo&, const trace::Trace*, NodeId, EventId now,

@@ -31,8 +31,9 @@ ColorRole colorOf(describe::Tone tone)
 
 ColorRole termColor(std::uint64_t epoch)
 {
-    constexpr std::array colors{ColorRole::Owner7, ColorRole::Calm,   ColorRole::Strong, ColorRole::Busy,
-                              ColorRole::Owner3, ColorRole::Owner4, ColorRole::Owner5};
+    constexpr std::array colors{ColorRole::Owner7, ColorRole::Calm,   ColorRole::Strong,
+                                ColorRole::Busy,   ColorRole::Owner3, ColorRole::Owner4,
+                                ColorRole::Owner5};
     return colors[epoch % colors.size()];
 }
 

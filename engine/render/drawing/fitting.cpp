@@ -61,8 +61,8 @@ std::string shortForm(const std::string& text)
     return text.substr(0, end);
 }
 
-std::string elideText(const TextMeasure& measure, const std::string& text, Typeface face, double size,
-                   double room)
+std::string elideText(const TextMeasure& measure, const std::string& text, Typeface face,
+                      double size, double room)
 {
     if (measure.width(text, face, size) <= room) {
         return text;
@@ -106,8 +106,8 @@ TextItem fitText(const TextMeasure& measure, TextItem item, double room, double 
     return item;
 }
 
-std::vector<std::string> wrapText(const TextMeasure& measure, const std::string& text, Typeface face,
-                                 double size, double room)
+std::vector<std::string> wrapText(const TextMeasure& measure, const std::string& text,
+                                  Typeface face, double size, double room)
 {
     std::vector<std::string> lines;
     std::string line;

@@ -26,13 +26,13 @@ void drawValueBox(Drawing& drawing, const Gauge& gauge, const Rect& row, const H
     const Rect box{row.x, row.y, row.width, row.height - 6};
     drawing.add(RectItem{box, 5, {gauge.color, 0.16}, true, {gauge.color, 1.1}, true}, target);
     auto text = fitText(measure,
-                    {{},
-                     gauge.text,
-                     gauge.color == ColorRole::Calm ? ColorRole::Text : gauge.color,
-                     12.5,
-                     resemblesData(gauge.text) ? Typeface::Data : Typeface::UiBold,
-                     Align::Centre},
-                    box.width - 8, 8);
+                        {{},
+                         gauge.text,
+                         gauge.color == ColorRole::Calm ? ColorRole::Text : gauge.color,
+                         12.5,
+                         resemblesData(gauge.text) ? Typeface::Data : Typeface::UiBold,
+                         Align::Centre},
+                        box.width - 8, 8);
     text.at = {box.centre().x, box.centre().y + 0.35 * text.size};
     drawing.add(std::move(text), target);
 }
@@ -49,8 +49,9 @@ void drawTallyDots(Drawing& drawing, const Gauge& gauge, const Rect& track, cons
     }
     if (gauge.threshold && *gauge.threshold > 0 && *gauge.threshold < gauge.maxValue) {
         const double x = track.x + radius + pitch * (*gauge.threshold - 0.5);
-        drawing.add(LineItem{{x, track.y - 1}, {x, track.y + track.height + 1}, {ColorRole::Muted, 1}},
-                    target);
+        drawing.add(
+            LineItem{{x, track.y - 1}, {x, track.y + track.height + 1}, {ColorRole::Muted, 1}},
+            target);
     }
 }
 
@@ -59,7 +60,10 @@ void drawGaugeBar(Drawing& drawing, const Gauge& gauge, const Rect& track, const
     const auto widthOf = [&](double value) {
         return gauge.maxValue > 0 ? track.width * std::clamp(value / gauge.maxValue, 0.0, 1.0) : 0;
     };
-    drawing.add(RectItem{track, 3, {gauge.color == ColorRole::Bad ? ColorRole::Bad : ColorRole::Faint, 0.22}}, target);
+    drawing.add(RectItem{track,
+                         3,
+                         {gauge.color == ColorRole::Bad ? ColorRole::Bad : ColorRole::Faint, 0.22}},
+                target);
     if (const double width = widthOf(gauge.value); width > 0) {
         drawing.add(RectItem{{track.x, track.y, width, track.height},
                              std::min(3.0, width / 2),
@@ -68,8 +72,9 @@ void drawGaugeBar(Drawing& drawing, const Gauge& gauge, const Rect& track, const
     }
     if (gauge.threshold) {
         const double x = track.x + widthOf(*gauge.threshold);
-        drawing.add(LineItem{{x, track.y - 1}, {x, track.y + track.height + 1}, {ColorRole::Text, 1}},
-                    target);
+        drawing.add(
+            LineItem{{x, track.y - 1}, {x, track.y + track.height + 1}, {ColorRole::Text, 1}},
+            target);
     }
 }
 
@@ -87,9 +92,9 @@ void drawGauge(Drawing& drawing, const Gauge& gauge, const Rect& row, const HitT
         return drawValueBox(drawing, gauge, row, target, measure);
     }
     const auto color = gauge.color == ColorRole::Calm ? ColorRole::Text : gauge.color;
-    drawing.add(
-        fitText(measure, {{row.x, row.y + 9.5}, gauge.text, color, 11, Typeface::UiBold}, row.width, 8),
-        target);
+    drawing.add(fitText(measure, {{row.x, row.y + 9.5}, gauge.text, color, 11, Typeface::UiBold},
+                        row.width, 8),
+                target);
     const Rect track{row.x, row.y + 14, row.width, 9};
     if (gauge.kind == GaugeKind::Tally && gauge.maxValue >= 1 && gauge.maxValue <= maxTallyDots) {
         drawTallyDots(drawing, gauge, track, target);
@@ -105,7 +110,7 @@ double gaugeBandHeight(const Staging& staging)
 }
 
 Drawing drawGaugeBand(std::span<const Gauge> gauges, const Staging& staging, double width,
-                  const TextMeasure& measure)
+                      const TextMeasure& measure)
 {
     constexpr double gap = 12;
     std::vector<const Gauge*> shown;
@@ -134,7 +139,8 @@ Drawing drawGaugeBand(std::span<const Gauge> gauges, const Staging& staging, dou
         const auto row = i / columns;
         drawGauge(band, *shown[i],
                   {left + pitch * static_cast<double>(i % columns),
-                   gaugeRowHeight * static_cast<double>(row), std::max(1.0, pitch - gap), gaugeRowHeight},
+                   gaugeRowHeight * static_cast<double>(row), std::max(1.0, pitch - gap),
+                   gaugeRowHeight},
                   {}, measure);
     }
     band.enlarge(scale, {0, bandMargin});

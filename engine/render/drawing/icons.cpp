@@ -21,8 +21,8 @@ public:
 
     void badge()
     {
-        m_shapes.push_back(
-            EllipseItem{m_centre, m_unit, m_unit, {ColorRole::Background}, true, {m_color, 1.4}, true});
+        m_shapes.push_back(EllipseItem{
+            m_centre, m_unit, m_unit, {ColorRole::Background}, true, {m_color, 1.4}, true});
     }
 
     void line(double x1, double y1, double x2, double y2)

@@ -33,7 +33,8 @@ Voice ownVoice(const trace::RunInfo& about, const node::Payload& payload)
         return Voice::Plain;
     }
     const auto value = payload.describe();
-    const auto* card = ValueFormatter(about, &value).firstMatching(about.card.pictures.messages, payload.name());
+    const auto* card =
+        ValueFormatter(about, &value).firstMatching(about.card.pictures.messages, payload.name());
     return card != nullptr ? card->voice : Voice::Plain;
 }
 
@@ -130,28 +131,31 @@ const std::string* newNameOf(const trace::RunInfo& about, const node::Payload& p
 
 std::string refusalFor(const std::string& reason, const Vocabulary& vocabulary)
 {
-    return stagingOf(vocabulary).shows("reasons") ? fillPlaceholders(vocabulary.refused, {vocabulary.translate(reason)})
-                                             : vocabulary.translate("refused");
+    return stagingOf(vocabulary).shows("reasons")
+        ? fillPlaceholders(vocabulary.refused, {vocabulary.translate(reason)})
+        : vocabulary.translate("refused");
 }
 
 MessageLabel ownLabel(const trace::RunInfo& about, const node::Payload& payload, Channel channel,
-               const Vocabulary& vocabulary)
+                      const Vocabulary& vocabulary)
 {
     const auto value = payload.describe();
     const ValueFormatter scope(about, &value);
     if (payload.name() == refusalName) {
         const auto* reason = scope.find("reason");
         const bool known = reason != nullptr && reason->kind() == describe::ShapeKind::Text;
-        return {known ? refusalFor(reason->asText(), vocabulary) : vocabulary.translate("refused"), ColorRole::Bad,
-                Voice::Refusal};
+        return {known ? refusalFor(reason->asText(), vocabulary) : vocabulary.translate("refused"),
+                ColorRole::Bad, Voice::Refusal};
     }
     if (payload.name() == redirectName && channel == Channel::Reply) {
-        return {scope.fillTemplate(scope.holds("to") ? "ask {to}" : "ask another", vocabulary), ColorRole::Muted};
+        return {scope.fillTemplate(scope.holds("to") ? "ask {to}" : "ask another", vocabulary),
+                ColorRole::Muted};
     }
     const auto* card = scope.firstMatching(about.card.pictures.messages, payload.name());
-    MessageLabel label{card != nullptr && !card->words.empty() ? scope.fillTemplate(card->words, vocabulary)
-                                                        : vocabulary.payloadSummary(payload, about.names()),
-                typeColor(payload, channel), card != nullptr ? card->voice : Voice::Plain};
+    MessageLabel label{card != nullptr && !card->words.empty()
+                           ? scope.fillTemplate(card->words, vocabulary)
+                           : vocabulary.payloadSummary(payload, about.names()),
+                       typeColor(payload, channel), card != nullptr ? card->voice : Voice::Plain};
     if (card == nullptr && channel == Channel::Reply && label.text == "done") {
         label.text = vocabulary.translate(label.text);
     }
@@ -163,8 +167,8 @@ MessageLabel ownLabel(const trace::RunInfo& about, const node::Payload& payload,
     } else if (label.voice == Voice::Routine) {
         label.color = ColorRole::Faint;
     } else {
-        label.color =
-            colorNamedBy(label.text).value_or(label.voice == Voice::Consent ? ColorRole::Good : label.color);
+        label.color = colorNamedBy(label.text)
+                          .value_or(label.voice == Voice::Consent ? ColorRole::Good : label.color);
     }
     return label;
 }
@@ -172,7 +176,7 @@ MessageLabel ownLabel(const trace::RunInfo& about, const node::Payload& payload,
 } // namespace
 
 MessageLabel labelOf(const trace::RunInfo& about, const node::Payload& payload, Channel channel,
-              const Vocabulary& vocabulary)
+                     const Vocabulary& vocabulary)
 {
     auto label = ownLabel(about, payload, channel, vocabulary);
     if (!vocabulary.staging) {
@@ -198,7 +202,8 @@ MessageLabel labelOf(const trace::Trace& trace, EventId id, const Vocabulary& vo
         return {vocabulary.translate("timed out"), ColorRole::Muted}; // it may still take effect
     }
     if (payload == nullptr) {
-        return {event.kind == Kind::Reply ? vocabulary.translate("unknown") : "?", ColorRole::Muted};
+        return {event.kind == Kind::Reply ? vocabulary.translate("unknown") : "?",
+                ColorRole::Muted};
     }
     const auto send = sendBehind(trace, id);
     const auto channel = send       ? static_cast<Channel>(trace[send].detail)
@@ -211,7 +216,8 @@ MessageLabel labelOf(const trace::Trace& trace, EventId id, const Vocabulary& vo
     } else if (label.voice == Voice::Refusal && send && payload->name() != refusalName) {
         label.color = ColorRole::Bad;
         const auto reason = reasonOf(trace, send);
-        const bool isRenamed = newNameOf(trace.about(), *payload, label.voice, vocabulary) != nullptr;
+        const bool isRenamed =
+            newNameOf(trace.about(), *payload, label.voice, vocabulary) != nullptr;
         label.text = reason && !isRenamed && isLabelled(*payload, channel, vocabulary)
             ? refusalFor(reason->text, vocabulary)
             : label.text;
@@ -242,7 +248,8 @@ std::optional<node::Reason> reasonOf(const trace::Trace& trace, EventId id)
 std::string textOf(const node::Reason& reason, const Vocabulary& vocabulary)
 {
     const bool refuses = reason.kind == node::Reason::Kind::Refuses;
-    return fillPlaceholders(refuses ? vocabulary.refused : vocabulary.translate("ignored: {}"), {vocabulary.translate(reason.text)});
+    return fillPlaceholders(refuses ? vocabulary.refused : vocabulary.translate("ignored: {}"),
+                            {vocabulary.translate(reason.text)});
 }
 
 bool isUnlabelledTimeout(const trace::Trace& trace, EventId reply)

@@ -19,7 +19,8 @@ struct MessageLabel
 
 /// The label of a payload alone: a refusal lacks its reason, and a heartbeat's answer is not known
 /// as one.
-MessageLabel labelOf(const trace::RunInfo&, const node::Payload&, trace::Channel, const Vocabulary&);
+MessageLabel labelOf(const trace::RunInfo&, const node::Payload&, trace::Channel,
+                     const Vocabulary&);
 
 /// The label of a Send, Duplicate, Deliver, Drop, Request or Reply.
 MessageLabel labelOf(const trace::Trace&, EventId, const Vocabulary&);

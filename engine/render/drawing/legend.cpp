@@ -50,7 +50,8 @@ public:
 
     void text(const std::string& words, ColorRole color, double base = middle + 4)
     {
-        add(TextItem{{legendSampleWidth / 2, base}, words, color, 10.5, Typeface::Ui, Align::Centre});
+        add(TextItem{
+            {legendSampleWidth / 2, base}, words, color, 10.5, Typeface::Ui, Align::Centre});
     }
 
     void pill(const std::string& text, const Fill& fill, const Stroke& border, ColorRole color)
@@ -139,7 +140,8 @@ void explainMessages(LegendSampleBuilder& samples, const node::Card& card, const
     samples.next(words.message);
     samples.pill("Ping", {ColorRole::Calm}, {ColorRole::Calm, 0}, ColorRole::Panel);
     samples.next(words.refusal);
-    samples.pill(words.terms.translate("refused"), {ColorRole::Bad}, {ColorRole::Bad, 0}, ColorRole::Panel);
+    samples.pill(words.terms.translate("refused"), {ColorRole::Bad}, {ColorRole::Bad, 0},
+                 ColorRole::Panel);
     if (std::ranges::count(card.pictures.messages, node::Voice::Routine, &node::WordsCard::voice)
             > 0
         && stagingOf(words.terms).shows("heartbeats") && stagingOf(words.terms).messages.all) {
@@ -184,7 +186,8 @@ void explainFaults(LegendSampleBuilder& samples, const LegendTexts& words)
     samples.mark(IconKind::Clock, 14, ColorRole::Bad, 53);
 }
 
-void explainGuesses(LegendSampleBuilder& samples, const trace::RunInfo& about, const LegendTexts& words)
+void explainGuesses(LegendSampleBuilder& samples, const trace::RunInfo& about,
+                    const LegendTexts& words)
 {
     if (trace::capabilitiesOf(about).readsLines) {
         samples.next(words.logged);
@@ -202,7 +205,7 @@ void explainGuesses(LegendSampleBuilder& samples, const trace::RunInfo& about, c
 } // namespace
 
 std::vector<LegendEntry> legendEntries(const trace::RunInfo& about, const LegendTexts& words,
-                                const TextMeasure& measure)
+                                       const TextMeasure& measure)
 {
     std::vector<LegendEntry> entries;
     LegendSampleBuilder samples(entries, measure);
@@ -217,7 +220,8 @@ std::vector<LegendEntry> legendEntries(const trace::RunInfo& about, const Legend
     samples.card({ColorRole::Faint, 1.1});
     samples.next(words.covered);
     samples.add(RectItem{{16, middle - 8, 52, 16}, 3, {ColorRole::Line, 0.7}});
-    samples.add(TextItem{{42, middle + 4}, "?", ColorRole::Muted, 11.5, Typeface::UiBold, Align::Centre});
+    samples.add(
+        TextItem{{42, middle + 4}, "?", ColorRole::Muted, 11.5, Typeface::UiBold, Align::Centre});
     return entries;
 }
 
@@ -235,7 +239,7 @@ Drawing drawLegend(const std::vector<LegendEntry>& entries, double width, double
     double whole = 0;
     for (const auto& entry : entries) {
         texts.push_back(wrapText(measure, entry.text, Typeface::Ui, textSize,
-                                std::max(40.0, column - left - gap)));
+                                 std::max(40.0, column - left - gap)));
         heights.push_back(
             std::max(legendSampleHeight, lineHeight * static_cast<double>(texts.back().size()))
             + 6);

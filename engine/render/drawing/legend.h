@@ -52,7 +52,8 @@ constexpr double legendSampleWidth = 84;
 constexpr double legendSampleHeight = 26;
 
 /// Explains each mark that the topology of this protocol can show.
-std::vector<LegendEntry> legendEntries(const trace::RunInfo&, const LegendTexts&, const TextMeasure&);
+std::vector<LegendEntry> legendEntries(const trace::RunInfo&, const LegendTexts&,
+                                       const TextMeasure&);
 
 /// The legend as a picture of that width, in as many columns as fit. `scale` enlarges samples and
 /// type. The picture is as high as it needs to be.

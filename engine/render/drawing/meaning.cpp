@@ -117,7 +117,8 @@ std::optional<ColorRole> colorNamedBy(std::string_view text)
     return std::nullopt;
 }
 
-std::string valueDisplayText(const Value& value, const trace::RunInfo& about, const Vocabulary& vocabulary)
+std::string valueDisplayText(const Value& value, const trace::RunInfo& about,
+                             const Vocabulary& vocabulary)
 {
     return ValueFormatter(about, nullptr).formatValue(value, vocabulary);
 }
@@ -130,7 +131,8 @@ std::string dataDisplayName(const std::string& name, const Vocabulary& vocabular
 }
 
 /// The card's words for the command that an entry carries; nothing if it has none.
-std::optional<std::string> ValueFormatter::commandIn(const Value& entry, const Vocabulary& vocabulary) const
+std::optional<std::string> ValueFormatter::commandIn(const Value& entry,
+                                                     const Vocabulary& vocabulary) const
 {
     for (const auto& part : entry.children()) {
         if (m_inCommand || !part.exists() || part.kind() != ShapeKind::Variant) {
@@ -178,7 +180,9 @@ std::string ValueFormatter::formatValue(const Value& value, const Vocabulary& vo
     for (std::size_t i = 0; i < count; ++i) {
         text += (i > 0 ? " " : "") + formatValue(elements[i], vocabulary);
     }
-    return count < elements.size() ? text + " (+" + withThousandsSeparators(elements.size() - count) + ")" : text;
+    return count < elements.size()
+        ? text + " (+" + withThousandsSeparators(elements.size() - count) + ")"
+        : text;
 }
 
 std::string ValueFormatter::formatPath(std::string_view path, const Vocabulary& vocabulary) const
@@ -218,7 +222,8 @@ bool isTransientRole(const trace::RunInfo& about, std::string_view enumerator)
     return false;
 }
 
-RoleLabel roleOf(const trace::RunInfo& about, const trace::NodeState& node, const Vocabulary& vocabulary)
+RoleLabel roleOf(const trace::RunInfo& about, const trace::NodeState& node,
+                 const Vocabulary& vocabulary)
 {
     RoleLabel role;
     const auto* field = node.state.exists() ? node.state.findFacet(Facet::Role) : nullptr;
@@ -227,7 +232,8 @@ RoleLabel roleOf(const trace::RunInfo& about, const trace::NodeState& node, cons
         && field->held().asUInt() < field->held().shape()->enumerators.size()) {
         const auto& enumerator = field->held().shape()->enumerators[field->held().asUInt()];
         role = {enumerator.name, enumerator.tone};
-        if (role.tone == describe::Tone::Bad && !vocabulary.staging && isTransientRole(about, role.name)) {
+        if (role.tone == describe::Tone::Bad && !vocabulary.staging
+            && isTransientRole(about, role.name)) {
             role.tone = describe::Tone::Busy;
         }
     } else if (member != about.members.end()) {
@@ -243,7 +249,8 @@ RoleLabel roleOf(const trace::RunInfo& about, const trace::NodeState& node, cons
     if (!staging.roles.isVisible(key)) {
         return {};
     }
-    role.name = card != nullptr ? scope.fillTemplate(card->words, vocabulary) : vocabulary.displayName(role.name);
+    role.name = card != nullptr ? scope.fillTemplate(card->words, vocabulary)
+                                : vocabulary.displayName(role.name);
     return role;
 }
 
@@ -258,7 +265,7 @@ ColorRole ownerColor(const trace::RunInfo& about, NodeId owner)
             return member.tier == found->tier;
         });
     return static_cast<ColorRole>(static_cast<std::size_t>(ColorRole::Owner0)
-                            + static_cast<std::size_t>(place) % ownerColorCount);
+                                  + static_cast<std::size_t>(place) % ownerColorCount);
 }
 
 } // namespace lightcone::render

@@ -52,7 +52,8 @@ public:
     [[nodiscard]] std::string fillTemplate(std::string_view words, const Vocabulary&) const;
 
 private:
-    [[nodiscard]] std::optional<std::string> commandIn(const describe::Value&, const Vocabulary&) const;
+    [[nodiscard]] std::optional<std::string> commandIn(const describe::Value&,
+                                                       const Vocabulary&) const;
 
     bool m_inCommand = false; ///< the words of a command do not nest
 };

@@ -24,7 +24,10 @@ struct Palette
 {
     std::array<Rgb, colorRoleCount> colors{};
 
-    [[nodiscard]] Rgb rgbOf(ColorRole color) const { return colors[static_cast<std::size_t>(color)]; }
+    [[nodiscard]] Rgb rgbOf(ColorRole color) const
+    {
+        return colors[static_cast<std::size_t>(color)];
+    }
 
     /// Reads resources/theme/tokens.json. The error names a token that is missing or invalid.
     static Result<Palette> read(std::string_view tokens, ColorScheme shade);

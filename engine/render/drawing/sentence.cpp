@@ -128,7 +128,7 @@ std::string linkText(const Value& link)
 } // namespace
 
 std::string noteWithNodeName(const trace::RunInfo& about, NodeId node, std::string_view note,
-                   std::string_view shown)
+                             std::string_view shown)
 {
     if (!node) {
         return std::string(shown);

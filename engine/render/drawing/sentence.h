@@ -11,7 +11,8 @@ namespace lightcone::render {
 /// A note with its node: "n1 votes for n2 in term 3" if the note begins with an action, otherwise
 /// "n1 · n2 does not answer". `shown` is what the reader sees of the note: all of it, its beginning
 /// or its translation.
-std::string noteWithNodeName(const trace::RunInfo&, NodeId, std::string_view note, std::string_view shown);
+std::string noteWithNodeName(const trace::RunInfo&, NodeId, std::string_view note,
+                             std::string_view shown);
 inline std::string noteWithNodeName(const trace::RunInfo& about, NodeId node, std::string_view note)
 {
     return noteWithNodeName(about, node, note, note);

@@ -97,7 +97,8 @@ std::span<const StagePart> stageParts()
     return switchedParts;
 }
 
-std::optional<trace::RunInfo> withDisplayNames(const trace::RunInfo& about, const Vocabulary& vocabulary)
+std::optional<trace::RunInfo> withDisplayNames(const trace::RunInfo& about,
+                                               const Vocabulary& vocabulary)
 {
     auto shown = withShortNames(about);
     for (const auto& [node, name] : stagingOf(vocabulary).nodeNames) {

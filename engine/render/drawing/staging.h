@@ -22,7 +22,10 @@ struct VisibilityFilter
     bool all = true;
     std::set<std::string, std::less<>> except{};
 
-    [[nodiscard]] bool isVisible(std::string_view name) const { return except.contains(name) != all; }
+    [[nodiscard]] bool isVisible(std::string_view name) const
+    {
+        return except.contains(name) != all;
+    }
     friend bool operator==(const VisibilityFilter&, const VisibilityFilter&) = default;
 };
 
@@ -38,7 +41,8 @@ struct Staging
     bool timelinePicture = true;
     std::string board{}; ///< the kind of the board, or a view of it; empty: the main one
 
-    VisibilityFilter messages{}; ///< by type; requests and answers of clients stay unless they are named
+    VisibilityFilter
+        messages{}; ///< by type; requests and answers of clients stay unless they are named
     VisibilityFilter labels{}; ///< the words on messages, by type, likewise
     VisibilityFilter fields{}; ///< by the first step of their path
     VisibilityFilter roles{}; ///< by enumerator or fixed role; a renamed role is always shown

@@ -46,7 +46,7 @@ bool isEmpty(const Value& held)
 
 /// A number or a node is shown with its field's name: "hints 3", "voted for n1".
 std::string fieldSummary(const std::string& name, const Value& held, Facet facet,
-                    const describe::NodeNames& names, const Vocabulary& vocabulary)
+                         const describe::NodeNames& names, const Vocabulary& vocabulary)
 {
     if (held.kind() == ShapeKind::Bool) {
         return vocabulary.displayName(name);
@@ -61,7 +61,8 @@ std::string fieldSummary(const std::string& name, const Value& held, Facet facet
     }
     if (facet == Facet::Level) {
         const auto size = held.children().size();
-        return vocabulary.displayName(name) + " " + withThousandsSeparators(held.kind() == ShapeKind::Map ? size / 2 : size);
+        return vocabulary.displayName(name) + " "
+            + withThousandsSeparators(held.kind() == ShapeKind::Map ? size / 2 : size);
     }
     if (held.kind() == ShapeKind::Text) {
         return vocabulary.translate(held.asText());
@@ -93,10 +94,10 @@ std::string versionsSummary(const Value& map, const describe::NodeNames& names)
     return text;
 }
 
-constexpr std::array translatedTexts{&Vocabulary::crashed,   &Vocabulary::restarted, &Vocabulary::paused,
-                                     &Vocabulary::resumed,   &Vocabulary::cut,       &Vocabulary::healed,
-                                     &Vocabulary::isCrashed, &Vocabulary::isPaused,  &Vocabulary::notStarted,
-                                     &Vocabulary::clients,   &Vocabulary::waitsFor,  &Vocabulary::refused};
+constexpr std::array translatedTexts{
+    &Vocabulary::crashed,    &Vocabulary::restarted, &Vocabulary::paused,    &Vocabulary::resumed,
+    &Vocabulary::cut,        &Vocabulary::healed,    &Vocabulary::isCrashed, &Vocabulary::isPaused,
+    &Vocabulary::notStarted, &Vocabulary::clients,   &Vocabulary::waitsFor,  &Vocabulary::refused};
 
 std::optional<std::string> rephrasedBy(const Staging& staging, std::string_view text)
 {
@@ -182,9 +183,11 @@ std::string Vocabulary::translate(std::string_view text) const
     return withNodeNames(found ? std::string_view(*found) : text, staging->nodeRenames, false);
 }
 
-std::string Vocabulary::counted(std::uint64_t count, std::string_view one, std::string_view other) const
+std::string Vocabulary::counted(std::uint64_t count, std::string_view one,
+                                std::string_view other) const
 {
-    return translate(fillPlaceholders(language::plural(count, one, other), {withThousandsSeparators(count)}));
+    return translate(
+        fillPlaceholders(language::plural(count, one, other), {withThousandsSeparators(count)}));
 }
 
 std::string Vocabulary::displayName(std::string_view name) const
@@ -199,7 +202,8 @@ std::string Vocabulary::displayName(std::string_view name) const
     return translation ? std::move(*translation) : hyphenatedName(name);
 }
 
-std::string Vocabulary::payloadSummary(const node::Payload& payload, const describe::NodeNames& names) const
+std::string Vocabulary::payloadSummary(const node::Payload& payload,
+                                       const describe::NodeNames& names) const
 {
     const auto value = payload.describe();
     // A file's payload has no C++ type, so the refusal is known by its name.
@@ -212,7 +216,8 @@ std::string Vocabulary::payloadSummary(const node::Payload& payload, const descr
     return describe::brief(value, names);
 }
 
-std::string fillPlaceholders(std::string_view pattern, std::initializer_list<std::string_view> names)
+std::string fillPlaceholders(std::string_view pattern,
+                             std::initializer_list<std::string_view> names)
 {
     std::string text;
     for (const auto name : names) {
@@ -249,8 +254,8 @@ std::string hyphenatedName(std::string_view name)
     return text;
 }
 
-std::string stateSummary(const Value& state, const describe::NodeNames& names, const Vocabulary& vocabulary,
-                         const std::vector<std::string>& without)
+std::string stateSummary(const Value& state, const describe::NodeNames& names,
+                         const Vocabulary& vocabulary, const std::vector<std::string>& without)
 {
     std::string text;
     const auto& fields = state.shape()->fields;

@@ -61,11 +61,13 @@ struct Vocabulary
 
     /// A short phrase for a message, a request or an answer. Only the reason of a refusal is
     /// translated: all else is written as in queries.
-    [[nodiscard]] std::string payloadSummary(const node::Payload&, const describe::NodeNames&) const;
+    [[nodiscard]] std::string payloadSummary(const node::Payload&,
+                                             const describe::NodeNames&) const;
 };
 
 /// Replaces each {} in the pattern, in order.
-std::string fillPlaceholders(std::string_view pattern, std::initializer_list<std::string_view> names);
+std::string fillPlaceholders(std::string_view pattern,
+                             std::initializer_list<std::string_view> names);
 
 /// "1,284": digits grouped by three.
 std::string withThousandsSeparators(std::uint64_t);
@@ -75,7 +77,7 @@ std::string hyphenatedName(std::string_view name);
 
 /// The parts of a state that are shown as words: badges, nodes that it waits for, and counts.
 /// Badges come first, because they may be alarms. Fields named in `without` are left out.
-std::string stateSummary(const describe::Value& state, const describe::NodeNames&, const Vocabulary&,
-                         const std::vector<std::string>& without = {});
+std::string stateSummary(const describe::Value& state, const describe::NodeNames&,
+                         const Vocabulary&, const std::vector<std::string>& without = {});
 
 } // namespace lightcone::render

@@ -14,7 +14,8 @@ namespace {
 class FaultBarBuilder
 {
 public:
-    FaultBarBuilder(SequenceDiagram& diagram, const trace::Trace& trace, const Vocabulary& vocabulary)
+    FaultBarBuilder(SequenceDiagram& diagram, const trace::Trace& trace,
+                    const Vocabulary& vocabulary)
         : m_diagram(diagram)
         , m_trace(trace)
         , m_vocabulary(vocabulary)
@@ -135,9 +136,10 @@ private:
         }
         Peers reported;
         for (const auto all = left; !left.empty();) {
-            const auto maximum = left.extract(std::ranges::max_element(left, {}, [](const auto& each) {
-                return std::tuple(each.second.size(), !isClient(each.first), each.first);
-            }));
+            const auto maximum =
+                left.extract(std::ranges::max_element(left, {}, [](const auto& each) {
+                    return std::tuple(each.second.size(), !isClient(each.first), each.first);
+                }));
             for (const auto peer : maximum.mapped()) {
                 left[peer].erase(maximum.key());
                 reported.try_emplace(maximum.key(), all.at(maximum.key()));
@@ -161,32 +163,38 @@ private:
         for (const auto& [pattern, way] : ways) {
             const auto whom = way.second <= maxNamed
                 ? way.first
-                : fillPlaceholders(m_vocabulary.translate("{} nodes"), {withThousandsSeparators(way.second)});
-            text += (text.empty() ? "" : " · ") + fillPlaceholders(m_vocabulary.translate(pattern), {whom});
+                : fillPlaceholders(m_vocabulary.translate("{} nodes"),
+                                   {withThousandsSeparators(way.second)});
+            text += (text.empty() ? "" : " · ")
+                + fillPlaceholders(m_vocabulary.translate(pattern), {whom});
         }
         return text;
     }
 
     /// Without a text if nothing is wrong with the node.
-    [[nodiscard]] SequenceDiagram::StateBar barOf(NodeId node, const trace::LaneChange& life, const Peers& cut,
-                                    EventId now) const
+    [[nodiscard]] SequenceDiagram::StateBar barOf(NodeId node, const trace::LaneChange& life,
+                                                  const Peers& cut, EventId now) const
     {
         if (life.life == trace::Life::Crashed) {
             const auto begin = life.event ? m_trace[life.event] : trace::Event{};
-            return {node, downNodeLabels(m_trace.about(), begin, m_vocabulary).state, ColorRole::Bad,
-                    life.event};
+            return {node, downNodeLabels(m_trace.about(), begin, m_vocabulary).state,
+                    ColorRole::Bad, life.event};
         }
         if (life.life == trace::Life::Paused && cut.contains(node)) {
-            return {node,     m_vocabulary.isPaused + " · " + textOfCuts(node, cut.at(node)),
-                    ColorRole::Bad, now,
-                    {},       m_vocabulary.isPaused};
+            return {node,
+                    m_vocabulary.isPaused + " · " + textOfCuts(node, cut.at(node)),
+                    ColorRole::Bad,
+                    now,
+                    {},
+                    m_vocabulary.isPaused};
         }
         if (life.life == trace::Life::Paused) {
             return {node, m_vocabulary.isPaused, ColorRole::Muted, life.event};
         }
-        return cut.contains(node) ? SequenceDiagram::StateBar{node, textOfCuts(node, cut.at(node)), ColorRole::Bad, now,
-                                                {},   m_vocabulary.translate("cut off")}
-                                  : SequenceDiagram::StateBar{};
+        return cut.contains(node)
+            ? SequenceDiagram::StateBar{node, textOfCuts(node, cut.at(node)),   ColorRole::Bad, now,
+                                        {},   m_vocabulary.translate("cut off")}
+            : SequenceDiagram::StateBar{};
     }
 
     /// Returns whether a bar has begun or ended.
@@ -224,7 +232,8 @@ private:
 } // namespace
 
 std::vector<std::vector<EventId>> addFaultBars(SequenceDiagram& diagram, const trace::Trace& trace,
-                                               EventId since, EventId until, const Vocabulary& vocabulary)
+                                               EventId since, EventId until,
+                                               const Vocabulary& vocabulary)
 {
     return FaultBarBuilder(diagram, trace, vocabulary).read(since, until);
 }

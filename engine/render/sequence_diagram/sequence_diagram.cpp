@@ -19,7 +19,8 @@ namespace {
 class SequenceDiagramBuilder
 {
 public:
-    SequenceDiagramBuilder(const trace::Trace& trace, const SequenceEvents& requested, const Vocabulary& vocabulary)
+    SequenceDiagramBuilder(const trace::Trace& trace, const SequenceEvents& requested,
+                           const Vocabulary& vocabulary)
         : m_trace(trace)
         , m_requested(requested)
         , m_vocabulary(vocabulary)
@@ -63,7 +64,8 @@ private:
                 m_events[send];
             }
             m_events[id];
-            m_seesClients = m_seesClients || (event.kind == EventKind::Send && isClient(event.node));
+            m_seesClients =
+                m_seesClients || (event.kind == EventKind::Send && isClient(event.node));
             m_until = std::max(m_until, id);
         }
         // A wait that has not ended outlasts the last event.
@@ -138,16 +140,17 @@ private:
     {
         const auto& event = m_trace[id];
         auto label = labelOf(m_trace, id, m_vocabulary);
-        const auto outcome = !end              ? Row::DeliveryOutcome::InFlight
+        const auto outcome = !end                  ? Row::DeliveryOutcome::InFlight
             : m_trace[end].kind == EventKind::Drop ? Row::DeliveryOutcome::Lost
-                                            : Row::DeliveryOutcome::Arrived;
+                                                   : Row::DeliveryOutcome::Arrived;
         const auto color = outcome == Row::DeliveryOutcome::Lost ? ColorRole::Bad
-            : label.color == ColorRole::Faint            ? ColorRole::Muted
-                                                 : label.color;
+            : label.color == ColorRole::Faint                    ? ColorRole::Muted
+                                                                 : label.color;
         auto likeness = shortForm(label.text);
         if (periodOf(event.at) % 2 == 1) {
             likeness = likeness.substr(0, likeness.find(' '));
-        } else if (!isClient(to) && event.cause && m_trace[event.cause].kind == EventKind::Deliver) {
+        } else if (!isClient(to) && event.cause
+                   && m_trace[event.cause].kind == EventKind::Deliver) {
             likeness += " " + shortForm(labelOf(m_trace, event.cause, m_vocabulary).text);
         }
         fold({Row::Kind::Message, from, to, std::move(label.text), color, outcome, 1, id, end,
@@ -167,8 +170,8 @@ private:
     void addLandmark(EventId id, const trace::Event& event)
     {
         auto& rows = m_diagram.rows;
-        const bool goesOn = (event.kind == EventKind::Cut || event.kind == EventKind::Heal) && !rows.empty()
-            && m_trace[rows.back().event].kind == event.kind
+        const bool goesOn = (event.kind == EventKind::Cut || event.kind == EventKind::Heal)
+            && !rows.empty() && m_trace[rows.back().event].kind == event.kind
             && m_trace[rows.back().event].at == event.at;
         m_atOnce = goesOn ? m_atOnce + 1 : 1;
         auto text = landmarkLabel(m_trace.about(), event, m_atOnce, m_vocabulary);
@@ -239,7 +242,8 @@ private:
         std::uint64_t count = 0;
         std::for_each(middle, rows.end() - kept, [&](const Row& row) { count += row.count; });
         *middle = {.kind = Row::Kind::Note,
-                   .text = fillPlaceholders(m_vocabulary.translate("{} more not shown"), {withThousandsSeparators(count)}),
+                   .text = fillPlaceholders(m_vocabulary.translate("{} more not shown"),
+                                            {withThousandsSeparators(count)}),
                    .color = ColorRole::Muted,
                    .event = middle->event};
         rows.erase(middle + 1, rows.end() - kept);
@@ -306,7 +310,7 @@ private:
             instants.insert({m_trace[row.event].at, m_trace[std::max(row.event, row.end)].at});
         }
         const auto minimum = std::max<Duration>((*instants.rbegin() - *instants.begin()) / 12,
-                                              std::chrono::milliseconds(20));
+                                                std::chrono::milliseconds(20));
         std::vector<SequenceEvents::WaitInterval> found;
         for (auto at = instants.begin(); std::next(at) != instants.end(); ++at) {
             if (*std::next(at) - *at >= minimum) {
@@ -360,14 +364,16 @@ private:
     std::set<NodeId> m_nodes{};
     std::size_t m_atOnce = 0;
     /// The place of the row that takes its repeats.
-    std::map<std::tuple<std::size_t, NodeId, NodeId, Row::DeliveryOutcome, std::string>, std::size_t>
+    std::map<std::tuple<std::size_t, NodeId, NodeId, Row::DeliveryOutcome, std::string>,
+             std::size_t>
         m_folds{};
     SequenceDiagram m_diagram{};
 };
 
 } // namespace
 
-SequenceDiagram sequenceDiagramOf(const trace::Trace& trace, const SequenceEvents& requested, const Vocabulary& vocabulary)
+SequenceDiagram sequenceDiagramOf(const trace::Trace& trace, const SequenceEvents& requested,
+                                  const Vocabulary& vocabulary)
 {
     return SequenceDiagramBuilder(trace, requested, vocabulary).read();
 }

@@ -14,7 +14,8 @@ namespace {
 class SequenceLayout
 {
 public:
-    SequenceLayout(const SequenceDiagram& diagram, const SequenceDrawOptions& look, const TextMeasure& measure)
+    SequenceLayout(const SequenceDiagram& diagram, const SequenceDrawOptions& look,
+                   const TextMeasure& measure)
         : m_diagram(diagram)
         , m_options(look)
         , m_measure(measure)
@@ -93,7 +94,8 @@ private:
         m_geometry.resize(rows.size());
         for (std::size_t i = 0; i < rows.size(); ++i) {
             m_endpoints.push_back({rows[i].event, i});
-            if (rows[i].kind != Row::Kind::Note && rows[i].outcome == Row::DeliveryOutcome::Arrived) {
+            if (rows[i].kind != Row::Kind::Note
+                && rows[i].outcome == Row::DeliveryOutcome::Arrived) {
                 m_endpoints.push_back({std::max(rows[i].event, rows[i].end), i, true});
             }
         }
@@ -148,8 +150,9 @@ private:
             }
             if (row.kind == Row::Kind::Wait) {
                 const double minimum = m_measure.width(row.text, Typeface::UiBold, type) + 10;
-                x = knot.isEnd ? std::max({x + 2, reach + 8, place.from.x + std::max(minimum, unit)})
-                               : x + 2;
+                x = knot.isEnd
+                    ? std::max({x + 2, reach + 8, place.from.x + std::max(minimum, unit)})
+                    : x + 2;
             } else if (knot.isEnd) {
                 x = std::max(x + 1, place.from.x + unit);
             } else {
@@ -195,7 +198,8 @@ private:
             const auto text =
                 isShort && row.kind == Row::Kind::Message ? shortForm(row.text) : row.text;
             row.text =
-                fitText(m_measure, {{}, text, row.color, type, Typeface::UiBold}, longest, type).text;
+                fitText(m_measure, {{}, text, row.color, type, Typeface::UiBold}, longest, type)
+                    .text;
             m_geometry[i].text = needsLabel(i) ? textOf(row) : "";
             m_geometry[i].width = m_measure.width(m_geometry[i].text, Typeface::UiBold, type);
         }
@@ -280,7 +284,8 @@ private:
             }
             place->box = best ? std::optional(best->second) : std::nullopt;
         }
-        return std::ranges::all_of(order, [](const RowGeometry* each) { return each->box.has_value(); });
+        return std::ranges::all_of(order,
+                                   [](const RowGeometry* each) { return each->box.has_value(); });
     }
 
     /// An event without a knot stands between its neighbours.
@@ -334,8 +339,9 @@ private:
         for (const auto& lane : m_diagram.lanes) {
             const double y = m_y[lane.node];
             m_drawing.add(LineItem{{m_left, y}, {right, y}, {ColorRole::Line, 1.3}});
-            m_drawing.add(fitText(m_measure, {{4, y + 4}, lane.name, ColorRole::Text, 12.5, Typeface::UiBold},
-                              m_left - 8),
+            m_drawing.add(fitText(m_measure,
+                                  {{4, y + 4}, lane.name, ColorRole::Text, 12.5, Typeface::UiBold},
+                                  m_left - 8),
                           {HitTarget::Kind::Lane, {}, lane.node});
         }
         for (const auto& bar : m_diagram.bars) {
@@ -377,9 +383,9 @@ private:
             const bool isLost = row.outcome == Row::DeliveryOutcome::Lost;
             const bool isAtCursor =
                 m_options.cursor && (m_options.cursor == row.event || m_options.cursor == row.end);
-            const auto dash = row.isGuess         ? Dash::Dotted
+            const auto dash = row.isGuess                       ? Dash::Dotted
                 : row.outcome == Row::DeliveryOutcome::InFlight ? Dash::Dashed
-                                                  : Dash::Solid;
+                                                                : Dash::Solid;
             if (row.kind == Row::Kind::Message) {
                 m_drawing.add(
                     LineItem{
@@ -394,7 +400,8 @@ private:
                 m_drawing.add(EllipseItem{place.from, 3, 3, {row.color}}, hitTargetOf(row));
             }
             if (isLost) {
-                m_drawing.add(IconItem{IconKind::MessageLost, place.to, 9, ColorRole::Bad}, hitTargetOf(row));
+                m_drawing.add(IconItem{IconKind::MessageLost, place.to, 9, ColorRole::Bad},
+                              hitTargetOf(row));
             }
         }
     }
@@ -404,13 +411,16 @@ private:
         for (std::size_t i = 0; i < m_geometry.size(); ++i) {
             const auto& row = m_diagram.rows[i];
             if (const auto& box = m_geometry[i].box) {
-                m_drawing.add(
-                    RectItem{{box->x - 1, box->y, box->width + 2, line}, 3, {ColorRole::Background, 0.8}},
-                    hitTargetOf(row));
-                m_drawing.add(
-                    TextItem{
-                        {box->x, box->y + 11}, m_geometry[i].text, row.color, type, Typeface::UiBold},
-                    hitTargetOf(row));
+                m_drawing.add(RectItem{{box->x - 1, box->y, box->width + 2, line},
+                                       3,
+                                       {ColorRole::Background, 0.8}},
+                              hitTargetOf(row));
+                m_drawing.add(TextItem{{box->x, box->y + 11},
+                                       m_geometry[i].text,
+                                       row.color,
+                                       type,
+                                       Typeface::UiBold},
+                              hitTargetOf(row));
             }
         }
     }
@@ -428,7 +438,8 @@ private:
 
 } // namespace
 
-Drawing drawSequenceDiagram(const SequenceDiagram& diagram, const SequenceDrawOptions& look, const TextMeasure& measure)
+Drawing drawSequenceDiagram(const SequenceDiagram& diagram, const SequenceDrawOptions& look,
+                            const TextMeasure& measure)
 {
     return SequenceLayout(diagram, look, measure).draw();
 }

@@ -20,9 +20,14 @@ void drawAnomalyBadge(TimelineFrame& frame, Point at, const std::string& text, b
 {
     const double radius = strong ? anomalyBadge : 7.5;
     frame.labels.reserve({at.x - radius, at.y - radius, 2 * radius, 2 * radius});
-    frame.drawing.add(
-        EllipseItem{at, radius, radius, {ColorRole::Raised}, true, {ColorRole::Bad, strong ? 2.0 : 1.0}, true},
-        target);
+    frame.drawing.add(EllipseItem{at,
+                                  radius,
+                                  radius,
+                                  {ColorRole::Raised},
+                                  true,
+                                  {ColorRole::Bad, strong ? 2.0 : 1.0},
+                                  true},
+                      target);
     frame.drawing.add(TextItem{{at.x, at.y + 3.8},
                                std::string(describe::utf8Prefix(text, 4)),
                                strong ? ColorRole::Text : ColorRole::Bad,
@@ -69,7 +74,8 @@ void drawAnomalyArrow(TimelineFrame& frame, Point from, Point to, std::size_t nu
 }
 
 /// Draws the bars, and returns where their labels go. What is out of view stands at the edge.
-std::vector<Point> drawAnomalyOperations(TimelineFrame& frame, const trace::Explanation& explanation)
+std::vector<Point> drawAnomalyOperations(TimelineFrame& frame,
+                                         const trace::Explanation& explanation)
 {
     const auto xOf = [&](std::uint64_t event) {
         return std::clamp(frame.xOf(EventId(event)), frame.scale.gutter + anomalyBadge,
@@ -132,8 +138,8 @@ void drawAnomalyCard(TimelineFrame& frame, const trace::Explanation& explanation
         std::max((frame.scale.height - rulerHeight - 14) / anomalyRow, 2.0));
     const auto& words = frame.options.vocabulary;
     std::vector<AnomalyLine> lines;
-    addAnomalyLines(frame, {words.translate(explanation.text), ColorRole::Bad, Typeface::UiBold}, widest,
-                    lines);
+    addAnomalyLines(frame, {words.translate(explanation.text), ColorRole::Bad, Typeface::UiBold},
+                    widest, lines);
     for (std::size_t i = 0; i < std::min(explanation.steps.size(), room); ++i) {
         addAnomalyLines(frame,
                         {std::to_string(i + 1) + ". " + words.translate(explanation.steps[i].text)},
@@ -141,8 +147,8 @@ void drawAnomalyCard(TimelineFrame& frame, const trace::Explanation& explanation
     }
     for (std::size_t i = 0; i < std::min(explanation.operations.size(), room); ++i) {
         const auto& each = explanation.operations[i];
-        addAnomalyLines(frame, {each.label + ": " + each.text, ColorRole::Muted, Typeface::Data}, widest,
-                        lines);
+        addAnomalyLines(frame, {each.label + ": " + each.text, ColorRole::Muted, Typeface::Data},
+                        widest, lines);
     }
     if (lines.size() > room) {
         lines.resize(room);
@@ -158,7 +164,8 @@ void drawAnomalyCard(TimelineFrame& frame, const trace::Explanation& explanation
         card.x = frame.scale.gutter + 8;
     }
     frame.labels.reserve(card);
-    frame.drawing.add(RectItem{card, 5, {ColorRole::Raised}, true, {ColorRole::Bad, 1}, true}, target);
+    frame.drawing.add(RectItem{card, 5, {ColorRole::Raised}, true, {ColorRole::Bad, 1}, true},
+                      target);
     double y = card.y;
     for (auto& line : lines) {
         y += anomalyRow;
@@ -203,7 +210,8 @@ std::optional<ShownAnomaly> anomalyAt(const trace::Trace& trace, EventId selecte
 
 } // namespace
 
-std::optional<std::pair<Instant, Instant>> anomalyTimeRange(const trace::Trace& trace, EventId event)
+std::optional<std::pair<Instant, Instant>> anomalyTimeRange(const trace::Trace& trace,
+                                                            EventId event)
 {
     const auto explanation =
         event && event.value <= trace.size() ? explanationOf(event, trace[event]) : std::nullopt;

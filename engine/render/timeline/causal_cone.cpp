@@ -1,7 +1,7 @@
 #include "engine/render/timeline/causal_cone.h"
 
-#include "engine/trace/vector_clocks.h"
 #include "engine/trace/request_index.h"
+#include "engine/trace/vector_clocks.h"
 
 #include <algorithm>
 #include <limits>

@@ -15,7 +15,8 @@ PathItem guessedCauseMarker(Point at, ColorRole color)
         true};
 }
 
-std::string legendOfGuesses(const Drawing& timeline, const trace::RunInfo& about, const Vocabulary& vocabulary)
+std::string legendOfGuesses(const Drawing& timeline, const trace::RunInfo& about,
+                            const Vocabulary& vocabulary)
 {
     bool dotted = false;
     bool diamond = false;
@@ -31,7 +32,7 @@ std::string legendOfGuesses(const Drawing& timeline, const trace::RunInfo& about
     if (dotted) {
         key += key.empty() ? "" : " · ";
         key += vocabulary.translate(trace::guessesCauses(about) ? "dotted: linked by a guess"
-                                                      : "dotted: inferred, not logged");
+                                                                : "dotted: inferred, not logged");
     }
     return key;
 }

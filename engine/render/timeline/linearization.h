@@ -46,7 +46,8 @@ struct Linearization
     /// none.
     [[nodiscard]] const ImpossibleOperation* impossibleIn(EventId first, EventId last) const
     {
-        const auto found = std::ranges::lower_bound(impossible, first, {}, &ImpossibleOperation::request);
+        const auto found =
+            std::ranges::lower_bound(impossible, first, {}, &ImpossibleOperation::request);
         return found != impossible.end() && found->request <= last ? &*found : nullptr;
     }
 

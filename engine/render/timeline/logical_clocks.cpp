@@ -13,7 +13,8 @@ LogicalClocks::LogicalClocks(std::vector<NodeId> columns, StagingPtr staging)
 {
 }
 
-bool LogicalClocks::matchesConfiguration(const std::vector<NodeId>& columns, const StagingPtr& staging) const
+bool LogicalClocks::matchesConfiguration(const std::vector<NodeId>& columns,
+                                         const StagingPtr& staging) const
 {
     return m_columns == columns && m_staging == staging;
 }
@@ -79,7 +80,8 @@ std::span<const std::uint32_t> LogicalClocks::rowOf(EventId id) const
 LogicalClocks::Timestamp LogicalClocks::timestampOf(EventId id) const
 {
     const auto row = rowOf(id);
-    return row.empty() || row[0] == 0 ? Timestamp{} : Timestamp{EventId(row[0]), row[1], row.subspan(2)};
+    return row.empty() || row[0] == 0 ? Timestamp{}
+                                      : Timestamp{EventId(row[0]), row[1], row.subspan(2)};
 }
 
 } // namespace lightcone::render

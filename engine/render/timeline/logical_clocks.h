@@ -21,7 +21,8 @@ public:
     /// `columns`: the nodes that a vector has counters for.
     LogicalClocks(std::vector<NodeId> columns, StagingPtr);
 
-    [[nodiscard]] bool matchesConfiguration(const std::vector<NodeId>& columns, const StagingPtr&) const;
+    [[nodiscard]] bool matchesConfiguration(const std::vector<NodeId>& columns,
+                                            const StagingPtr&) const;
 
     /// Counts the events that the index has gained.
     void grow(const TimelineIndex&);

@@ -58,14 +58,15 @@ Instant MinimapScale::at(double place) const
 }
 
 Drawing drawMinimap(const TimelineIndex& index, const MinimapScale& scale, Instant viewFirst,
-                Instant viewLast, Instant cursor, const std::vector<std::uint32_t>* matches)
+                    Instant viewLast, Instant cursor, const std::vector<std::uint32_t>* matches)
 {
     Drawing drawing;
     drawing.width = scale.width;
     drawing.height = scale.height;
     const HitTarget target{HitTarget::Kind::Minimap};
     const Rect frame{0.5, 0.5, scale.width - 1, scale.height - 1};
-    drawing.add(RectItem{frame, 5, {ColorRole::Background}, true, {ColorRole::Line, 1}, true}, target);
+    drawing.add(RectItem{frame, 5, {ColorRole::Background}, true, {ColorRole::Line, 1}, true},
+                target);
     if (index.size() == 0) {
         return drawing;
     }
@@ -142,8 +143,8 @@ double branchesHeight(std::size_t branches)
     return branches < 2 ? 0 : 6 + rowHeight * static_cast<double>(branches);
 }
 
-Drawing drawBranches(const std::vector<BranchLine>& lines, double width, double left, Instant cursor,
-                 const std::string& title, const TextMeasure& measure)
+Drawing drawBranches(const std::vector<BranchLine>& lines, double width, double left,
+                     Instant cursor, const std::string& title, const TextMeasure& measure)
 {
     Drawing drawing;
     drawing.width = width;
@@ -152,7 +153,8 @@ Drawing drawBranches(const std::vector<BranchLine>& lines, double width, double 
     for (const auto& line : lines) {
         end = std::max(end, line.to);
     }
-    drawing.add(TextItem{{4, 3 + rowHeight / 2 + 4}, title, ColorRole::Muted, 11.5, Typeface::UiBold});
+    drawing.add(
+        TextItem{{4, 3 + rowHeight / 2 + 4}, title, ColorRole::Muted, 11.5, Typeface::UiBold});
     const double room = std::max(1.0, width - left - 220);
     const auto x = [&](Instant instant) {
         return left
@@ -170,7 +172,8 @@ Drawing drawBranches(const std::vector<BranchLine>& lines, double width, double 
         const double own = rows[line.id];
         const double from = x(line.from);
         const double to = std::max(x(line.to), from + 4);
-        const Stroke stroke{line.current ? ColorRole::Busy : ColorRole::Faint, line.current ? 2.2 : 1.6};
+        const Stroke stroke{line.current ? ColorRole::Busy : ColorRole::Faint,
+                            line.current ? 2.2 : 1.6};
         // The whole row can be clicked.
         drawing.add(RectItem{{left - 6, own - rowHeight / 2, width - left + 6, rowHeight},
                              3,

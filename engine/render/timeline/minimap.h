@@ -22,7 +22,7 @@ struct MinimapScale
 
 /// The whole run on one line: the density of events, faults, and the visible part.
 Drawing drawMinimap(const TimelineIndex&, const MinimapScale&, Instant viewFirst, Instant viewLast,
-                Instant cursor, const std::vector<std::uint32_t>* matches = nullptr);
+                    Instant cursor, const std::vector<std::uint32_t>* matches = nullptr);
 
 struct BranchLine
 {
@@ -40,6 +40,6 @@ double branchesHeight(std::size_t branches);
 /// The branches of a run as lines, each starting at its fork. Subject::count is the branch's
 /// number.
 Drawing drawBranches(const std::vector<BranchLine>&, double width, double left, Instant cursor,
-                 const std::string& title, const TextMeasure&);
+                     const std::string& title, const TextMeasure&);
 
 } // namespace lightcone::render

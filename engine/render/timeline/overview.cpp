@@ -22,11 +22,12 @@ void drawFork(OverviewFrame& frame, Instant fork, double base)
     const auto& scale = frame.scale;
     const double x = std::clamp(scale.x(fork), scale.gutter, scale.width);
     const double top = overviewTop - 4;
-    frame.drawing.add(
-        RectItem{{scale.gutter, top, x - scale.gutter, scale.height - top}, 0, {ColorRole::Line, 0.3}});
+    frame.drawing.add(RectItem{
+        {scale.gutter, top, x - scale.gutter, scale.height - top}, 0, {ColorRole::Line, 0.3}});
     const auto text = frame.vocabulary.translate("identical up to here");
     const double width = frame.measure.width(text, Typeface::UiBold, OverviewFrame::fontSize);
-    if (x == scale.x(fork) && !frame.tryDrawLabel({x - width - 7, base}, text, ColorRole::Cursor, {})) {
+    if (x == scale.x(fork)
+        && !frame.tryDrawLabel({x - width - 7, base}, text, ColorRole::Cursor, {})) {
         frame.tryDrawLabel({x + 7, base}, "← " + text, ColorRole::Cursor, {});
     }
 }
@@ -44,7 +45,7 @@ void drawOverviewMatches(OverviewFrame& frame, const std::vector<std::uint32_t>&
         if (const auto next = before(match, x + column); next != match) {
             frame.drawing.add(RectItem{{x, overviewTop - 7, column, 4}, 0, {ColorRole::Cursor}},
                               frame.hitTargetOf(HitTarget::Kind::Event, EventId(*match), {},
-                                              frame.vocabulary.translate("matches the filter")));
+                                                frame.vocabulary.translate("matches the filter")));
             match = next;
         }
     }
@@ -109,7 +110,8 @@ std::string OverviewFrame::timeRangeText(const TimeSpans& spans, const SpanBar& 
     const auto text = [this](Instant at) {
         return trace::capabilitiesOf(about).seesTimes
             ? toText(at)
-            : fillPlaceholders(vocabulary.translate("step {}"), {withThousandsSeparators(stepAt(at))});
+            : fillPlaceholders(vocabulary.translate("step {}"),
+                               {withThousandsSeparators(stepAt(at))});
     };
     const auto from = spans[bar.first].from;
     const auto& last = spans[bar.first + bar.count - 1];
@@ -119,14 +121,15 @@ std::string OverviewFrame::timeRangeText(const TimeSpans& spans, const SpanBar& 
     return last.to == from ? text(from) : text(from) + " – " + text(last.to);
 }
 
-HitTarget OverviewFrame::hitTargetOf(HitTarget::Kind kind, EventId event, NodeId node, std::string tip)
+HitTarget OverviewFrame::hitTargetOf(HitTarget::Kind kind, EventId event, NodeId node,
+                                     std::string tip)
 {
     tips.push_back(std::move(tip));
     return {kind, event, node, {}, tips.size() - 1};
 }
 
-bool OverviewFrame::labelInside(const Rect& bar, const std::vector<std::string>& texts, ColorRole color,
-                                const HitTarget& target)
+bool OverviewFrame::labelInside(const Rect& bar, const std::vector<std::string>& texts,
+                                ColorRole color, const HitTarget& target)
 {
     const double size = std::min(fontSize, bar.height - 2);
     if (bar.width < 20 || size < 9.5) {
@@ -137,24 +140,26 @@ bool OverviewFrame::labelInside(const Rect& bar, const std::vector<std::string>&
     });
     if (text != texts.end()) {
         drawing.add(
-            TextItem{{bar.x + 6, bar.centre().y + size * 0.35}, *text, color, size, Typeface::UiBold},
+            TextItem{
+                {bar.x + 6, bar.centre().y + size * 0.35}, *text, color, size, Typeface::UiBold},
             target);
     }
     return text != texts.end();
 }
 
-bool OverviewFrame::labelBeside(const Rect& bar, const std::vector<std::string>& texts, ColorRole color,
-                                const HitTarget& target)
+bool OverviewFrame::labelBeside(const Rect& bar, const std::vector<std::string>& texts,
+                                ColorRole color, const HitTarget& target)
 {
     const double base = bar.centre().y + fontSize * 0.35;
     return std::ranges::any_of(texts, [&](const std::string& text) {
         return tryDrawLabel({bar.x + bar.width + 5, base}, text, color, target)
-            || tryDrawLabel({bar.x - 5 - measure.width(text, Typeface::UiBold, fontSize), base}, text, color,
-                     target);
+            || tryDrawLabel({bar.x - 5 - measure.width(text, Typeface::UiBold, fontSize), base},
+                            text, color, target);
     });
 }
 
-bool OverviewFrame::tryDrawLabel(Point at, const std::string& text, ColorRole color, const HitTarget& target)
+bool OverviewFrame::tryDrawLabel(Point at, const std::string& text, ColorRole color,
+                                 const HitTarget& target)
 {
     TextItem item{at, text, color, fontSize, Typeface::UiBold};
     const auto box = textBounds(measure, item);
@@ -167,7 +172,7 @@ bool OverviewFrame::tryDrawLabel(Point at, const std::string& text, ColorRole co
 }
 
 void OverviewFrame::drawRowTitle(double y, const std::string& text, ColorRole color, Typeface face,
-                          const HitTarget& target)
+                                 const HitTarget& target)
 {
     drawing.add(fitText(measure, {{4, y + 4.3}, text, color, 12, face}, scale.gutter - 8), target);
 }
@@ -181,14 +186,16 @@ std::string namesInRow(const trace::RunInfo& about, const std::vector<NodeId>& n
     return names;
 }
 
-std::string meterLabel(const node::MeterCard& card, std::uint64_t keys, const Vocabulary& vocabulary)
+std::string meterLabel(const node::MeterCard& card, std::uint64_t keys,
+                       const Vocabulary& vocabulary)
 {
     const auto pattern = vocabulary.translate(card.words);
     const auto text = fillPlaceholders(pattern, {withThousandsSeparators(keys)});
     return keys < 2 && text != pattern ? "" : " · " + text;
 }
 
-double overviewGutterWidth(const trace::RunInfo& about, const Vocabulary& vocabulary, const TextMeasure& measure)
+double overviewGutterWidth(const trace::RunInfo& about, const Vocabulary& vocabulary,
+                           const TextMeasure& measure)
 {
     constexpr std::size_t neverFolded = 7;
     const auto count = about.members.size();
@@ -198,15 +205,17 @@ double overviewGutterWidth(const trace::RunInfo& about, const Vocabulary& vocabu
         widest = std::max(widest, measure.width(member.name, Typeface::UiBold, 12));
     }
     if (count > neverFolded) {
-        widest += measure.width(" " + fillPlaceholders(vocabulary.more, {withThousandsSeparators(count)}), Typeface::UiBold, 12);
+        widest +=
+            measure.width(" " + fillPlaceholders(vocabulary.more, {withThousandsSeparators(count)}),
+                          Typeface::UiBold, 12);
     }
     for (const auto& member : shortened ? shortened->members : about.members) {
         if (const auto* meter = meterOf(about, member.id)) {
-            widest =
-                std::max(widest,
-                         measure.width(member.name, Typeface::UiBold, 12)
-                             + measure.width(meterLabel(*meter, OverviewMeters::maxKeys, vocabulary),
-                                             Typeface::Ui, OverviewFrame::fontSize));
+            widest = std::max(
+                widest,
+                measure.width(member.name, Typeface::UiBold, 12)
+                    + measure.width(meterLabel(*meter, OverviewMeters::maxKeys, vocabulary),
+                                    Typeface::Ui, OverviewFrame::fontSize));
         }
     }
     for (const auto* word : {"faults", "responses"}) {
@@ -215,22 +224,23 @@ double overviewGutterWidth(const trace::RunInfo& about, const Vocabulary& vocabu
     return std::clamp(std::ceil(widest) + 14, 54.0, 180.0);
 }
 
-TimeScale overviewScale(const trace::RunInfo& about, const OverviewViewport& room, const Vocabulary& vocabulary,
-                    const TextMeasure& measure)
+TimeScale overviewScale(const trace::RunInfo& about, const OverviewViewport& room,
+                        const Vocabulary& vocabulary, const TextMeasure& measure)
 {
     constexpr double margin = 20; // for the ruler's last label
     TimeScale scale{.first = room.from,
-                .width = room.width,
-                .height = room.height,
-                .gutter = overviewGutterWidth(about, vocabulary, measure)};
+                    .width = room.width,
+                    .height = room.height,
+                    .gutter = overviewGutterWidth(about, vocabulary, measure)};
     const auto length = static_cast<double>((room.to - room.from).count());
     scale.nanosecondsPerPixel = std::clamp(length / std::max(1.0, scale.plotWidth() - margin),
                                            TimeScale::finest, TimeScale::coarsest);
     return scale;
 }
 
-Drawing drawOverview(const OverviewIndex& index, const TimeScale& scale, const OverviewOptions& options,
-                 const TextMeasure& measure, std::vector<std::string>* tips)
+Drawing drawOverview(const OverviewIndex& index, const TimeScale& scale,
+                     const OverviewOptions& options, const TextMeasure& measure,
+                     std::vector<std::string>* tips)
 {
     const auto& about = index.about();
     const auto end =
@@ -259,7 +269,8 @@ Drawing drawOverview(const OverviewIndex& index, const TimeScale& scale, const O
     }
     if (const double x = options.fork ? scale.x(*options.fork) : 0;
         x >= scale.gutter && x <= scale.width) {
-        frame.drawing.add(LineItem{{x, overviewTop - 4}, {x, scale.height}, {ColorRole::Cursor, 1.6}});
+        frame.drawing.add(
+            LineItem{{x, overviewTop - 4}, {x, scale.height}, {ColorRole::Cursor, 1.6}});
     }
     if (options.matches != nullptr) {
         drawOverviewMatches(frame, *options.matches);
@@ -274,7 +285,8 @@ Drawing drawLanesOnly(const OverviewIndex& index, const TimeScale& scale,
                       const OverviewOptions& options, const TextMeasure& measure,
                       std::vector<std::string>* tips)
 {
-    OverviewFrame frame{index, index.about(), scale, options, options.vocabulary, measure, options.now};
+    OverviewFrame frame{index,   index.about(), scale, options, options.vocabulary,
+                        measure, options.now};
     drawGrid(frame.drawing, scale);
     drawRuler(frame.drawing, scale, frame.about, options.vocabulary, measure);
     drawOverviewLanes(frame, overviewTop, scale.height);
@@ -286,15 +298,15 @@ Drawing drawLanesOnly(const OverviewIndex& index, const TimeScale& scale,
 }
 
 Drawing drawOverview(const trace::TracePtr& trace, const OverviewViewport& room,
-                 const OverviewOptions& options, const TextMeasure& measure)
+                     const OverviewOptions& options, const TextMeasure& measure)
 {
     OverviewIndex index(trace);
     index.grow(trace::eventAt(*trace, room.to));
     auto shown = options;
     const auto last = trace->size() > 0 ? (*trace)[EventId(trace->size())].at : Instant{};
     shown.now = std::min(std::max(options.now, last), room.to);
-    return drawOverview(index, overviewScale(trace->about(), room, options.vocabulary, measure), shown,
-                    measure);
+    return drawOverview(index, overviewScale(trace->about(), room, options.vocabulary, measure),
+                        shown, measure);
 }
 
 } // namespace lightcone::render

@@ -58,17 +58,18 @@ struct OverviewViewport
 /// The room for the lanes' names. It is the same for all branches of a run.
 double overviewGutterWidth(const trace::RunInfo&, const Vocabulary&, const TextMeasure&);
 
-TimeScale overviewScale(const trace::RunInfo&, const OverviewViewport&, const Vocabulary&, const TextMeasure&);
+TimeScale overviewScale(const trace::RunInfo&, const OverviewViewport&, const Vocabulary&,
+                        const TextMeasure&);
 
 /// The cost depends on the picture's size, not on the trace's. Lanes that do not fit fold, so the
 /// picture never scrolls. The subjects are Lane, Event (a role), Fault and Operation (a gap, or
 /// failures); their count is the index of their plain description in `tips`.
-Drawing drawOverview(const OverviewIndex&, const TimeScale&, const OverviewOptions&, const TextMeasure&,
-                 std::vector<std::string>* tips = nullptr);
+Drawing drawOverview(const OverviewIndex&, const TimeScale&, const OverviewOptions&,
+                     const TextMeasure&, std::vector<std::string>* tips = nullptr);
 
 /// The same for a single picture. It reads the trace once, up to the end of the room.
 Drawing drawOverview(const trace::TracePtr&, const OverviewViewport&, const OverviewOptions&,
-                 const TextMeasure&);
+                     const TextMeasure&);
 
 /// Only its lanes, for a place where runStrip() shows the faults and answers.
 Drawing drawLanesOnly(const OverviewIndex&, const TimeScale&, const OverviewOptions&,

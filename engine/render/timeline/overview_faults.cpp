@@ -42,12 +42,14 @@ FaultTexts textsOfCuts(const OverviewFrame& frame, const CutLinks& cuts, EventId
         const auto link = frame.about.nameOf(cuts.from) + (cuts.isOneWay ? "→" : "–")
             + frame.about.nameOf(cuts.to);
         return {cuts.count == 1 ? fillPlaceholders(words.translate("the link {} is cut"), {link})
-                                : fillPlaceholders(words.translate("{} links are cut"), {withThousandsSeparators(cuts.count)}),
+                                : fillPlaceholders(words.translate("{} links are cut"),
+                                                   {withThousandsSeparators(cuts.count)}),
                 words.translate("links cut")};
     }
     const auto smallest = std::ranges::min_element(cuts.sides, {}, &std::vector<NodeId>::size);
     if (cuts.sides.size() == 2 && smallest->size() == 1) {
-        return {fillPlaceholders(words.translate("{} is cut off"), {namesInRow(frame.about, *smallest)}),
+        return {fillPlaceholders(words.translate("{} is cut off"),
+                                 {namesInRow(frame.about, *smallest)}),
                 words.translate("partition")};
     }
     FaultTexts texts;
@@ -57,7 +59,8 @@ FaultTexts textsOfCuts(const OverviewFrame& frame, const CutLinks& cuts, EventId
             text += text.empty() ? "" : " | ";
             text += side.size() <= std::clamp<std::size_t>(maxNamed, 1, 6)
                 ? namesInRow(frame.about, side)
-                : fillPlaceholders(words.translate("{} nodes"), {withThousandsSeparators(side.size())});
+                : fillPlaceholders(words.translate("{} nodes"),
+                                   {withThousandsSeparators(side.size())});
         }
     }
     texts.push_back(words.translate("partition"));
@@ -89,7 +92,8 @@ FaultTexts textsOfNodes(const OverviewFrame& frame, const FaultBar& bar)
                                                          : "{} are down";
     const auto pattern = frame.vocabulary.translate(one ? singular : plural);
     const auto names = namesInRow(frame.about, bar.nodes);
-    const auto count = fillPlaceholders(frame.vocabulary.translate("{} nodes"), {withThousandsSeparators(bar.nodes.size())});
+    const auto count = fillPlaceholders(frame.vocabulary.translate("{} nodes"),
+                                        {withThousandsSeparators(bar.nodes.size())});
     return {fillPlaceholders(pattern, {names}), one ? names : fillPlaceholders(pattern, {count})};
 }
 
@@ -101,8 +105,8 @@ FaultTexts textsOfFault(const OverviewFrame& frame, const FaultBar& bar)
     }
     if (target.kind == Kind::Cut) {
         return bar.spanBar.count == 1 ? textsOfCuts(frame, frame.index.cutsOf(bar.spanBar.first),
-                                                  (*bar.spans)[bar.spanBar.first].event)
-                                    : FaultTexts{frame.vocabulary.translate("links cut")};
+                                                    (*bar.spans)[bar.spanBar.first].event)
+                                      : FaultTexts{frame.vocabulary.translate("links cut")};
     }
     if (target.kind == Kind::Crash || target.kind == Kind::Pause) {
         return textsOfNodes(frame, bar);
@@ -125,12 +129,15 @@ FaultTexts textsOfBar(const OverviewFrame& frame, const FaultBar& bar)
 {
     if (bar.others > 0) {
         const auto count = bar.others + bar.spanBar.count * bar.nodes.size();
-        return {fillPlaceholders(frame.vocabulary.translate("{} faults"), {withThousandsSeparators(count)})};
+        return {fillPlaceholders(frame.vocabulary.translate("{} faults"),
+                                 {withThousandsSeparators(count)})};
     }
     auto texts = textsOfFault(frame, bar);
     for (auto& text : texts) {
-        text +=
-            bar.spanBar.count > 1 ? " " + fillPlaceholders(frame.vocabulary.times, {withThousandsSeparators(bar.spanBar.count)}) : "";
+        text += bar.spanBar.count > 1 ? " "
+                + fillPlaceholders(frame.vocabulary.times,
+                                   {withThousandsSeparators(bar.spanBar.count)})
+                                      : "";
     }
     return texts;
 }
@@ -143,7 +150,8 @@ EventId actOfBar(const OverviewFrame& frame, const FaultBar& bar)
     if (frame.stripIndex == nullptr || kind == Kind::Cut || kind == Kind::Violation) {
         return {};
     }
-    const auto fault = frame.stripIndex->conditions().faultOf((*bar.spans)[bar.spanBar.first].event);
+    const auto fault =
+        frame.stripIndex->conditions().faultOf((*bar.spans)[bar.spanBar.first].event);
     return frame.index.trace()[fault].kind == Kind::Act ? fault : EventId{};
 }
 
@@ -164,8 +172,8 @@ void addCutsOfActs(const OverviewFrame& frame, std::map<FaultTarget, TimeSpans>&
             && (i + 1 == cutActs.size() || trace[cutActs[i + 1]].at > span.from);
         FaultTarget target{Kind::Reply, {}, {}, trace::textOf(trace[id])};
         if (act.verb == faults::actions::Verb::Isolate && act.nodes.size() == 1) {
-            target.rule =
-                fillPlaceholders(frame.vocabulary.translate("{} is cut off"), {namesInRow(frame.about, act.nodes)});
+            target.rule = fillPlaceholders(frame.vocabulary.translate("{} is cut off"),
+                                           {namesInRow(frame.about, act.nodes)});
         } else if (isAlone) {
             const auto& cuts = frame.index.cutsOf(static_cast<std::size_t>(state - states.begin()));
             target.rule = textsOfCuts(frame, cuts, id).front();
@@ -273,7 +281,8 @@ std::vector<FaultBar> faultsInRows(std::vector<FaultBar> bars, std::size_t maxRo
 
 double drawFaultRows(OverviewFrame& frame, double top, std::size_t maxRows)
 {
-    frame.drawRowTitle(top + faultHeight / 2, frame.vocabulary.translate("faults"), ColorRole::Muted, Typeface::Ui);
+    frame.drawRowTitle(top + faultHeight / 2, frame.vocabulary.translate("faults"),
+                       ColorRole::Muted, Typeface::Ui);
     std::vector<std::tuple<Rect, FaultTexts, HitTarget>> unlabelled;
     std::size_t rows = 1;
     std::map<FaultTarget, TimeSpans> reported;
@@ -294,7 +303,7 @@ double drawFaultRows(OverviewFrame& frame, double top, std::size_t maxRows)
         const auto time = bar.others > 0 ? "" : "\n" + frame.timeRangeText(*bar.spans, bar.spanBar);
         const auto subject =
             frame.hitTargetOf(HitTarget::Kind::Fault, (*bar.spans)[bar.spanBar.first].event,
-                            bar.target->node, texts.front() + time);
+                              bar.target->node, texts.front() + time);
         if (frame.stripIndex != nullptr) {
             addActBars(frame, bar, rect, subject, bar.others > 0 || bar.spanBar.count > 1);
         }

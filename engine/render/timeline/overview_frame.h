@@ -61,16 +61,19 @@ struct OverviewFrame
     HitTarget hitTargetOf(HitTarget::Kind, EventId, NodeId, std::string tip);
 
     /// Writes the first of the texts that fits into the bar. Returns whether one did.
-    bool labelInside(const Rect& bar, const std::vector<std::string>& texts, ColorRole, const HitTarget&);
+    bool labelInside(const Rect& bar, const std::vector<std::string>& texts, ColorRole,
+                     const HitTarget&);
 
     /// Writes the first of the texts that has a free place beside the bar.
-    bool labelBeside(const Rect& bar, const std::vector<std::string>& texts, ColorRole, const HitTarget&);
+    bool labelBeside(const Rect& bar, const std::vector<std::string>& texts, ColorRole,
+                     const HitTarget&);
 
     /// Writes the text from `at` on, if that place is free and within the plot.
     bool tryDrawLabel(Point at, const std::string& text, ColorRole, const HitTarget&);
 
     /// The name of a row, in the gutter.
-    void drawRowTitle(double y, const std::string& text, ColorRole, Typeface, const HitTarget& = {});
+    void drawRowTitle(double y, const std::string& text, ColorRole, Typeface,
+                      const HitTarget& = {});
 };
 
 /// Draws the faults in at most that many rows. Returns where they end.

@@ -37,7 +37,8 @@ void renewSpan(TimeSpans& spans, EventId id, Instant at, bool isThere)
     }
 }
 
-bool payloadHolds(const trace::RunInfo& about, const trace::Event& event, std::string_view condition)
+bool payloadHolds(const trace::RunInfo& about, const trace::Event& event,
+                  std::string_view condition)
 {
     const auto value = event.payload ? event.payload->describe() : describe::Value{};
     return ValueFormatter(about, &value).holds(condition);
@@ -86,7 +87,8 @@ void OverviewIndex::grow(EventId last)
         if (const auto lane =
                 event.kind == Kind::Note ? trace::laneAtContact(*m_trace, id) : std::nullopt) {
             takeLanes(id);
-            indexLifecycleEvent(id, lane->node, lane->life); // also if nothing else is known of the node
+            indexLifecycleEvent(id, lane->node,
+                                lane->life); // also if nothing else is known of the node
             indexLaneChange(*lane);
         }
     });
@@ -130,12 +132,12 @@ void OverviewIndex::indexEvent(EventId id, const trace::Event& event)
                 note->status == trace::SymptomNote::Status::Active ? Kind::Cut : Kind::Heal;
             if (from && to) {
                 indexCut(id,
-                        {{},
-                         event.at,
-                         from,
-                         to,
-                         kind,
-                         static_cast<std::uint8_t>(trace::Direction::OneWay)});
+                         {{},
+                          event.at,
+                          from,
+                          to,
+                          kind,
+                          static_cast<std::uint8_t>(trace::Direction::OneWay)});
             }
         }
         return;
@@ -166,9 +168,9 @@ void OverviewIndex::indexRequest(const analysis::requests::Request& request)
 {
     auto& ends = request.outcome == analysis::requests::Outcome::Failed
         ? m_failures[about().card.pictures.failures[request.failure].words]
-        : request.isDone()     ? m_successes
+        : request.isDone()      ? m_successes
         : request.hasResponse() ? m_refusals
-                               : m_timeouts;
+                                : m_timeouts;
     ends.push_back(request.ended);
 }
 
@@ -215,8 +217,8 @@ void OverviewIndex::flushPendingCuts()
     const auto count = std::ranges::count_if(
         m_cutLinks, [&](const auto& link) { return link.first < link.second || isOneWay(link); });
     const auto& first = *m_cutLinks.begin();
-    m_cuts.push_back(
-        {partitionSides(), static_cast<std::size_t>(count), first.first, first.second, isOneWay(first)});
+    m_cuts.push_back({partitionSides(), static_cast<std::size_t>(count), first.first, first.second,
+                      isOneWay(first)});
 }
 
 std::vector<std::vector<NodeId>> OverviewIndex::partitionSides() const
@@ -327,8 +329,8 @@ const TimeSpans& OverviewIndex::faultsOf(Kind kind, NodeId node) const
 }
 
 std::vector<std::vector<NodeId>> groupSimilarMembers(const OverviewIndex& index, Instant since,
-                                              Instant now, const std::vector<NodeId>& apart,
-                                              std::size_t maximum)
+                                                     Instant now, const std::vector<NodeId>& apart,
+                                                     std::size_t maximum)
 {
     const auto members = index.members();
     if (members.size() <= maximum) {

@@ -134,7 +134,8 @@ private:
 /// For the timeline's messages: groups of members that share a lane, so that at most `most` lanes
 /// remain if that is possible. Members fold if they are in the same tier and on the same side of a
 /// partition, and have had no fault and no role of their own since `since`. `apart` never fold.
-std::vector<std::vector<NodeId>> groupSimilarMembers(const OverviewIndex&, Instant since, Instant now,
-                                              const std::vector<NodeId>& apart, std::size_t maximum);
+std::vector<std::vector<NodeId>> groupSimilarMembers(const OverviewIndex&, Instant since,
+                                                     Instant now, const std::vector<NodeId>& apart,
+                                                     std::size_t maximum);
 
 } // namespace lightcone::render

@@ -89,8 +89,8 @@ MeterReadings readMeters(const OverviewFrame& frame, const std::vector<OverviewL
             return 1;
         }
         for (std::size_t i = 0; i < values.size(); ++i) {
-            values[i] = std::max(values[i],
-                                 track->valueBetween(readings.columns[i].from, readings.columns[i].to));
+            values[i] = std::max(
+                values[i], track->valueBetween(readings.columns[i].from, readings.columns[i].to));
         }
         auto sorted = values;
         std::ranges::sort(sorted);
@@ -99,7 +99,8 @@ MeterReadings readMeters(const OverviewFrame& frame, const std::vector<OverviewL
                                : std::max(MeterReadings::high, sorted.back());
     };
     for (const auto& lane : lanes) {
-        const auto* track = lane.isRest ? nullptr : frame.index.meters().trackOf(lane.nodes.front());
+        const auto* track =
+            lane.isRest ? nullptr : frame.index.meters().trackOf(lane.nodes.front());
         if (track == nullptr) {
             continue;
         }
@@ -184,7 +185,8 @@ private:
     {
         const auto& index = m_frame.index;
         const auto member = std::ranges::find(m_frame.about.members, node, &node::Member::id);
-        std::vector look{static_cast<double>(member->tier), hasNotableMeter(node) ? node.value : 0.0};
+        std::vector look{static_cast<double>(member->tier),
+                         hasNotableMeter(node) ? node.value : 0.0};
         for (const auto& bar : m_partitions) {
             look.push_back(static_cast<double>(index.cutsOf(bar.first).sideOf(node)));
         }
@@ -236,8 +238,9 @@ private:
 std::string bandLabel(const OverviewFrame& frame, NodeId node, const TimeSpan& span)
 {
     const auto epoch = span.firstEpoch > 0 ? span.firstEpoch : span.lastEpoch;
-    auto text = roleLabel(
-        frame.about, {span.event, node, trace::Life::Up, span.tone, span.role, epoch}, frame.vocabulary);
+    auto text =
+        roleLabel(frame.about, {span.event, node, trace::Life::Up, span.tone, span.role, epoch},
+                  frame.vocabulary);
     const auto name = shortForm(text);
     if (span.lastEpoch != epoch && name != text) {
         text += "–" + std::to_string(span.lastEpoch);
@@ -245,7 +248,8 @@ std::string bandLabel(const OverviewFrame& frame, NodeId node, const TimeSpan& s
     // Where the card gives a state the name of the node's fixed role, the state's own says more.
     const auto member = std::ranges::find(frame.about.members, node, &node::Member::id);
     if (name == frame.vocabulary.displayName(member->role)) {
-        text.replace(0, name.size(), frame.vocabulary.displayName(roleEnumerator(frame.about, span.role)));
+        text.replace(0, name.size(),
+                     frame.vocabulary.displayName(roleEnumerator(frame.about, span.role)));
     }
     return text;
 }
@@ -306,30 +310,35 @@ private:
         constexpr std::size_t maxNamed = 40;
         auto name = m_frame.about.nameOf(m_node);
         if (m_lane.nodes.size() > 1) {
-            name += " " + fillPlaceholders(m_frame.vocabulary.more, {withThousandsSeparators(m_lane.nodes.size() - 1)});
+            name += " "
+                + fillPlaceholders(m_frame.vocabulary.more,
+                                   {withThousandsSeparators(m_lane.nodes.size() - 1)});
         }
         std::string names;
         for (std::size_t i = 0; i < std::min(m_lane.nodes.size(), maxNamed); ++i) {
             names += (i > 0 ? ", " : "") + m_frame.index.trace().about().nameOf(m_lane.nodes[i]);
         }
-        const auto subject = m_frame.hitTargetOf(HitTarget::Kind::Lane, {}, m_node, std::move(names));
+        const auto subject =
+            m_frame.hitTargetOf(HitTarget::Kind::Lane, {}, m_node, std::move(names));
         m_frame.drawing.add(RectItem{{0, m_y - m_height / 2, m_frame.scale.gutter - 4, m_height},
                                      3,
                                      {ColorRole::Selected},
                                      m_node == m_frame.options.selected},
                             subject);
-        m_frame.drawRowTitle(m_y, name, m_lane.nodes.size() > 1 ? ColorRole::Muted : ColorRole::Text, Typeface::UiBold,
-                      subject);
+        m_frame.drawRowTitle(m_y, name,
+                             m_lane.nodes.size() > 1 ? ColorRole::Muted : ColorRole::Text,
+                             Typeface::UiBold, subject);
         if (m_meter == nullptr || m_lane.nodes.size() > 1) {
             return;
         }
         const double x = 4 + m_frame.measure.width(name, Typeface::UiBold, 12);
-        const TextItem words{
-            {x, m_y + 4.3},
-            meterLabel(m_meter->card(), m_frame.index.meters().keyCountOf(m_node), m_frame.vocabulary),
-            ColorRole::Muted,
-            OverviewFrame::fontSize};
-        if (!words.text.empty() && x + textBounds(m_frame.measure, words).width < m_frame.scale.gutter) {
+        const TextItem words{{x, m_y + 4.3},
+                             meterLabel(m_meter->card(), m_frame.index.meters().keyCountOf(m_node),
+                                        m_frame.vocabulary),
+                             ColorRole::Muted,
+                             OverviewFrame::fontSize};
+        if (!words.text.empty()
+            && x + textBounds(m_frame.measure, words).width < m_frame.scale.gutter) {
             m_frame.drawing.add(words, subject);
         }
     }
@@ -363,15 +372,17 @@ private:
         for (const auto& bar : m_frame.barsOf(busy.spans)) {
             const auto peaks = std::span(busy.peaks).subspan(bar.first, bar.count);
             const auto& peak = *std::ranges::max_element(peaks, {}, &trace::Utilisation::percent);
-            const auto text = fillPlaceholders(m_frame.vocabulary.translate("peak: {}"),
-                                   {utilisationText(m_frame.about, peak, m_frame.vocabulary)});
+            const auto text =
+                fillPlaceholders(m_frame.vocabulary.translate("peak: {}"),
+                                 {utilisationText(m_frame.about, peak, m_frame.vocabulary)});
             const auto subject =
                 m_frame.hitTargetOf(HitTarget::Kind::Event, busy.spans[bar.first].event, m_node,
-                                  text + "\n" + m_frame.timeRangeText(busy.spans, bar));
+                                    text + "\n" + m_frame.timeRangeText(busy.spans, bar));
             const auto rect = rectOf(bar);
-            m_frame.drawing.add(
-                RectItem{{rect.x, rect.y + rect.height - 1, rect.width, 4}, 0, {ColorRole::Cursor, 0.8}},
-                subject);
+            m_frame.drawing.add(RectItem{{rect.x, rect.y + rect.height - 1, rect.width, 4},
+                                         0,
+                                         {ColorRole::Cursor, 0.8}},
+                                subject);
             if (!labelAtEnd(rect, text, subject)) {
                 labelAtEnd(rect, std::to_string(peak.percent) + " %", subject);
             }
@@ -386,7 +397,8 @@ private:
         if (m_meter->isRate() || peak == values.end() || *peak < MeterReadings::high) {
             return;
         }
-        const auto text = fillPlaceholders(m_frame.vocabulary.translate("up to {}"), {std::to_string(*peak)});
+        const auto text =
+            fillPlaceholders(m_frame.vocabulary.translate("up to {}"), {std::to_string(*peak)});
         const auto top = static_cast<std::size_t>(peak - values.begin());
         const auto subject = m_frame.hitTargetOf(
             HitTarget::Kind::Event, m_frame.eventAt(readings.columns[top].to), m_node, text);
@@ -418,7 +430,8 @@ private:
                  const HitTarget& target)
     {
         for (const auto& text : texts) {
-            const double width = m_frame.measure.width(text, Typeface::UiBold, OverviewFrame::fontSize);
+            const double width =
+                m_frame.measure.width(text, Typeface::UiBold, OverviewFrame::fontSize);
             for (const double side : {1.0, -1.0}) {
                 const double edge = side > 0 ? band.x + band.width : band.x;
                 const double x = side > 0 ? edge + 16 : edge - 16 - width;
@@ -450,8 +463,9 @@ private:
                 continue;
             }
             const auto rect = rectOf(bar);
-            const auto subject = m_frame.hitTargetOf(HitTarget::Kind::Event, state.span.event, m_node,
-                                                   state.text + "\n" + m_frame.timeRangeText(spans, bar));
+            const auto subject =
+                m_frame.hitTargetOf(HitTarget::Kind::Event, state.span.event, m_node,
+                                    state.text + "\n" + m_frame.timeRangeText(spans, bar));
             m_frame.drawing.add(rect.width > 12 ? RectItem{rect, 4, {ColorRole::Cursor, 0.18}}
                                                 : RectItem{rect, 0, {ColorRole::Cursor, 0.5}},
                                 subject);
@@ -519,10 +533,11 @@ private:
         const auto& spans = m_frame.index.rolesOf(m_node);
         const auto& span = spans[bar.first];
         const auto text = bar.count > 1
-            ? fillPlaceholders(m_frame.vocabulary.translate("{} brief states"), {withThousandsSeparators(bar.count)})
+            ? fillPlaceholders(m_frame.vocabulary.translate("{} brief states"),
+                               {withThousandsSeparators(bar.count)})
             : bandLabel(m_frame, m_node, span);
         const auto subject = m_frame.hitTargetOf(HitTarget::Kind::Event, span.event, m_node,
-                                               text + "\n" + m_frame.timeRangeText(spans, bar));
+                                                 text + "\n" + m_frame.timeRangeText(spans, bar));
         const bool leads = bar.count == 1 && span.tone == describe::Tone::Strong;
         // Only authority has the colour of its epoch.
         const auto color = bar.count > 1 || span.tone == describe::Tone::Busy ? ColorRole::Muted
@@ -531,12 +546,12 @@ private:
         auto rect = rectOf(bar);
         if (bar.isShort && !(leads && span.isOpen())
             && rect.width < m_frame.scale.plotWidth() / 2) {
-            m_frame.drawing.add(RectItem{{rect.x, m_y - 3, rect.width, 6}, 0, {ColorRole::Muted, 0.25}},
-                                subject);
+            m_frame.drawing.add(
+                RectItem{{rect.x, m_y - 3, rect.width, 6}, 0, {ColorRole::Muted, 0.25}}, subject);
             return;
         }
-        m_frame.drawing.add(RectItem{rect, rect.width > 12 ? 4.0 : 0.0, {color, leads ? 0.22 : 0.14}},
-                            subject);
+        m_frame.drawing.add(
+            RectItem{rect, rect.width > 12 ? 4.0 : 0.0, {color, leads ? 0.22 : 0.14}}, subject);
         cover(rect);
         const std::vector texts{text, shortForm(text)};
         const bool matters = span.isOpen() && (leads || span.tone == describe::Tone::Bad);
@@ -555,11 +570,13 @@ private:
             const auto word = kind == Kind::Crash
                 ? downNodeLabels(m_frame.about, begin, m_frame.vocabulary).state
                 : m_frame.vocabulary.isPaused;
-            const auto text =
-                bar.count > 1 ? word + " " + fillPlaceholders(m_frame.vocabulary.times, {withThousandsSeparators(bar.count)}) : word;
+            const auto text = bar.count > 1 ? word + " "
+                    + fillPlaceholders(m_frame.vocabulary.times,
+                                       {withThousandsSeparators(bar.count)})
+                                            : word;
             const auto subject =
                 m_frame.hitTargetOf(HitTarget::Kind::Fault, spans[bar.first].event, m_node,
-                                  text + "\n" + m_frame.timeRangeText(spans, bar));
+                                    text + "\n" + m_frame.timeRangeText(spans, bar));
             const auto rect = rectOf(bar);
             // Among many short absences the node was up, and its roles are drawn there.
             if (bar.count > 1 && rect.width > 12) {
@@ -644,7 +661,8 @@ void drawOverviewLanes(OverviewFrame& frame, double top, double bottom)
     drawSides(frame, lanes, top, pitch);
     const auto readings = readMeters(frame, lanes);
     for (std::size_t i = 0; i < lanes.size(); ++i) {
-        OverviewLanePainter(frame, lanes[i], std::round(top + pitch * (static_cast<double>(i) + 0.5)), pitch)
+        OverviewLanePainter(frame, lanes[i],
+                            std::round(top + pitch * (static_cast<double>(i) + 0.5)), pitch)
             .draw(readings);
     }
 }

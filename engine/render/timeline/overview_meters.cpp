@@ -118,7 +118,8 @@ const BusyTrack& OverviewMeters::busyOf(NodeId node) const
     return found != m_busy.end() ? found->second : idle;
 }
 
-bool OverviewMeters::incrementIfMetered(NodeId node, std::string_view kind, std::string_view name, Instant at)
+bool OverviewMeters::incrementIfMetered(NodeId node, std::string_view kind, std::string_view name,
+                                        Instant at)
 {
     const auto track = m_tracks.find(node);
     const bool counts = track != m_tracks.end() && track->second.card().kind == kind

@@ -40,15 +40,17 @@ std::vector<OutcomeSeries> answerKinds(const OverviewFrame& frame)
     for (const auto& [word, instants] : index.failures()) {
         kinds.push_back({&instants, "{} " + words.translate(word), {ColorRole::Cursor, 0.7}});
     }
-    kinds.push_back({&frame.options.stale, words.translate("{} stale"), {ColorRole::Strong, 0.6}, true});
-    kinds.push_back({&frame.options.slow, words.translate("{} slow"), {ColorRole::Cursor, 0.38}, true});
+    kinds.push_back(
+        {&frame.options.stale, words.translate("{} stale"), {ColorRole::Strong, 0.6}, true});
+    kinds.push_back(
+        {&frame.options.slow, words.translate("{} slow"), {ColorRole::Cursor, 0.38}, true});
     return kinds;
 }
 
 std::uint64_t endedBetween(const OverviewIndex& index, Instant from, Instant to)
 {
-    auto count = countBetween(index.successes(), from, to) + countBetween(index.refusals(), from, to)
-        + countBetween(index.timeouts(), from, to);
+    auto count = countBetween(index.successes(), from, to)
+        + countBetween(index.refusals(), from, to) + countBetween(index.timeouts(), from, to);
     for (const auto& failure : index.failures()) {
         count += countBetween(failure.second, from, to);
     }
@@ -57,7 +59,7 @@ std::uint64_t endedBetween(const OverviewIndex& index, Instant from, Instant to)
 
 /// The gaps in the picture with their places, the longest first.
 std::vector<std::pair<const OutageSpan*, Rect>> gapsInView(const OverviewFrame& frame,
-                                                          const Rect& strip)
+                                                           const Rect& strip)
 {
     std::vector<std::pair<const OutageSpan*, Rect>> gaps;
     for (const auto& gap : frame.options.outages) {
@@ -124,7 +126,8 @@ private:
             if (const auto count = countBetween(*kind.instants, time.from, time.to);
                 count > 0 && !kind.isRoutine) {
                 color = text.empty() ? kind.fill.color : color;
-                text += (text.empty() ? "" : ", ") + fillPlaceholders(kind.label, {withThousandsSeparators(count)});
+                text += (text.empty() ? "" : ", ")
+                    + fillPlaceholders(kind.label, {withThousandsSeparators(count)});
             }
         }
         return {text, color};
@@ -163,7 +166,8 @@ private:
         const auto trouble = troubleIn(column).first;
         const auto subject = trouble.empty()
             ? HitTarget{}
-            : m_frame.hitTargetOf(HitTarget::Kind::Operation, m_frame.eventAt(column.to), {}, trouble);
+            : m_frame.hitTargetOf(HitTarget::Kind::Operation, m_frame.eventAt(column.to), {},
+                                  trouble);
         for (auto kind = m_kinds.rbegin(); kind != m_kinds.rend(); ++kind) {
             stack(count(*kind->instants), kind->isSuccess ? beside : column, kind->fill, subject);
         }
@@ -173,11 +177,14 @@ private:
     {
         const auto& words = m_frame.vocabulary;
         // A log without times cannot tell the length.
-        const auto text = gap.length.empty() ? words.translate("outage")
-                                             : fillPlaceholders(words.translate("outage of {}"), {gap.length});
-        const auto subject = m_frame.hitTargetOf(HitTarget::Kind::Operation, m_frame.eventAt(gap.from),
-                                               {}, words.translate("responses") + ": " + text);
-        m_frame.drawing.add(RectItem{rect, 0, {ColorRole::Bad, rect.width > 12 ? 0.16 : 0.4}}, subject);
+        const auto text = gap.length.empty()
+            ? words.translate("outage")
+            : fillPlaceholders(words.translate("outage of {}"), {gap.length});
+        const auto subject =
+            m_frame.hitTargetOf(HitTarget::Kind::Operation, m_frame.eventAt(gap.from), {},
+                                words.translate("responses") + ": " + text);
+        m_frame.drawing.add(RectItem{rect, 0, {ColorRole::Bad, rect.width > 12 ? 0.16 : 0.4}},
+                            subject);
         const double width = m_frame.measure.width(text, Typeface::UiBold, OverviewFrame::fontSize);
         const auto middle = rect.centre();
         if (width + 12 > rect.width) {
@@ -237,9 +244,10 @@ private:
         const auto ended = endedBetween(m_frame.index, interval.from, interval.to);
         const auto whole = ended < 20
             ? text
-            : fillPlaceholders(m_frame.vocabulary.translate("of {} requests: {}"), {withThousandsSeparators(ended), text});
-        const auto subject =
-            m_frame.hitTargetOf(HitTarget::Kind::Operation, m_frame.eventAt(interval.from), {}, whole);
+            : fillPlaceholders(m_frame.vocabulary.translate("of {} requests: {}"),
+                               {withThousandsSeparators(ended), text});
+        const auto subject = m_frame.hitTargetOf(HitTarget::Kind::Operation,
+                                                 m_frame.eventAt(interval.from), {}, whole);
         const double wide = m_frame.measure.width(whole, Typeface::UiBold, OverviewFrame::fontSize);
         const double middle = (interval.left + interval.right) / 2;
         if (labelAt(middle - wide / 2, whole, color, subject)) {
@@ -267,7 +275,8 @@ private:
 
 void drawResponseStrip(OverviewFrame& frame, const Rect& strip)
 {
-    frame.drawRowTitle(strip.centre().y, frame.vocabulary.translate("responses"), ColorRole::Muted, Typeface::Ui);
+    frame.drawRowTitle(strip.centre().y, frame.vocabulary.translate("responses"), ColorRole::Muted,
+                       Typeface::Ui);
     ResponseStripPainter(frame, strip).draw();
 }
 

@@ -5,7 +5,7 @@
 namespace lightcone::render {
 
 Drawing drawRecentSteps(const TimelineIndex& index, const RecentStepsOptions& recent,
-                    const TextMeasure& measure)
+                        const TextMeasure& measure)
 {
     TimelineOptions options;
     options.selected = recent.last;
@@ -17,8 +17,8 @@ Drawing drawRecentSteps(const TimelineIndex& index, const RecentStepsOptions& re
     options.steps = true;
     options.lanes = allLanes(index, options);
     const TimeScale size{.width = recent.width,
-                     .height = recent.height,
-                     .gutter = gutterWidthFor(index, options, measure)};
+                         .height = recent.height,
+                         .gutter = gutterWidthFor(index, options, measure)};
     return drawStepTimeline(index, size, {recent.last, recent.now}, options, measure).drawing;
 }
 

@@ -87,13 +87,13 @@ Instant RunStripIndex::endOfCut(EventId act) const
     return end;
 }
 
-RunStrip drawRunStrip(const RunStripIndex& index, const TimeScale& scale, const OverviewOptions& options,
-                  const TextMeasure& measure)
+RunStrip drawRunStrip(const RunStripIndex& index, const TimeScale& scale,
+                      const OverviewOptions& options, const TextMeasure& measure)
 {
     constexpr std::size_t maxRows = 4;
     const auto& about = index.overview().about();
-    OverviewFrame frame{index.overview(), about,   scale,      options,
-                        options.vocabulary,    measure, options.now};
+    OverviewFrame frame{index.overview(),   about,   scale,      options,
+                        options.vocabulary, measure, options.now};
     frame.stripIndex = &index;
     RunStrip strip{scale};
 
@@ -107,8 +107,8 @@ RunStrip drawRunStrip(const RunStripIndex& index, const TimeScale& scale, const 
 
     frame.labels = {};
     drawResponseStrip(frame,
-                {scale.gutter, RunStrip::responsesTop, scale.plotWidth(),
-                 RunStrip::responsesHeight - RunStrip::responsesTop - 4});
+                      {scale.gutter, RunStrip::responsesTop, scale.plotWidth(),
+                       RunStrip::responsesHeight - RunStrip::responsesTop - 4});
     strip.responses = {scale.width, RunStrip::responsesHeight, std::move(frame.drawing.items)};
     strip.impactSpans = impactSpansOf(strip.responses, scale);
     strip.tips = std::move(frame.tips);

@@ -15,7 +15,10 @@ public:
     void grow(EventId last);
 
     [[nodiscard]] const OverviewIndex& overview() const { return m_overview; }
-    [[nodiscard]] const analysis::requests::FaultConditions& conditions() const { return m_conditions; }
+    [[nodiscard]] const analysis::requests::FaultConditions& conditions() const
+    {
+        return m_conditions;
+    }
 
     /// The acts that have cut links, in order. Empty if anything else has cut one.
     [[nodiscard]] std::span<const EventId> cutActs() const;
@@ -59,6 +62,7 @@ struct RunStrip
     std::vector<std::string> tips{}; ///< by Subject::count
 };
 
-RunStrip drawRunStrip(const RunStripIndex&, const TimeScale&, const OverviewOptions&, const TextMeasure&);
+RunStrip drawRunStrip(const RunStripIndex&, const TimeScale&, const OverviewOptions&,
+                      const TextMeasure&);
 
 } // namespace lightcone::render

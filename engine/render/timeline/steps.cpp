@@ -59,14 +59,12 @@ void drawIdleTimes(TimelineFrame& frame)
             continue;
         }
         // Its count says whether a click has something to unfold.
-        const HitTarget target{HitTarget::Kind::Fold,
-                              idle.from.event,
-                              {},
-                              {},
-                              idle.hides ? 1U : 0U,
-                              EventId(idle.to.event.value - 1)};
+        const HitTarget target{
+            HitTarget::Kind::Fold,           idle.from.event, {}, {}, idle.hides ? 1U : 0U,
+            EventId(idle.to.event.value - 1)};
         frame.drawing.add(
-            RectItem{{left, 22, right - left, scale.height - 23}, 5, {ColorRole::Faint, 0.13}}, target);
+            RectItem{{left, 22, right - left, scale.height - 23}, 5, {ColorRole::Faint, 0.13}},
+            target);
         if (!trace::capabilitiesOf(frame.trace.about()).seesTimes) {
             continue;
         }
@@ -74,7 +72,8 @@ void drawIdleTimes(TimelineFrame& frame)
         const double width = frame.measure.width(text, Typeface::Ui, 10.5);
         const Rect box{(idle.left + idle.right - width) / 2, scale.height - 13, width, 11};
         if (box.x >= left && box.x + width <= right && frame.labels.tryReserve(box)) {
-            frame.drawing.add(TextItem{{box.x, scale.height - 4}, text, ColorRole::Muted, 10.5}, target);
+            frame.drawing.add(TextItem{{box.x, scale.height - 4}, text, ColorRole::Muted, 10.5},
+                              target);
         }
     }
 }
@@ -104,7 +103,8 @@ void drawTimesOfSteps(TimelineFrame& frame)
             : toText(std::chrono::round<std::chrono::milliseconds>(time));
         const double width = frame.measure.width(text, Typeface::Data, 10.5);
         if (text != before && knot.x - 4 + width <= scale.width) {
-            frame.drawing.add(TextItem{{knot.x - 4, 13}, text, ColorRole::Faint, 10.5, Typeface::Data});
+            frame.drawing.add(
+                TextItem{{knot.x - 4, 13}, text, ColorRole::Faint, 10.5, Typeface::Data});
             free = knot.x + width + 40;
             before = text;
         }
@@ -147,7 +147,8 @@ void drawArrowsOfSteps(TimelineFrame& frame, const AxisLayout& layout)
         if (const auto known = layout.arrows.find(id); known != layout.arrows.end()) {
             drawMessage(frame, id, known->second);
         } else if (id < layout.axis.positions.front().event) {
-            drawMessage(frame, id, {labelOf(frame.trace, id, frame.options.vocabulary).color, 1, 0.5});
+            drawMessage(frame, id,
+                        {labelOf(frame.trace, id, frame.options.vocabulary).color, 1, 0.5});
         } else if (!layout.axis.isFolded(id) && !(end && layout.axis.isFolded(end))) {
             drawMessage(frame, id, {ColorRole::Faint, 1, 0.3});
         }
@@ -227,7 +228,7 @@ void drawCaptions(TimelineFrame& frame, const AxisLayout& layout)
             ? isDimmed(frame, id)
             : frame.isDimmingActive() && !frame.isHighlighted(id);
         frame.tryDrawLabel(caption.at, caption.text, caption.color, layout.size, caption.face,
-                    caption.hitTarget, dimmed);
+                           caption.hitTarget, dimmed);
     }
 }
 
@@ -237,8 +238,8 @@ void giveKeysBySubject(Drawing& drawing)
     std::map<std::uint64_t, std::uint64_t> seen;
     auto& items = drawing.items;
     for (std::size_t i = 0; i < items.size(); ++i) {
-        const bool isPlate = items[i].hitTarget.kind == HitTarget::Kind::None && i + 1 < items.size()
-            && std::holds_alternative<TextItem>(items[i + 1].shape);
+        const bool isPlate = items[i].hitTarget.kind == HitTarget::Kind::None
+            && i + 1 < items.size() && std::holds_alternative<TextItem>(items[i + 1].shape);
         const auto& subject = items[isPlate ? i + 1 : i].hitTarget;
         if (!subject.event) {
             continue;
@@ -291,7 +292,8 @@ StepAxisPicture stepsInUsualSize(const TimelineIndex& index, const TimeScale& si
     }
     giveKeysBySubject(frame.drawing);
     if (options.showCursor) {
-        frame.drawing.addDrawing(drawTimelineCursor(index.trace(), frame.lastKnown.value, scale, options), {});
+        frame.drawing.addDrawing(
+            drawTimelineCursor(index.trace(), frame.lastKnown.value, scale, options), {});
     }
     picture.drawing = std::move(frame.drawing);
     return picture;
@@ -321,8 +323,8 @@ void magnify(StepAxisPicture& picture, double factor)
 } // namespace
 
 StepAxisPicture drawStepTimeline(const TimelineIndex& index, const TimeScale& size,
-                              const StepAxisView& view, const TimelineOptions& options,
-                              const TextMeasure& measure)
+                                 const StepAxisView& view, const TimelineOptions& options,
+                                 const TextMeasure& measure)
 {
     if (!hasWholeStage(options)) {
         return stepsInUsualSize(index, size, view, options, measure);

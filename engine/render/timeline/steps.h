@@ -30,6 +30,6 @@ struct StepAxisPicture
 /// labels need. Idle time shrinks to a band, and takes the heartbeats with it. Under load only
 /// some requests have words. `size` gives width, height and gutter.
 StepAxisPicture drawStepTimeline(const TimelineIndex&, const TimeScale& size, const StepAxisView&,
-                              const TimelineOptions&, const TextMeasure&);
+                                 const TimelineOptions&, const TextMeasure&);
 
 } // namespace lightcone::render

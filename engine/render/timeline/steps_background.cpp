@@ -70,7 +70,8 @@ bool BackgroundTraffic::contains(EventId id) const
     if (event.kind == Kind::Timer) {
         const auto effects = m_frame.index.index().effectsOf(id);
         return std::ranges::any_of(effects, [&](EventId each) {
-            return each <= m_frame.lastKnown && m_frame.trace[each].kind == Kind::Send && contains(each);
+            return each <= m_frame.lastKnown && m_frame.trace[each].kind == Kind::Send
+                && contains(each);
         });
     }
     if (event.kind != Kind::Send && event.kind != Kind::Request && event.kind != Kind::Reply) {

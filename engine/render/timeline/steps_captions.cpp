@@ -69,10 +69,10 @@ EventCaption captionOfLogLine(const TimelineFrame& frame, EventId id, double siz
 {
     const auto& event = frame.trace[id];
     EventCaption caption{{},
-                        ColorRole::Muted,
-                        Typeface::Ui,
-                        {HitTarget::Kind::Event, id, event.node, event.peer},
-                        event.node};
+                         ColorRole::Muted,
+                         Typeface::Ui,
+                         {HitTarget::Kind::Event, id, event.node, event.peer},
+                         event.node};
     const auto [now, before] = changeAt(frame, id);
     if (now != nullptr && now->life == trace::Life::Up && now->role != 0
         && (before == nullptr || before->role != now->role || before->epoch != now->epoch)) {
@@ -83,14 +83,16 @@ EventCaption captionOfLogLine(const TimelineFrame& frame, EventId id, double siz
         caption.text = labelOfLogLine(frame, id);
         caption.color = isClient(event.node) ? ColorRole::Text : ColorRole::Muted;
     }
-    caption.text = elideText(frame.measure, caption.text, caption.face, size,
-                          std::min(maxCaptionWidth * size / 11.5, frame.scale.plotWidth() * 0.7));
+    caption.text =
+        elideText(frame.measure, caption.text, caption.face, size,
+                  std::min(maxCaptionWidth * size / 11.5, frame.scale.plotWidth() * 0.7));
     return caption;
 }
 
 } // namespace
 
-std::string CaptionBuilder::fitLabel(const MessageLabel& label, std::string_view type, double width) const
+std::string CaptionBuilder::fitLabel(const MessageLabel& label, std::string_view type,
+                                     double width) const
 {
     const double maximum = std::min(width * m_size / 11.5, m_frame.scale.plotWidth() * 0.7);
     return labelWithinWidth(m_frame.measure, label, type, m_size, maximum);
@@ -105,10 +107,11 @@ EventCaption CaptionBuilder::messageCaption(EventId id, ArrowStyle& look)
     const bool routine = label.voice == Voice::Routine;
     const bool highlighted = std::ranges::count(m_frame.options.highlight.messages, id) > 0;
     // A refusal has the type of a consent, but is news unless it is repeated.
-    const bool crowd =
-        m_crowd.contains(id) && !highlighted && (!refuses || std::ranges::any_of(m_pastCaptions, [&](const PastCaption& pastCaption) {
-            return pastCaption.text == label.text && event.at - pastCaption.at < std::chrono::milliseconds(50);
-        }));
+    const bool crowd = m_crowd.contains(id) && !highlighted
+        && (!refuses || std::ranges::any_of(m_pastCaptions, [&](const PastCaption& pastCaption) {
+                           return pastCaption.text == label.text
+                               && event.at - pastCaption.at < std::chrono::milliseconds(50);
+                       }));
     look = routine ? ArrowStyle{ColorRole::Faint, 1, 0.5}
         : crowd    ? ArrowStyle{label.color, 1, refuses ? 0.5 : 0.22}
                    : ArrowStyle{label.color, 1.5, 0.9};
@@ -124,7 +127,8 @@ EventCaption CaptionBuilder::messageCaption(EventId id, ArrowStyle& look)
     std::size_t inStep = 0;
     bool repeats = false;
     bool continues = false; // the same node has just said the same
-    for (auto i = m_pastCaptions.size() - std::min(m_pastCaptions.size(), remembered); i < m_pastCaptions.size(); ++i) {
+    for (auto i = m_pastCaptions.size() - std::min(m_pastCaptions.size(), remembered);
+         i < m_pastCaptions.size(); ++i) {
         const auto& text = m_pastCaptions[i];
         const bool same = text.text == label.text;
         inStep += text.step != event.cause || standsAlone ? 0 : same ? remembered : 1;
@@ -137,12 +141,13 @@ EventCaption CaptionBuilder::messageCaption(EventId id, ArrowStyle& look)
     if (inStep >= 3 || (repeats && routine) || (continues && !refuses && !highlighted)) {
         return {};
     }
-    EventCaption caption{fitLabel(label, event.payload ? event.payload->name() : "",
-                               refuses ? widestReason : maxCaptionWidth),
-                        routine ? ColorRole::Muted : label.color,
-                        routine ? Typeface::Ui : Typeface::UiBold,
-                        {HitTarget::Kind::Message, id, event.node, event.peer, 0, m_frame.endOf(id)},
-                        event.node};
+    EventCaption caption{
+        fitLabel(label, event.payload ? event.payload->name() : "",
+                 refuses ? widestReason : maxCaptionWidth),
+        routine ? ColorRole::Muted : label.color,
+        routine ? Typeface::Ui : Typeface::UiBold,
+        {HitTarget::Kind::Message, id, event.node, event.peer, 0, m_frame.endOf(id)},
+        event.node};
     if (repeats && !refuses) {
         caption.text = shortForm(caption.text);
     }
@@ -205,7 +210,8 @@ EventCaption CaptionBuilder::roleCaption(EventId id) const
 EventCaption CaptionBuilder::reasonCaption(EventId id)
 {
     const auto reason = m_frame.trace.reasons().find(id);
-    if (!reason || m_crowd.contains(id) || !m_frame.staging.shows("reasons") || !m_frame.shows(id)) {
+    if (!reason || m_crowd.contains(id) || !m_frame.staging.shows("reasons")
+        || !m_frame.shows(id)) {
         return {};
     }
     const auto effects = m_frame.index.index().effectsOf(id);
@@ -265,11 +271,12 @@ EventCaption CaptionBuilder::noteCaption(EventId id) const
             return {};
         }
     }
-    return {fitLabel({m_frame.options.vocabulary.translate(trace::textOf(event))}, {}, maxCaptionWidth),
-            ColorRole::Muted,
-            Typeface::Ui,
-            {HitTarget::Kind::Event, id, event.node, event.peer},
-            event.node};
+    return {
+        fitLabel({m_frame.options.vocabulary.translate(trace::textOf(event))}, {}, maxCaptionWidth),
+        ColorRole::Muted,
+        Typeface::Ui,
+        {HitTarget::Kind::Event, id, event.node, event.peer},
+        event.node};
 }
 
 std::vector<EventCaption> CaptionBuilder::captionsFor(EventId id, ArrowStyle& look)
@@ -309,9 +316,11 @@ std::vector<EventCaption> CaptionBuilder::captionsFor(EventId id, ArrowStyle& lo
         captions.push_back(noteCaption(id));
     } else if (event.kind == Kind::Reply && !m_crowd.contains(id)
                && static_cast<node::Answer>(event.detail) == node::Answer::Unknown) {
-        const auto* words = isUnlabelledTimeout(m_frame.trace, id) ? "timed out" : "outcome unknown";
-        captions.push_back({m_frame.options.vocabulary.translate(words), ColorRole::Strong, Typeface::UiBold,
-                            HitTarget{HitTarget::Kind::Event, id, event.node, event.peer}, event.node});
+        const auto* words =
+            isUnlabelledTimeout(m_frame.trace, id) ? "timed out" : "outcome unknown";
+        captions.push_back(
+            {m_frame.options.vocabulary.translate(words), ColorRole::Strong, Typeface::UiBold,
+             HitTarget{HitTarget::Kind::Event, id, event.node, event.peer}, event.node});
     }
     std::erase_if(captions, [](const EventCaption& each) { return each.text.empty(); });
     return captions;

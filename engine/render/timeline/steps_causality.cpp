@@ -90,7 +90,8 @@ double borderOfCone(const TimelineFrame& frame, const CausalCone& cone, bool pas
             && isInside(event.cause)) {
             const double share = (frame.laneYOf(lane) - *from) / (*to - *from);
             const double x = std::lerp(frame.xOf(event.cause), frame.xOf(id), share);
-            requested = share > 0 && share < 1 ? std::max(requested, out * x + clearance) : requested;
+            requested =
+                share > 0 && share < 1 ? std::max(requested, out * x + clearance) : requested;
         }
     }
     return out * std::max(minimum, std::min(requested, maximum));
@@ -123,10 +124,10 @@ void drawHalfCone(TimelineFrame& frame, const CausalCone& cone, bool past)
 ClockLabeller::ClockLabeller(const TimelineFrame& frame)
     : m_frame(frame)
     , m_kind(frame.options.clocks != ClockKind::None ? frame.options.clocks
-                 : frame.staging.shows("vectors") ? ClockKind::Vector
-                 : frame.staging.shows("lamport") ? ClockKind::Lamport
-                 : frame.staging.shows("clocks")  ? ClockKind::Physical
-                                                  : ClockKind::None)
+                 : frame.staging.shows("vectors")    ? ClockKind::Vector
+                 : frame.staging.shows("lamport")    ? ClockKind::Lamport
+                 : frame.staging.shows("clocks")     ? ClockKind::Physical
+                                                     : ClockKind::None)
 {
     if (m_kind == ClockKind::None) {
         return;
@@ -136,7 +137,8 @@ ClockLabeller::ClockLabeller(const TimelineFrame& frame)
     columns.resize(std::min(columns.size(), maxCounters));
     auto& clocks = frame.index.clocks();
     if (!clocks || !clocks->matchesConfiguration(columns, frame.options.vocabulary.staging)) {
-        clocks = std::make_shared<LogicalClocks>(std::move(columns), frame.options.vocabulary.staging);
+        clocks =
+            std::make_shared<LogicalClocks>(std::move(columns), frame.options.vocabulary.staging);
     }
     clocks->grow(frame.index);
 }
@@ -145,8 +147,8 @@ ClockLabel ClockLabeller::next(EventId id)
 {
     const auto node = m_frame.trace[id].node;
     // A shared lane would mix the clocks of its nodes.
-    if (m_kind == ClockKind::None || !m_frame.laneY.contains(node) || m_frame.groupLanes.contains(node)
-        || (m_kind == ClockKind::Physical && isClient(node))) {
+    if (m_kind == ClockKind::None || !m_frame.laneY.contains(node)
+        || m_frame.groupLanes.contains(node) || (m_kind == ClockKind::Physical && isClient(node))) {
         return {};
     }
     const auto stamp = m_frame.index.clocks()->timestampOf(id);
@@ -181,10 +183,12 @@ void drawClockLabels(TimelineFrame& frame, const std::vector<ClockLabel>& stamps
         const bool dimmed = frame.isDimmingActive() && !frame.isHighlighted(stamp.event);
         frame.labels.reserve(box);
         frame.drawing.add(EllipseItem{at, 3, 3, {ColorRole::Text}}, target, dimmed);
-        frame.drawing.add(RectItem{box, 4, {ColorRole::Raised}, true, {ColorRole::Muted, 0.8}, true}, target,
-                          dimmed);
         frame.drawing.add(
-            TextItem{{box.x + 4.5, at.y + 3.7}, stamp.text, ColorRole::Text, stampSize, Typeface::Data},
+            RectItem{box, 4, {ColorRole::Raised}, true, {ColorRole::Muted, 0.8}, true}, target,
+            dimmed);
+        frame.drawing.add(
+            TextItem{
+                {box.x + 4.5, at.y + 3.7}, stamp.text, ColorRole::Text, stampSize, Typeface::Data},
             target, dimmed);
     }
 }
@@ -200,7 +204,8 @@ void drawLightCone(TimelineFrame& frame)
     drawHalfCone(frame, cone, false);
     const Point at{frame.xOf(apex), frame.laneYOf(frame.trace[apex].node)};
     if (at.x >= frame.scale.gutter) {
-        frame.drawing.add(EllipseItem{at, 6, 6, {ColorRole::Cursor, 0.3}, true, {ColorRole::Cursor, 2}, true});
+        frame.drawing.add(
+            EllipseItem{at, 6, 6, {ColorRole::Cursor, 0.3}, true, {ColorRole::Cursor, 2}, true});
     }
 }
 

@@ -78,7 +78,8 @@ private:
         auto found = trace::newestEvent;
         for (const auto* list : {&m_highlighted, m_frame.options.matches}) {
             if (list != nullptr) {
-                const auto [low, high] = TimelineIndex::indexRangeOf(*list, next, m_frame.lastKnown);
+                const auto [low, high] =
+                    TimelineIndex::indexRangeOf(*list, next, m_frame.lastKnown);
                 found = low < high ? std::min(found, EventId((*list)[low])) : found;
             }
         }
@@ -133,7 +134,8 @@ void addCausesAndEnds(const TimelineFrame& frame, AxisEvents& chosen)
              ++hop) {
             const bool isTimer = frame.trace[id].kind == Kind::Timer;
             id = frame.trace[id].cause;
-            if (isTimer || id < first || isNarration(frame.trace[id]) || !getsAxisSpace(frame, id)) {
+            if (isTimer || id < first || isNarration(frame.trace[id])
+                || !getsAxisSpace(frame, id)) {
                 break;
             }
             events.push_back(id);
@@ -145,8 +147,8 @@ void addCausesAndEnds(const TimelineFrame& frame, AxisEvents& chosen)
 
 } // namespace
 
-AxisEvents chooseAxisEvents(const TimelineFrame& frame, const StepAxisView& view, std::size_t before,
-                            std::size_t after)
+AxisEvents chooseAxisEvents(const TimelineFrame& frame, const StepAxisView& view,
+                            std::size_t before, std::size_t after)
 {
     const NotableEventWalker walk(frame, view);
     const auto anchor = view.anchor ? std::min(view.anchor, frame.lastKnown) : frame.lastKnown;

@@ -146,7 +146,7 @@ private:
         }
         const bool slow = inFlight || isLog || m_crowd.isUnderLoad(last.event);
         // Heartbeats fold sooner, because they would be squeezed.
-        const auto minimum = slow     ? idleInFlightFrom
+        const auto minimum = slow   ? idleInFlightFrom
             : routineBefore(id) > 1 ? idleFrom / 4
                                     : idleFrom;
         return at - last.at >= minimum || id.value - last.event.value > maxEventsBetweenKnots;
@@ -186,7 +186,8 @@ private:
     /// The vertical gap between a lane's line and the labels above and below it, in pixels.
     [[nodiscard]] double clearance() const
     {
-        return std::min(m_stamps.isEnabled() ? 9.0 : 5.0, m_spacing / 2 - 1.14 * m_layout.size - 0.05);
+        return std::min(m_stamps.isEnabled() ? 9.0 : 5.0,
+                        m_spacing / 2 - 1.14 * m_layout.size - 0.05);
     }
 
     /// Whether stamps and words cannot stand above each other.
@@ -238,15 +239,16 @@ private:
         const double clear = clearance();
         CaptionRow row;
         if (!caption.node) {
-            row = {shared ? 0 : -1, shared ? rulerHeight + 0.29 * size : landmarkRowY + 0.29 * size};
+            row = {shared ? 0 : -1,
+                   shared ? rulerHeight + 0.29 * size : landmarkRowY + 0.29 * size};
         } else if (shared) {
             row = {lane + (below ? 1 : 0), y + (below ? 0.5 : -0.5) * m_spacing + 0.29 * size};
         } else {
             row = {2 * lane + (below ? 1 : 0),
                    below ? y + clear + 0.86 * size : y - clear - 0.28 * size};
         }
-        const bool crossed =
-            caption.hitTarget.kind == HitTarget::Kind::Message && (below ? caption.down : caption.up);
+        const bool crossed = caption.hitTarget.kind == HitTarget::Kind::Message
+            && (below ? caption.down : caption.up);
         row.indent = crossed ? 18 : caption.hitTarget.kind == HitTarget::Kind::Fault ? 12 : 4;
         const auto taken = m_rowX.find(row.number);
         // In the row above the lanes, a sign stands before its words.
@@ -331,7 +333,8 @@ void AxisLayout::move(double by)
     extent += by;
 }
 
-AxisLayout layOutAxis(const TimelineFrame& frame, const StepAxisView& view, const AxisEvents& chosen)
+AxisLayout layOutAxis(const TimelineFrame& frame, const StepAxisView& view,
+                      const AxisEvents& chosen)
 {
     AxisLayoutBuilder placer(frame, view);
     for (const auto id : chosen.events) {

@@ -123,7 +123,8 @@ private:
     [[nodiscard]] EventCaption reasonCaption(EventId);
     [[nodiscard]] EventCaption landmarkCaption(EventId) const;
     [[nodiscard]] EventCaption noteCaption(EventId) const;
-    [[nodiscard]] std::string fitLabel(const MessageLabel&, std::string_view type, double width) const;
+    [[nodiscard]] std::string fitLabel(const MessageLabel&, std::string_view type,
+                                       double width) const;
 
     struct PastCaption
     {

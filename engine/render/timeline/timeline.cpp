@@ -130,7 +130,8 @@ std::string laneName(const TimelineIndex& index, const TimelineOptions& options,
 {
     if (const auto* group = options.groupOf(lane)) {
         return "▸ " + index.about().nameOf(lane) + " "
-            + fillPlaceholders(options.vocabulary.more, {withThousandsSeparators(group->size() - 1)});
+            + fillPlaceholders(options.vocabulary.more,
+                               {withThousandsSeparators(group->size() - 1)});
     }
     const auto& renamed = stagingOf(options.vocabulary).nodeNames;
     if (const auto name = renamed.find(lane); name != renamed.end()) {
@@ -143,13 +144,14 @@ std::string laneName(const TimelineIndex& index, const TimelineOptions& options,
     const auto count = std::ranges::count_if(nodes, isClient);
     const bool apart = std::ranges::any_of(options.lanes, isClient);
     return (apart ? "▾ " : "▸ ")
-        + fillPlaceholders(options.vocabulary.clients, {withThousandsSeparators(static_cast<std::uint64_t>(count))});
+        + fillPlaceholders(options.vocabulary.clients,
+                           {withThousandsSeparators(static_cast<std::uint64_t>(count))});
 }
 
 } // namespace
 
 double gutterWidthFor(const TimelineIndex& index, const TimelineOptions& options,
-                 const TextMeasure& measure)
+                      const TextMeasure& measure)
 {
     double widest = 0;
     for (const auto lane : options.lanes) {
@@ -232,7 +234,8 @@ bool LabelSpace::tryReserve(const Rect& rect)
 }
 
 TimelineFrame::TimelineFrame(const TimelineIndex& theIndex, const TimeScale& theScale,
-             const TimelineOptions& theOptions, const TextMeasure& theMeasure, EventId upTo)
+                             const TimelineOptions& theOptions, const TextMeasure& theMeasure,
+                             EventId upTo)
     : index(theIndex)
     , trace(theIndex.trace())
     , scale(theScale)
@@ -267,7 +270,8 @@ void TimelineFrame::findEventsInSteps()
     const auto& axis = *scale.steps;
     // Events of one step share a place, and a label may begin before its event is in the picture.
     first = std::min(axis.positionAt(scale.gutter - 1).event, lastKnown);
-    const auto beyond = std::ranges::upper_bound(axis.positions, scale.width, {}, &StepAxis::EventPosition::x);
+    const auto beyond =
+        std::ranges::upper_bound(axis.positions, scale.width, {}, &StepAxis::EventPosition::x);
     last = beyond != axis.positions.end() ? std::min(beyond->event, lastKnown) : lastKnown;
     end = axis.positions.back().at;
     right = std::clamp(axis.positions.back().x, scale.gutter, std::max(scale.gutter, scale.width));
@@ -350,8 +354,8 @@ EventId TimelineFrame::newestShown(Route route) const
     if (messages == index.routes().end()) {
         return {};
     }
-    for (auto count = TimelineIndex::indexRangeOf(messages->second, {}, lastKnown).second; count > 0;
-         --count) {
+    for (auto count = TimelineIndex::indexRangeOf(messages->second, {}, lastKnown).second;
+         count > 0; --count) {
         if (const EventId id(messages->second[count - 1]); shows(id)) {
             return id;
         }
@@ -375,8 +379,8 @@ bool TimelineFrame::isHighlighted(EventId id) const
     return (!options.lightCone || options.cone.contains(trace, id)) && matchesFilter(id);
 }
 
-bool TimelineFrame::tryDrawLabel(Point at, const std::string& text, ColorRole color, double size, Typeface face,
-                  HitTarget target, bool dimmed)
+bool TimelineFrame::tryDrawLabel(Point at, const std::string& text, ColorRole color, double size,
+                                 Typeface face, HitTarget target, bool dimmed)
 {
     const double width = measure.width(text, face, size);
     const Rect rect{at.x - 2, at.y - size * 0.86, width + 4, size * 1.14};
@@ -390,8 +394,8 @@ bool TimelineFrame::tryDrawLabel(Point at, const std::string& text, ColorRole co
     return true;
 }
 
-bool TimelineFrame::drawClippedLine(Point from, Point to, const Stroke& stroke, bool arrow, HitTarget target,
-                 bool dimmed)
+bool TimelineFrame::drawClippedLine(Point from, Point to, const Stroke& stroke, bool arrow,
+                                    HitTarget target, bool dimmed)
 {
     const double left = scale.gutter;
     const double width = scale.width;
@@ -472,7 +476,8 @@ void drawGrid(Drawing& drawing, const TimeScale& scale)
 {
     forEachTick(scale, niceStep(scale.nanosecondsPerPixel, 96), [&](double x, Duration) {
         const double top = rulerHeight - 10;
-        drawing.add(LineItem{{x, top}, {x, scale.height}, {ColorRole::Line, 1, Dash::Solid, 0.5}, false});
+        drawing.add(
+            LineItem{{x, top}, {x, scale.height}, {ColorRole::Line, 1, Dash::Solid, 0.5}, false});
     });
 }
 
@@ -481,8 +486,8 @@ Duration roundTickInterval(const TimeScale& scale, double pixels)
     return Duration(niceStep(scale.nanosecondsPerPixel, pixels));
 }
 
-void drawRuler(Drawing& drawing, const TimeScale& scale, const trace::RunInfo& about, const Vocabulary& vocabulary,
-               const TextMeasure& measure)
+void drawRuler(Drawing& drawing, const TimeScale& scale, const trace::RunInfo& about,
+               const Vocabulary& vocabulary, const TextMeasure& measure)
 {
     const auto step = niceStep(scale.nanosecondsPerPixel, 96);
     std::string before;
@@ -491,8 +496,9 @@ void drawRuler(Drawing& drawing, const TimeScale& scale, const trace::RunInfo& a
         if (counts && at % stepLength != Duration{}) {
             return;
         }
-        auto text =
-            counts ? fillPlaceholders(vocabulary.translate("step {}"), {withThousandsSeparators(stepAt(Instant(at)))}) : toText(at);
+        auto text = counts ? fillPlaceholders(vocabulary.translate("step {}"),
+                                              {withThousandsSeparators(stepAt(Instant(at)))})
+                           : toText(at);
         // Six digits may not distinguish neighbours; then show the difference to the previous
         // label.
         if (text == before) {
@@ -502,13 +508,14 @@ void drawRuler(Drawing& drawing, const TimeScale& scale, const trace::RunInfo& a
         }
         const double half = measure.width(text, Typeface::Data, 10.5) / 2;
         if (x - half >= scale.gutter - 30 && x + half <= scale.width) {
-            drawing.add(TextItem{{x, 14}, text, ColorRole::Faint, 10.5, Typeface::Data, Align::Centre});
+            drawing.add(
+                TextItem{{x, 14}, text, ColorRole::Faint, 10.5, Typeface::Data, Align::Centre});
         }
     });
 }
 
 Drawing drawTimelineCursor(const trace::Trace& trace, std::uint64_t events, const TimeScale& scale,
-                       const TimelineOptions& options)
+                           const TimelineOptions& options)
 {
     Drawing drawing;
     drawing.width = scale.width;
@@ -537,8 +544,10 @@ Drawing drawTimelineCursor(const trace::Trace& trace, std::uint64_t events, cons
     const double y =
         places.y(static_cast<std::size_t>(lane - options.lanes.begin()), options.scroll);
     if (y >= rulerHeight - 4) {
-        drawing.add(EllipseItem{{at, y}, 8, 8, {ColorRole::Cursor, 0.15}, true, {ColorRole::Cursor, 2}, true},
-                    {HitTarget::Kind::Event, selected, event.node, event.peer});
+        drawing.add(
+            EllipseItem{
+                {at, y}, 8, 8, {ColorRole::Cursor, 0.15}, true, {ColorRole::Cursor, 2}, true},
+            {HitTarget::Kind::Event, selected, event.node, event.peer});
     }
     return drawing;
 }
@@ -562,7 +571,8 @@ bool isDown(const TimelineFrame& frame, NodeId node)
 void drawGutter(TimelineFrame& frame)
 {
     const auto& scale = frame.scale;
-    frame.drawing.add(RectItem{{0, 20, scale.gutter - 6, scale.height - 20}, 0, {ColorRole::Background}});
+    frame.drawing.add(
+        RectItem{{0, 20, scale.gutter - 6, scale.height - 20}, 0, {ColorRole::Background}});
     const double size = std::clamp(frame.laneLayout.spacing * 0.62, 9.5, 12.5);
     for (const auto node : frame.options.lanes) {
         const double y = frame.laneY.at(node);
@@ -575,15 +585,17 @@ void drawGutter(TimelineFrame& frame)
         const bool highlighted = std::ranges::any_of(
             frame.options.highlight.nodes, [&](NodeId each) { return frame.laneOf(each) == node; });
         const double half = std::min(12.0, frame.laneLayout.spacing / 2 - 1);
-        frame.drawing.add(
-            RectItem{{0, y - half, scale.gutter - 8, 2 * half},
-                     3,
-                     highlighted ? Fill{ColorRole::Cursor, 0.2} : Fill{chosen ? ColorRole::Selected : ColorRole::Background},
-                     true},
-            target);
-        const auto color = isDown(frame, node) && !frame.groupLanes.contains(node) ? ColorRole::Faint
-            : ofClients                                                          ? ColorRole::Muted
-                                                                                 : ColorRole::Text;
+        frame.drawing.add(RectItem{{0, y - half, scale.gutter - 8, 2 * half},
+                                   3,
+                                   highlighted
+                                       ? Fill{ColorRole::Cursor, 0.2}
+                                       : Fill{chosen ? ColorRole::Selected : ColorRole::Background},
+                                   true},
+                          target);
+        const auto color = isDown(frame, node) && !frame.groupLanes.contains(node)
+            ? ColorRole::Faint
+            : ofClients ? ColorRole::Muted
+                        : ColorRole::Text;
         frame.drawing.add(TextItem{{4, y + size * 0.36},
                                    laneName(frame.index, frame.options, node),
                                    color,
@@ -593,8 +605,8 @@ void drawGutter(TimelineFrame& frame)
     }
 }
 
-Drawing drawTimeline(const TimelineIndex& index, const TimeScale& scale, const TimelineOptions& options,
-                 const TextMeasure& measure)
+Drawing drawTimeline(const TimelineIndex& index, const TimeScale& scale,
+                     const TimelineOptions& options, const TextMeasure& measure)
 {
     TimelineFrame frame(index, scale, options, measure);
     drawGrid(frame.drawing, scale);

@@ -172,11 +172,12 @@ std::size_t readableLanes(double height);
 /// The space-time diagram: a lane for each node with its roles, an arrow for each message, marks,
 /// notes, ruler and cursor. Arrows that are too dense are combined into bundles with a count;
 /// nothing is left out. The cost depends on the picture's size, not on the trace's.
-Drawing drawTimeline(const TimelineIndex&, const TimeScale&, const TimelineOptions&, const TextMeasure&);
+Drawing drawTimeline(const TimelineIndex&, const TimeScale&, const TimelineOptions&,
+                     const TextMeasure&);
 
 /// Only the cursor, which moves while everything else stays. `events`: how much of the trace may be
 /// read.
 Drawing drawTimelineCursor(const trace::Trace&, std::uint64_t events, const TimeScale&,
-                       const TimelineOptions&);
+                           const TimelineOptions&);
 
 } // namespace lightcone::render

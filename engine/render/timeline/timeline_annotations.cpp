@@ -51,7 +51,8 @@ Rect freeRectForCard(const TimelineFrame& frame, Point at, double width, double 
     return inside(at.x + 12, at.y + 12);
 }
 
-void drawAnnotationCard(TimelineFrame& frame, Point at, const std::string& text, const HitTarget& target)
+void drawAnnotationCard(TimelineFrame& frame, Point at, const std::string& text,
+                        const HitTarget& target)
 {
     if (text.empty()
         || !Rect{frame.scale.gutter, 20, frame.scale.plotWidth(), frame.scale.height - 20}.contains(
@@ -63,14 +64,15 @@ void drawAnnotationCard(TimelineFrame& frame, Point at, const std::string& text,
     for (const auto& line : lines) {
         width = std::max(width, frame.measure.width(line, Typeface::Ui, annotationSize));
     }
-    const auto card =
-        freeRectForCard(frame, at, width + 12, annotationLine * static_cast<double>(lines.size()) + 6);
+    const auto card = freeRectForCard(frame, at, width + 12,
+                                      annotationLine * static_cast<double>(lines.size()) + 6);
     frame.labels.reserve(card);
     const Point edge{std::clamp(at.x, card.x, card.x + card.width),
                      std::clamp(at.y, card.y, card.y + card.height)};
     frame.drawing.add(LineItem{at, edge, {ColorRole::Text, 1}, false});
     frame.drawing.add(EllipseItem{at, 3, 3, {ColorRole::Text}});
-    frame.drawing.add(RectItem{card, 4, {ColorRole::Raised}, true, {ColorRole::Text, 1}, true}, target);
+    frame.drawing.add(RectItem{card, 4, {ColorRole::Raised}, true, {ColorRole::Text, 1}, true},
+                      target);
     double y = card.y;
     for (const auto& line : lines) {
         y += annotationLine;
@@ -103,8 +105,8 @@ void drawAnnotations(TimelineFrame& frame)
         const auto tail = visible(from);
         const auto head = visible(to);
         if (each.to) {
-            frame.drawing.add(LineItem{tail, head, {ColorRole::Text, 2, Dash::Dashed}, head.x == to.x},
-                              target);
+            frame.drawing.add(
+                LineItem{tail, head, {ColorRole::Text, 2, Dash::Dashed}, head.x == to.x}, target);
         }
         drawAnnotationCard(frame, {(tail.x + head.x) / 2, (tail.y + head.y) / 2}, each.text,
                            target);

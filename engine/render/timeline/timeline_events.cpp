@@ -46,7 +46,7 @@ void drawDensity(TimelineFrame& frame, NodeId node, double y, double column,
         }
         if (step > 0) {
             const HitTarget target{
-                HitTarget::Kind::Bundle,         index.eventOf(node, positions[i]),      node, node,
+                HitTarget::Kind::Bundle,       index.eventOf(node, positions[i]),      node, node,
                 positions[end] - positions[i], index.eventOf(node, positions[end] - 1)};
             const double height = std::round(tallest * step / 4);
             const double x = frame.scale.gutter + static_cast<double>(i) * column;
@@ -86,16 +86,18 @@ void drawDot(TimelineFrame& frame, EventId id, double y, double& free)
             break;
         }
         frame.drawing.add(
-            EllipseItem{{x, y}, 3.4, 3.4, {ColorRole::Background}, true, {ColorRole::Muted, 1.4}, true}, target,
-            dimmed);
+            EllipseItem{
+                {x, y}, 3.4, 3.4, {ColorRole::Background}, true, {ColorRole::Muted, 1.4}, true},
+            target, dimmed);
         break;
     case Kind::Write:
     case Kind::Sync: {
         const double height = event.kind == Kind::Sync ? 6 : 4;
-        frame.drawing.add(RectItem{{x - 0.75, y + 5, 1.5, height},
-                                   0,
-                                   {event.kind == Kind::Sync ? ColorRole::Good : ColorRole::Muted, 0.8}},
-                          target, dimmed);
+        frame.drawing.add(
+            RectItem{{x - 0.75, y + 5, 1.5, height},
+                     0,
+                     {event.kind == Kind::Sync ? ColorRole::Good : ColorRole::Muted, 0.8}},
+            target, dimmed);
         break;
     }
     default:

@@ -57,8 +57,8 @@ void drawFolds(TimelineFrame& frame)
                           target);
         const auto text = trace::durationText(fold.to - fold.from);
         const double width = frame.measure.width(text, Typeface::Data, 10.5);
-        frame.tryDrawLabel({(left + right - width) / 2, scale.height - 5}, text, ColorRole::Muted, 10.5,
-                    Typeface::Data, target);
+        frame.tryDrawLabel({(left + right - width) / 2, scale.height - 5}, text, ColorRole::Muted,
+                           10.5, Typeface::Data, target);
     }
 }
 

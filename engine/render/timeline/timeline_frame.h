@@ -31,8 +31,8 @@ private:
 /// Shared data of the functions that draw one timeline.
 struct TimelineFrame
 {
-    TimelineFrame(const TimelineIndex&, const TimeScale&, const TimelineOptions&, const TextMeasure&,
-          EventId upTo = trace::newestEvent);
+    TimelineFrame(const TimelineIndex&, const TimeScale&, const TimelineOptions&,
+                  const TextMeasure&, EventId upTo = trace::newestEvent);
 
     const TimelineIndex& index;
     const trace::Trace& trace;
@@ -108,12 +108,15 @@ struct TimelineFrame
 
     /// Whether the event is highlighted: in the cone and among the matches.
     [[nodiscard]] bool isHighlighted(EventId) const;
-    [[nodiscard]] bool isDimmingActive() const { return options.lightCone || options.matches != nullptr; }
+    [[nodiscard]] bool isDimmingActive() const
+    {
+        return options.lightCone || options.matches != nullptr;
+    }
     [[nodiscard]] bool matchesFilter(EventId) const;
 
     /// Draws a text if it fits into the plot without overlapping another one.
-    bool tryDrawLabel(Point at, const std::string& text, ColorRole, double size, Typeface, HitTarget = {},
-               bool dimmed = false);
+    bool tryDrawLabel(Point at, const std::string& text, ColorRole, double size, Typeface,
+                      HitTarget = {}, bool dimmed = false);
 
     /// Draws a line, clipped to the plot. Returns whether any of it is visible.
     bool drawClippedLine(Point from, Point to, const Stroke&, bool arrow, HitTarget, bool dimmed);
@@ -132,7 +135,8 @@ bool hasWholeStage(const TimelineOptions&);
 std::string operationLabel(const TimelineFrame&, EventId request);
 
 void drawGrid(Drawing&, const TimeScale&);
-void drawRuler(Drawing&, const TimeScale&, const trace::RunInfo&, const Vocabulary&, const TextMeasure&);
+void drawRuler(Drawing&, const TimeScale&, const trace::RunInfo&, const Vocabulary&,
+               const TextMeasure&);
 void drawLanes(TimelineFrame&);
 void labelRoles(TimelineFrame&); ///< those that have no label yet, wherever their bands have room
 void drawOperations(TimelineFrame&);
@@ -144,7 +148,8 @@ void drawAnnotations(TimelineFrame&);
 
 void drawEvents(TimelineFrame&);
 void drawMatches(TimelineFrame&); ///< a strip below the ruler, and ticks on the lanes
-void drawDot(TimelineFrame&, EventId, double y, double& free); ///< `free`: where the lane's last dot ends
+void drawDot(TimelineFrame&, EventId, double y,
+             double& free); ///< `free`: where the lane's last dot ends
 
 struct ArrowStyle
 {
@@ -186,8 +191,8 @@ std::string roleEnumerator(const trace::RunInfo&, std::uint16_t role);
 std::string roleLabel(const trace::RunInfo&, const trace::LaneChange&, const Vocabulary&);
 
 /// A message's label, as much of it as has at most that width. It cuts no word.
-std::string labelWithinWidth(const TextMeasure&, const MessageLabel&, std::string_view type, double size,
-                        double width);
+std::string labelWithinWidth(const TextMeasure&, const MessageLabel&, std::string_view type,
+                             double size, double width);
 
 /// The colour of the type of a message, request or reply.
 ColorRole messageColor(const trace::Event&);

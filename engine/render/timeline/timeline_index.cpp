@@ -195,7 +195,8 @@ EventId TimelineIndex::firstAtOrAfter(Instant instant) const
     // Search the block first, then within it, because the whole trace does not fit into the
     // processor's cache.
     const auto interval = std::ranges::lower_bound(m_instants, instant) - m_instants.begin();
-    std::uint64_t low = interval > 0 ? static_cast<std::uint64_t>(interval - 1) * notableBlockSize + 1 : 1;
+    std::uint64_t low =
+        interval > 0 ? static_cast<std::uint64_t>(interval - 1) * notableBlockSize + 1 : 1;
     auto high = std::min(static_cast<std::uint64_t>(interval) * notableBlockSize + 1, m_size + 1);
     while (low < high) {
         const auto middle = low + (high - low) / 2;
@@ -274,7 +275,8 @@ const std::vector<std::uint32_t>& TimelineIndex::notablesOf(std::uint64_t interv
 EventId TimelineIndex::notableBefore(EventId id) const
 {
     const auto last = std::min(id ? id.value - 1 : 0, m_size);
-    for (auto interval = (last + notableBlockSize - 1) / notableBlockSize; interval > 0; --interval) {
+    for (auto interval = (last + notableBlockSize - 1) / notableBlockSize; interval > 0;
+         --interval) {
         const auto& found = notablesOf(interval - 1);
         if (const auto count = indexRangeOf(found, {}, EventId(last)).second; count > 0) {
             return EventId(found[count - 1]);
@@ -286,7 +288,8 @@ EventId TimelineIndex::notableBefore(EventId id) const
 EventId TimelineIndex::notableAfter(EventId id, EventId last) const
 {
     last = std::min(last, EventId(m_size));
-    for (auto interval = id.value / notableBlockSize; interval * notableBlockSize < last.value; ++interval) {
+    for (auto interval = id.value / notableBlockSize; interval * notableBlockSize < last.value;
+         ++interval) {
         const auto& found = notablesOf(interval);
         if (const auto [low, high] = indexRangeOf(found, EventId(id.value + 1), last); low < high) {
             return EventId(found[low]);
@@ -337,8 +340,8 @@ EventId TimelineIndex::replyOf(EventId request) const
     return found != nullptr ? found->end : EventId{};
 }
 
-std::pair<std::size_t, std::size_t> TimelineIndex::indexRangeOf(const std::vector<std::uint32_t>& sorted,
-                                                           EventId first, EventId last)
+std::pair<std::size_t, std::size_t>
+TimelineIndex::indexRangeOf(const std::vector<std::uint32_t>& sorted, EventId first, EventId last)
 {
     const auto low = std::lower_bound(sorted.begin(), sorted.end(), first.value);
     const auto high = std::upper_bound(low, sorted.end(), last.value);

@@ -118,8 +118,8 @@ public:
     [[nodiscard]] std::shared_ptr<LogicalClocks>& clocks() const { return m_clocks; }
 
     /// The elements of a sorted list within first … last.
-    static std::pair<std::size_t, std::size_t> indexRangeOf(const std::vector<std::uint32_t>& sorted,
-                                                       EventId first, EventId last);
+    static std::pair<std::size_t, std::size_t>
+    indexRangeOf(const std::vector<std::uint32_t>& sorted, EventId first, EventId last);
 
 private:
     void indexEvent(EventId id, const trace::Event& event);

@@ -59,7 +59,8 @@ LandmarkStyle landmarkStyleOf(const trace::Event& event)
 namespace {
 
 /// "messages are lost: n1→n2": what the rule of this event does, and to which messages.
-std::string ruleLabel(const trace::RunInfo& about, const trace::Event& event, const Vocabulary& vocabulary)
+std::string ruleLabel(const trace::RunInfo& about, const trace::Event& event,
+                      const Vocabulary& vocabulary)
 {
     if (event.detail == 0) {
         return vocabulary.translate("message rule removed");
@@ -71,10 +72,11 @@ std::string ruleLabel(const trace::RunInfo& about, const trace::Event& event, co
     }
     const bool some = scope.holds("message") || scope.holds("chance!=1") || scope.holds("limit");
     const auto* outcome = scope.holds("action=drop") ? "lost"
-        : scope.holds("action=hold")              ? "held back"
-        : scope.holds("action=delay")             ? "delayed"
-                                                  : "duplicated";
-    const auto text = vocabulary.translate(std::string(some ? "some " : "") + "messages are " + outcome);
+        : scope.holds("action=hold")                 ? "held back"
+        : scope.holds("action=delay")                ? "delayed"
+                                                     : "duplicated";
+    const auto text =
+        vocabulary.translate(std::string(some ? "some " : "") + "messages are " + outcome);
     const auto end = [&](const char* path) {
         return scope.holds(path) ? scope.formatPath(path, vocabulary) : vocabulary.translate("any");
     };
@@ -82,7 +84,8 @@ std::string ruleLabel(const trace::RunInfo& about, const trace::Event& event, co
                                                     : text;
 }
 
-std::string diskLabel(const trace::RunInfo& about, const trace::Event& event, const Vocabulary& vocabulary)
+std::string diskLabel(const trace::RunInfo& about, const trace::Event& event,
+                      const Vocabulary& vocabulary)
 {
     const auto disk = event.payload ? event.payload->describe() : describe::Value{};
     return ValueFormatter(about, &disk).holds("kind=forgetful")
@@ -108,10 +111,12 @@ std::string landmarkLabel(const trace::RunInfo& about, const trace::Event& event
     case Kind::Resume:
         return vocabulary.translate("resumes");
     case Kind::Cut:
-        return count > 1 ? fillPlaceholders(vocabulary.translate("{} links are cut"), {withThousandsSeparators(count)})
+        return count > 1 ? fillPlaceholders(vocabulary.translate("{} links are cut"),
+                                            {withThousandsSeparators(count)})
                          : fillPlaceholders(vocabulary.translate("the link {} is cut"), {link});
     case Kind::Heal:
-        return count > 1 ? fillPlaceholders(vocabulary.translate("{} links are healed"), {withThousandsSeparators(count)})
+        return count > 1 ? fillPlaceholders(vocabulary.translate("{} links are healed"),
+                                            {withThousandsSeparators(count)})
                          : fillPlaceholders(vocabulary.translate("the link {} is healed"), {link});
     case Kind::Rule:
         return ruleLabel(about, event, vocabulary);
@@ -127,7 +132,8 @@ std::string landmarkLabel(const trace::RunInfo& about, const trace::Event& event
         return vocabulary.translate("events are missing");
     case Kind::Violation:
         return event.tag < about.card.invariants.size()
-            ? fillPlaceholders(vocabulary.translate("violated: {}"), {vocabulary.translate(about.card.invariants[event.tag].name)})
+            ? fillPlaceholders(vocabulary.translate("violated: {}"),
+                               {vocabulary.translate(about.card.invariants[event.tag].name)})
             : vocabulary.translate("invariant violated");
     default:
         return {};
@@ -162,7 +168,8 @@ bool isNotableRole(const trace::LaneChange& look)
         && look.tone != describe::Tone::Neutral && look.tone != describe::Tone::Calm;
 }
 
-ColorRole roleColor(const trace::RunInfo& about, const trace::LaneChange& look, const Vocabulary& vocabulary)
+ColorRole roleColor(const trace::RunInfo& about, const trace::LaneChange& look,
+                    const Vocabulary& vocabulary)
 {
     if (!isNotableRole(look)) {
         return ColorRole::Muted;
@@ -207,7 +214,8 @@ std::string nameOnCard(const std::vector<node::WordsCard>& cards, const std::str
                        const ValueFormatter& scope, const Vocabulary& vocabulary)
 {
     const auto* card = statelessCard(cards, name, scope);
-    return card != nullptr ? scope.fillTemplate(card->words, vocabulary) : vocabulary.displayName(name);
+    return card != nullptr ? scope.fillTemplate(card->words, vocabulary)
+                           : vocabulary.displayName(name);
 }
 
 /// See Staging::roleKey(). A lane in an alarming state is not drawn as its fixed role.
@@ -223,7 +231,8 @@ std::string roleKeyOfLane(const trace::RunInfo& about, const trace::LaneChange& 
 
 } // namespace
 
-bool showsRole(const trace::RunInfo& about, const trace::LaneChange& look, const Vocabulary& vocabulary)
+bool showsRole(const trace::RunInfo& about, const trace::LaneChange& look,
+               const Vocabulary& vocabulary)
 {
     if (!vocabulary.staging) {
         return true;
@@ -241,7 +250,8 @@ std::string roleEnumerator(const trace::RunInfo& about, std::uint16_t role)
                                                      : std::string();
 }
 
-std::string roleLabel(const trace::RunInfo& about, const trace::LaneChange& look, const Vocabulary& vocabulary)
+std::string roleLabel(const trace::RunInfo& about, const trace::LaneChange& look,
+                      const Vocabulary& vocabulary)
 {
     const auto own = roleEnumerator(about, look.role);
     if (own.empty() || !showsRole(about, look, vocabulary)) {
@@ -253,7 +263,8 @@ std::string roleLabel(const trace::RunInfo& about, const trace::LaneChange& look
 
     auto text = nameOnCard(pictures.roles, own, scope, vocabulary);
     // "participant" says nothing of a node that is in doubt.
-    if (look.tone == describe::Tone::Bad && text == nameOnCard(pictures.roles, {}, scope, vocabulary)) {
+    if (look.tone == describe::Tone::Bad
+        && text == nameOnCard(pictures.roles, {}, scope, vocabulary)) {
         text = vocabulary.displayName(own);
     }
     const auto& staging = stagingOf(vocabulary);
@@ -279,12 +290,13 @@ std::string operationLabel(const TimelineFrame& frame, EventId request)
     const auto& words = frame.options.vocabulary;
     const auto reply = frame.index.replyOf(request);
     const auto asked = labelOf(frame.trace, request, words).text;
-    return reply && reply <= frame.lastKnown ? asked + " → " + labelOf(frame.trace, reply, words).text
-                                         : asked;
+    return reply && reply <= frame.lastKnown
+        ? asked + " → " + labelOf(frame.trace, reply, words).text
+        : asked;
 }
 
-std::string labelWithinWidth(const TextMeasure& measure, const MessageLabel& label, std::string_view type,
-                        double size, double width)
+std::string labelWithinWidth(const TextMeasure& measure, const MessageLabel& label,
+                             std::string_view type, double size, double width)
 {
     if (label.text.empty()) {
         return {};

@@ -50,7 +50,7 @@ std::string signText(const TimelineFrame& frame, const trace::Event& event)
             return landmarkLabel(about, event, 1, words);
         }
         return fillPlaceholders(event.kind == Kind::Cut ? words.cut : words.healed,
-                    {name, about.nameOf(event.peer)});
+                                {name, about.nameOf(event.peer)});
     case Kind::Clock:
     case Kind::Disk:
     case Kind::Cpu:
@@ -119,7 +119,8 @@ std::vector<LandmarkIcon> signsInView(const TimelineFrame& frame)
             const auto beyond = frame.index.firstAtOrAfter(frame.scale.at((column + 1) * cell));
             next = std::max(
                 next,
-                TimelineIndex::indexRangeOf(landmarks, EventId(1), EventId(beyond.value - 1)).second);
+                TimelineIndex::indexRangeOf(landmarks, EventId(1), EventId(beyond.value - 1))
+                    .second);
         }
         auto& sign = cells[{static_cast<int>(std::lround(y)), column}];
         const auto look = landmarkStyleOf(event);
@@ -218,9 +219,11 @@ void labelSign(TimelineFrame& frame, const LandmarkIcon& sign, std::set<EventId>
         text = landmarkLabel(frame.about(), event, links.count, frame.options.vocabulary);
     } else if (sign.count > 1) {
         // The weightiest of them is named.
-        const auto others = fillPlaceholders(frame.options.vocabulary.more, {withThousandsSeparators(sign.count - 1)});
+        const auto others = fillPlaceholders(frame.options.vocabulary.more,
+                                             {withThousandsSeparators(sign.count - 1)});
         text = sign.style.weight >= 5 ? text + " " + others
-                                     : fillPlaceholders(frame.options.vocabulary.times, {withThousandsSeparators(sign.count)});
+                                      : fillPlaceholders(frame.options.vocabulary.times,
+                                                         {withThousandsSeparators(sign.count)});
     }
     if (text.empty()) {
         return;
@@ -240,15 +243,16 @@ void labelSign(TimelineFrame& frame, const LandmarkIcon& sign, std::set<EventId>
     }
 }
 
-bool labelNote(TimelineFrame& frame, EventId id, double y, ColorRole color, Typeface face, double size)
+bool labelNote(TimelineFrame& frame, EventId id, double y, ColorRole color, Typeface face,
+               double size)
 {
     const auto& event = frame.trace[id];
     const auto note = trace::textOf(event);
     if (note.empty() || !frame.shows(id)) {
         return false;
     }
-    const auto text =
-        noteWithNodeName(frame.about(), event.node, note, shortened(frame.options.vocabulary.translate(note), 70));
+    const auto text = noteWithNodeName(frame.about(), event.node, note,
+                                       shortened(frame.options.vocabulary.translate(note), 70));
     const double x = frame.scale.x(event.at);
     const double width = frame.measure.width(text, face, size);
     const HitTarget target{HitTarget::Kind::Event, id, event.node, event.peer};
@@ -302,7 +306,8 @@ void drawNotes(TimelineFrame& frame, EventId labelled)
             const auto beyond =
                 frame.index.firstAtOrAfter(frame.scale.at((columnOf(id) + 1) * column));
             next = std::max(
-                next, TimelineIndex::indexRangeOf(notes, EventId(1), EventId(beyond.value - 1)).second);
+                next,
+                TimelineIndex::indexRangeOf(notes, EventId(1), EventId(beyond.value - 1)).second);
         }
         auto& tick = ticks[{frame.trace[id].node, columnOf(id)}];
         tick.first = tick.second == 0 ? id : tick.first;
@@ -324,8 +329,8 @@ void drawNotes(TimelineFrame& frame, EventId labelled)
         }
         const bool dimmed = frame.isDimmingActive() && !frame.isHighlighted(id);
         const double half = std::min(8.0, frame.laneLayout.spacing / 2);
-        frame.drawing.add(RectItem{{x - 1, *y - half, 2, 2 * half}, 0, {ColorRole::Strong, 0.9}}, target,
-                          dimmed);
+        frame.drawing.add(RectItem{{x - 1, *y - half, 2, 2 * half}, 0, {ColorRole::Strong, 0.9}},
+                          target, dimmed);
         if (id != labelled && frame.laneLayout.spacing >= 30 && ++tries <= 120
             && !trace::isPollNote(frame.about(), event)) {
             labelNote(frame, id, *y, ColorRole::Muted, Typeface::Ui, 10.5);
@@ -349,11 +354,13 @@ void labelReasons(TimelineFrame& frame)
                 continue;
             }
             const auto text = textOf(*reason, frame.options.vocabulary);
-            const auto color = reason->kind == node::Reason::Kind::Refuses ? ColorRole::Bad : ColorRole::Muted;
+            const auto color =
+                reason->kind == node::Reason::Kind::Refuses ? ColorRole::Bad : ColorRole::Muted;
             const HitTarget target{HitTarget::Kind::Event, id, frame.trace[id].node};
             const auto put = [&](const std::string& form, double down) {
-                return frame.tryDrawLabel({frame.xOf(id) + 10, *y + down}, form, color, size, Typeface::Ui,
-                                   target, frame.isDimmingActive() && !frame.isHighlighted(id));
+                return frame.tryDrawLabel({frame.xOf(id) + 10, *y + down}, form, color, size,
+                                          Typeface::Ui, target,
+                                          frame.isDimmingActive() && !frame.isHighlighted(id));
             };
             if (!put(text, -7) && !put(text, 15) && !put(shortForm(text), -7)) {
                 put(shortForm(text), 15);

@@ -29,7 +29,8 @@ struct LaneInterval
 /// Narrower parts are combined and look like the last of them.
 constexpr double narrowest = 5;
 
-std::vector<LaneInterval> laneIntervalsOf(const TimelineFrame& frame, const std::vector<LaneChange>& changes)
+std::vector<LaneInterval> laneIntervalsOf(const TimelineFrame& frame,
+                                          const std::vector<LaneChange>& changes)
 {
     std::vector<LaneInterval> intervals;
     const auto& scale = frame.scale;
@@ -77,7 +78,7 @@ std::vector<LaneInterval> laneIntervalsOf(const TimelineFrame& frame, const std:
 
 /// Adds the line in the middle to `lines`, because painters draw many lines at once faster.
 void drawLaneInterval(TimelineFrame& frame, NodeId node, double y, const LaneInterval& interval,
-                 std::vector<DrawingItem>& lines)
+                      std::vector<DrawingItem>& lines)
 {
     const double half = std::clamp(frame.laneLayout.spacing * 0.12, 2.5, 4.5);
     const double width = interval.to - interval.from;
@@ -89,21 +90,24 @@ void drawLaneInterval(TimelineFrame& frame, NodeId node, double y, const LaneInt
     case Life::NotStarted:
         return;
     case Life::Crashed:
-        lines.push_back({LineItem{from, to, {ColorRole::Bad, 1.2, Dash::Dashed, 0.4}, false}, target});
+        lines.push_back(
+            {LineItem{from, to, {ColorRole::Bad, 1.2, Dash::Dashed, 0.4}, false}, target});
         return;
     case Life::Paused:
     case Life::Up:
         break;
     }
     const bool paused = interval.laneState.life == Life::Paused;
-    if (isNotableRole(interval.laneState) && showsRole(frame.about(), interval.laneState, frame.options.vocabulary)) {
+    if (isNotableRole(interval.laneState)
+        && showsRole(frame.about(), interval.laneState, frame.options.vocabulary)) {
         const bool leads = interval.laneState.tone == describe::Tone::Strong;
         const double thick = leads ? half : half / 2;
-        drawing.add(RectItem{{interval.from, y - thick, width, 2 * thick},
-                             width > 12 ? thick : 0.0,
-                             {roleColor(frame.about(), interval.laneState, frame.options.vocabulary),
-                              paused ? 0.2 : 0.45}},
-                    target);
+        drawing.add(
+            RectItem{{interval.from, y - thick, width, 2 * thick},
+                     width > 12 ? thick : 0.0,
+                     {roleColor(frame.about(), interval.laneState, frame.options.vocabulary),
+                      paused ? 0.2 : 0.45}},
+            target);
     } else if (!frame.scale.steps && interval.laneState.epoch > 0) {
         drawing.add(RectItem{{interval.from, y - half / 2, width, half},
                              0,
@@ -165,7 +169,8 @@ struct RoleInterval
     double y = 0;
     [[nodiscard]] double rank() const
     {
-        return interval.to - interval.from + (interval.laneState.tone == describe::Tone::Strong ? 1e6 : 0);
+        return interval.to - interval.from
+            + (interval.laneState.tone == describe::Tone::Strong ? 1e6 : 0);
     }
 };
 
@@ -181,8 +186,8 @@ void labelRole(TimelineFrame& frame, const RoleInterval& role)
         for (int step = 0; !form.empty() && step < 30 && (step == 0 || from + 24 * step < to - 40);
              ++step) {
             if (frame.tryDrawLabel({from + 3 + 24 * step, role.y - lift}, form,
-                            roleColor(frame.about(), look, frame.options.vocabulary), size,
-                            Typeface::UiBold, target)) {
+                                   roleColor(frame.about(), look, frame.options.vocabulary), size,
+                                   Typeface::UiBold, target)) {
                 return;
             }
         }
@@ -207,7 +212,8 @@ void labelRoles(TimelineFrame& frame)
             const bool labelled =
                 frame.scale.steps && frame.xOf(interval.laneState.event) >= frame.scale.gutter;
             const double minimum = intervals.size() > maximum || frame.scale.steps ? 24 : 0;
-            if (isNotableRole(interval.laneState) && !labelled && interval.to - interval.from >= minimum) {
+            if (isNotableRole(interval.laneState) && !labelled
+                && interval.to - interval.from >= minimum) {
                 roles.push_back({interval, y->second});
             }
         }
@@ -237,7 +243,8 @@ struct OperationBar
 };
 
 /// One bar for every few pixels, without looking at single operations.
-std::vector<OperationBar> crowdOf(const TimelineFrame& frame, const std::vector<std::uint32_t>& requests)
+std::vector<OperationBar> crowdOf(const TimelineFrame& frame,
+                                  const std::vector<std::uint32_t>& requests)
 {
     constexpr double column = 4;
     std::vector<OperationBar> bars;
@@ -287,7 +294,8 @@ std::vector<OperationBar> inRows(std::vector<OperationBar> bars, int maximum, bo
 }
 
 /// The bars of visible operations in order. Bars that are too short are combined with a count.
-std::vector<OperationBar> barsOf(const TimelineFrame& frame, std::span<const std::uint32_t> requests)
+std::vector<OperationBar> barsOf(const TimelineFrame& frame,
+                                 std::span<const std::uint32_t> requests)
 {
     std::vector<OperationBar> bars;
     for (const auto number : requests) {
@@ -310,7 +318,8 @@ std::vector<OperationBar> barsOf(const TimelineFrame& frame, std::span<const std
     return bars;
 }
 
-std::vector<OperationBar> barsOfClient(const TimelineFrame& frame, const std::vector<std::uint32_t>& requests)
+std::vector<OperationBar> barsOfClient(const TimelineFrame& frame,
+                                       const std::vector<std::uint32_t>& requests)
 {
     if (frame.eventsInView() > maxUnbundledEvents && !frame.scale.steps) {
         return crowdOf(frame, requests);
@@ -387,19 +396,21 @@ std::optional<double> pinOf(const TimelineFrame& frame, const OperationBar& bar,
         || (reported && !frame.staging.shows("order"))) {
         return {};
     }
-    const double x = reported ? std::min(pinInSteps(frame, *point), bar.to) : frame.scale.x(point->at);
+    const double x =
+        reported ? std::min(pinInSteps(frame, *point), bar.to) : frame.scale.x(point->at);
     return x < frame.scale.gutter || x > frame.scale.width ? std::nullopt : std::optional(x);
 }
 
 /// Draws a pin through the bar, or only its head if a label is there.
-void drawPin(TimelineFrame& frame, double x, const Rect& rect, bool throughWords, const HitTarget& target,
-             bool dimmed)
+void drawPin(TimelineFrame& frame, double x, const Rect& rect, bool throughWords,
+             const HitTarget& target, bool dimmed)
 {
     const double top = rect.y - 1;
     const double half = std::min(4.5, rect.height / 3);
     if (!throughWords) {
-        frame.drawing.add(LineItem{{x, top}, {x, rect.y + rect.height}, {ColorRole::Text, 1.6}, false},
-                          target, dimmed);
+        frame.drawing.add(
+            LineItem{{x, top}, {x, rect.y + rect.height}, {ColorRole::Text, 1.6}, false}, target,
+            dimmed);
     }
     frame.drawing.add(PathItem{{{x, top - half}, {x + half, top}, {x, top + half}, {x - half, top}},
                                {ColorRole::Background, 1},
@@ -411,8 +422,8 @@ void drawPin(TimelineFrame& frame, double x, const Rect& rect, bool throughWords
 
 /// Draws the request's text if the bar has room, beside the pin if possible. Returns whether the
 /// text covers the pin's position.
-bool labelBar(TimelineFrame& frame, const OperationBar& bar, const Rect& rect, std::optional<double> pin,
-              const HitTarget& target, bool dimmed)
+bool labelBar(TimelineFrame& frame, const OperationBar& bar, const Rect& rect,
+              std::optional<double> pin, const HitTarget& target, bool dimmed)
 {
     const auto& request = frame.trace[bar.request];
     const double room = rect.width - 10;
@@ -433,7 +444,8 @@ bool labelBar(TimelineFrame& frame, const OperationBar& bar, const Rect& rect, s
         x = *pin + clear + 1;
     }
     const double y = rect.y + rect.height / 2 + 3.7;
-    frame.drawing.add(TextItem{{x, y}, text, ColorRole::Text, 10.5, Typeface::Data}, target, dimmed);
+    frame.drawing.add(TextItem{{x, y}, text, ColorRole::Text, 10.5, Typeface::Data}, target,
+                      dimmed);
     frame.labels.reserve(rect);
     return meets();
 }
@@ -458,8 +470,8 @@ void drawBar(TimelineFrame& frame, NodeId lane, double y, double height, const O
         target.count = bar.count;
         target.last = bar.reply;
     }
-    const bool dimmed =
-        frame.isDimmingActive() && !(frame.isHighlighted(bar.request) || (bar.reply && frame.isHighlighted(bar.reply)));
+    const bool dimmed = frame.isDimmingActive()
+        && !(frame.isHighlighted(bar.request) || (bar.reply && frame.isHighlighted(bar.reply)));
     const Rect rect{from, y - height / 2, to - from, height};
     if (frame.showsHistory()) { // the lane must not cross the words out
         frame.drawing.add(RectItem{rect, 4, {ColorRole::Background}}, target);
@@ -479,7 +491,8 @@ void drawBar(TimelineFrame& frame, NodeId lane, double y, double height, const O
     }
     if (impossible && bar.count == 1 && bar.to <= scale.width) {
         const double size = std::min(13.0, frame.laneLayout.spacing);
-        frame.drawing.add(IconItem{IconKind::Violation, {to + size, y}, size, ColorRole::Bad}, target);
+        frame.drawing.add(IconItem{IconKind::Violation, {to + size, y}, size, ColorRole::Bad},
+                          target);
         frame.labels.reserve({to, y - size / 2, size * 1.6, size});
     }
 }
@@ -497,8 +510,8 @@ void drawBars(TimelineFrame& frame, NodeId lane, const std::vector<OperationBar>
     }
     // In steps the arrows have the words.
     const double room = frame.showsHistory() ? std::min(frame.laneLayout.spacing - 3, 26.0 * rows)
-        : frame.scale.steps                  ? std::min(frame.laneLayout.spacing / 2, 4.0 + 3 * rows)
-                                             : std::min(frame.laneLayout.spacing - 3, 16.0 * rows);
+        : frame.scale.steps ? std::min(frame.laneLayout.spacing / 2, 4.0 + 3 * rows)
+                            : std::min(frame.laneLayout.spacing - 3, 16.0 * rows);
     const double height = std::max(3.0, room / rows - 1);
     for (const auto& bar : bars) {
         const double middle = y - room / 2 + (bar.row + 0.5) * room / rows;

@@ -27,8 +27,9 @@ ColorRole messageColor(const trace::Event& event)
         }
     }
     if (tone == describe::Tone::Neutral) {
-        return static_cast<trace::Channel>(event.detail) == trace::Channel::Message ? ColorRole::Calm
-                                                                                    : ColorRole::Busy;
+        return static_cast<trace::Channel>(event.detail) == trace::Channel::Message
+            ? ColorRole::Calm
+            : ColorRole::Busy;
     }
     return colorOf(tone);
 }
@@ -68,7 +69,8 @@ MessageArrow arrowOf(const TimelineFrame& frame, EventId id)
     arrow.arrives = arrow.end && frame.trace[arrow.end].kind != Kind::Drop;
     arrow.x2 = leavesTheLog(frame, arrow) ? arrow.x1 + 24 : arrow.x2;
     if (frame.isDimmingActive()) {
-        arrow.highlighted = frame.isHighlighted(id) || (arrow.end && frame.isHighlighted(arrow.end));
+        arrow.highlighted =
+            frame.isHighlighted(id) || (arrow.end && frame.isHighlighted(arrow.end));
         if (frame.options.lightCone && arrow.highlighted) {
             // An arrow belongs to the cone if both its ends do.
             const auto& cone = frame.options.cone;
@@ -139,7 +141,8 @@ Point headOf(const TimelineFrame& frame, const MessageArrow& arrow)
 }
 
 /// Refusals are red, and heartbeats faint.
-ArrowStyle arrowStyleOfVoice(const TimelineFrame& frame, EventId message, double width, double opacity)
+ArrowStyle arrowStyleOfVoice(const TimelineFrame& frame, EventId message, double width,
+                             double opacity)
 {
     switch (voiceOf(frame.trace, message)) {
     case node::Voice::Refusal:
@@ -198,12 +201,15 @@ void drawArrow(TimelineFrame& frame, const MessageArrow& arrow, ArrowStyle style
         stroke.width = chosen ? 2.2 : style.width * 1.4;
         stroke.opacity = 1;
     }
-    const HitTarget target{HitTarget::Kind::Message, arrow.begin, arrow.from, arrow.to, 0, arrow.end};
+    const HitTarget target{
+        HitTarget::Kind::Message, arrow.begin, arrow.from, arrow.to, 0, arrow.end};
     const Point tail{arrow.x1, frame.laneYOf(arrow.from)};
     const Point head = headOf(frame, arrow);
     if (isSpokenOf(frame, arrow)) {
-        frame.drawClippedLine(tail, head, {ColorRole::Cursor, 7, Dash::Solid, 0.25}, false, target, dimmed);
-        stroke = {color == ColorRole::Faint ? ColorRole::Muted : color, std::max(stroke.width, 1.8), stroke.dash};
+        frame.drawClippedLine(tail, head, {ColorRole::Cursor, 7, Dash::Solid, 0.25}, false, target,
+                              dimmed);
+        stroke = {color == ColorRole::Faint ? ColorRole::Muted : color, std::max(stroke.width, 1.8),
+                  stroke.dash};
     }
     const bool points = arrow.end ? arrow.arrives : frame.scale.steps != nullptr;
     const bool seen = frame.drawClippedLine(tail, head, stroke, points, target, dimmed);
@@ -276,7 +282,8 @@ struct ArrowBundle
 
 using Bundles = std::map<std::tuple<NodeId, NodeId, int, int, bool, bool>, ArrowBundle>;
 
-Bundles bundlesOf(const TimelineFrame& frame, const std::vector<MessageArrow>& arrows, double column)
+Bundles bundlesOf(const TimelineFrame& frame, const std::vector<MessageArrow>& arrows,
+                  double column)
 {
     Bundles bundles;
     const auto columnOf = [&](double x) { return static_cast<int>(std::floor(x / column)); };
@@ -313,7 +320,7 @@ void drawBundles(TimelineFrame& frame, const std::vector<MessageArrow>& arrows)
         middle.x1 = bundle.x1 / count;
         middle.x2 = bundle.x2 / count;
         const HitTarget target{
-            HitTarget::Kind::Bundle,   bundle.first.begin, frame.laneOf(middle.from),
+            HitTarget::Kind::Bundle, bundle.first.begin, frame.laneOf(middle.from),
             frame.laneOf(middle.to), bundle.count,       bundle.last};
         const bool dimmed = frame.isDimmingActive() && !bundle.highlighted;
         const Point tail{middle.x1, frame.laneYOf(middle.from)};
@@ -323,16 +330,20 @@ void drawBundles(TimelineFrame& frame, const std::vector<MessageArrow>& arrows)
         const double opacity = std::min(0.4 + 0.12 * std::log2(count), 1.0);
         const auto color = arrowStyleOfVoice(frame, bundle.first.begin, 1, 1).color;
         const auto dash = trace::isInferred(frame.trace, middle.begin) ? Dash::Dotted : Dash::Solid;
-        if (!frame.drawClippedLine(tail, head, {color, 1, dash, opacity}, !middle.dead, target, dimmed)) {
+        if (!frame.drawClippedLine(tail, head, {color, 1, dash, opacity}, !middle.dead, target,
+                                   dimmed)) {
             continue;
         }
         if (middle.dead) {
-            frame.drawing.add(IconItem{IconKind::MessageLost, head, 9, ColorRole::Bad}, target, dimmed);
+            frame.drawing.add(IconItem{IconKind::MessageLost, head, 9, ColorRole::Bad}, target,
+                              dimmed);
         }
         if (bundle.count >= 3 && frame.laneLayout.spacing >= 24 && !dimmed) {
             const Point at{(tail.x + head.x) / 2 + 4, (tail.y + head.y) / 2 + 4};
-            frame.tryDrawLabel(at, fillPlaceholders(frame.options.vocabulary.times, {withThousandsSeparators(bundle.count)}), color, 10.5,
-                        Typeface::Data, target);
+            frame.tryDrawLabel(at,
+                               fillPlaceholders(frame.options.vocabulary.times,
+                                                {withThousandsSeparators(bundle.count)}),
+                               color, 10.5, Typeface::Data, target);
         }
     }
 }
@@ -380,7 +391,8 @@ std::vector<CombinedRoutes> directionsInView(const TimelineFrame& frame, std::si
         own.to = lanes.to;
         addRoute(own, messages, low);
         auto& group = merged[{lanes.from, *to > *from}];
-        if (group.routes == 0 || std::abs(*to - *from) > std::abs(frame.laneYOf(group.to) - *from)) {
+        if (group.routes == 0
+            || std::abs(*to - *from) > std::abs(frame.laneYOf(group.to) - *from)) {
             group.to = lanes.to;
         }
         group.from = lanes.from;
@@ -463,8 +475,9 @@ void drawBands(TimelineFrame& frame)
         const double share = std::log1p(static_cast<double>(band.hitTarget.count)) / loudest;
         // Only eight opacities, so that a painter can draw many bands at once.
         const double opacity = 0.12 + 0.6 * std::ceil(share * 8) / 8;
-        const bool dimmed =
-            frame.isDimmingActive() && !(frame.isHighlighted(band.hitTarget.event) || frame.isHighlighted(band.hitTarget.last));
+        const bool dimmed = frame.isDimmingActive()
+            && !(frame.isHighlighted(band.hitTarget.event)
+                 || frame.isHighlighted(band.hitTarget.last));
         frame.drawing.add(RectItem{band.rect, 0, {band.color, opacity}}, band.hitTarget, dimmed);
     }
     std::ranges::stable_sort(bands, std::ranges::greater{},
@@ -476,8 +489,9 @@ void drawBands(TimelineFrame& frame)
             ? frame.laneLayout.spacing / 2
             : -frame.laneLayout.spacing / 2;
         frame.tryDrawLabel({band.rect.x + 4, frame.laneYOf(band.hitTarget.node) + gap + 4},
-                    fillPlaceholders(frame.options.vocabulary.times, {withThousandsSeparators(band.hitTarget.count)}), ColorRole::Muted,
-                    10.5, Typeface::Data, band.hitTarget);
+                           fillPlaceholders(frame.options.vocabulary.times,
+                                            {withThousandsSeparators(band.hitTarget.count)}),
+                           ColorRole::Muted, 10.5, Typeface::Data, band.hitTarget);
     }
 }
 
@@ -512,8 +526,9 @@ void drawMessages(TimelineFrame& frame)
         for (const bool highlighted : {false, true}) {
             for (const auto& arrow : arrows) {
                 if (arrow.highlighted == highlighted) {
-                    drawArrow(frame, arrow,
-                              arrowStyleOfVoice(frame, arrow.begin, many ? 1 : 1.3, many ? 0.6 : 0.7));
+                    drawArrow(
+                        frame, arrow,
+                        arrowStyleOfVoice(frame, arrow.begin, many ? 1 : 1.3, many ? 0.6 : 0.7));
                 }
             }
         }

@@ -17,7 +17,8 @@ double inNanoseconds(Duration time)
 double foldedShare(const TimeScale& scale, const FoldedInterval& fold)
 {
     return std::min(1.0,
-                    FoldedInterval::width * scale.nanosecondsPerPixel / inNanoseconds(fold.to - fold.from));
+                    FoldedInterval::width * scale.nanosecondsPerPixel
+                        / inNanoseconds(fold.to - fold.from));
 }
 
 /// How much of the fold lies between the instants; negative if `to` is the earlier one.
@@ -29,7 +30,8 @@ double foldedTime(const FoldedInterval& fold, Instant from, Instant to)
 using EventPositions = std::vector<StepAxis::EventPosition>;
 
 /// The place of an instant in front of the knot `next`. What no knot reaches is far outside.
-double xBeforePosition(const EventPositions& knots, EventPositions::const_iterator next, Instant instant)
+double xBeforePosition(const EventPositions& knots, EventPositions::const_iterator next,
+                       Instant instant)
 {
     constexpr double outside = 400;
     if (next == knots.begin()) {
@@ -73,8 +75,9 @@ bool StepAxis::hasOwnPosition(EventId id) const
 
 bool StepAxis::isFolded(EventId id) const
 {
-    return std::ranges::any_of(
-        idle, [id](const IdleInterval& each) { return each.from.event < id && id < each.to.event; });
+    return std::ranges::any_of(idle, [id](const IdleInterval& each) {
+        return each.from.event < id && id < each.to.event;
+    });
 }
 
 double TimeScale::x(EventId id, Instant instant) const
@@ -84,16 +87,18 @@ double TimeScale::x(EventId id, Instant instant) const
     }
     const auto& knots = steps->positions;
     const auto next = std::ranges::upper_bound(knots, id, {}, &StepAxis::EventPosition::event);
-    return next == knots.begin() && !id && steps->showsBegin ? next->x
-                                                             : xBeforePosition(knots, next, instant);
+    return next == knots.begin() && !id && steps->showsBegin
+        ? next->x
+        : xBeforePosition(knots, next, instant);
 }
 
 double TimeScale::x(Instant instant) const
 {
     if (steps) {
         const auto& knots = steps->positions;
-        return xBeforePosition(knots, std::ranges::upper_bound(knots, instant, {}, &StepAxis::EventPosition::at),
-                           instant);
+        return xBeforePosition(
+            knots, std::ranges::upper_bound(knots, instant, {}, &StepAxis::EventPosition::at),
+            instant);
     }
     double away = inNanoseconds(instant - first);
     for (const auto& fold : folds) {

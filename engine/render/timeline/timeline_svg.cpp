@@ -49,9 +49,9 @@ Drawing wholeOverview(const trace::TracePtr& trace, const SvgOptions& requested,
         static_cast<double>(std::min<std::size_t>(trace->about().members.size(), 30));
     const auto end = (*trace)[last].at;
     const OverviewViewport room{requested.first ? (*trace)[requested.first].at : Instant{},
-                            last.value < trace->size() ? end : std::max(end, options.now),
-                            requested.width > 0 ? requested.width : 1100,
-                            requested.height > 0 ? requested.height : 170 + 30 * lanes};
+                                last.value < trace->size() ? end : std::max(end, options.now),
+                                requested.width > 0 ? requested.width : 1100,
+                                requested.height > 0 ? requested.height : 170 + 30 * lanes};
     return drawOverview(trace, room, options, measure);
 }
 

@@ -45,8 +45,8 @@ NodeId neighbourOf(const trace::ClusterState& state, NodeId selected)
 
 } // namespace
 
-std::vector<OfferedNodeRequest> offeredRequestsOf(const trace::RunInfo& about, const trace::ClusterState& state,
-                                NodeId selected)
+std::vector<OfferedNodeRequest> offeredRequestsOf(const trace::RunInfo& about,
+                                                  const trace::ClusterState& state, NodeId selected)
 {
     std::vector<OfferedNodeRequest> offers;
     const auto* node = state.node(selected);
@@ -60,7 +60,8 @@ std::vector<OfferedNodeRequest> offeredRequestsOf(const trace::RunInfo& about, c
             : isRunning(*node)                 ? selected
                                                : NodeId();
         const bool lacksOther = !other && card.request.find("{other}") != std::string::npos;
-        if (receiver && !lacksOther && ValueFormatter(about, *node).holdsForNode(card.when, selected)) {
+        if (receiver && !lacksOther
+            && ValueFormatter(about, *node).holdsForNode(card.when, selected)) {
             auto line = "request " + card.request + " to " + about.nameOf(receiver);
             boost::replace_all(line, "{node}", about.nameOf(selected));
             boost::replace_all(line, "{other}", other ? about.nameOf(other) : "");

@@ -18,6 +18,7 @@ struct OfferedNodeRequest
 };
 
 /// The card's offers that apply to the node in that state.
-std::vector<OfferedNodeRequest> offeredRequestsOf(const trace::RunInfo&, const trace::ClusterState&, NodeId);
+std::vector<OfferedNodeRequest> offeredRequestsOf(const trace::RunInfo&, const trace::ClusterState&,
+                                                  NodeId);
 
 } // namespace lightcone::render

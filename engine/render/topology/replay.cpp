@@ -4,8 +4,8 @@
 
 namespace lightcone::render {
 
-std::vector<trace::InFlightMessage> flightsAt(const ReplayMoment& replay, const trace::ClusterState& state,
-                                     const trace::Trace& trace)
+std::vector<trace::InFlightMessage>
+flightsAt(const ReplayMoment& replay, const trace::ClusterState& state, const trace::Trace& trace)
 {
     using trace::Kind;
     std::vector<trace::InFlightMessage> flights;
@@ -25,8 +25,9 @@ std::vector<trace::InFlightMessage> flightsAt(const ReplayMoment& replay, const 
                                sent.at, arrives ? end.at : end.at + (end.at - sent.at)});
         }
     }
-    std::ranges::copy_if(state.flights, std::back_inserter(flights),
-                         [&](const trace::InFlightMessage& each) { return each.message <= replay.event; });
+    std::ranges::copy_if(
+        state.flights, std::back_inserter(flights),
+        [&](const trace::InFlightMessage& each) { return each.message <= replay.event; });
     return flights;
 }
 

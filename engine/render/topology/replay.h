@@ -15,6 +15,6 @@ struct ReplayMoment
 
 /// The messages that were under way then. It reads the events from there to the state's.
 std::vector<trace::InFlightMessage> flightsAt(const ReplayMoment&, const trace::ClusterState&,
-                                     const trace::Trace&);
+                                              const trace::Trace&);
 
 } // namespace lightcone::render

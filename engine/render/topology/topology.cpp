@@ -1,7 +1,7 @@
 #include "engine/render/topology/topology.h"
 
-#include "engine/render/topology/topology_fold.h"
 #include "engine/render/topology/topology_canvas.h"
+#include "engine/render/topology/topology_fold.h"
 
 #include <algorithm>
 #include <string>
@@ -15,11 +15,12 @@ void drawHeader(Drawing& drawing, const CardContext& context)
     const auto& options = context.options;
     const double room = options.width - 36;
     if (!options.title.empty()) {
-        drawing.add(TextItem{{18, 29},
-                             elideText(context.measure, options.title, Typeface::UiBold, 12.5, room),
-                             ColorRole::Text,
-                             12.5,
-                             Typeface::UiBold});
+        drawing.add(
+            TextItem{{18, 29},
+                     elideText(context.measure, options.title, Typeface::UiBold, 12.5, room),
+                     ColorRole::Text,
+                     12.5,
+                     Typeface::UiBold});
     }
     if (!options.subtitle.empty()) {
         drawing.add(TextItem{{18, 46},
@@ -56,8 +57,9 @@ void drawMarks(LinkCanvas& wiring)
             continue;
         }
         auto text =
-            fitText(context.measure, {{}, mark.text, ColorRole::Panel, 10.5, Typeface::UiBold, Align::Centre},
-                card.width + 24, 8);
+            fitText(context.measure,
+                    {{}, mark.text, ColorRole::Panel, 10.5, Typeface::UiBold, Align::Centre},
+                    card.width + 24, 8);
         const double width = textBounds(context.measure, text).width + 14;
         const double x = std::max(card.centre().x - width / 2, isCrashed ? card.x + 8 : 6.0);
         const Rect tag{std::max(6.0, std::min(x, context.options.width - width - 6)), card.y - 11,
@@ -96,16 +98,20 @@ Drawing drawRegions(LinkCanvas& wiring, std::vector<Rect>& frames)
         frames.push_back(frame);
         const HitTarget target{HitTarget::Kind::Region, {}, {}, {}, i};
         const bool isHovered = context.options.hovered == target;
-        wiring.drawing.add(RectItem{
-            frame, 10, {ColorRole::Calm, 0.05}, true, {isHovered ? ColorRole::Calm : ColorRole::Line, 1}, true});
+        wiring.drawing.add(RectItem{frame,
+                                    10,
+                                    {ColorRole::Calm, 0.05},
+                                    true,
+                                    {isHovered ? ColorRole::Calm : ColorRole::Line, 1},
+                                    true});
         auto name = fitText(context.measure,
-                        {{frame.x + frame.width - 9, frame.y + 14},
-                         region.name + " ▾",
-                         ColorRole::Calm,
-                         11,
-                         Typeface::UiBold,
-                         Align::Right},
-                        frame.width - 14);
+                            {{frame.x + frame.width - 9, frame.y + 14},
+                             region.name + " ▾",
+                             ColorRole::Calm,
+                             11,
+                             Typeface::UiBold,
+                             Align::Right},
+                            frame.width - 14);
         const auto plate = textBounds(context.measure, name).grown(3);
         wiring.occupied.push_back(plate);
         names.add(RectItem{plate, 4, {isHovered ? ColorRole::Selected : ColorRole::Panel}}, target);
@@ -129,8 +135,8 @@ Drawing nodesPanel(double width, double height)
 } // namespace
 
 Drawing drawTopology(const trace::RunInfo& all, const trace::ClusterState& stateOfAll,
-                 const trace::Trace* trace, const TopologyOptions& options,
-                 const TextMeasure& measure)
+                     const trace::Trace* trace, const TopologyOptions& options,
+                     const TextMeasure& measure)
 {
     const ShownCluster shown(all, stateOfAll, options, trace);
     const auto& about = shown.about();
@@ -143,9 +149,12 @@ Drawing drawTopology(const trace::RunInfo& all, const trace::ClusterState& state
         placed.options.highlight = {}; // it would dim the messages
     }
     Drawing drawing;
-    const CardContext context{
-        about, state, placed.options, measure, HighlightSet(placed.options.highlight, state, trace, all.names()),
-        trace};
+    const CardContext context{about,
+                              state,
+                              placed.options,
+                              measure,
+                              HighlightSet(placed.options.highlight, state, trace, all.names()),
+                              trace};
     const auto exchanges = clientOperationsAt(trace, state.event, layout);
     LinkCanvas wiring(drawing, context, layout, trace);
     std::vector<Rect> regions;

@@ -38,7 +38,8 @@ struct Zoom
     [[nodiscard]] Point toPicture(Point seen, double width, double height) const;
 
     /// The zoom by another factor at which that visible point stays where it is.
-    [[nodiscard]] Zoom zoomedAround(Point seen, double newFactor, double width, double height) const;
+    [[nodiscard]] Zoom zoomedAround(Point seen, double newFactor, double width,
+                                    double height) const;
     /// The same factor, with the picture moved by that many pixels.
     [[nodiscard]] Zoom moved(Point by, double width, double height) const;
 
@@ -105,11 +106,12 @@ struct TopologyLayout
 };
 
 /// The members' places follow from the plan and the options alone, so they stay while a run plays.
-TopologyLayout layOutNodes(const trace::RunInfo&, const trace::ClusterState&, const TopologyOptions&);
+TopologyLayout layOutNodes(const trace::RunInfo&, const trace::ClusterState&,
+                           const TopologyOptions&);
 
 /// The cluster at one instant: cards, links and messages under way. The trace has lost messages and
 /// what clients asked; it may be nullptr. Exactly the items that move with the instant have keys.
 Drawing drawTopology(const trace::RunInfo&, const trace::ClusterState&, const trace::Trace*,
-                 const TopologyOptions&, const TextMeasure&);
+                     const TopologyOptions&, const TextMeasure&);
 
 } // namespace lightcone::render

@@ -288,7 +288,8 @@ std::optional<CardRects> layOutInRows(const Rect& area, CardExtent card,
         const auto count = static_cast<double>(part.count);
         const auto widthWith = [&](double apart) { return (area.width + apart) / count - apart; };
         const double maximum = std::min(card.width, widthWith(cardGapInRow));
-        const double width = part.isChain ? std::clamp(widthWith(60), 0.75 * maximum, maximum) : maximum;
+        const double width =
+            part.isChain ? std::clamp(widthWith(60), 0.75 * maximum, maximum) : maximum;
         const double pitch = std::min((area.width - width) / std::max(1.0, count - 1),
                                       width + (part.isChain ? 160 : 56));
         for (std::size_t i = 0; i < part.count; ++i) {

@@ -32,8 +32,8 @@ struct CardRow
 
 /// Rows from top to bottom, with a gap of at least `between` before each; or columns from left to
 /// right. A row that is too long takes several.
-std::optional<CardRects> layOutInRows(const Rect& area, CardExtent card, const std::vector<CardRow>&,
-                                      double between, bool asColumns);
+std::optional<CardRects> layOutInRows(const Rect& area, CardExtent card,
+                                      const std::vector<CardRow>&, double between, bool asColumns);
 
 /// The last resort, in which cards may overlap.
 CardRects layOutInGrid(const Rect& area, CardExtent card, std::size_t count);

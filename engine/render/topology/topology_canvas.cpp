@@ -29,8 +29,9 @@ std::optional<LinkPath> wireBetween(const Rect& a, const Rect& b, double aside)
     if (aside == 0) {
         const double begin = leavesAt(a, from, to);
         const double end = 1 - leavesAt(b, to, from);
-        return begin < end ? std::optional(LinkPath{{interpolate(from, to, begin), interpolate(from, to, end)}})
-                           : std::nullopt;
+        return begin < end
+            ? std::optional(LinkPath{{interpolate(from, to, begin), interpolate(from, to, end)}})
+            : std::nullopt;
     }
     const auto ahead = LinkPath{{from, to}}.direction();
     const auto middle = interpolate(from, to, 0.5);
@@ -40,7 +41,8 @@ std::optional<LinkPath> wireBetween(const Rect& a, const Rect& b, double aside)
     LinkPath wire;
     for (int step = 0; step <= wireSteps; ++step) {
         const double share = static_cast<double>(step) / wireSteps;
-        wire.points.push_back(interpolate(interpolate(begin, pull, share), interpolate(pull, end, share), share));
+        wire.points.push_back(
+            interpolate(interpolate(begin, pull, share), interpolate(pull, end, share), share));
     }
     return wire;
 }
@@ -110,8 +112,8 @@ Point LinkPath::direction() const
     return {way.x / size, way.y / size};
 }
 
-LinkCanvas::LinkCanvas(Drawing& theDrawing, const CardContext& theContext, const TopologyLayout& theLayout,
-               const trace::Trace* theTrace)
+LinkCanvas::LinkCanvas(Drawing& theDrawing, const CardContext& theContext,
+                       const TopologyLayout& theLayout, const trace::Trace* theTrace)
     : drawing(theDrawing)
     , context(theContext)
     , layout(theLayout)

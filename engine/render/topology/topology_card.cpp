@@ -96,7 +96,8 @@ std::string fieldsSummary(const Value& state, const CardContext& context)
     std::string text;
     for (std::size_t i = 0; i < std::min({fields.size(), state.children().size(), maximum}); ++i) {
         const auto& value = state.children()[i].held();
-        if (!value.exists() || fields[i].facet == Facet::Epoch || context.isHiddenByQuestion(fields[i].name)
+        if (!value.exists() || fields[i].facet == Facet::Epoch
+            || context.isHiddenByQuestion(fields[i].name)
             || !stagingOf(context.options.vocabulary).showsField(fields[i].name)) {
             continue;
         }
@@ -117,7 +118,7 @@ class MemberCardPainter
 {
 public:
     MemberCardPainter(Drawing& drawing, const CardContext& context, const trace::NodeState& node,
-               Rect rect, CardSize size)
+                      Rect rect, CardSize size)
         : m_drawing(drawing)
         , m_context(context)
         , m_vocabulary(context.options.vocabulary)
@@ -229,7 +230,7 @@ private:
                 Typeface face = Typeface::Ui)
     {
         auto item = fitText(m_context.measure, {{m_left, base}, std::move(text), color, size, face},
-                        right - m_left);
+                            right - m_left);
         const double width = textBounds(m_context.measure, item).width;
         if (!item.text.empty()) {
             add(std::move(item));
@@ -262,7 +263,12 @@ private:
         } else if (plain()) {
             stroke = {ColorRole::Faint, 1.1, Dash::Solid, 0.7};
         }
-        add(RectItem{m_rect, cardRadius, {m_down ? ColorRole::Panel : ColorRole::Raised}, true, stroke, true});
+        add(RectItem{m_rect,
+                     cardRadius,
+                     {m_down ? ColorRole::Panel : ColorRole::Raised},
+                     true,
+                     stroke,
+                     true});
         if (m_node.life == Life::Crashed || (m_node.life == Life::Paused && !m_isOld)) {
             add(IconItem{m_down ? IconKind::Crash : IconKind::Pause,
                          {m_rect.x, m_rect.y},
@@ -324,7 +330,7 @@ private:
         switch (m_isOld ? Life::Up : m_node.life) {
         case Life::Crashed:
             return line(downNodeLabels(m_context.about, m_context.trace, m_node.id,
-                                     m_context.state.event, m_vocabulary)
+                                       m_context.state.event, m_vocabulary)
                             .state,
                         base, right, cardType, ColorRole::Bad);
         case Life::Paused:
@@ -338,8 +344,8 @@ private:
         }
         if (m_isOld) {
             const bool isLog = trace::capabilitiesOf(m_context.about).readsLines;
-            return line(m_vocabulary.translate(isLog ? "log ends here" : "no response"), base, right,
-                        cardType, ColorRole::Muted);
+            return line(m_vocabulary.translate(isLog ? "log ends here" : "no response"), base,
+                        right, cardType, ColorRole::Muted);
         }
         if (m_isCovered && !m_role.name.empty()) {
             // The width is fixed, so that it does not reveal the role.
@@ -350,7 +356,8 @@ private:
         if (m_role.name == m_context.about.nameOf(m_node.id)) {
             return m_left;
         }
-        return line(m_role.name, base, right, cardType, plain() ? ColorRole::Muted : colorOf(m_role.tone),
+        return line(m_role.name, base, right, cardType,
+                    plain() ? ColorRole::Muted : colorOf(m_role.tone),
                     m_role.tone == Tone::Strong ? Typeface::UiBold : Typeface::Ui);
     }
 
@@ -379,7 +386,8 @@ private:
         const Point centre{m_right - 5, base - 4};
         add(ArcItem{centre, 5, 0, 360, {ColorRole::Faint, 2.2, Dash::Solid, 0.25}});
         add(ArcItem{centre, 5, 0, 360 * left, {ColorRole::Cursor, 2.2}});
-        m_drawing.assignKeys(m_drawing.items.size() - 1, "timer of " + std::to_string(m_node.id.value));
+        m_drawing.assignKeys(m_drawing.items.size() - 1,
+                             "timer of " + std::to_string(m_node.id.value));
         return m_right - 14;
     }
 
@@ -389,15 +397,19 @@ private:
         const auto& state = m_node.state;
         const auto votes = elementsOf(state.findFacet(Facet::Votes)).size();
         const auto needed = numberIn(state.findFacet(Facet::Quorum)).value_or(0);
-        if (votes > 0 && votes < needed && !m_isCovered && !m_context.isHiddenByQuestion(state, Facet::Votes)
+        if (votes > 0 && votes < needed && !m_isCovered
+            && !m_context.isHiddenByQuestion(state, Facet::Votes)
             && !m_context.isHiddenByQuestion(state, Facet::Quorum) && !hides(Facet::Votes)) {
-            return m_vocabulary.translate(fillPlaceholders("{} of {} votes", {withThousandsSeparators(votes), withThousandsSeparators(needed)}));
+            return m_vocabulary.translate(fillPlaceholders(
+                "{} of {} votes",
+                {withThousandsSeparators(votes), withThousandsSeparators(needed)}));
         }
         const auto names = m_context.about.names();
-        const auto badges = stateSummary(state, names, m_vocabulary, m_context.options.coveredFields);
-        const auto [data, keys] = hides(Facet::Store) ? StoredKeys{}
-            : m_context.isHiddenByQuestion(state, Facet::Store)   ? StoredKeys{"?"}
-                                                      : storedIn(state, names);
+        const auto badges =
+            stateSummary(state, names, m_vocabulary, m_context.options.coveredFields);
+        const auto [data, keys] = hides(Facet::Store)           ? StoredKeys{}
+            : m_context.isHiddenByQuestion(state, Facet::Store) ? StoredKeys{"?"}
+                                                                : storedIn(state, names);
         if (badges.empty() && data.empty()) {
             return fieldsSummary(state, m_context);
         }
@@ -433,8 +445,8 @@ private:
         }
         if (m_isOld) {
             if (!plain()) {
-                line(m_vocabulary.translate(fillPlaceholders("was {}", {m_role.name})), base, right, factType,
-                     ColorRole::Muted);
+                line(m_vocabulary.translate(fillPlaceholders("was {}", {m_role.name})), base, right,
+                     factType, ColorRole::Muted);
             }
             return;
         }
@@ -442,15 +454,17 @@ private:
             return wrappedFact(base, right);
         }
         for (const auto& card : m_context.about.card.pictures.facts) {
-            if (m_down || m_context.isHiddenByQuestion(card.when) || m_context.isHiddenByQuestion(card.words)
-                || hides(card.when) || hides(card.words) || !m_scope.holds(card.when)) {
+            if (m_down || m_context.isHiddenByQuestion(card.when)
+                || m_context.isHiddenByQuestion(card.words) || hides(card.when) || hides(card.words)
+                || !m_scope.holds(card.when)) {
                 continue;
             }
             auto text = m_scope.fillTemplate(card.words, m_vocabulary);
-            const auto alarm = m_role.tone == Tone::Busy ? warningColor(m_vocabulary) : ColorRole::Bad;
+            const auto alarm =
+                m_role.tone == Tone::Busy ? warningColor(m_vocabulary) : ColorRole::Bad;
             const auto color = card.voice == node::Voice::Refusal ? alarm
-                : card.voice == node::Voice::Consent            ? ColorRole::Good
-                                                                : ColorRole::Text;
+                : card.voice == node::Voice::Consent              ? ColorRole::Good
+                                                                  : ColorRole::Text;
             const auto named = colorNamedBy(text).value_or(color);
             line(std::move(text), base, right, factType, named);
             return;
@@ -474,7 +488,8 @@ private:
             x += rect.width + 3;
         };
         if (!m_node.disk.empty()) {
-            pill(IconKind::Disk, m_vocabulary.translate(m_node.disk), hasClockFault(m_node) ? bare + 3 : 0);
+            pill(IconKind::Disk, m_vocabulary.translate(m_node.disk),
+                 hasClockFault(m_node) ? bare + 3 : 0);
         }
         if (hasClockFault(m_node)) {
             pill(IconKind::Clock, clockFaultOf(m_node), 0);
@@ -531,7 +546,8 @@ void drawCardHalo(Drawing& drawing, const CardContext& context, NodeId node, con
 {
     const bool highlighted = context.highlights.hasNode(node);
     if (highlighted || context.options.selected == node) {
-        const Stroke halo{highlighted ? ColorRole::Cursor : ColorRole::Calm, highlighted ? 2.5 : 1.6};
+        const Stroke halo{highlighted ? ColorRole::Cursor : ColorRole::Calm,
+                          highlighted ? 2.5 : 1.6};
         drawing.add(RectItem{rect.grown(3), cardRadius + 3, {}, false, halo, true}, target);
     }
 }

@@ -13,7 +13,8 @@ namespace {
 constexpr std::uint64_t maxSearchedForClients = 20'000;
 
 /// What the client was told, or whom it waits for.
-MessageLabel responseLabelOf(const ClientOperation& exchange, const trace::Trace& trace, const Vocabulary& vocabulary)
+MessageLabel responseLabelOf(const ClientOperation& exchange, const trace::Trace& trace,
+                             const Vocabulary& vocabulary)
 {
     if (!exchange.reply) {
         const auto& staging = stagingOf(vocabulary);
@@ -46,8 +47,10 @@ void drawClientCard(Drawing& drawing, const CardContext& context, const Rect& re
         }
         return item.at.x + textBounds(context.measure, item).width;
     };
-    drawing.add(RectItem{rect, 12, {ColorRole::Panel}, true, {ColorRole::Faint, 1.1, Dash::Solid, 0.7}, true},
-                target);
+    drawing.add(
+        RectItem{
+            rect, 12, {ColorRole::Panel}, true, {ColorRole::Faint, 1.1, Dash::Solid, 0.7}, true},
+        target);
     const double end = write({{left, rect.y + 17}, name, ColorRole::Text, 12, Typeface::UiBold});
     write({{end + 6, rect.y + 17}, asked.text, asked.color, 11});
     write({{left, rect.y + 32}, reported.text, reported.color, 11});
@@ -84,7 +87,8 @@ void drawClientsSide(Drawing& drawing, const CardContext& context, const Rect& c
 
 } // namespace
 
-ClientOperations clientOperationsAt(const trace::Trace* trace, EventId at, const TopologyLayout& layout)
+ClientOperations clientOperationsAt(const trace::Trace* trace, EventId at,
+                                    const TopologyLayout& layout)
 {
     using trace::Kind;
     ClientOperations found;
@@ -124,13 +128,15 @@ ClientOperations clientOperationsAt(const trace::Trace* trace, EventId at, const
 }
 
 void drawClients(Drawing& drawing, const CardContext& context, const TopologyLayout& layout,
-                 const trace::Trace* trace, const ClientOperations& exchanges, const SideByNode& sides)
+                 const trace::Trace* trace, const ClientOperations& exchanges,
+                 const SideByNode& sides)
 {
     const auto& words = context.options.vocabulary;
     for (const auto& [client, rect] : layout.clients) {
         MessageLabel asked;
         const auto& staging = stagingOf(words);
-        MessageLabel reported{staging.nodeNames.contains(client) ? "" : words.translate("client"), ColorRole::Faint};
+        MessageLabel reported{staging.nodeNames.contains(client) ? "" : words.translate("client"),
+                              ColorRole::Faint};
         if (layout.sharedClientCount > 0
             && RequestStatusFinder(context.about, trace, context.state.event, context.state.now)
                    .isUnderLoad()) {
@@ -146,14 +152,18 @@ void drawClients(Drawing& drawing, const CardContext& context, const TopologyLay
             reported = {};
         }
         if (layout.sharedClientCount > 0) {
-            const HitTarget crowd{HitTarget::Kind::Bundle, {}, client, {}, layout.sharedClientCount};
+            const HitTarget crowd{
+                HitTarget::Kind::Bundle, {}, client, {}, layout.sharedClientCount};
             drawClientCard(drawing, context, rect, crowd,
-                           fillPlaceholders(words.clients, {withThousandsSeparators(layout.sharedClientCount)}), asked, reported);
+                           fillPlaceholders(words.clients,
+                                            {withThousandsSeparators(layout.sharedClientCount)}),
+                           asked, reported);
             return;
         }
         const HitTarget target{HitTarget::Kind::Node, {}, client};
         drawCardHalo(drawing, context, client, rect, target);
-        drawClientCard(drawing, context, rect, target, context.about.nameOf(client), asked, reported);
+        drawClientCard(drawing, context, rect, target, context.about.nameOf(client), asked,
+                       reported);
         if (sides.contains(client)) {
             drawClientsSide(drawing, context, rect, target, sides);
         }

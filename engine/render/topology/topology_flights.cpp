@@ -1,7 +1,7 @@
+#include "engine/render/topology/topology_canvas.h"
 #include "engine/render/topology/topology_labels.h"
 #include "engine/render/topology/topology_load.h"
 #include "engine/render/topology/topology_pill.h"
-#include "engine/render/topology/topology_canvas.h"
 #include "engine/trace/capabilities.h"
 #include "engine/trace/late_record.h"
 #include "engine/trace/logged.h"
@@ -86,13 +86,14 @@ public:
             at = {at.x + side.x * away, at.y + side.y * away};
             const HitTarget target{HitTarget::Kind::Flight, message, from, to};
             if (status.kind == RequestStatus::Kind::Refused) {
-                addFlightPart(wiring.drawing, IconItem{IconKind::MessageLost, at, 9, ColorRole::Bad}, target,
+                addFlightPart(wiring.drawing,
+                              IconItem{IconKind::MessageLost, at, 9, ColorRole::Bad}, target,
                               FlightPart::Dot);
                 continue;
             }
             const double usual = status.color == ColorRole::Bad ? 4.5
                 : status.color == ColorRole::Cursor             ? 3.8
-                                                        : 3.2;
+                                                                : 3.2;
             const double radius = m_messages <= maxNamedOnLink ? usual * 1.4 : usual;
             addFlightPart(wiring.drawing, EllipseItem{at, radius, radius, {status.color}}, target,
                           FlightPart::Dot);
@@ -112,8 +113,8 @@ private:
     static int weight(const RequestStatus& status)
     {
         return status.kind == RequestStatus::Kind::Refused ? 3
-            : status.color == ColorRole::Bad                       ? 2
-            : status.color == ColorRole::Cursor                    ? 1
+            : status.color == ColorRole::Bad               ? 2
+            : status.color == ColorRole::Cursor            ? 1
                                                            : 0;
     }
 
@@ -157,7 +158,8 @@ public:
         std::vector<std::pair<const VisibleMessage*, Rect>> labels;
         for (std::size_t i = 0; i < sights.size(); ++i) {
             const auto& sight = sights[i];
-            if (const auto room = i < places.size() ? freeRectFor(sight, places[i]) : std::nullopt) {
+            if (const auto room =
+                    i < places.size() ? freeRectFor(sight, places[i]) : std::nullopt) {
                 labels.emplace_back(&sight, *room);
             } else {
                 drawDot(sight);
@@ -238,7 +240,8 @@ private:
             flight.held = lost; // it looks the same: dashed, and without a tail
             auto label = labelOf(*trace, id, m_options.vocabulary);
             sights.push_back({&flight, std::move(*wire),
-                              lost ? MessageLabel{"× " + label.text, ColorRole::Bad} : label, lost ? 0.5 : 1.0});
+                              lost ? MessageLabel{"× " + label.text, ColorRole::Bad} : label,
+                              lost ? 0.5 : 1.0});
             sights.back().hasEnded = true;
         }
     }
@@ -319,9 +322,9 @@ private:
             && flight.message.value <= trace->size()
             && ((*trace)[flight.message].kind == trace::Kind::Send
                 || (*trace)[flight.message].kind == trace::Kind::Duplicate);
-        return recorded
-            ? labelOf(*trace, flight.message, m_options.vocabulary)
-            : labelOf(m_canvas.context.about, *flight.payload, flight.channel, m_options.vocabulary);
+        return recorded ? labelOf(*trace, flight.message, m_options.vocabulary)
+                        : labelOf(m_canvas.context.about, *flight.payload, flight.channel,
+                                  m_options.vocabulary);
     }
 
     MessageLabel labelFor(const trace::InFlightMessage& flight)
@@ -342,7 +345,8 @@ private:
 
     void stream(const trace::InFlightMessage& flight)
     {
-        const std::pair ends(m_canvas.representativeOf(flight.from), m_canvas.representativeOf(flight.to));
+        const std::pair ends(m_canvas.representativeOf(flight.from),
+                             m_canvas.representativeOf(flight.to));
         auto known = m_streams.find(ends);
         if (known == m_streams.end()) {
             auto wire = m_canvas.pathBetween(ends.first, ends.second);
@@ -352,9 +356,9 @@ private:
             known = m_streams.emplace(ends, MessageStream(std::move(*wire))).first;
         }
         const auto status = m_requestStatuses.statusOf(flight);
-        known->second.add(flight, shareOf(flight, m_moment.now),
-                          status ? *status
-                                 : RequestStatus{RequestStatus::Kind::Waits, labelFor(flight).color});
+        known->second.add(
+            flight, shareOf(flight, m_moment.now),
+            status ? *status : RequestStatus{RequestStatus::Kind::Waits, labelFor(flight).color});
     }
 
     [[nodiscard]] static HitTarget hitTargetOf(const VisibleMessage& sight)
@@ -404,7 +408,7 @@ private:
             return place;
         }
         return m_canvas.reserveNear(sight.at, sight.width, pillHeight,
-                                 isEmphasised(*sight.flight) ? 3 * farthest : farthest);
+                                    isEmphasised(*sight.flight) ? 3 * farthest : farthest);
     }
 
     void drawDot(const VisibleMessage& sight)
@@ -412,7 +416,8 @@ private:
         const bool held = sight.flight->held;
         const auto color = sight.label.color;
         const double radius = sight.isRoutine() ? 3 : 5;
-        const bool faint = sight.isRoutine() || (m_highlights.isActive() && !isEmphasised(*sight.flight));
+        const bool faint =
+            sight.isRoutine() || (m_highlights.isActive() && !isEmphasised(*sight.flight));
         add(sight,
             EllipseItem{sight.at,
                         radius,
@@ -431,8 +436,8 @@ private:
         const auto color = sight.label.color;
         const double radius = pillHeight / 2;
         if (emphasised) {
-            const Stroke glow{ColorRole::Cursor, m_highlights.hasMessage(flight.message) ? 3 : 1.6, Dash::Solid,
-                              0.6};
+            const Stroke glow{ColorRole::Cursor, m_highlights.hasMessage(flight.message) ? 3 : 1.6,
+                              Dash::Solid, 0.6};
             add(sight, RectItem{rect.grown(1.5), radius + 1.5, {}, false, glow, true},
                 FlightPart::Glow);
         }

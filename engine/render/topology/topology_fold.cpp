@@ -34,18 +34,19 @@ std::optional<std::uint64_t> shownEpochOf(const trace::RunInfo& about, const tra
 } // namespace
 
 std::map<NodeId, std::string> appearanceKeysOf(const trace::RunInfo& about,
-                                         const trace::ClusterState& state,
-                                         const TopologyOptions& options)
+                                               const trace::ClusterState& state,
+                                               const TopologyOptions& options)
 {
     std::map<NodeId, std::string> likeness;
     for (const auto& member : about.members) {
         const trace::NodeState unknown{member.id};
         const auto* known = state.node(member.id);
         const auto& node = known != nullptr ? *known : unknown;
-        likeness[member.id] = fmt::format(
-            "{} {} {} {} {} {} {} {} {}", member.tier, member.role, static_cast<int>(node.life),
-            roleOf(about, node, {}).name, shownEpochOf(about, node).value_or(0), node.disk,
-            node.clockOffset.count(), node.clockRate, std::ranges::count(options.silentNodes, node.id));
+        likeness[member.id] =
+            fmt::format("{} {} {} {} {} {} {} {} {}", member.tier, member.role,
+                        static_cast<int>(node.life), roleOf(about, node, {}).name,
+                        shownEpochOf(about, node).value_or(0), node.disk, node.clockOffset.count(),
+                        node.clockRate, std::ranges::count(options.silentNodes, node.id));
     }
     for (const auto& region : about.regions) {
         for (const auto node : region.nodes) {

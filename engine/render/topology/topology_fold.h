@@ -10,7 +10,7 @@ namespace lightcone::render {
 /// For each node, what a picture says of it: its tier, life, role, epoch and faults. Nodes with the
 /// same text look the same.
 std::map<NodeId, std::string> appearanceKeysOf(const trace::RunInfo&, const trace::ClusterState&,
-                                         const TopologyOptions&);
+                                               const TopologyOptions&);
 
 /// Whether the node is selected, lit, or leads, and so is drawn however many there are.
 bool isAlwaysDrawn(const trace::RunInfo&, const trace::NodeState&, const TopologyOptions&);

@@ -24,8 +24,8 @@ struct DimVisitor
     /// Backgrounds stay, because they hide the links behind the cards.
     static void fill(Fill& fill)
     {
-        const bool ground =
-            fill.color == ColorRole::Background || fill.color == ColorRole::Panel || fill.color == ColorRole::Raised;
+        const bool ground = fill.color == ColorRole::Background || fill.color == ColorRole::Panel
+            || fill.color == ColorRole::Raised;
         fill.opacity *= ground ? 1 : 0.5;
     }
     static void stroke(Stroke& stroke) { stroke.opacity *= 0.55; }
@@ -50,7 +50,10 @@ struct DimVisitor
         fill(ellipse.fill);
     }
     void operator()(ArcItem& arc) const { stroke(arc.stroke); }
-    void operator()(TextItem& text) const { text.opacity *= text.color == ColorRole::Text ? 0.8 : 1; }
+    void operator()(TextItem& text) const
+    {
+        text.opacity *= text.color == ColorRole::Text ? 0.8 : 1;
+    }
     void operator()(IconItem&) const { }
 };
 
@@ -61,8 +64,8 @@ NodePair pairOf(NodeId a, NodeId b)
     return a < b ? NodePair{a, b} : NodePair{b, a};
 }
 
-HighlightSet::HighlightSet(const Highlight& highlight, const trace::ClusterState& state, const trace::Trace* trace,
-             const describe::NodeNames& names)
+HighlightSet::HighlightSet(const Highlight& highlight, const trace::ClusterState& state,
+                           const trace::Trace* trace, const describe::NodeNames& names)
     : m_on(!highlight.empty())
     , m_nodes(highlight.nodes.begin(), highlight.nodes.end())
     , m_messages(highlight.messages.begin(), highlight.messages.end())

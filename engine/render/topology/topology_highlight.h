@@ -23,7 +23,8 @@ class HighlightSet
 {
 public:
     HighlightSet() = default;
-    HighlightSet(const Highlight&, const trace::ClusterState&, const trace::Trace*, const describe::NodeNames&);
+    HighlightSet(const Highlight&, const trace::ClusterState&, const trace::Trace*,
+                 const describe::NodeNames&);
 
     /// Whether anything lights up, so that the rest dims.
     [[nodiscard]] bool isActive() const { return m_on; }

@@ -38,7 +38,8 @@ void move(Rect& rect, Point by, double share)
 } // namespace
 
 std::vector<Rect> resolveLabelOverlaps(const std::vector<MovingLabel>& labels,
-                              const std::vector<Rect>& rootCauses, double width, double height)
+                                       const std::vector<Rect>& rootCauses, double width,
+                                       double height)
 {
     std::vector<Rect> rects;
     for (const auto& label : labels) {
@@ -61,8 +62,8 @@ std::vector<Rect> resolveLabelOverlaps(const std::vector<MovingLabel>& labels,
             auto& rect = rects[i];
             for (const auto& rootCause : rootCauses) {
                 const auto centre = rootCause.centre();
-                const auto out = separationOffset(rootCause, rect, 0,
-                                        {labels[i].goal.x - centre.x, labels[i].goal.y - centre.y});
+                const auto out = separationOffset(
+                    rootCause, rect, 0, {labels[i].goal.x - centre.x, labels[i].goal.y - centre.y});
                 moved = moved || out.x != 0 || out.y != 0;
                 move(rect, out, 1);
             }

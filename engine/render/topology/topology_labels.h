@@ -18,7 +18,8 @@ struct MovingLabel
 /// Pushes labels off each other and off the obstacles, each by as little as possible. A small step
 /// of the labels moves the result by a small step, too, so that the eye can follow them. Where the
 /// room is too small, labels may still overlap.
-std::vector<Rect> resolveLabelOverlaps(const std::vector<MovingLabel>&, const std::vector<Rect>& rootCauses,
-                              double width, double height);
+std::vector<Rect> resolveLabelOverlaps(const std::vector<MovingLabel>&,
+                                       const std::vector<Rect>& rootCauses, double width,
+                                       double height);
 
 } // namespace lightcone::render

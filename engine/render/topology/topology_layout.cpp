@@ -142,7 +142,8 @@ StageAreas stageAreasOf(const MemberRows& cast, const TopologyOptions& options)
                 true};
     }
     // Alone on the stage, there is room for an answer on its way.
-    const double apart = stagingOf(options.vocabulary).hasSinglePicture() && all.height > 320 ? 40 : 16;
+    const double apart =
+        stagingOf(options.vocabulary).hasSinglePicture() && all.height > 320 ? 40 : 16;
     const double rest = std::max(40.0, all.height - clientHeight - (isRing ? apart : 0));
     return {{all.x, isRing ? all.y : all.y + clientHeight, all.width, rest},
             {all.x + stageCorner, isRing ? all.y + all.height - clientHeight : all.y,
@@ -150,11 +151,12 @@ StageAreas stageAreasOf(const MemberRows& cast, const TopologyOptions& options)
 }
 
 void layOutClients(TopologyLayout& layout, const StageAreas& ground,
-                  const std::vector<NodeId>& clients)
+                   const std::vector<NodeId>& clients)
 {
     const auto& strip = ground.clients;
-    const double maximum = ground.isWide ? (strip.height + clientGap) / (clientHeight + clientGap)
-                                      : (strip.width + clientGap) / (narrowestClient + clientGap);
+    const double maximum = ground.isWide
+        ? (strip.height + clientGap) / (clientHeight + clientGap)
+        : (strip.width + clientGap) / (narrowestClient + clientGap);
     const bool crowded = static_cast<double>(clients.size()) > std::clamp(maximum, 1.0, 6.0);
     const double count = crowded ? 1 : static_cast<double>(clients.size());
     const double room = ((ground.isWide ? strip.height : strip.width) + clientGap) / count;
@@ -251,7 +253,8 @@ std::optional<CardRects> layOutInRegions(const MemberRows& cast, const Rect& are
     return places;
 }
 
-CardArrangement seat(const MemberRows& cast, const StageAreas& ground, const TopologyOptions& options)
+CardArrangement seat(const MemberRows& cast, const StageAreas& ground,
+                     const TopologyOptions& options)
 {
     // On a ring, wide cards would leave no room for the messages between them.
     const std::size_t onRing = cast.members.size() > 5 && ground.members.width < 500 ? 3 : 2;
@@ -325,7 +328,9 @@ Zoom within(double factor, Point centre)
 {
     const double kept = std::clamp(factor, 1.0, Zoom::maxFactor);
     const double minimum = 0.5 / kept;
-    return {kept, {std::clamp(centre.x, minimum, 1 - minimum), std::clamp(centre.y, minimum, 1 - minimum)}};
+    return {
+        kept,
+        {std::clamp(centre.x, minimum, 1 - minimum), std::clamp(centre.y, minimum, 1 - minimum)}};
 }
 
 } // namespace
@@ -374,7 +379,7 @@ Zoom Zoom::moved(Point by, double width, double height) const
 }
 
 UnitLayout layOutInUnits(const trace::RunInfo& about, const trace::ClusterState& state,
-                        const TopologyOptions& options)
+                         const TopologyOptions& options)
 {
     UnitLayout placed;
     const auto cast = castOf(about);
@@ -399,7 +404,8 @@ UnitLayout layOutInUnits(const trace::RunInfo& about, const trace::ClusterState&
         placed.layout.nodes[cast.members[i]->id] = {whole(rect.x), whole(rect.y), whole(rect.width),
                                                     rect.height};
     }
-    if (const auto clients = clientsIn(about, state, stagingOf(options.vocabulary)); !clients.empty()) {
+    if (const auto clients = clientsIn(about, state, stagingOf(options.vocabulary));
+        !clients.empty()) {
         layOutClients(placed.layout, ground, clients);
     }
     movePerson(placed.layout, placed.options);
@@ -410,7 +416,7 @@ UnitLayout layOutInUnits(const trace::RunInfo& about, const trace::ClusterState&
 }
 
 TopologyLayout layOutNodes(const trace::RunInfo& about, const trace::ClusterState& state,
-                          const TopologyOptions& options)
+                           const TopologyOptions& options)
 {
     const ShownCluster shown(about, state, options);
     auto placed = layOutInUnits(shown.about(), shown.state(), options);

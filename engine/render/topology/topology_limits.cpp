@@ -1,6 +1,6 @@
 #include "engine/render/drawing/utilisation.h"
-#include "engine/render/topology/topology_card.h"
 #include "engine/render/topology/topology_canvas.h"
+#include "engine/render/topology/topology_card.h"
 
 #include <set>
 
@@ -8,8 +8,8 @@ namespace lightcone::render {
 namespace {
 
 /// Above or below the node's card. A bar at its lower edge shows `share`.
-void addLimitBadge(Drawing& badges, LinkCanvas& wiring, NodeId node, std::string text, ColorRole color,
-                   double share)
+void addLimitBadge(Drawing& badges, LinkCanvas& wiring, NodeId node, std::string text,
+                   ColorRole color, double share)
 {
     constexpr double type = 10;
     constexpr double height = 15;
@@ -18,13 +18,14 @@ void addLimitBadge(Drawing& badges, LinkCanvas& wiring, NodeId node, std::string
         return;
     }
     if (wiring.layout.folded.contains(node)) {
-        text = fillPlaceholders(wiring.context.options.vocabulary.translate("one node: {}"), {text});
+        text =
+            fillPlaceholders(wiring.context.options.vocabulary.translate("one node: {}"), {text});
     }
     const double width = wiring.context.measure.width(text, Typeface::UiBold, type) + 12;
     const double x = card->x + card->width / 2;
     auto rect = wiring.reserveNear({x, card->y - height + 2}, width, height, 10);
-    rect =
-        rect ? rect : wiring.reserveNear({x, card->y + card->height + height - 2}, width, height, 60);
+    rect = rect ? rect
+                : wiring.reserveNear({x, card->y + card->height + height - 2}, width, height, 60);
     if (!rect) {
         return;
     }
@@ -32,8 +33,9 @@ void addLimitBadge(Drawing& badges, LinkCanvas& wiring, NodeId node, std::string
     badges.add(RectItem{*rect, 4, {ColorRole::Panel}, true, {color, 1}, true}, target);
     badges.add(RectItem{{rect->x + 2, rect->y + height - 2, (width - 4) * share, 2}, 0, {color}},
                target);
-    badges.add(TextItem{{rect->x + 6, rect->y + 11}, std::move(text), color, type, Typeface::UiBold},
-               target);
+    badges.add(
+        TextItem{{rect->x + 6, rect->y + 11}, std::move(text), color, type, Typeface::UiBold},
+        target);
 }
 
 } // namespace
@@ -56,8 +58,9 @@ Drawing drawUtilisation(LinkCanvas& wiring)
         const double share = busy.percent / 100.0;
         const auto wire = busy.peer ? wiring.pathBetween(busy.node, busy.peer) : std::nullopt;
         for (std::size_t i = 1; wire && i < wire->points.size(); ++i) {
-            wiring.drawing.add(LineItem{
-                wire->points[i - 1], wire->points[i], {ColorRole::Cursor, 7 * share, Dash::Solid, 0.35}});
+            wiring.drawing.add(LineItem{wire->points[i - 1],
+                                        wire->points[i],
+                                        {ColorRole::Cursor, 7 * share, Dash::Solid, 0.35}});
         }
         if (!isClient(busy.node) && labelled.insert(wiring.representativeOf(busy.node)).second) {
             const bool isSlowed =

@@ -229,12 +229,14 @@ public:
     void draw(bool amongMany)
     {
         const auto& hovered = m_canvas.context.options.hovered;
-        const bool highlighted = m_canvas.context.highlights.hasLink(m_hitTarget.node, m_hitTarget.peer);
+        const bool highlighted =
+            m_canvas.context.highlights.hasLink(m_hitTarget.node, m_hitTarget.peer);
         if (highlighted || hovered == m_hitTarget) {
             line(m_wire, {ColorRole::Cursor, 5, Dash::Solid, 0.3});
         }
         const Stroke cut{ColorRole::Bad, 1.5, Dash::Dashed, m_isDead ? 0.5 : 1.0};
-        const Stroke way{ColorRole::Faint, amongMany ? 1.1 : 1.4, Dash::Solid, amongMany ? 0.55 : 0.7};
+        const Stroke way{ColorRole::Faint, amongMany ? 1.1 : 1.4, Dash::Solid,
+                         amongMany ? 0.55 : 0.7};
         if (m_facts.isCut(0) && m_facts.isCut(1)) {
             line(m_wire, cut);
             scissors();
@@ -264,8 +266,9 @@ public:
         }
         std::string text;
         for (const auto* state : m_facts.states) {
-            const auto model = state != nullptr ? m_canvas.context.options.vocabulary.translate(state->model)
-                                                : std::string();
+            const auto model = state != nullptr
+                ? m_canvas.context.options.vocabulary.translate(state->model)
+                : std::string();
             if (!model.empty() && model != text) {
                 text += (text.empty() ? "" : " / ") + model;
             }

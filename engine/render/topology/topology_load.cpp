@@ -36,11 +36,13 @@ Duration requestTimeoutOf(const trace::RunInfo& about)
 
 ColorRole waitColor(Duration waited, Duration timeout)
 {
-    return waited * 4 < timeout ? ColorRole::Calm : waited * 3 < timeout * 2 ? ColorRole::Cursor : ColorRole::Bad;
+    return waited * 4 < timeout    ? ColorRole::Calm
+        : waited * 3 < timeout * 2 ? ColorRole::Cursor
+                                   : ColorRole::Bad;
 }
 
 RequestStatusFinder::RequestStatusFinder(const trace::RunInfo& about, const trace::Trace* trace,
-                                 EventId event, Instant now)
+                                         EventId event, Instant now)
     : m_trace(trace)
     , m_event(event)
     , m_now(now)

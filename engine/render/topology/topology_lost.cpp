@@ -1,5 +1,5 @@
-#include "engine/render/topology/topology_pill.h"
 #include "engine/render/topology/topology_canvas.h"
+#include "engine/render/topology/topology_pill.h"
 #include "engine/trace/late_record.h"
 
 #include <algorithm>

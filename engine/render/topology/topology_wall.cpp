@@ -295,7 +295,8 @@ SideOutline outlineAround(const Rect& frame)
     SideOutline outline;
     for (std::size_t i = 0; i < corners.size(); ++i) {
         for (int step = 0; step < steps; ++step) {
-            outline.push_back({interpolate(corners[i], corners[(i + 1) % 4], 1.0 * step / steps), false});
+            outline.push_back(
+                {interpolate(corners[i], corners[(i + 1) % 4], 1.0 * step / steps), false});
         }
     }
     return outline;
@@ -397,7 +398,8 @@ SideByNode sidesOf(const trace::ClusterState& state, const TopologyLayout& layou
 
 Fill tintOfSide(std::size_t side)
 {
-    constexpr std::array colors{ColorRole::Owner7, ColorRole::Owner1, ColorRole::Owner0, ColorRole::Owner2, ColorRole::Owner3};
+    constexpr std::array colors{ColorRole::Owner7, ColorRole::Owner1, ColorRole::Owner0,
+                                ColorRole::Owner2, ColorRole::Owner3};
     return {colors[side % colors.size()], 0.11};
 }
 

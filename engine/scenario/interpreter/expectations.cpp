@@ -16,7 +16,8 @@ LineQuery& Interpreter::queryOf(std::size_t line)
 }
 
 /// In real time a query may get its answer later, so a problem counts only when its line ends.
-QueryResult Interpreter::evaluateQuery(std::size_t line, RunPort& port, std::optional<bool> explained)
+QueryResult Interpreter::evaluateQuery(std::size_t line, RunPort& port,
+                                       std::optional<bool> explained)
 {
     auto truth = queryOf(line).evaluate(port, explained);
     if (m_options.realTime) {
@@ -79,8 +80,9 @@ void Interpreter::checkWatches(RunPort& port)
         }
         const auto* expect = statementOf<parser::Expect>(m_lines[line]);
         const auto when = expect != nullptr ? expect->kind : When::Eventually;
-        const auto truth =
-            when == When::Eventually ? evaluateQuery(line, port) : evaluateQuery(line, port, when == When::Never);
+        const auto truth = when == When::Eventually
+            ? evaluateQuery(line, port)
+            : evaluateQuery(line, port, when == When::Never);
         const bool broken =
             (when == When::Always && !truth.all) || (when == When::Never && truth.any);
         const bool kept = when == When::Eventually && truth.any;
@@ -91,7 +93,7 @@ void Interpreter::checkWatches(RunPort& port)
         m_watches.erase(m_watches.begin() + static_cast<std::ptrdiff_t>(i));
         if (expect == nullptr) {
             decideQuestion(line, truth.first ? truth.first : port.newestChange(),
-                   {.problem = truth.problem}, port);
+                           {.problem = truth.problem}, port);
         } else {
             conclude(line, kept, {"was broken", truth.values, truth.problem}, port);
         }
@@ -107,7 +109,8 @@ void Interpreter::handleDeadline(std::size_t line, RunPort& port)
         return;
     }
     auto reason = whyNotYet(line, "was not true in time", port);
-    if (std::erase_if(m_watches, [line](const WatchedQuery& each) { return each.line == line; }) == 0) {
+    if (std::erase_if(m_watches, [line](const WatchedQuery& each) { return each.line == line; })
+        == 0) {
         if (!port.canContinue()) {
             reason.what = "can never become true: no further events are possible";
         }
@@ -140,8 +143,8 @@ void Interpreter::conclude(std::size_t line, bool held, const FailureReason& rea
     }
     auto verdict = reason.problem.empty()
         ? Verdict::violated(fmt::format("'{}' {}{}", planned.text, reason.what, port.timeSuffix()))
-        : Verdict::notChecked(
-            fmt::format("'{}' cannot be judged{}: {}", planned.text, port.timeSuffix(), reason.problem));
+        : Verdict::notChecked(fmt::format("'{}' cannot be judged{}: {}", planned.text,
+                                          port.timeSuffix(), reason.problem));
     verdict.values = reason.problem.empty() ? reason.values : "";
     // A simulation finds the reason again when it is repeated.
     verdict.event = port.record(trace::Kind::Expect,
@@ -166,11 +169,11 @@ void Interpreter::conclude(std::size_t line, const Verdict& verdict, RunPort& po
     concludeWithoutFailure(line, verdict.examined(), port);
     if (verdict.status() != analysis::checkers::VerdictStatus::Holds) {
         addWarning({m_lines[line].line.position.line, m_states[line].at,
-                fmt::format("'{}' is {}: {}", m_lines[line].text,
-                            verdict.status() == analysis::checkers::VerdictStatus::Suspect
-                                ? "suspect"
-                                : "not checked",
-                            verdict.text)});
+                    fmt::format("'{}' is {}: {}", m_lines[line].text,
+                                verdict.status() == analysis::checkers::VerdictStatus::Suspect
+                                    ? "suspect"
+                                    : "not checked",
+                                verdict.text)});
     }
 }
 
@@ -186,10 +189,11 @@ void Interpreter::startQuestion(std::size_t line, const parser::Ask& question, R
     }
     queryOf(line).startAfter(port.last());
     if (!m_options.realTime && !queryOf(line).isEventQuery(port)) {
-        if (const auto truth = evaluateQuery(line, port, true); truth.any || !truth.problem.empty()) {
-            decideQuestion(line, {},
-                   {"holds already when the question is asked,", truth.values, truth.problem},
-                   port);
+        if (const auto truth = evaluateQuery(line, port, true);
+            truth.any || !truth.problem.empty()) {
+            decideQuestion(
+                line, {},
+                {"holds already when the question is asked,", truth.values, truth.problem}, port);
             return;
         }
     }
@@ -197,7 +201,8 @@ void Interpreter::startQuestion(std::size_t line, const parser::Ask& question, R
 }
 
 /// Records which event decided a question, or why none did.
-void Interpreter::decideQuestion(std::size_t line, EventId by, const FailureReason& failed, RunPort& port)
+void Interpreter::decideQuestion(std::size_t line, EventId by, const FailureReason& failed,
+                                 RunPort& port)
 {
     const auto& [why, values, problem] = failed;
     m_queries.erase(line);
@@ -213,9 +218,9 @@ void Interpreter::decideQuestion(std::size_t line, EventId by, const FailureReas
         m_stop = {event, line};
         return;
     }
-    auto text = fmt::format("nothing decides the question \"{}\": '{}' {}", question.text,
-                            question.when->text,
-                            problem.empty() ? why + port.timeSuffix() : "cannot be judged: " + problem);
+    auto text = fmt::format(
+        "nothing decides the question \"{}\": '{}' {}", question.text, question.when->text,
+        problem.empty() ? why + port.timeSuffix() : "cannot be judged: " + problem);
     auto verdict = problem.empty() ? Verdict::violated(std::move(text), event)
                                    : Verdict::notChecked(std::move(text), event);
     verdict.values = values;
@@ -284,20 +289,21 @@ std::vector<LineReport> Interpreter::report(bool over) const
     for (std::size_t i = 0; i < m_lines.size(); ++i) {
         const auto& state = m_states[i];
         const auto* expect = statementOf<parser::Expect>(m_lines[i]);
-        all.push_back(
-            {m_lines[i].line.position.line, m_lines[i].text, expect != nullptr, state.status, state.at});
+        all.push_back({m_lines[i].line.position.line, m_lines[i].text, expect != nullptr,
+                       state.status, state.at});
         auto& line = all.back();
         if (const auto length = m_lines[i].line.length) {
             line.text += " for " + toScenarioText(*length);
         }
         if (state.status == LineStatus::Failed) {
             line.verdict = *failed.at(line.line);
-        } else if (state.status == LineStatus::Passed || (state.status == LineStatus::Waiting && over)) {
+        } else if (state.status == LineStatus::Passed
+                   || (state.status == LineStatus::Waiting && over)) {
             const auto query = m_queries.find(i);
             const bool watches =
                 query != m_queries.end() && expect != nullptr && expect->kind != When::Eventually;
             line.verdict = state.status == LineStatus::Passed ? Verdict::holds(state.examined)
-                : watches                       ? Verdict::holds(query->second.examined())
+                : watches ? Verdict::holds(query->second.examined())
                           : Verdict::holds(0, "the run stopped before the expectation was decided");
             line.status = line.verdict.isVacuous() ? LineStatus::NotChecked : LineStatus::Passed;
         }

@@ -75,7 +75,8 @@ std::string_view unloggedFault(const analysis::query::Query& query,
         return {};
     }
     for (const auto& fault : faults) {
-        bool lacks = query.mentions(fault.name) || (!fault.state.empty() && query.mentions(fault.state));
+        bool lacks =
+            query.mentions(fault.name) || (!fault.state.empty() && query.mentions(fault.state));
         for (EventId id(1); lacks && id <= past.last; ++id.value) {
             lacks = (*past.trace)[id].kind != fault.kind;
         }

@@ -89,7 +89,7 @@ Instant Interpreter::requestedTime() const
         return m_arrived;
     }
     return when->kind == parser::LineTiming::Kind::After ? laterBy(m_arrived, when->time)
-                                                   : Instant(when->time);
+                                                         : Instant(when->time);
 }
 
 bool Interpreter::isReady(Instant now) const
@@ -145,7 +145,8 @@ std::optional<Interpreter::Deadline> Interpreter::deadline(Instant now) const
 bool Interpreter::isDone() const
 {
     return m_next >= m_lines.size()
-        && std::ranges::none_of(m_watches, [](const WatchedQuery& each) { return bool(each.deadline); });
+        && std::ranges::none_of(m_watches,
+                                [](const WatchedQuery& each) { return bool(each.deadline); });
 }
 
 void Interpreter::observe(RunPort& port)
@@ -311,7 +312,8 @@ void Interpreter::runDueLines(RunPort& port)
 
 Instant Interpreter::nextDue(Instant now) const
 {
-    const bool begins = isReady(now) && m_states[m_next].status == LineState::Status::NotReached && !m_awaitedHistoryEnd;
+    const bool begins = isReady(now) && m_states[m_next].status == LineState::Status::NotReached
+        && !m_awaitedHistoryEnd;
     const auto first = deadline(now);
     const auto* repair = nextRepair(m_watches, m_lines);
     return begins || (repair != nullptr && repair->deadline <= now)

@@ -98,7 +98,7 @@ public:
 
     /// Rules have gone in another way. before: the network's rules until then.
     void onRulesRemoved(const std::vector<faults::network::Network::ActiveRule>& before,
-                      const faults::network::Network&);
+                        const faults::network::Network&);
     void recordNarration(const parser::Say&, RunPort&);
     void addWarning(RunWarning);
 
@@ -136,7 +136,7 @@ public:
 
     /// By event. A rule that is still in force is idle only if the run is over.
     [[nodiscard]] std::vector<RunWarning> warnings(bool over, const faults::network::Network*,
-                                              EventId last) const;
+                                                   EventId last) const;
 
     /// Whether a line expects that invariant to break.
     [[nodiscard]] bool expectsViolation(std::string_view invariant) const;
@@ -192,7 +192,7 @@ private:
 
     // remarks.cpp
     void warnIfLate(std::size_t line, Instant expected, Instant earliest, Instant began,
-                      EventId at);
+                    EventId at);
 
     std::span<const parser::PlannedLine> m_lines;
     InterpreterOptions m_options;

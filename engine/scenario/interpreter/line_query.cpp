@@ -112,7 +112,8 @@ QueryResult LineQuery::evaluate(RunPort& port, std::optional<bool> explained)
         truth.any = truth.any || holds;
         truth.all = truth.all && holds;
         if (holds == explained && truth.values.empty()) {
-            truth.values = fmt::format("at event #{} {}", events.processedCount(), events.explain(nodes));
+            truth.values =
+                fmt::format("at event #{} {}", events.processedCount(), events.explain(nodes));
         }
     }
     m_lastChecked = last;

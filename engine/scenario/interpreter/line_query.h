@@ -49,7 +49,10 @@ public:
     /// Why it has not become true since that event.
     std::string whyNotYet(EventId since, RunPort&);
 
-    bool isEventQuery(RunPort& port) { return boundQuery(port) != nullptr && boundQuery(port)->usesEvents(); }
+    bool isEventQuery(RunPort& port)
+    {
+        return boundQuery(port) != nullptr && boundQuery(port)->usesEvents();
+    }
     [[nodiscard]] std::uint64_t examined() const { return m_examined; }
 
     /// Why it could not be evaluated at some moment; empty if it always could.

@@ -98,7 +98,8 @@ LinkSet linksHealedBy(const faults::actions::LinkAction& heal, LinkSet cuts,
 
 /// The plain repair, and then ever narrower acts that heal the first of the links.
 std::vector<faults::actions::LinkAction> healsToTry(const faults::actions::LinkAction& plain,
-                                                    const LinkSet& links, const trace::RunInfo& about)
+                                                    const LinkSet& links,
+                                                    const trace::RunInfo& about)
 {
     if (links.empty()) {
         return {plain};
@@ -141,7 +142,8 @@ RepairStep nextRepairStep(std::span<const parser::PlannedLine> done, std::size_t
 {
     const auto& written = done[index].line;
     const auto lineOf = [&](const parser::Act& act) -> parser::PlannedLine {
-        return {{written.position, written.lastLine, std::nullopt, act}, faults::actions::toText(act)};
+        return {{written.position, written.lastLine, std::nullopt, act},
+                faults::actions::toText(act)};
     };
     const auto repair = parser::repairOf(faultAsHit(done[index], index, port)).value();
     if (port.network() == nullptr || !std::holds_alternative<faults::actions::LinkAction>(repair)) {

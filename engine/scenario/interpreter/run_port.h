@@ -81,7 +81,8 @@ public:
     /// Whether the operations up to an event are linearizable. Nothing while they are being judged.
     virtual std::optional<analysis::checkers::Verdict> checkLinearizability(EventId)
     {
-        return analysis::checkers::Verdict::notChecked("this run has no history of keys and values");
+        return analysis::checkers::Verdict::notChecked(
+            "this run has no history of keys and values");
     }
 
     /// Whether every acknowledged write is still there.
@@ -93,7 +94,8 @@ public:
     /// Whether the nodes have kept each acknowledged write that restored disks have left them.
     virtual analysis::checkers::Verdict checkErasedWrites()
     {
-        return analysis::checkers::Verdict::notChecked("only a simulation saves and restores disks");
+        return analysis::checkers::Verdict::notChecked(
+            "only a simulation saves and restores disks");
     }
 };
 

@@ -1,7 +1,7 @@
 /// What a run says besides its failures: idle rules, late lines and marks in words.
+#include "engine/scenario/interpreter/interpreter.h"
 #include "engine/scenario/interpreter/late_line.h"
 #include "engine/scenario/interpreter/repairs.h"
-#include "engine/scenario/interpreter/interpreter.h"
 
 #include <fmt/format.h>
 
@@ -34,11 +34,11 @@ void Interpreter::addWarning(RunWarning added)
 }
 
 void Interpreter::warnIfLate(std::size_t line, Instant expected, Instant earliest, Instant began,
-                          EventId at)
+                             EventId at)
 {
     const auto& planned = m_lines[line];
-    const bool late =
-        m_options.realTime ? expected < earliest || began - expected > usualDelay : began > expected;
+    const bool late = m_options.realTime ? expected < earliest || began - expected > usualDelay
+                                         : began > expected;
     if (planned.line.when && late) {
         addWarning({planned.line.position.line, at, lateLineText(planned, expected, began)});
     }
@@ -81,7 +81,7 @@ Result<void> Interpreter::performAct(const parser::PlannedLine& line, RunPort& p
 }
 
 void Interpreter::onRulesRemoved(const std::vector<ActiveRule>& before,
-                          const faults::network::Network& network)
+                                 const faults::network::Network& network)
 {
     for (const auto& old : before) {
         const auto rule = std::ranges::find(m_rules, old.id, &AddedRule::id);
@@ -97,7 +97,7 @@ void Interpreter::onRulesRemoved(const std::vector<ActiveRule>& before,
 }
 
 std::vector<RunWarning> Interpreter::warnings(bool over, const faults::network::Network* network,
-                                    EventId last) const
+                                              EventId last) const
 {
     auto all = m_warnings;
     for (const auto& rule : m_rules) {

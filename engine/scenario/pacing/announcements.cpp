@@ -20,7 +20,8 @@ bool isAnnouncement(std::string_view sentence)
         return text.substr(std::min(text.find(' '), text.size()));
     };
     const auto message = afterWord(sentence);
-    if (message == electedPhrase || message == failoverPhrase || sentence.starts_with(epochPhrase)) {
+    if (message == electedPhrase || message == failoverPhrase
+        || sentence.starts_with(epochPhrase)) {
         return true;
     }
     if (!message.starts_with(beforeRole)) {
@@ -38,9 +39,10 @@ std::string roleAnnouncement(std::string_view node, std::string_view role)
 }
 
 std::string leaderAnnouncement(std::string_view node, bool isElected, std::string_view epochName,
-                       std::uint64_t epoch)
+                               std::uint64_t epoch)
 {
-    const auto win = fmt::format("{}{}{}", node, isElected ? electedPhrase : failoverPhrase, sentenceEnd);
+    const auto win =
+        fmt::format("{}{}{}", node, isElected ? electedPhrase : failoverPhrase, sentenceEnd);
     return epoch == 0 ? win
                       : fmt::format("{}{}{} {}{}", win, epochPhrase, epochName, epoch, sentenceEnd);
 }

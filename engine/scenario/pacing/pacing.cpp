@@ -83,7 +83,8 @@ struct FlightInterval
 struct TrafficSummary
 {
     std::vector<FlightInterval> busy{}; ///< when any message is on its way; in order and apart
-    std::vector<FlightInterval> followed{}; ///< messages that the viewer follows, by their beginning
+    std::vector<FlightInterval>
+        followed{}; ///< messages that the viewer follows, by their beginning
     double typical = 0; ///< the median time of a message on its way
     Instant lastFollowed{}; ///< when the newest message left that was no routine
     bool hasNew = false; ///< a message of a new kind is on its way after the last event
@@ -442,7 +443,7 @@ Instant replayedUntil(const std::vector<trace::TracePtr>& traces, Instant now, I
 Duration Pacing::length() const
 {
     return m_segments.empty() ? Duration::zero()
-                               : m_segments.back().begin + m_segments.back().length;
+                              : m_segments.back().begin + m_segments.back().length;
 }
 
 const Pacing::Segment* Pacing::segmentAt(Duration elapsed) const

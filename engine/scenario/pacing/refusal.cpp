@@ -35,8 +35,8 @@ EventId refusalOf(const trace::Trace& trace, EventId after, EventId text, const 
             bestRank = 0;
         }
         const int rank = std::ranges::count(focus.messages, EventId(id)) > 0 ? 3
-            : highlighted(event.node)                                                ? 2
-            : sends && highlighted(event.peer)                                       ? 1
+            : highlighted(event.node)                                        ? 2
+            : sends && highlighted(event.peer)                               ? 1
                                                                              : 0;
         const auto reason = rank > bestRank ? render::reasonOf(trace, EventId(id)) : std::nullopt;
         if (reason && reason->kind == node::Reason::Kind::Refuses) {

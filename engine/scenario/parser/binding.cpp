@@ -89,7 +89,7 @@ public:
         const auto* other = regionOf(act.to);
         if (one != nullptr && act.verb != Verb::Close && (!act.to || other != nullptr)) {
             return sim::RegionAction{act.verb, one->name, other != nullptr ? other->name : "",
-                                 direction(act.oneWay)};
+                                     direction(act.oneWay)};
         }
         if (act.verb == Verb::Heal && !act.to) {
             return act.from ? sim::Action(sim::Rejoin{member(*act.from)}) : sim::HealAll{};
@@ -245,7 +245,8 @@ public:
         if (!body) {
             throw body.error();
         }
-        const auto client = act.from ? resolve(*act.from, RequiredLife::Up, AllowedNodes::Clients) : clientId(1);
+        const auto client =
+            act.from ? resolve(*act.from, RequiredLife::Up, AllowedNodes::Clients) : clientId(1);
         return sim::Request{client, *body, act.to ? member(*act.to) : NodeId{}};
     }
 
@@ -288,17 +289,20 @@ private:
     {
         return resolve(who, fit, AllowedNodes::Members);
     }
-    [[nodiscard]] NodeId resolve(const NodeReference& who, RequiredLife fit, AllowedNodes allowed) const
+    [[nodiscard]] NodeId resolve(const NodeReference& who, RequiredLife fit,
+                                 AllowedNodes allowed) const
     {
         if (who.query) {
             return byQuery(who, fit);
         }
         if (const auto named = m_plan.about.names().find(who.source.text)) {
             if (allowed == AllowedNodes::Members && isClient(*named)) {
-                wrong(who.source.position(), "'" + who.source.text + "' is a client: expected a node");
+                wrong(who.source.position(),
+                      "'" + who.source.text + "' is a client: expected a node");
             }
             if (allowed == AllowedNodes::Clients && !isClient(*named)) {
-                wrong(who.source.position(), "'" + who.source.text + "' is a node: expected a client");
+                wrong(who.source.position(),
+                      "'" + who.source.text + "' is a node: expected a client");
             }
             return *named;
         }
@@ -341,7 +345,8 @@ private:
         wrong(who.source.position(), "no node matches (" + who.source.text + ") now");
     }
 
-    [[nodiscard]] NodeId byRole(const NodeReference& who, RequiredLife fit, AllowedNodes allowed) const
+    [[nodiscard]] NodeId byRole(const NodeReference& who, RequiredLife fit,
+                                AllowedNodes allowed) const
     {
         const auto& word = who.source.text;
         const auto* role = stateField(describe::Facet::Role);

@@ -21,7 +21,8 @@ enum class BugSettings : std::uint8_t {
 /// The settings to add to a cluster line, from the card of the mistake that it names. Settings
 /// that the line has win. A setting is left out if it is in force anyway, or if the protocol
 /// refuses it beside the written ones. Empty if the line names no known mistake.
-std::vector<Setting> settingsForBug(const ClusterLine&, BugSettings, Protocols known = node::catalog());
+std::vector<Setting> settingsForBug(const ClusterLine&, BugSettings,
+                                    Protocols known = node::catalog());
 
 /// A sentence if the plan's settings keep its mistake from acting:
 /// "the mistake weakQuorums cannot act with strategy=chain: it needs strategy=quorum".

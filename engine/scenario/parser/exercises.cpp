@@ -210,7 +210,8 @@ void addTextsOf(const Task& task, std::vector<std::string>& all)
 {
     all.insert(all.end(), {task.text, task.hint, task.allowedVerbs.failureText});
     for (const auto& step : task.steps) {
-        std::ranges::transform(step.conditions, std::back_inserter(all), &ConditionSpec::failureText);
+        std::ranges::transform(step.conditions, std::back_inserter(all),
+                               &ConditionSpec::failureText);
         all.push_back(step.duration.failureText);
     }
     std::ranges::transform(task.forbidden, std::back_inserter(all), &ConditionSpec::failureText);

@@ -49,7 +49,8 @@ struct Task
     std::string text;
     std::vector<TaskStep> steps{};
     std::vector<ConditionSpec> forbidden{};
-    ConditionSpec allowedVerbs{}; ///< the verbs of the allowed acts; without a text, all are allowed
+    ConditionSpec
+        allowedVerbs{}; ///< the verbs of the allowed acts; without a text, all are allowed
     std::vector<TaskButton> buttons{};
     std::string hint{};
     std::vector<std::string> solution{};
@@ -109,7 +110,8 @@ struct Exercises
     std::vector<TrySuggestion> tries{};
     std::vector<Task> tasks{};
     std::vector<LessonControl> controls{};
-    std::vector<ExerciseDiagnostic> typos{}; ///< what is wrong on the face of the text, without a run
+    std::vector<ExerciseDiagnostic>
+        typos{}; ///< what is wrong on the face of the text, without a run
 
     /// All texts that people read, for translations.
     [[nodiscard]] std::vector<std::string> texts() const;

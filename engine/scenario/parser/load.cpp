@@ -267,7 +267,8 @@ Result<sim::Action> loadOf(const Load& load, const Plan& plan)
     try {
         const auto names = plan.about.names();
         const LoadContext context{*plan.protocol, names, plan.settings.clients};
-        return sim::Action(simulated(LoadSettingsReader(context, load.settings), Dice(plan.settings.seed)));
+        return sim::Action(
+            simulated(LoadSettingsReader(context, load.settings), Dice(plan.settings.seed)));
     } catch (const Error& error) {
         return error;
     }

@@ -96,7 +96,8 @@ Result<analysis::query::Query> queryWithNames(std::string_view text, const Named
     return read;
 }
 
-NodeReference withNameResolved(NodeReference who, const NamedNodes& named, const trace::RunInfo& about)
+NodeReference withNameResolved(NodeReference who, const NamedNodes& named,
+                               const trace::RunInfo& about)
 {
     auto& text = who.source.text;
     if (!who.query || named.empty()) {

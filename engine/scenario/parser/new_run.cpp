@@ -128,7 +128,7 @@ NewRunDefaults newRunDefaultsFor(const ClusterLine& cluster)
         return std::ranges::max(region.latencies) >= 20ms;
     });
     NewRunDefaults proposal{.parameters = proposedParameters(about, isFar),
-                      .timeout = plan->settings.clientPatience};
+                            .timeout = plan->settings.clientPatience};
     const auto& rows = about.card.pictures.traffic;
     const auto row = std::ranges::find_if(rows, [&](const node::TrafficCard& each) {
         return trace::CardEvaluator(about, &about.parameters).holds(each.when);
@@ -141,7 +141,8 @@ NewRunDefaults newRunDefaultsFor(const ClusterLine& cluster)
             proposal.simulationSettings = parsed->cluster.settings;
         }
     }
-    std::ranges::move(measuredLimitsFor(about.card), std::back_inserter(proposal.simulationSettings));
+    std::ranges::move(measuredLimitsFor(about.card),
+                      std::back_inserter(proposal.simulationSettings));
     for (auto* settings : {&proposal.parameters, &proposal.simulationSettings}) {
         std::erase_if(*settings, [&](const Setting& each) {
             return std::ranges::count(cluster.settings, each.key, &Setting::key) > 0;

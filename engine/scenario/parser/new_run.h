@@ -14,7 +14,8 @@ struct NewRunDefaults
 {
     /// Those that the cluster does not set itself. Between distant regions, time-outs are longer.
     std::vector<Setting> parameters{};
-    std::vector<Setting> simulationSettings{}; ///< likewise, for the traffic and the limits of nodes
+    std::vector<Setting>
+        simulationSettings{}; ///< likewise, for the traffic and the limits of nodes
 
     std::string description{}; ///< what the clients do, not translated
     std::string load = "keys=5";

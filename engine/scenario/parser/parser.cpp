@@ -7,9 +7,9 @@
 #include "engine/faults/actions/verbs.h"
 #include "engine/faults/actions/word_reader.h"
 #include "engine/node/catalog.h"
-#include "engine/scenario/parser/scenario_header.h"
 #include "engine/scenario/parser/reading/hints.h"
 #include "engine/scenario/parser/reading/lasting.h"
+#include "engine/scenario/parser/scenario_header.h"
 #include "engine/scenario/parser/stage_lines.h"
 #include "engine/scenario/parser/suggestion.h"
 
@@ -43,9 +43,10 @@ std::optional<Duration> within(WordReader& words)
         }
         const auto time = words.durationOf(written, where);
         if (next < count) {
-            words.throwError("expected the end of the line after 'within " + written + "', found '"
-                            + std::string(words.at(next).substr(0, 40)) + "'",
-                        words.logicalLine().source.positionAt(words.logicalLine().words[next].begin));
+            words.throwError(
+                "expected the end of the line after 'within " + written + "', found '"
+                    + std::string(words.at(next).substr(0, 40)) + "'",
+                words.logicalLine().source.positionAt(words.logicalLine().words[next].begin));
         }
         if (time <= Duration::zero()) {
             words.throwError("expected a duration greater than 0", where);
@@ -244,7 +245,8 @@ Statement expect(WordReader& words)
     }
     expect.query = words.readUpTo(words.count(), "a query");
     if (expect.kind == Expect::Kind::Eventually && !expect.within) {
-        words.throwError("expected 'within' and a duration at the end of 'expect eventually'", where);
+        words.throwError("expected 'within' and a duration at the end of 'expect eventually'",
+                         where);
     }
     return expect;
 }
@@ -351,22 +353,23 @@ Statement readStatement(WordReader& words, const std::string& request)
     }
     if (verb == "cluster") {
         words.throwError("the cluster line must be the first line of a scenario, and the only one",
-                    where);
+                         where);
     }
     if (verb == "regions") {
         words.throwError("expected one regions line, right after the cluster line", where);
     }
     if (isStageVerb(verb) && request.empty()) {
-        words.throwError("'" + std::string(verb)
-                        + "' is a stage line: it is only allowed in a scenario file, without 'at'",
-                    where);
+        words.throwError(
+            "'" + std::string(verb)
+                + "' is a stage line: it is only allowed in a scenario file, without 'at'",
+            where);
     }
     if (verb == "at") {
         words.throwError("expected a statement, found another 'at'", where);
     }
     words.throwError("'" + std::string(describe::utf8Prefix(verb, 40)) + "' is not a statement: "
-                    + (request.empty() ? verbSuggestion(words) : request),
-                where);
+                         + (request.empty() ? verbSuggestion(words) : request),
+                     where);
 }
 
 /// "n1->n2" may have no blanks around the arrow. The choices of a question stay as they are.
@@ -401,8 +404,8 @@ std::optional<Duration> readLength(WordReader& words)
     const auto* card = faults::actions::findVerb(words.peek());
     const auto count = words.count();
     const std::size_t taken = faults::actions::isTimeUnit(words.at(count - 1)) ? 3 : 2;
-    if (card == nullptr || card->verb == faults::actions::Verb::Request || words.remaining() <= taken
-        || words.at(count - taken) != "for"
+    if (card == nullptr || card->verb == faults::actions::Verb::Request
+        || words.remaining() <= taken || words.at(count - taken) != "for"
         || faults::actions::isName(words.at(count - taken + 1))) {
         return std::nullopt;
     }
@@ -482,7 +485,7 @@ ClusterLine readCluster(const faults::actions::LogicalLine& sentence)
     cluster.protocol = fullProtocolName(words.take("a protocol name"));
     if (!faults::actions::isName(cluster.protocol)) {
         words.throwError("expected a protocol name, found '" + cluster.protocol.substr(0, 40) + "'",
-                    cluster.position);
+                         cluster.position);
     }
     cluster.settings = words.readSettings("a setting such as nodes=5");
     return cluster;
@@ -621,7 +624,7 @@ Result<Line> parseLine(std::string_view text, std::string_view protocol)
     }
     if (read->lines.size() != 1) {
         return fail(read->lines.empty() ? "expected a line, found nothing"
-                                            : "expected one line, found several",
+                                        : "expected one line, found several",
                     1, 1);
     }
     try {

@@ -139,8 +139,9 @@ private:
         const auto* nearest = closestMatch(word, known);
         const auto hint =
             nearest != nullptr || known.size() <= maxListed ? suggestion(word, known) : "";
-        auto diagnostic = fmt::format("the pictures of {} refer to an unknown {} '{}' in {}{}{}",
-                                m_card.id, what, word, m_where, hint.empty() ? "" : ": ", hint);
+        auto diagnostic =
+            fmt::format("the pictures of {} refer to an unknown {} '{}' in {}{}{}", m_card.id, what,
+                        word, m_where, hint.empty() ? "" : ": ", hint);
         if (std::ranges::find(m_diagnostics, diagnostic) == m_diagnostics.end()) {
             m_diagnostics.push_back(std::move(diagnostic));
         }
@@ -298,8 +299,9 @@ private:
         for (const auto& rule : group.rules) {
             m_where = "the rule '" + rule.name + "'";
             checkParameters(rule.when);
-            checkPlaceholders(rule.told,
-                      {"node", "from", "1", "2", "3", "message", "before", "after", "parameters"});
+            checkPlaceholders(
+                rule.told,
+                {"node", "from", "1", "2", "3", "message", "before", "after", "parameters"});
             for (const auto& mistake : rule.mistakes) {
                 if (std::ranges::count(mistakes, mistake) == 0) {
                     unknown("mistake", mistake, mistakes);

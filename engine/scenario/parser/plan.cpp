@@ -6,11 +6,11 @@
 #include "engine/node/loss.h"
 #include "engine/node/parameters.h"
 #include "engine/scenario/parser/binding.h"
-#include "engine/scenario/parser/stray_punctuation.h"
 #include "engine/scenario/parser/named_nodes.h"
 #include "engine/scenario/parser/reading/hints.h"
 #include "engine/scenario/parser/real_systems.h"
 #include "engine/scenario/parser/stage_director.h"
+#include "engine/scenario/parser/stray_punctuation.h"
 #include "engine/scenario/parser/suggestion.h"
 #include "engine/sim/simulation.h"
 #include "engine/trace/origins.h"
@@ -55,7 +55,8 @@ void override(ClusterLine& cluster, const std::vector<Setting>& overrides)
 /// An error in a setting from the command line has no position in the file.
 Error settingError(const Setting& setting, const std::string& message, const std::string& file)
 {
-    auto error = setting.valuePosition.line == 0 ? fail(message) : failAt(setting.valuePosition, message);
+    auto error =
+        setting.valuePosition.line == 0 ? fail(message) : failAt(setting.valuePosition, message);
     if (error.line != 0) {
         error.file = file;
     }
@@ -73,7 +74,8 @@ Error setupError(const ClusterLine& cluster, const Error& error, const std::stri
         return failAt(cluster.position, error.message);
     }
     if (setting->valuePosition.line != 0) {
-        return failAt(error.column == 0 ? setting->valuePosition : setting->positionAt(error.column - 1),
+        return failAt(error.column == 0 ? setting->valuePosition
+                                        : setting->positionAt(error.column - 1),
                       error.message);
     }
     const auto column =
@@ -214,13 +216,16 @@ Result<void> readExpectation(const Plan& plan, const Expect& expect, PlannedLine
 
 /// A query in parentheses selects nodes as in other lines or, if it cannot, events. Nothing for
 /// names and links.
-Result<std::optional<analysis::query::Query>> readSubject(const Plan& plan, const FocusTarget& target)
+Result<std::optional<analysis::query::Query>> readSubject(const Plan& plan,
+                                                          const FocusTarget& target)
 {
     if (!target.what.query || target.to) {
         const BindingContext context{&plan};
-        auto found = nodeOf(withNameResolved(target.what, plan.provisionalNames, plan.about), context);
+        auto found =
+            nodeOf(withNameResolved(target.what, plan.provisionalNames, plan.about), context);
         if (found && target.to) {
-            found = nodeOf(withNameResolved(*target.to, plan.provisionalNames, plan.about), context);
+            found =
+                nodeOf(withNameResolved(*target.to, plan.provisionalNames, plan.about), context);
         }
         return found ? Result<std::optional<analysis::query::Query>>(std::nullopt) : found.error();
     }
@@ -236,7 +241,8 @@ Result<std::optional<analysis::query::Query>> readSubject(const Plan& plan, cons
     return std::optional(std::move(*events));
 }
 
-Result<void> readSubjects(const Plan& plan, const std::vector<FocusTarget>& subjects, PlannedLine& line)
+Result<void> readSubjects(const Plan& plan, const std::vector<FocusTarget>& subjects,
+                          PlannedLine& line)
 {
     for (const auto& subject : subjects) {
         auto query = readSubject(plan, subject);
@@ -279,7 +285,8 @@ Result<void> addStandIn(Plan& plan, const Line& line, const Let& let)
                       "'" + let.name.text + "' is a node or a role: expected a new name");
     }
     if (findRegion(plan.about.regions, let.name.text) != nullptr) {
-        return failAt(let.name.position(), "'" + let.name.text + "' is a region: expected a new name");
+        return failAt(let.name.position(),
+                      "'" + let.name.text + "' is a region: expected a new name");
     }
     const auto named = resolveLet(let, plan.provisionalNames, context);
     if (!named) {
@@ -322,8 +329,8 @@ Result<PlannedLine> planLine(const Plan& plan, Line line)
     planned.text = toText(planned.line.statement);
     const auto& statement = planned.line.statement;
     if (const auto* act = std::get_if<Act>(&statement)) {
-        if (auto bound =
-                actionOf(withNamesResolved(*act, plan.provisionalNames, plan.about), BindingContext{&plan});
+        if (auto bound = actionOf(withNamesResolved(*act, plan.provisionalNames, plan.about),
+                                  BindingContext{&plan});
             !bound) {
             // A request can have the name of a verb.
             const auto request = requestSuggestion(planned.text, plan.about.card);
@@ -359,7 +366,8 @@ Result<PlannedLine> planLine(const Plan& plan, Line line)
     return planned;
 }
 
-Result<PlanPtr> preparePlan(Scenario scenario, const std::vector<Setting>& overrides, Protocols known)
+Result<PlanPtr> preparePlan(Scenario scenario, const std::vector<Setting>& overrides,
+                            Protocols known)
 {
     auto plan = std::make_shared<Plan>();
     plan->scenario = std::move(scenario);

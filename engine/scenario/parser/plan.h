@@ -60,7 +60,7 @@ using PlanPtr = std::shared_ptr<const Plan>;
 /// line. Overrides replace or add settings of the cluster line (--seed, --set). The error names
 /// file, line and column, and the allowed names.
 Result<PlanPtr> preparePlan(Scenario, const std::vector<Setting>& overrides = {},
-                        Protocols known = node::catalog());
+                            Protocols known = node::catalog());
 
 /// Checks one more line against a plan, for example one that a user enters while the plan runs.
 Result<PlannedLine> planLine(const Plan&, Line);

@@ -99,12 +99,14 @@ std::string commentsOf(const std::string& text)
         const bool isLast = i + 1 == piece.segments.size();
         const auto end = isLast ? piece.text.size() : piece.segments[i + 1].offset - 1;
         const auto next = isLast ? text.size() : byteOffsetOf(piece.segments[i + 1].position, text);
-        if (const auto sign = text.find('#', byteOffsetOf(piece.positionAt(end), text)); sign < next) {
+        if (const auto sign = text.find('#', byteOffsetOf(piece.positionAt(end), text));
+            sign < next) {
             comments +=
                 text.substr(sign, text.find_last_not_of(" \t\n", next - 1) + 1 - sign) + "\n";
         }
     }
-    return (read->headerComments.empty() ? "" : text.substr(0, byteOffsetOf(piece.position(), text)))
+    return (read->headerComments.empty() ? ""
+                                         : text.substr(0, byteOffsetOf(piece.position(), text)))
         + comments;
 }
 

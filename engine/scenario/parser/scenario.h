@@ -23,10 +23,9 @@ namespace lightcone::scenario::parser {
 
 using faults::actions::Act;
 using faults::actions::AddRule;
+using faults::actions::ConfigureLink;
 using faults::actions::DiskState;
 using faults::actions::failAt;
-using faults::actions::TimerAction;
-using faults::actions::ConfigureLink;
 using faults::actions::LinkAction;
 using faults::actions::Load;
 using faults::actions::MessageAction;
@@ -41,6 +40,7 @@ using faults::actions::SetDisk;
 using faults::actions::Setting;
 using faults::actions::SourcePosition;
 using faults::actions::SourceText;
+using faults::actions::TimerAction;
 using faults::actions::toText;
 
 /// A thing that a text is about: nodes ("n3", "leader", a query in parentheses), events (a query),

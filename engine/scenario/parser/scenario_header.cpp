@@ -131,7 +131,7 @@ private:
 
 /// The entries of all comments, as if the opening had no title and no end.
 std::vector<HeaderEntry> entriesAnywhere(std::vector<CommentLine> lines,
-                                          const std::vector<CommentLine>& later)
+                                         const std::vector<CommentLine>& later)
 {
     lines.insert(lines.begin(), CommentLine());
     lines.insert(lines.end(), later.begin(), later.end());
@@ -141,7 +141,7 @@ std::vector<HeaderEntry> entriesAnywhere(std::vector<CommentLine> lines,
 /// Offers and parts that stand where they are only comments. Prose can begin with "try:" or
 /// "control:" too, so these need a part.
 std::vector<ExerciseDiagnostic> misplacedOffers(const std::vector<CommentLine>& lines,
-                                       const std::vector<CommentLine>& later)
+                                                const std::vector<CommentLine>& later)
 {
     const auto title = lines.empty() ? 0 : lines.front().number;
     const auto end = lines.empty() ? 0 : lines.back().number;
@@ -156,17 +156,19 @@ std::vector<ExerciseDiagnostic> misplacedOffers(const std::vector<CommentLine>& 
             continue;
         }
         const auto& stray = entry.line > end || entry.line == title ? entry : *part;
-        diagnostics.push_back({stray.line,
-                         fmt::format("this '{}:' is ignored: expected it below the title, above "
-                                     "the first blank line and the cluster line",
-                                     stray.key)});
+        diagnostics.push_back(
+            {stray.line,
+             fmt::format("this '{}:' is ignored: expected it below the title, above "
+                         "the first blank line and the cluster line",
+                         stray.key)});
     }
     return diagnostics;
 }
 
 } // namespace
 
-ScenarioHeader parseHeader(const std::vector<CommentLine>& lines, const std::vector<CommentLine>& later)
+ScenarioHeader parseHeader(const std::vector<CommentLine>& lines,
+                           const std::vector<CommentLine>& later)
 {
     EntryReader read(lines);
     ScenarioHeader opening;
@@ -191,8 +193,8 @@ ScenarioHeader parseHeader(const std::vector<CommentLine>& lines, const std::vec
 std::string withoutSolutions(std::string_view text)
 {
     const auto read = faults::actions::splitLogicalLines(text);
-    const auto entries =
-        read ? entriesAnywhere(read->headerComments, read->laterComments) : std::vector<HeaderEntry>();
+    const auto entries = read ? entriesAnywhere(read->headerComments, read->laterComments)
+                              : std::vector<HeaderEntry>();
     std::set<std::size_t> gone;
     for (const auto& entry : entries) {
         const auto known = partsOfEntry(entry.key);

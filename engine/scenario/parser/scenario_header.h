@@ -25,6 +25,7 @@ struct ScenarioHeader
 
 /// A line that is indented deeper than "learned:", "try:" or such a word above it continues that
 /// text, or is one of its parts. An offer among the `later` comments counts only as a typo.
-ScenarioHeader parseHeader(const std::vector<CommentLine>&, const std::vector<CommentLine>& later = {});
+ScenarioHeader parseHeader(const std::vector<CommentLine>&,
+                           const std::vector<CommentLine>& later = {});
 
 } // namespace lightcone::scenario::parser

@@ -7,14 +7,15 @@
 namespace lightcone::scenario::parser {
 
 Result<ScenarioTranslation> ScenarioTranslation::loadFor(const std::filesystem::path& scenario,
-                                    std::string_view language)
+                                                         std::string_view language)
 {
     auto path = scenario;
     path.replace_extension("." + std::string(language) + ".txt");
     return parse(language::readText(path), path.string());
 }
 
-Result<ScenarioTranslation> ScenarioTranslation::parse(std::string_view text, const std::string& file)
+Result<ScenarioTranslation> ScenarioTranslation::parse(std::string_view text,
+                                                       const std::string& file)
 {
     auto pairs = language::parsePairs(text, file);
     if (!pairs) {

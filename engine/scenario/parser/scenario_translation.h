@@ -18,7 +18,7 @@ public:
 
     /// The error names the wrong line. A missing file is not an error.
     static Result<ScenarioTranslation> loadFor(const std::filesystem::path& scenario,
-                                    std::string_view language);
+                                               std::string_view language);
     static Result<ScenarioTranslation> parse(std::string_view text, const std::string& file = {});
 
     /// The translation of a text of the scenario, or the text itself.

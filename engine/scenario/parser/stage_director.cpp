@@ -68,7 +68,8 @@ struct StageDirector::Impl
             const EventId id(++read);
             const auto& event = (*trace)[id];
             if (!textSpans.empty() && !textSpans.back().left
-                && (event.kind == trace::Kind::Act || event.at > (*trace)[textSpans.back().event].at)) {
+                && (event.kind == trace::Kind::Act
+                    || event.at > (*trace)[textSpans.back().event].at)) {
                 textSpans.back().left = id;
             }
             if ((event.kind == trace::Kind::Say || event.kind == trace::Kind::Ask)

@@ -12,9 +12,9 @@
 namespace lightcone::scenario::parser {
 
 using analysis::query::Datum;
+using render::ColorRole;
 using render::Gauge;
 using render::GaugeKind;
-using render::ColorRole;
 
 namespace {
 
@@ -113,7 +113,8 @@ BoundGauge::BoundGauge(const DrawLine& draw, const StageLine& line, const trace:
     m_bad = formulaOf(draw.bad, true);
     if (const auto& events = draw.since ? draw.since : draw.events) {
         auto parsed = analysis::query::Query::parse(
-            events->text, analysis::query::QueryContext::forRun(about, analysis::query::Scope::Events));
+            events->text,
+            analysis::query::QueryContext::forRun(about, analysis::query::Scope::Events));
         if (!parsed) {
             throw placedIn(*events, parsed.error());
         }
@@ -133,7 +134,8 @@ void BoundGauge::bindNodes(const NodeReference& on, const trace::RunInfo& about)
     const auto named = on.query ? std::nullopt : about.names().find(word);
     if (named && isClient(*named)) {
         if (!isMark()) {
-            throw failAt(on.source.position(), "'" + word + "' is a client: it can only have a mark");
+            throw failAt(on.source.position(),
+                         "'" + word + "' is a client: it can only have a mark");
         }
         m_client = *named;
         return;
@@ -156,7 +158,8 @@ void BoundGauge::bindNodes(const NodeReference& on, const trace::RunInfo& about)
     }
     if (!isRole) {
         known.emplace_back("all");
-        throw failAt(on.source.position(), "unknown node '" + word + "': " + suggestion(word, known));
+        throw failAt(on.source.position(),
+                     "unknown node '" + word + "': " + suggestion(word, known));
     }
     m_chosen = formulaOf(
         SourceText{"up and " + roleFieldOf(about)->name + " == " + word, on.source.segments}, true);
@@ -238,7 +241,8 @@ std::optional<std::string> BoundGauge::textOf(const Datum& datum, const GaugeCon
             : fmt::format("{}", std::round(datum.number * 100) / 100 + 0.0);
     case Datum::Kind::Word: {
         const std::string word(analysis::query::wordOf(datum));
-        const bool isStored = datum.stored.exists() && datum.stored.kind() == describe::ShapeKind::Text;
+        const bool isStored =
+            datum.stored.exists() && datum.stored.kind() == describe::ShapeKind::Text;
         return isStored ? word : m_translate(word);
     }
     case Datum::Kind::Compound:
@@ -281,10 +285,11 @@ std::optional<Gauge> BoundGauge::readOne(const GaugeContext& moment,
     gauge.text = substituteValues(m_translation, values);
     const bool reached =
         gauge.kind == GaugeKind::Tally && gauge.threshold && gauge.value >= *gauge.threshold;
-    gauge.color = get(m_bad).truth       ? ColorRole::Bad
+    gauge.color = get(m_bad).truth     ? ColorRole::Bad
         : get(m_good).truth || reached ? ColorRole::Good
-        : isMark()                     ? ColorRole::Bad
-                   : render::colorNamedBy(substituteValues(m_text.pattern, values)).value_or(ColorRole::Calm);
+        : isMark()
+        ? ColorRole::Bad
+        : render::colorNamedBy(substituteValues(m_text.pattern, values)).value_or(ColorRole::Calm);
     return gauge;
 }
 

@@ -53,7 +53,8 @@ private:
     void bindNodes(const NodeReference&, const trace::RunInfo&);
     [[nodiscard]] Formula formulaOf(const std::optional<SourceText>&, bool isCondition) const;
     [[nodiscard]] bool isOn(const analysis::query::ClusterView&, std::size_t index) const;
-    [[nodiscard]] analysis::query::Datum valueOf(const Formula&, const analysis::query::ClusterView&,
+    [[nodiscard]] analysis::query::Datum valueOf(const Formula&,
+                                                 const analysis::query::ClusterView&,
                                                  std::optional<std::size_t> node) const;
     [[nodiscard]] analysis::query::Datum fromEvents(const GaugeContext&, NodeId) const;
     [[nodiscard]] std::optional<std::string> textOf(const analysis::query::Datum&,

@@ -65,8 +65,8 @@ std::size_t takeOneOf(WordReader& words, const std::vector<std::string>& known,
     const auto found = std::ranges::find(known, word.text);
     if (found == known.end()) {
         words.throwError("'" + word.text.substr(0, 40) + "' is not " + what + ": "
-                        + suggestion(word.text, known),
-                    word.position());
+                             + suggestion(word.text, known),
+                         word.position());
     }
     return static_cast<std::size_t>(found - known.begin());
 }
@@ -91,12 +91,13 @@ void checkDrawParts(const DrawLine& line, const WordReader& words)
     const auto sources = std::ranges::count(
         std::array{line.value.has_value(), line.events.has_value(), line.since.has_value()}, true);
     if (sources > 1) {
-        words.throwError("expected only one of 'value', 'events' and 'since'", line.text.position());
+        words.throwError("expected only one of 'value', 'events' and 'since'",
+                         line.text.position());
     }
     if ((line.kind == GaugeKind::Tally || line.kind == GaugeKind::Bar)
         && (sources == 0 || !line.of)) {
         words.throwError("a tally or a bar needs 'of', and one of 'value', 'events' and 'since'",
-                    words.sourcePosition());
+                         words.sourcePosition());
     }
 }
 

@@ -83,9 +83,9 @@ private:
             constexpr std::string_view prefix = "board=";
             const bool hasKind = word.text.starts_with(prefix);
             if (hasKind) {
-                staging.board =
-                    knownName({word.text.substr(prefix.size()), {{0, word.positionAt(prefix.size())}}},
-                              boardNames(), "a board of this run");
+                staging.board = knownName(
+                    {word.text.substr(prefix.size()), {{0, word.positionAt(prefix.size())}}},
+                    boardNames(), "a board of this run");
             }
             const auto name =
                 hasKind ? "board" : knownName(word, {"nodes", "board", "timeline"}, "a picture");
@@ -192,7 +192,8 @@ private:
         }
     }
 
-    static void switchName(render::VisibilityFilter& shown, const std::string& name, bool isException)
+    static void switchName(render::VisibilityFilter& shown, const std::string& name,
+                           bool isException)
     {
         if (isException) {
             shown.except.insert(name);
@@ -201,8 +202,8 @@ private:
         }
     }
 
-    static void switchNames(render::VisibilityFilter& shown, std::span<const SourceText> words, bool on,
-                            const KnownNames& known, const std::string& what)
+    static void switchNames(render::VisibilityFilter& shown, std::span<const SourceText> words,
+                            bool on, const KnownNames& known, const std::string& what)
     {
         if (words.empty()) {
             shown = {on, {}};
@@ -213,7 +214,8 @@ private:
     }
 
     /// What clients send and get is listed only if it is hidden.
-    void switchMessages(render::VisibilityFilter& shown, std::span<const SourceText> words, bool on) const
+    void switchMessages(render::VisibilityFilter& shown, std::span<const SourceText> words,
+                        bool on) const
     {
         const auto isBetweenNodes = [&shape = m_about.card.message](const std::string& name) {
             return shape
@@ -234,7 +236,8 @@ private:
     void switchNodes(const VisibilityLine& line)
     {
         if (line.arguments.size() == 1 && !line.shown) {
-            throw failAt(line.arguments[0].position(), "expected the names of nodes after 'hide nodes'");
+            throw failAt(line.arguments[0].position(),
+                         "expected the names of nodes after 'hide nodes'");
         }
         if (line.arguments.size() == 1) {
             staging.hiddenNodes.clear();
@@ -345,7 +348,8 @@ private:
 };
 
 /// Raises the counts of `room` to what these gauges need.
-void reserveSpaceFor(const std::vector<GaugeSlot>& gauges, const trace::RunInfo& about, Staging& room)
+void reserveSpaceFor(const std::vector<GaugeSlot>& gauges, const trace::RunInfo& about,
+                     Staging& room)
 {
     const auto slotsWith = [&](const auto& fits) {
         return static_cast<std::size_t>(std::ranges::count_if(gauges, [&](const GaugeSlot& slot) {

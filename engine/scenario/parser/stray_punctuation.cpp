@@ -17,10 +17,12 @@ struct StrayPunctuation
 };
 
 constexpr std::array strayMarks{
-    StrayPunctuation{",", "comma"},        StrayPunctuation{"，", "comma"},       StrayPunctuation{"、", "comma"},
-    StrayPunctuation{";", "semicolon"},    StrayPunctuation{"；", "semicolon"},   StrayPunctuation{":", "colon"},
-    StrayPunctuation{"：", "colon"},       StrayPunctuation{"'", "single quote"}, StrayPunctuation{"‘", "single quote"},
-    StrayPunctuation{"’", "single quote"}, StrayPunctuation{"`", "backtick"},
+    StrayPunctuation{",", "comma"},        StrayPunctuation{"，", "comma"},
+    StrayPunctuation{"、", "comma"},       StrayPunctuation{";", "semicolon"},
+    StrayPunctuation{"；", "semicolon"},   StrayPunctuation{":", "colon"},
+    StrayPunctuation{"：", "colon"},       StrayPunctuation{"'", "single quote"},
+    StrayPunctuation{"‘", "single quote"}, StrayPunctuation{"’", "single quote"},
+    StrayPunctuation{"`", "backtick"},
 };
 
 std::string strayMarkOf(std::string_view word)

@@ -19,8 +19,9 @@ constexpr double labelRow = 18;
 /// Red is kept for broken checks.
 ColorRole seriesColor(std::size_t place)
 {
-    constexpr std::array colors{ColorRole::Calm,   ColorRole::Cursor, ColorRole::Good,   ColorRole::Owner3,
-                              ColorRole::Owner4, ColorRole::Muted,  ColorRole::Owner5, ColorRole::Text};
+    constexpr std::array colors{ColorRole::Calm,   ColorRole::Cursor, ColorRole::Good,
+                                ColorRole::Owner3, ColorRole::Owner4, ColorRole::Muted,
+                                ColorRole::Owner5, ColorRole::Text};
     return colors.at(place % colors.size());
 }
 
@@ -67,9 +68,9 @@ public:
 
     [[nodiscard]] double at(double figure) const
     {
-        return figure == never
-            ? 1
-            : m_finiteShare / m_steps * (m_isLogarithmic ? std::log10(figure) - m_first : figure / m_step);
+        return figure == never ? 1
+                               : m_finiteShare / m_steps
+                * (m_isLogarithmic ? std::log10(figure) - m_first : figure / m_step);
     }
 
     [[nodiscard]] std::vector<Chart::Tick> ticks(const TextTranslator& say) const
@@ -110,7 +111,8 @@ std::vector<std::size_t> drawnRanks(const ExperimentResults& results, const Case
     return ranks;
 }
 
-void addValueTicks(Chart& chart, const ExperimentResults& results, std::size_t columns, const TextTranslator& say)
+void addValueTicks(Chart& chart, const ExperimentResults& results, std::size_t columns,
+                   const TextTranslator& say)
 {
     const auto& experiment = results.experiment;
     for (std::size_t i = 0; i < columns && !experiment.variables.empty(); ++i) {
@@ -121,12 +123,14 @@ void addValueTicks(Chart& chart, const ExperimentResults& results, std::size_t c
             });
         chart.xTicks.push_back({shareOf(2 * i + 1, 2 * columns), valueText(value.value, say),
                                 !runs ? say("cannot run")
-                                    : value.value == experiment.variables.front().baselineValue ? say("yours")
-                                                                                      : ""});
+                                    : value.value == experiment.variables.front().baselineValue
+                                    ? say("yours")
+                                    : ""});
     }
 }
 
-void addCurves(Chart& chart, const ExperimentResults& results, const MetricAxis& axis, const TextTranslator& say)
+void addCurves(Chart& chart, const ExperimentResults& results, const MetricAxis& axis,
+               const TextTranslator& say)
 {
     const auto& experiment = results.experiment;
     const auto& varied = experiment.design.variations;
@@ -175,7 +179,8 @@ void addCurves(Chart& chart, const ExperimentResults& results, const MetricAxis&
     }
 }
 
-void addDistributions(Chart& chart, const ExperimentResults& results, const MetricAxis& axis, const TextTranslator& say)
+void addDistributions(Chart& chart, const ExperimentResults& results, const MetricAxis& axis,
+                      const TextTranslator& say)
 {
     for (const auto share : {0.0, 0.25, 0.5, 0.75, 1.0}) {
         chart.yTicks.push_back({share, metricText(share, analysis::metrics::Unit::Share, say)});
@@ -203,7 +208,8 @@ std::vector<render::TextItem> legendOf(const Chart& chart, double width,
     std::vector<render::TextItem> items;
     Point next{left, labelRow};
     const auto add = [&](const std::string& whole, ColorRole color) {
-        const auto text = render::elideText(measure, whole, Typeface::UiBold, labelSize, width - left);
+        const auto text =
+            render::elideText(measure, whole, Typeface::UiBold, labelSize, width - left);
         const auto needed = measure.width(text, Typeface::UiBold, labelSize);
         next = next.x + needed > width ? Point{left, next.y + labelRow} : next;
         items.push_back({next, text, color, labelSize, Typeface::UiBold});
@@ -251,7 +257,7 @@ Chart chartOf(const ExperimentResults& results, ChartKind kind, const TextTransl
 }
 
 render::Rect plotRectOf(const Chart& chart, double width, double height,
-                    const render::TextMeasure& measure)
+                        const render::TextMeasure& measure)
 {
     constexpr double left = 72;
     const auto right = std::max(width - 28, left + 1);
@@ -279,9 +285,13 @@ render::Drawing dotsAndLabels(const Chart& chart, const render::Rect& plot,
         const auto& tick = chart.xTicks[i];
         const auto at = toPlotPixels(plot, {tick.at, 0});
         const auto text = render::elideText(measure, tick.text, Typeface::Ui, labelSize,
-                                         plot.width * shareOf(stride, chart.xTicks.size()) - 4);
-        drawing.add(render::TextItem{
-            {at.x, at.y + labelRow + 2}, text, ColorRole::Muted, labelSize, Typeface::Ui, Align::Centre});
+                                            plot.width * shareOf(stride, chart.xTicks.size()) - 4);
+        drawing.add(render::TextItem{{at.x, at.y + labelRow + 2},
+                                     text,
+                                     ColorRole::Muted,
+                                     labelSize,
+                                     Typeface::Ui,
+                                     Align::Centre});
         drawing.add(render::TextItem{{at.x, at.y + 2 * labelRow},
                                      tick.below,
                                      ColorRole::Text,
@@ -316,14 +326,15 @@ render::Drawing drawingOf(const Chart& chart, const std::vector<std::string>& ca
         return points;
     };
     for (const auto& tick : chart.yTicks) {
-        drawing.add(render::LineItem{toPlotPixels(plot, {0, tick.at}), toPlotPixels(plot, {1, tick.at})});
+        drawing.add(
+            render::LineItem{toPlotPixels(plot, {0, tick.at}), toPlotPixels(plot, {1, tick.at})});
     }
     for (const auto& series : chart.series) {
         auto band = series.low;
         band.insert(band.end(), series.high.rbegin(), series.high.rend());
         if (!band.empty()) {
-            drawing.add(
-                render::PathItem{placed(band), {series.color, 0}, true, {series.color, 0.12}, true});
+            drawing.add(render::PathItem{
+                placed(band), {series.color, 0}, true, {series.color, 0.12}, true});
         }
         if (!series.line.empty()) {
             drawing.add(render::PathItem{placed(series.line), {series.color, 2}});
@@ -332,9 +343,10 @@ render::Drawing drawingOf(const Chart& chart, const std::vector<std::string>& ca
     drawing.addDrawing(dotsAndLabels(chart, plot, measure), {});
     for (std::size_t i = 0; i <= captions.size(); ++i) {
         for (const auto& line : render::wrapText(measure, i == 0 ? chart.legend : captions[i - 1],
-                                                Typeface::Ui, labelSize, drawing.width - 24)) {
+                                                 Typeface::Ui, labelSize, drawing.width - 24)) {
             drawing.height += labelRow;
-            drawing.add(render::TextItem{{12, drawing.height - 8}, line, ColorRole::Muted, labelSize});
+            drawing.add(
+                render::TextItem{{12, drawing.height - 8}, line, ColorRole::Muted, labelSize});
         }
     }
     return drawing;

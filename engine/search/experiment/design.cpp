@@ -243,8 +243,9 @@ std::string textOf(const ExperimentDesign& design)
     text += toText(design.cluster) + "\n";
     for (const auto& each : design.lines) {
         if (!each.isProposed || design.takesProposal) {
-            text +=
-                (each.condition ? "if " + faults::actions::toText(std::vector{*each.condition}) + " " : "")
+            text += (each.condition
+                         ? "if " + faults::actions::toText(std::vector{*each.condition}) + " "
+                         : "")
                 + toText(each.line) + "\n";
         }
     }
@@ -286,7 +287,8 @@ bool isRepairAct(const faults::actions::Act& act)
 void assignSetting(std::vector<Setting>& settings, const std::string& key, const std::string& value)
 {
     const auto given = std::ranges::find(settings, key, &Setting::key);
-    (given == settings.end() ? settings.emplace_back() : *given) = {key, value, noLocation, noLocation};
+    (given == settings.end() ? settings.emplace_back() : *given) = {key, value, noLocation,
+                                                                    noLocation};
 }
 
 std::string valueOf(const std::vector<Setting>& settings, std::string_view key)

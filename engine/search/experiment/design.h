@@ -124,8 +124,9 @@ inline bool hasFork(const ExperimentDesign& design)
 /// The line of an experiment that only compares runs with and without it; otherwise nullptr.
 inline const RunLine* comparedLine(const ExperimentDesign& design)
 {
-    const auto line = std::ranges::find_if(
-        design.lines, [](const RunLine& each) { return each.condition && each.condition->value == "with"; });
+    const auto line = std::ranges::find_if(design.lines, [](const RunLine& each) {
+        return each.condition && each.condition->value == "with";
+    });
     return line != design.lines.end() && design.variations.size() == 1
             && design.variations[0].values == std::vector<std::string>{"with", "without"}
         ? &*line

@@ -62,7 +62,8 @@ void checkSize(const ExperimentDesign& design)
         const auto* run = std::get_if<scenario::parser::RunFor>(&line.statement);
         constexpr Duration longest = std::chrono::hours(1);
         if ((run != nullptr && run->time > longest) || (line.when && line.when->time > longest)) {
-            throw failAt(line.position, "expected each run of an experiment to last at most one hour");
+            throw failAt(line.position,
+                         "expected each run of an experiment to last at most one hour");
         }
         waits = waits || run != nullptr || line.when || line.length
             || std::holds_alternative<scenario::parser::Until>(line.statement);
@@ -126,7 +127,8 @@ void bindMeasure(Experiment& experiment)
     }
     line.name = line.name.empty() ? "p99" : line.name;
     if (line.name.find(',') != std::string::npos) {
-        throw failAt(line.location, "expected one measure, found a list: make an experiment for each");
+        throw failAt(line.location,
+                     "expected one measure, found a list: make an experiment for each");
     }
     for (const auto& card : measureCards()) {
         // "stale reads"
@@ -287,8 +289,9 @@ void planCase(Experiment& experiment, ExperimentCase& which)
         const auto parsed = scenario::parser::queryWithNames(
             text.text, (*plan)->provisionalNames, (*plan)->about, analysis::query::Scope::Both);
         if (!parsed) {
-            which.whyNot = failAt(text.positionAt(std::max<std::size_t>(parsed.error().column, 1) - 1),
-                                  parsed.error().message);
+            which.whyNot =
+                failAt(text.positionAt(std::max<std::size_t>(parsed.error().column, 1) - 1),
+                       parsed.error().message);
             return;
         }
         which.query = *parsed;
@@ -323,8 +326,9 @@ scenario::parser::Scenario seeded(const Experiment& experiment, std::size_t run)
 Result<Sample> sampleOfRun(const Experiment& experiment, std::size_t run, const Progress& progress)
 {
     try {
-        return runAndMeasure(planOf(experiment, run), experiment.measure, experiment.caseOf(run).query,
-                        Instant(experiment.design.from), progress);
+        return runAndMeasure(planOf(experiment, run), experiment.measure,
+                             experiment.caseOf(run).query, Instant(experiment.design.from),
+                             progress);
     } catch (const std::bad_alloc&) {
         return fail(outOfMemory);
     } catch (const std::exception& error) {
@@ -429,8 +433,8 @@ std::string faultFreeScenarioOf(const Experiment& experiment, std::size_t run)
     return text;
 }
 
-Result<void> runMissing(const Experiment& experiment, Samples& samples, const ExecutionOptions& work,
-                        const Progress& progress)
+Result<void> runMissing(const Experiment& experiment, Samples& samples,
+                        const ExecutionOptions& work, const Progress& progress)
 {
     samples.resize(experiment.runs());
     std::mutex mutex;

@@ -30,7 +30,10 @@ struct Experiment
     std::uint32_t originalClients = 0; ///< if `cluster` got more clients than the design has: those
 
     [[nodiscard]] std::size_t runs() const { return design.seeds * cases.size(); }
-    [[nodiscard]] const ExperimentCase& caseOf(std::size_t run) const { return cases[run % cases.size()]; }
+    [[nodiscard]] const ExperimentCase& caseOf(std::size_t run) const
+    {
+        return cases[run % cases.size()];
+    }
     [[nodiscard]] std::uint64_t seedOf(std::size_t run) const
     {
         return firstSeed + run / cases.size();

@@ -105,8 +105,9 @@ std::string jsonFile(const ExperimentResults& results)
     const auto& outcome = results.outcome;
     json::array expectations;
     for (std::size_t i = 0; i < outcome.expectationsMet.size(); ++i) {
-        expectations.push_back(json::object{{"text", results.experiment.design.expectations[i].text},
-                                            {"held", bool(outcome.expectationsMet[i])}});
+        expectations.push_back(
+            json::object{{"text", results.experiment.design.expectations[i].text},
+                         {"held", bool(outcome.expectationsMet[i])}});
     }
     const json::object head{
         {"experiment", textOf(results.experiment.design)},
@@ -158,9 +159,10 @@ std::string csvFile(const ExperimentResults& results)
         for (const auto& each : experiment.caseOf(run).values) {
             text += describe::csvField(each.value) + ",";
         }
-        text += fmt::format("{},{},{},{}\n", experiment.seedOf(run), stateWord(sample),
-                            sample.isMeasured() ? fmt::format("{}", sample.value) : "",
-                            sample.hasFailedCheck() ? describe::csvField(sample.trouble->failedCheck) : "");
+        text += fmt::format(
+            "{},{},{},{}\n", experiment.seedOf(run), stateWord(sample),
+            sample.isMeasured() ? fmt::format("{}", sample.value) : "",
+            sample.hasFailedCheck() ? describe::csvField(sample.trouble->failedCheck) : "");
     }
     return text;
 }
@@ -202,7 +204,8 @@ td, th { text-align: left; padding: .3em .8em; border-bottom: 1px solid silver }
 )";
     page += element("title", title) + element("h1", title) + element("p", reported.cluster)
         + element("p", say(design.summary))
-        + element(results.outcome.failedRuns > 0 ? "h2" : "p", reported.checks) + element("h2", reported.result);
+        + element(results.outcome.failedRuns > 0 ? "h2" : "p", reported.checks)
+        + element("h2", reported.result);
     for (const auto& remark : reported.remarks) {
         page += element("p", remark);
     }
@@ -242,7 +245,7 @@ Sample sampleIn(const json::value& run, analysis::metrics::Unit unit)
     if (sample.state == Sample::State::NotApplied || run.as_object().contains("broken")) {
         sample.trouble = std::make_shared<const Sample::Problems>(
             Sample::Problems{std::string(run.at("broken").as_string()),
-                            std::string(run.at("notApplied").as_string())});
+                             std::string(run.at("notApplied").as_string())});
     }
     if (const auto* given = run.as_object().if_contains("remarks")) {
         std::vector<scenario::interpreter::RunWarning> remarks;
@@ -251,8 +254,8 @@ Sample sampleIn(const json::value& run, analysis::metrics::Unit unit)
                                {},
                                std::string(each.at("text").as_string())});
         }
-        sample.remarks =
-            std::make_shared<const std::vector<scenario::interpreter::RunWarning>>(std::move(remarks));
+        sample.remarks = std::make_shared<const std::vector<scenario::interpreter::RunWarning>>(
+            std::move(remarks));
     }
     return sample;
 }
@@ -287,11 +290,13 @@ Result<void> mergeShard(std::optional<ExperimentResults>& results, const json::v
 
 } // namespace
 
-std::string exportResults(const ExperimentResults& results, std::string_view format, const ExportStyle& look)
+std::string exportResults(const ExperimentResults& results, std::string_view format,
+                          const ExportStyle& look)
 {
     if (format == "svg") {
         const auto reported = summaryTextOf(results, look.translate);
-        return chartFile(results, look.chart, look, {reported.checks, reported.result, reported.assumptions});
+        return chartFile(results, look.chart, look,
+                         {reported.checks, reported.result, reported.assumptions});
     }
     return format == "html" ? reportFile(results, look)
         : format == "csv"   ? csvFile(results)

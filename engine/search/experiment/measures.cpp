@@ -244,7 +244,8 @@ public:
             const auto* act = scenario::interpreter::statementOf<faults::actions::Act>(line);
             // Up to a fork, the past is what it was.
             const bool isPast = runner.interventionsDone() < runner.interventions()->size();
-            if (act != nullptr && !isPast && states[m_next].status == Is::Done && before < runner.last()
+            if (act != nullptr && !isPast && states[m_next].status == Is::Done
+                && before < runner.last()
                 && isFault(runner.plan().about, (*m_run.trace)[EventId(before.value + 1)])) {
                 m_lateFault = m_lateFault.empty() ? m_delay : m_lateFault;
                 if (!isRepairAct(*act)) {
@@ -274,7 +275,7 @@ private:
 };
 
 std::shared_ptr<const Sample::Problems> troubleOf(const session::ScenarioRunner& runner,
-                                                 const std::string& lateFault)
+                                                  const std::string& lateFault)
 {
     const auto failures = runner.failures();
     Sample::Problems trouble{.notApplied = lateFault};
@@ -289,8 +290,9 @@ std::shared_ptr<const Sample::Problems> troubleOf(const session::ScenarioRunner&
             text = isCheck ? failure.rule : failure.text;
         }
     }
-    return failures.empty() && lateFault.empty() ? nullptr
-                                                 : std::make_shared<const Sample::Problems>(trouble);
+    return failures.empty() && lateFault.empty()
+        ? nullptr
+        : std::make_shared<const Sample::Problems>(trouble);
 }
 
 bool majorityWaitedForClients(const MeasuredRun& run)
@@ -391,8 +393,8 @@ double rounded(double figure, Unit unit)
 }
 
 Result<Sample> runAndMeasure(const scenario::parser::PlanPtr& plan, const MeasureCard& card,
-                        const std::optional<analysis::query::Query>& query, Instant from,
-                        const Progress& progress)
+                             const std::optional<analysis::query::Query>& query, Instant from,
+                             const Progress& progress)
 {
     const auto events = std::make_shared<trace::Trace>(plan->about);
     EventsOnlySink sink(*events);

@@ -77,8 +77,8 @@ double rounded(double figure, analysis::metrics::Unit);
 /// Runs a plan and measures it. A cancelled run is Missing. The error says that the run is too
 /// long, or that the query cannot be judged.
 Result<Sample> runAndMeasure(const scenario::parser::PlanPtr&, const MeasureCard&,
-                        const std::optional<analysis::query::Query>&, Instant from,
-                        const Progress&);
+                             const std::optional<analysis::query::Query>&, Instant from,
+                             const Progress&);
 
 /// Whether an act disturbs the cluster or mends it, and is no traffic.
 bool isFault(const trace::RunInfo&, const trace::Event&);

@@ -39,8 +39,9 @@ ImpactMetric primaryImpactOf(const explain::incidents::Incident& incident)
     const auto& tally = incident.impact.tally;
     const bool hasErrors = tally.errors() > (incident.areFailuresUsual ? tally.failed : 0);
     for (const auto column : explain::incidents::allImpactMetrics) {
-        const bool yields = column == ImpactMetric::Outage ? hasErrors && !incident.isOutageDominant
-                                                     : column == ImpactMetric::Errors && !hasErrors;
+        const bool yields = column == ImpactMetric::Outage
+            ? hasErrors && !incident.isOutageDominant
+            : column == ImpactMetric::Errors && !hasErrors;
         if (!yields && column != ImpactMetric::Successes && incident.impact.valueOf(column) > 0) {
             return column;
         }
@@ -50,7 +51,7 @@ ImpactMetric primaryImpactOf(const explain::incidents::Incident& incident)
 
 /// Harm that goes on and on is measured only until some time after the last fault or repair.
 explain::incidents::ImpactRange measuredRangeOf(const trace::Trace& events,
-                                          const explain::incidents::Incident& incident)
+                                                const explain::incidents::Incident& incident)
 {
     auto range = incident.range;
     if (const EventId limit(incident.event.value + maxIncidentEvents);
@@ -115,7 +116,8 @@ std::set<std::string> otherValuesOf(const Variable& variable, const scenario::pa
     }
     if (values.size() > 1 && faults::actions::isNumber(variable.baselineValue)) {
         values.insert("0"); // it often turns a mechanism off
-        const auto next = std::to_string(std::strtoull(variable.baselineValue.c_str(), nullptr, 10) + 1);
+        const auto next =
+            std::to_string(std::strtoull(variable.baselineValue.c_str(), nullptr, 10) + 1);
         if (const auto larger = clusterWith(variable, next, cluster);
             larger && (*larger)->about.members.size() > cluster.about.members.size()) {
             values.insert(next); // one more node is the least that can be added
@@ -158,8 +160,8 @@ struct MitigationCandidate
 class MitigationSearch
 {
 public:
-    MitigationSearch(const TimedRun& run, MitigationResults begun, const explain::incidents::Incident& incident,
-                 const Progress& progress)
+    MitigationSearch(const TimedRun& run, MitigationResults begun,
+                     const explain::incidents::Incident& incident, const Progress& progress)
         : m_run(run)
         , m_result(std::move(begun))
         , m_incident(incident)
@@ -269,8 +271,9 @@ private:
                     continue;
                 }
                 const ImpactSample sample{impactOf(*made->trace, m_result.range, m_run.end),
-                                        impactOf(*made->trace, all, m_run.end), made->brokenChecks,
-                                        made->trace->size(), firstSuccessIn(*made->trace)};
+                                          impactOf(*made->trace, all, m_run.end),
+                                          made->brokenChecks, made->trace->size(),
+                                          firstSuccessIn(*made->trace)};
                 trial.samples.emplace_back(sample);
                 if (seed == 0) {
                     trial.mitigation.scenario = made->scenario;
@@ -287,8 +290,8 @@ private:
             const auto& variable = trial->mitigation.variable;
             bool hasRun = false;
             bool differs = false;
-            for (;
-                 trial != m_candidates.end() && trial->mitigation.variable.card.name == variable.card.name;
+            for (; trial != m_candidates.end()
+                 && trial->mitigation.variable.card.name == variable.card.name;
                  ++trial) {
                 const auto& sample = trial->samples.front();
                 hasRun = hasRun || sample.has_value();
@@ -305,9 +308,9 @@ private:
     /// A closed load sends less while it waits, so there only its successes tell.
     [[nodiscard]] std::int64_t unservedIn(const ImpactSample& sample) const
     {
-        return m_incident.hasClosedLoad
-            ? -sample.overall.valueOf(ImpactMetric::Successes)
-            : sample.overall.valueOf(ImpactMetric::Errors) + sample.overall.valueOf(ImpactMetric::Waiting);
+        return m_incident.hasClosedLoad ? -sample.overall.valueOf(ImpactMetric::Successes)
+                                        : sample.overall.valueOf(ImpactMetric::Errors)
+                + sample.overall.valueOf(ImpactMetric::Waiting);
     }
 
     /// By how much the figure is lower than the baseline's, in each seed from `first` on that both
@@ -332,11 +335,12 @@ private:
     }
 
     /// Harm that is only put off is no gain, and neither is a wait that ends in an error.
-    [[nodiscard]] std::vector<double> gainsOf(const MitigationCandidate& trial, std::size_t first) const
+    [[nodiscard]] std::vector<double> gainsOf(const MitigationCandidate& trial,
+                                              std::size_t first) const
     {
         const auto harm = m_result.impactMetric;
-        auto gains =
-            savings(trial, first, [&](const ImpactSample& each) { return each.impact.valueOf(harm); });
+        auto gains = savings(trial, first,
+                             [&](const ImpactSample& each) { return each.impact.valueOf(harm); });
         if (const bool isUnserved = harm == ImpactMetric::Errors || harm == ImpactMetric::Waiting;
             isUnserved || isInconsistency(harm)) {
             const auto overall = savings(trial, first, [&](const ImpactSample& each) {
@@ -432,10 +436,14 @@ private:
             })) {
             return Drawback::BrokenChecks;
         }
-        if (adds([](const ImpactSample& each) { return each.overall.valueOf(ImpactMetric::LostWrites); })) {
+        if (adds([](const ImpactSample& each) {
+                return each.overall.valueOf(ImpactMetric::LostWrites);
+            })) {
             return Drawback::LostWrites;
         }
-        if (adds([](const ImpactSample& each) { return each.overall.valueOf(ImpactMetric::StaleReads); })) {
+        if (adds([](const ImpactSample& each) {
+                return each.overall.valueOf(ImpactMetric::StaleReads);
+            })) {
             return Drawback::StaleReads;
         }
         // Chance decides the fate of a few requests, so most seeds must agree.
@@ -443,7 +451,8 @@ private:
             savings(trial, 0, [&](const ImpactSample& each) { return unservedIn(each); });
         const auto worse = std::ranges::count_if(served, [](double each) { return each < 0; });
         // Consistency is paid for with availability.
-        return !isInconsistency(m_result.impactMetric) && sum(served) < 0 && 2 * worse > std::ssize(served)
+        return !isInconsistency(m_result.impactMetric) && sum(served) < 0
+                && 2 * worse > std::ssize(served)
             ? Drawback::Unserved
             : Drawback::None;
     }
@@ -499,9 +508,9 @@ private:
             trial.mitigation.isConfirmed = test.showsGain();
             double harm = 0;
             for (auto seed = firstFreshSeed; seed < trial.samples.size(); ++seed) {
-                harm += m_baseline.samples[seed]
-                    ? static_cast<double>(trial.samples[seed]->impact.valueOf(m_result.impactMetric))
-                    : 0;
+                harm += m_baseline.samples[seed] ? static_cast<double>(
+                            trial.samples[seed]->impact.valueOf(m_result.impactMetric))
+                                                 : 0;
             }
             trial.mitigation.meanImpact = harm / std::max(static_cast<double>(test.pairs), 1.0);
         };
@@ -545,19 +554,22 @@ Result<scenario::parser::PlanPtr> ownTextWith(const std::string& text,
 
 /// The search ends its runs soon after the incident, but a run that is opened should be whole. It
 /// keeps the user's text if that gives the same figures, which it cannot if another node was hit.
-void completeScenarios(MitigationResults& found, const session::RunPrefix& run, const TimedRun& timed,
-                       const Progress& progress)
+void completeScenarios(MitigationResults& found, const session::RunPrefix& run,
+                       const TimedRun& timed, const Progress& progress)
 {
     const auto editor = session::RunEditor::create(run, progress);
     const auto end = std::max(run.end, timed.end);
     const auto whole = timedRunOf(run, end, progress);
     for (auto& mitigation : found.ranked) {
-        const auto cluster = clusterWith(mitigation.variable, mitigation.value, *timed.cluster).value();
+        const auto cluster =
+            clusterWith(mitigation.variable, mitigation.value, *timed.cluster).value();
         if (const auto plan =
                 editor ? ownTextWith(editor->text(), *cluster, end) : editor.error()) {
             session::TracedSimulation simulation(*plan);
-            if (simulateUntil(simulation, timed.end, progress) && simulation.run().failures().empty()
-                && impactOf(*simulation.view().trace, found.range, timed.end) == mitigation.impact) {
+            if (simulateUntil(simulation, timed.end, progress)
+                && simulation.run().failures().empty()
+                && impactOf(*simulation.view().trace, found.range, timed.end)
+                    == mitigation.impact) {
                 mitigation.scenario = (*plan)->scenario.text;
                 continue;
             }
@@ -572,10 +584,10 @@ void completeScenarios(MitigationResults& found, const session::RunPrefix& run, 
 
 } // namespace
 
-Result<MitigationResults> findMitigations(const session::RunPrefix& run,
-                              const explain::incidents::Incident& incident,
-                              const Progress& progress,
-                              const std::function<void(const MitigationResults&)>& grown)
+Result<MitigationResults>
+findMitigations(const session::RunPrefix& run, const explain::incidents::Incident& incident,
+                const Progress& progress,
+                const std::function<void(const MitigationResults&)>& grown)
 {
     const auto range = measuredRangeOf(run.trace(), incident);
     try {
@@ -588,9 +600,9 @@ Result<MitigationResults> findMitigations(const session::RunPrefix& run,
             return timed.error();
         }
         const MitigationResults begun{.impactMetric = harm,
-                             .range = range,
-                             .isShortened = range != incident.range,
-                             .leftOut = timed->leftOut};
+                                      .range = range,
+                                      .isShortened = range != incident.range,
+                                      .leftOut = timed->leftOut};
         auto found = MitigationSearch(*timed, begun, incident, progress).search(grown);
         completeScenarios(found, run, *timed, {.cancelled = progress.cancelled});
         return found;

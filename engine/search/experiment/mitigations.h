@@ -61,8 +61,9 @@ struct MitigationResults
 
 /// Uses all processors; the result does not depend on their number. All threads ask `cancelled`.
 /// `grown` hears of each intermediate result, on the calling thread.
-Result<MitigationResults> findMitigations(const session::RunPrefix&, const explain::incidents::Incident&,
-                              const Progress&, const std::function<void(const MitigationResults&)>& grown);
+Result<MitigationResults>
+findMitigations(const session::RunPrefix&, const explain::incidents::Incident&, const Progress&,
+                const std::function<void(const MitigationResults&)>& grown);
 
 struct MitigationsText
 {

@@ -16,7 +16,7 @@ std::string impactText(double figure, ImpactMetric column, const TextTranslator&
 {
     return metricText(figure,
                       column == ImpactMetric::Outage ? analysis::metrics::Unit::Time
-                                               : analysis::metrics::Unit::Count,
+                                                     : analysis::metrics::Unit::Count,
                       say);
 }
 
@@ -24,7 +24,7 @@ std::string impactText(const Mitigation& mitigation, ImpactMetric column, const 
 {
     const auto figure = mitigation.impact.valueOf(column);
     return column == ImpactMetric::Outage ? impactText(static_cast<double>(figure), column, say)
-                                    : std::to_string(figure);
+                                          : std::to_string(figure);
 }
 
 std::string variableLabel(const Variable& variable, const TextTranslator& say)
@@ -56,10 +56,12 @@ std::string mitigationsConclusion(const MitigationResults& found, const TextTran
                                     : say("Confirming the best settings on fresh seeds…");
     }
     if (const auto* winner = found.winner()) {
-        const std::vector figures{mitigationLabel(*winner, say), impactLabel(found.impactMetric, say),
+        const std::vector figures{mitigationLabel(*winner, say),
+                                  impactLabel(found.impactMetric, say),
                                   impactText(found.baseline, found.impactMetric, say),
                                   impactText(*winner, found.impactMetric, say)};
-        return 2 * winner->impact.valueOf(found.impactMetric) > found.baseline.impact.valueOf(found.impactMetric)
+        return 2 * winner->impact.valueOf(found.impactMetric)
+                > found.baseline.impact.valueOf(found.impactMetric)
             ? say("With {a}: {b} down from {c} to {d}. Fresh seeds confirm a gain, but most of the "
                   "impact remains.",
                   figures)
@@ -75,11 +77,12 @@ std::string mitigationsConclusion(const MitigationResults& found, const TextTran
                                  : say("None of these settings helps without side effects.");
 }
 
-MitigationsText::Row mitigationRow(const MitigationResults& found, const Mitigation& mitigation, const TextTranslator& say)
+MitigationsText::Row mitigationRow(const MitigationResults& found, const Mitigation& mitigation,
+                                   const TextTranslator& say)
 {
     const bool isBaseline = &mitigation == &found.baseline;
     MitigationsText::Row row{isBaseline ? say("unchanged") : mitigationLabel(mitigation, say),
-                          say(mitigation.variable.text)};
+                             say(mitigation.variable.text)};
     std::vector<std::string> worse;
     for (const auto column : explain::incidents::allImpactMetrics) {
         if (column != ImpactMetric::Successes
@@ -91,12 +94,12 @@ MitigationsText::Row mitigationRow(const MitigationResults& found, const Mitigat
     }
     row.caveat = worse.empty() ? "" : say("But in this run: {a}.", {listText(worse, say)});
     const std::vector counts{std::to_string(mitigation.wins), std::to_string(mitigation.losses)};
-    row.cells = {impactText(mitigation, found.impactMetric, say),
-                 found.freshSeeds == 0 ? "" : impactText(mitigation.meanImpact, found.impactMetric, say),
-                 found.freshSeeds == 0 || isBaseline ? ""
-                     : mitigation.isConfirmed
-                     ? say("{a} better, {b} worse", counts)
-                     : say("{a} better, {b} worse: too few to be sure", counts)};
+    row.cells = {
+        impactText(mitigation, found.impactMetric, say),
+        found.freshSeeds == 0 ? "" : impactText(mitigation.meanImpact, found.impactMetric, say),
+        found.freshSeeds == 0 || isBaseline ? ""
+            : mitigation.isConfirmed        ? say("{a} better, {b} worse", counts)
+                                     : say("{a} better, {b} worse: too few to be sure", counts)};
     for (std::size_t i = 0; i < costMeasures.size(); ++i) {
         const auto& cost = mitigation.costs[i];
         row.cells.push_back(
@@ -106,7 +109,8 @@ MitigationsText::Row mitigationRow(const MitigationResults& found, const Mitigat
     return row;
 }
 
-std::vector<std::string> mitigationsRemarks(const MitigationResults& found, const TextTranslator& say)
+std::vector<std::string> mitigationsRemarks(const MitigationResults& found,
+                                            const TextTranslator& say)
 {
     using Drawback = Mitigation::Drawback;
     std::vector<std::string> remarks;
@@ -167,7 +171,8 @@ MitigationsText mitigationsText(const MitigationResults& found, const TextTransl
     MitigationsText text{
         mitigationsConclusion(found, say),
         say("{a} between {b} and {c}",
-            {impactLabel(found.impactMetric, say), timeText(found.range.from), timeText(found.range.to)}),
+            {impactLabel(found.impactMetric, say), timeText(found.range.from),
+             timeText(found.range.to)}),
         say("without faults"),
         {say("this run"), say("mean of fresh seeds"),
          found.freshSeeds == 0 ? "" : say("of {a} fresh seeds", {std::to_string(found.freshSeeds)}),

@@ -79,7 +79,8 @@ public:
                     std::get<bool>(ranks[other]) = true;
                     --std::get<int>(ranks[one]);
                     beaten[one].set(other);
-                    cases[one].beatsBaseline = cases[one].beatsBaseline || m_experiment.cases[other].isBaseline;
+                    cases[one].beatsBaseline =
+                        cases[one].beatsBaseline || m_experiment.cases[other].isBaseline;
                 }
             }
         }
@@ -123,12 +124,12 @@ private:
         for (const auto run : m_outcome.cases[one].ranked) {
             const auto own = m_samples[run].value;
             if (const auto& paired = m_samples[run - one + other]; paired.isMeasured()) {
-                gains.push_back(own == paired.value ? 0
-                                                     : costOf(m_experiment, paired.value - own));
+                gains.push_back(own == paired.value ? 0 : costOf(m_experiment, paired.value - own));
             }
         }
         return signTest(std::move(gains),
-                        significanceLevel / static_cast<double>(std::max<std::size_t>(m_outcome.pairs, 1)));
+                        significanceLevel
+                            / static_cast<double>(std::max<std::size_t>(m_outcome.pairs, 1)));
     }
 
     /// Winning most seeds is not enough if the figure that people see is worse.
@@ -152,11 +153,13 @@ double measuredValueFor(const Samples& samples, const CaseOutcome& own, const Ex
     if (expected.statistic == "worst") {
         return samples[own.worst].value;
     }
-    return expected.statistic == "median" ? own.median : expected.statistic == "mean" ? own.mean : own.centre;
+    return expected.statistic == "median" ? own.median
+        : expected.statistic == "mean"    ? own.mean
+                                          : own.centre;
 }
 
 bool meetsExpectation(const Experiment& experiment, const Samples& samples, const CaseOutcome& own,
-           const Expectation& expected)
+                      const Expectation& expected)
 {
     if (!own.isComparable()) {
         return false;
@@ -167,7 +170,8 @@ bool meetsExpectation(const Experiment& experiment, const Samples& samples, cons
     return expected.relation.find(found) != std::string::npos;
 }
 
-ExperimentOutcome outcomeOf(const Experiment& experiment, const Samples& samples, CompareCases cases)
+ExperimentOutcome outcomeOf(const Experiment& experiment, const Samples& samples,
+                            CompareCases cases)
 {
     ExperimentOutcome outcome{std::vector<CaseOutcome>(experiment.cases.size())};
     for (std::size_t run = 0; run < samples.size(); ++run) {
@@ -182,8 +186,8 @@ ExperimentOutcome outcomeOf(const Experiment& experiment, const Samples& samples
         }
     }
     outcome.worst = outcome.firstFailedRun ? outcome.firstFailedRun
-        : outcome.worst                 ? outcome.worst
-                                        : outcome.firstNotApplied;
+        : outcome.worst                    ? outcome.worst
+                                           : outcome.firstNotApplied;
     const auto running = static_cast<std::size_t>(std::ranges::count_if(
         experiment.cases, [](const ExperimentCase& each) { return each.plan != nullptr; }));
     outcome.requested = running * experiment.design.seeds;

@@ -51,7 +51,8 @@ private:
         std::vector<std::string> parts;
         for (std::size_t i = 0; i < m_outcome.cases.size(); ++i) {
             if (const auto count = m_outcome.cases[i].*member; count > 0) {
-                parts.push_back(m_translate("{a} with {b}", {withThousandsSeparators(count), name(i)}));
+                parts.push_back(
+                    m_translate("{a} with {b}", {withThousandsSeparators(count), name(i)}));
             }
         }
         return listText(parts, m_translate);
@@ -67,9 +68,9 @@ private:
             }
         }
         if (!shares.empty() && shares.rbegin()->first - shares.begin()->first > 0.05) {
-            remarks.push_back(
-                m_translate("Note that the share of failed requests differs: {a}.",
-                      {listText({shares.rbegin()->second, shares.begin()->second}, m_translate)}));
+            remarks.push_back(m_translate(
+                "Note that the share of failed requests differs: {a}.",
+                {listText({shares.rbegin()->second, shares.begin()->second}, m_translate)}));
         }
     }
 
@@ -77,13 +78,14 @@ private:
     {
         if (m_outcome.hasVerdict && m_outcome.done < m_outcome.requested) {
             remarks.push_back(m_translate("Stopped after {a} of {b} runs.",
-                                    {withThousandsSeparators(m_outcome.done), withThousandsSeparators(m_outcome.requested)}));
+                                          {withThousandsSeparators(m_outcome.done),
+                                           withThousandsSeparators(m_outcome.requested)}));
         }
         if (const auto list = counts(&CaseOutcome::nevers); !list.empty()) {
             remarks.push_back(
                 m_experiment.measure.needs == MeasureCard::Needs::Query
                     ? m_translate("Runs in which the query never holds count as the longest: {a}.",
-                            {list})
+                                  {list})
                     : m_translate(
                         "Runs in which too many requests are never served count as the worst: {a}.",
                         {list}));
@@ -95,11 +97,12 @@ private:
                  m_translate(m_results.samples[*run].trouble->notApplied)}));
         }
         if (const auto list = counts(&CaseOutcome::withoutValue); !list.empty()) {
-            remarks.push_back(m_translate("Runs with nothing to measure are excluded: {a}.", {list}));
+            remarks.push_back(
+                m_translate("Runs with nothing to measure are excluded: {a}.", {list}));
             if (m_experiment.measure.needs == MeasureCard::Needs::Keys) {
-                remarks.push_back(
-                    m_translate("No read completed in those runs. To send reads, give the load {a}.",
-                          {"mix=\"put:1 get:1\""}));
+                remarks.push_back(m_translate(
+                    "No read completed in those runs. To send reads, give the load {a}.",
+                    {"mix=\"put:1 get:1\""}));
             }
         }
     }
@@ -124,11 +127,11 @@ private:
             }
         }
         for (const auto& [line, seen] : byLine) {
-            remarks.push_back(
-                m_translate("In {a} of {b} runs, first with {c} and seed {d}: {e}.",
-                      {withThousandsSeparators(seen.count), withThousandsSeparators(m_outcome.done),
-                       name(seen.run % m_outcome.cases.size()),
-                       std::to_string(m_experiment.seedOf(seen.run)), m_translate(seen.text)}));
+            remarks.push_back(m_translate(
+                "In {a} of {b} runs, first with {c} and seed {d}: {e}.",
+                {withThousandsSeparators(seen.count), withThousandsSeparators(m_outcome.done),
+                 name(seen.run % m_outcome.cases.size()),
+                 std::to_string(m_experiment.seedOf(seen.run)), m_translate(seen.text)}));
         }
     }
 
@@ -137,16 +140,16 @@ private:
         if (m_experiment.originalClients != 0) {
             remarks.push_back(
                 m_translate("The cluster has {a} clients here, so that requests need not wait "
-                      "for a free one. The setting “clients” changes that.",
-                      {withThousandsSeparators(m_experiment.cluster->settings.clients)}));
+                            "for a free one. The setting “clients” changes that.",
+                            {withThousandsSeparators(m_experiment.cluster->settings.clients)}));
         }
         for (const auto& each : m_experiment.design.variations) {
             if (const auto share =
                     parseMetricValue(each.withoutPercent, analysis::metrics::Unit::Share)) {
                 remarks.push_back(
                     m_translate("{a} has no % sign, so it means {b}.",
-                          {each.key + "=" + each.withoutPercent,
-                           metricText(*share, analysis::metrics::Unit::Share, m_translate)}));
+                                {each.key + "=" + each.withoutPercent,
+                                 metricText(*share, analysis::metrics::Unit::Share, m_translate)}));
             }
         }
     }
@@ -171,17 +174,18 @@ private:
              || (variesLoad && measure.needs == MeasureCard::Needs::OpenLoad))
             && !anyCase(
                 [](const sim::Settings& each) { return each.cpuTime > Duration::zero(); })) {
-            remarks.push_back(m_translate("Steps take no CPU time here, so the result does not show a "
-                                    "node's capacity. Lightcone's real nodes have about {a}.",
-                                    {faults::actions::toText(limits)}));
+            remarks.push_back(
+                m_translate("Steps take no CPU time here, so the result does not show a "
+                            "node's capacity. Lightcone's real nodes have about {a}.",
+                            {faults::actions::toText(limits)}));
         } else if (measure.name == "throughput") {
             const auto& members = m_experiment.cluster->about.members;
             const auto front = std::ranges::find(members, true, &node::Member::takesRequests);
             if (front != members.end() && !front->role.empty()) {
-                remarks.push_back(
-                    m_translate("Every request passes through {a} or a node of the same role. Once those "
-                          "nodes are saturated, adding other nodes does not raise throughput.",
-                          {front->name}));
+                remarks.push_back(m_translate(
+                    "Every request passes through {a} or a node of the same role. Once those "
+                    "nodes are saturated, adding other nodes does not raise throughput.",
+                    {front->name}));
             }
         }
         const bool crashes = std::ranges::any_of(design.lines, [](const RunLine& each) {
@@ -191,12 +195,13 @@ private:
         if (crashes && measure.needs == MeasureCard::Needs::LossWitness) {
             remarks.push_back(
                 anyCase([](const sim::Settings& each) { return !each.hasLimits(); })
-                    ? m_translate("Here, everything that a node has sent survives its crash. With {a} "
-                            "and a low-bandwidth link, its unsent bytes are lost.",
-                            {faults::actions::toText(limits)})
+                    ? m_translate(
+                        "Here, everything that a node has sent survives its crash. With {a} "
+                        "and a low-bandwidth link, its unsent bytes are lost.",
+                        {faults::actions::toText(limits)})
                     : m_translate("A crash loses only the bytes that wait for bandwidth "
-                            "here. Real connections also hold bytes back after a "
-                            "lost packet, and while their window is full."));
+                                  "here. Real connections also hold bytes back after a "
+                                  "lost packet, and while their window is full."));
         }
     }
 
@@ -207,12 +212,12 @@ private:
         for (std::size_t i = 0; i < m_experiment.cases.size(); ++i) {
             const auto& each = m_experiment.cases[i];
             if (!each.plan) {
-                remarks.push_back(
-                    m_translate("{a} cannot run: {b}.", {name(i), m_translate(each.whyNot.message)}));
+                remarks.push_back(m_translate("{a} cannot run: {b}.",
+                                              {name(i), m_translate(each.whyNot.message)}));
             } else if (each.published && !m_outcome.cases[i].ranked.empty()) {
                 published.push_back(
                     m_translate("{a} (here {b})",
-                          {figure(*each.published), figure(m_outcome.cases[i].centre)}));
+                                {figure(*each.published), figure(m_outcome.cases[i].centre)}));
             }
         }
         if (!published.empty()) {
@@ -220,29 +225,32 @@ private:
             for (const auto& each : design.published) {
                 sources.insert(m_translate(each.source));
             }
-            remarks.push_back(m_translate(
-                "Published: {a}. Source: {b}.",
-                {listText(published, m_translate), listText({sources.begin(), sources.end()}, m_translate)}));
+            remarks.push_back(
+                m_translate("Published: {a}. Source: {b}.",
+                            {listText(published, m_translate),
+                             listText({sources.begin(), sources.end()}, m_translate)}));
         }
         if (!design.leftOut.empty()) {
             remarks.push_back(m_translate("Not transferable to other runs, and left out: {a}.",
-                                    {listText(design.leftOut, m_translate)}));
+                                          {listText(design.leftOut, m_translate)}));
         }
         if (m_experiment.measure.name == "unavailable"
             && std::ranges::any_of(m_outcome.cases, [](const CaseOutcome& each) {
                    return each.aboveZero < each.ranked.size();
                })) {
-            remarks.push_back(
-                m_translate("An outage counts as 0 s unless it exceeds both 100 ms and four times the "
-                      "baseline latency, so a slow cluster hides longer outages."));
+            remarks.push_back(m_translate(
+                "An outage counts as 0 s unless it exceeds both 100 ms and four times the "
+                "baseline latency, so a slow cluster hides longer outages."));
         }
         if (hasFork(design)) {
-            remarks.push_back(m_translate("All runs share the same events up to the fork, including the "
-                                    "pending timers, so they may differ little."));
+            remarks.push_back(
+                m_translate("All runs share the same events up to the fork, including the "
+                            "pending timers, so they may differ little."));
         }
         if (design.isDelayed) {
-            remarks.push_back(m_translate("Your faults are delayed by 2 s here, so that clusters with "
-                                    "slower settings have time to start."));
+            remarks.push_back(
+                m_translate("Your faults are delayed by 2 s here, so that clusters with "
+                            "slower settings have time to start."));
         }
         if (m_experiment.opensLoad) {
             remarks.push_back(m_translate(
@@ -250,8 +258,9 @@ private:
         }
         for (std::size_t i = 0; i < m_outcome.expectationsMet.size(); ++i) {
             if (const auto& expected = design.expectations[i]; !m_outcome.expectationsMet[i]) {
-                remarks.push_back(m_translate("“{a}” does not hold: {b}.",
-                                        {expected.text, measuredValueText(m_results, expected, m_translate)}));
+                remarks.push_back(m_translate(
+                    "“{a}” does not hold: {b}.",
+                    {expected.text, measuredValueText(m_results, expected, m_translate)}));
             }
         }
     }
@@ -264,7 +273,8 @@ private:
 
 } // namespace
 
-std::vector<std::string> remarksBesideVerdict(const ExperimentResults& results, const TextTranslator& say)
+std::vector<std::string> remarksBesideVerdict(const ExperimentResults& results,
+                                              const TextTranslator& say)
 {
     return RemarkWriter(results, say).all();
 }

@@ -128,7 +128,9 @@ std::optional<Interval> intervalOfMean(std::span<const double> sorted, bool isCo
 std::size_t minSeedsFor(std::size_t comparisons)
 {
     std::size_t seeds = 1;
-    while (sequentialRank(seeds, significanceLevel / std::max(static_cast<double>(comparisons), 1.0)) == 0) {
+    while (
+        sequentialRank(seeds, significanceLevel / std::max(static_cast<double>(comparisons), 1.0))
+        == 0) {
         ++seeds;
     }
     return seeds;

@@ -28,8 +28,8 @@ std::optional<double> sizeOfValue(const std::string& value)
         return *time;
     }
     const auto number = parseMetricValue(value,
-                                    value.ends_with("/s") ? analysis::metrics::Unit::PerSecond
-                                                          : analysis::metrics::Unit::Share);
+                                         value.ends_with("/s") ? analysis::metrics::Unit::PerSecond
+                                                               : analysis::metrics::Unit::Share);
     return number ? std::optional(*number) : std::nullopt;
 }
 
@@ -60,7 +60,8 @@ std::string measureName(const Experiment& experiment, const TextTranslator& say)
 }
 
 /// Also names the setting where the value does not: "election time-out 150 ms".
-std::string fullCaseText(const Experiment& experiment, const ExperimentCase& which, const TextTranslator& say)
+std::string fullCaseText(const Experiment& experiment, const ExperimentCase& which,
+                         const TextTranslator& say)
 {
     auto text = caseText(experiment, which, say);
     if (which.values.empty()) {
@@ -87,12 +88,14 @@ public:
     [[nodiscard]] SummaryText summaryText() const
     {
         const auto& about = m_experiment.cluster->about;
-        SummaryText reported{.cluster = m_translate("{a} · nodes: {b} · clients: {c}",
-                                      {m_translate(about.card.title), withThousandsSeparators(about.members.size()),
-                                       withThousandsSeparators(about.clients.size())}),
-                     .checks = checks(),
-                     .assumptions = assumptions(),
-                     .table = table()};
+        SummaryText reported{.cluster =
+                                 m_translate("{a} · nodes: {b} · clients: {c}",
+                                             {m_translate(about.card.title),
+                                              withThousandsSeparators(about.members.size()),
+                                              withThousandsSeparators(about.clients.size())}),
+                             .checks = checks(),
+                             .assumptions = assumptions(),
+                             .table = table()};
         if (m_outcome.best) {
             addVerdict(*m_outcome.best, reported);
         } else if (m_outcome.hasVerdict) {
@@ -100,7 +103,8 @@ public:
                 ? m_translate("Every value that could be measured violates an invariant.")
                 : m_translate("Too few runs could be measured for a result.");
         }
-        std::ranges::move(remarksBesideVerdict(m_results, m_translate), std::back_inserter(reported.remarks));
+        std::ranges::move(remarksBesideVerdict(m_results, m_translate),
+                          std::back_inserter(reported.remarks));
         return reported;
     }
 
@@ -149,16 +153,16 @@ private:
     {
         if (!m_outcome.firstFailedRun) {
             return m_outcome.done == 0 || m_experiment.cluster->about.card.invariants.empty() ? ""
-                : m_outcome.done == 1
-                ? m_translate("No invariant is violated in this run.")
-                : m_translate("No invariant is violated in {a} runs.", {withThousandsSeparators(m_outcome.done)});
+                : m_outcome.done == 1 ? m_translate("No invariant is violated in this run.")
+                                      : m_translate("No invariant is violated in {a} runs.",
+                                                    {withThousandsSeparators(m_outcome.done)});
         }
         const auto run = *m_outcome.firstFailedRun;
         return m_translate(
             "An invariant is violated in {a} of {b} runs, first “{c}” with {d} and seed {e}.",
             {withThousandsSeparators(m_outcome.failedRuns), withThousandsSeparators(m_outcome.done),
-             m_translate(m_results.samples[run].trouble->failedCheck), name(run % m_outcome.cases.size()),
-             std::to_string(m_experiment.seedOf(run))});
+             m_translate(m_results.samples[run].trouble->failedCheck),
+             name(run % m_outcome.cases.size()), std::to_string(m_experiment.seedOf(run))});
     }
 
     /// For an experiment on one act; otherwise empty.
@@ -173,16 +177,19 @@ private:
         const auto& incidence = m_experiment.measure.incidence;
         const bool counts = !incidence.empty() && without.aboveZero < without.ranked.size();
         return m_translate("With “{a}”, {b}; without it, {c}.",
-                     {scenario::parser::toText(act->line.statement),
-                      counts
-                          ? m_translate(incidence, {withThousandsSeparators(with.aboveZero), withThousandsSeparators(with.ranked.size())})
-                          : m_translate("{a} for {b}",
-                                  {centre(figure(with.centre)), measureName(m_experiment, m_translate)}),
-                      !counts ? figure(without.centre)
-                          : without.aboveZero == 0
-                          ? m_translate("none")
-                          : m_translate("{a} of {b}",
-                                  {withThousandsSeparators(without.aboveZero), withThousandsSeparators(without.ranked.size())})});
+                           {scenario::parser::toText(act->line.statement),
+                            counts ? m_translate(incidence,
+                                                 {withThousandsSeparators(with.aboveZero),
+                                                  withThousandsSeparators(with.ranked.size())})
+                                   : m_translate("{a} for {b}",
+                                                 {centre(figure(with.centre)),
+                                                  measureName(m_experiment, m_translate)}),
+                            !counts ? figure(without.centre)
+                                : without.aboveZero == 0
+                                ? m_translate("none")
+                                : m_translate("{a} of {b}",
+                                              {withThousandsSeparators(without.aboveZero),
+                                               withThousandsSeparators(without.ranked.size())})});
     }
 
     [[nodiscard]] std::string yours(std::size_t place, const std::string& text) const
@@ -200,13 +207,14 @@ private:
             centre(figure(won)), figure(lost), yours(other, name(other))};
         if (won == lost || std::abs(won - lost) < 0.05 * lost) {
             return isNeutral()
-                ? m_translate("For {a}, {b} gives less, but by under 5 %: {c}, against {d} with {e}.",
-                        parts)
-                : m_translate("For {a}, {b} is better, but by under 5 %: {c}, against {d} with {e}.",
-                        parts);
+                ? m_translate(
+                    "For {a}, {b} gives less, but by under 5 %: {c}, against {d} with {e}.", parts)
+                : m_translate(
+                    "For {a}, {b} is better, but by under 5 %: {c}, against {d} with {e}.", parts);
         }
-        return isNeutral() ? m_translate("For {a}, {b} gives less: {c}, against {d} with {e}.", parts)
-                           : m_translate("For {a}, {b} is better: {c}, against {d} with {e}.", parts);
+        return isNeutral()
+            ? m_translate("For {a}, {b} gives less: {c}, against {d} with {e}.", parts)
+            : m_translate("For {a}, {b} is better: {c}, against {d} with {e}.", parts);
     }
 
     /// Of the cases that the best one beats: people's own, or else the nearest.
@@ -240,11 +248,11 @@ private:
             }
             const auto text = settingText(m_experiment, i, value, m_translate);
             if (own == *sizes.begin()) {
-                remarks.push_back(
-                    m_translate("{a} is the lowest value tried, so the best may lie below it.", {text}));
+                remarks.push_back(m_translate(
+                    "{a} is the lowest value tried, so the best may lie below it.", {text}));
             } else if (own == *sizes.rbegin()) {
-                remarks.push_back(
-                    m_translate("{a} is the highest value tried, so the best may lie above it.", {text}));
+                remarks.push_back(m_translate(
+                    "{a} is the highest value tried, so the best may lie above it.", {text}));
             }
         }
     }
@@ -283,13 +291,15 @@ private:
             "It is ahead of {a} in {b} of {c} seeds, but has {d} against {e}, and at worst {f} "
             "against {g}.",
             {yours(steady, name(steady)), withThousandsSeparators(std::max(test.wins, test.losses)),
-             withThousandsSeparators(test.pairs), centre(figure(cases[usual].centre)), figure(cases[steady].centre),
-             figure(worst(usual)), figure(worst(steady))});
+             withThousandsSeparators(test.pairs), centre(figure(cases[usual].centre)),
+             figure(cases[steady].centre), figure(worst(usual)), figure(worst(steady))});
         const std::vector parts{
             measureName(m_experiment, m_translate),
-            yours(usual, fullCaseText(m_experiment, m_experiment.cases[usual], m_translate)), evidence};
+            yours(usual, fullCaseText(m_experiment, m_experiment.cases[usual], m_translate)),
+            evidence};
         if (isNeutral()) {
-            return m_translate("For {a}, {b} usually gives less, but more on the whole. {c}", parts);
+            return m_translate("For {a}, {b} usually gives less, but more on the whole. {c}",
+                               parts);
         }
         return isWorse(tail(usual), tail(steady)) || isWorse(worst(usual), worst(steady))
             ? m_translate("For {a}, {b} is usually better, but worse in the worst runs. {c}", parts)
@@ -318,8 +328,8 @@ private:
         if (isWorse(tail(best), tail(other))) {
             reported.remarks.push_back(
                 m_translate("But {a} is worse in the worst runs: the range of 9 in 10 ends at {b}, "
-                      "against {c} with {d}.",
-                      {name(best), figure(tail(best)), figure(tail(other)), name(other)}));
+                            "against {c} with {d}.",
+                            {name(best), figure(tail(best)), figure(tail(other)), name(other)}));
         }
         addEdges(best, reported.remarks);
         if (const auto better = names(&CaseOutcome::beatsBaseline);
@@ -335,8 +345,8 @@ private:
         std::optional<std::size_t> rival;
         Interval centres{cases[best].centre, cases[best].centre};
         for (std::size_t i = 0; i < cases.size(); ++i) {
-            if (i != best && !cases[i].isWorse && cases[i].isComparable() && cases[i].failedRuns == 0
-                && !isTradeOff(i)) {
+            if (i != best && !cases[i].isWorse && cases[i].isComparable()
+                && cases[i].failedRuns == 0 && !isTradeOff(i)) {
                 tied.push_back(name(i));
                 rival = rival.value_or(i);
                 centres = {std::min(centres.low, cases[i].centre),
@@ -348,8 +358,9 @@ private:
         const auto seeds = withThousandsSeparators(cases[best].ranked.size());
         if (const auto needed = minSeedsFor(m_outcome.pairs);
             rival && cases[best].ranked.size() < needed) {
-            reported.result = m_translate("For {a}, a verdict needs at least {b} seeds, not {c}: so far {d}.",
-                                {what, withThousandsSeparators(needed), seeds, figures});
+            reported.result =
+                m_translate("For {a}, a verdict needs at least {b} seeds, not {c}: so far {d}.",
+                            {what, withThousandsSeparators(needed), seeds, figures});
             return;
         }
         reported.result = withAndWithout();
@@ -363,13 +374,14 @@ private:
         if (reported.result.empty()) {
             reported.result = rival
                 ? m_translate("For {a}, the values cannot be told apart with {b} seeds: {c}.",
-                        {what, seeds, figures})
+                              {what, seeds, figures})
                 : m_translate("With {a}: {b}.",
-                        {fullCaseText(m_experiment, m_experiment.cases[best], m_translate),
-                         m_translate("{a} for {b}", {figures, what})});
+                              {fullCaseText(m_experiment, m_experiment.cases[best], m_translate),
+                               m_translate("{a} for {b}", {figures, what})});
         } else if (rival) {
-            reported.remarks.push_back(m_translate("With {a} seeds, {b} cannot be told apart from {c}.",
-                                         {seeds, name(best), listText(tied, m_translate)}));
+            reported.remarks.push_back(
+                m_translate("With {a} seeds, {b} cannot be told apart from {c}.",
+                            {seeds, name(best), listText(tied, m_translate)}));
         }
     }
 
@@ -389,24 +401,28 @@ private:
     [[nodiscard]] std::string method(std::size_t best, std::size_t other) const
     {
         const auto& test = m_outcome.cases[other].againstBest;
-        auto text = m_translate("Sign test on {a} paired seeds: {b} is ahead in {c}, and {d} in {e}.",
-                          {withThousandsSeparators(test.pairs), name(best), withThousandsSeparators(test.wins), name(other),
-                           withThousandsSeparators(test.losses)});
+        auto text = m_translate(
+            "Sign test on {a} paired seeds: {b} is ahead in {c}, and {d} in {e}.",
+            {withThousandsSeparators(test.pairs), name(best), withThousandsSeparators(test.wins),
+             name(other), withThousandsSeparators(test.losses)});
         if (!test.gain) {
             return text;
         }
         const auto level = m_outcome.pairs == 1
             ? m_translate("95 % interval")
-            : m_translate("95 % for all {a} pairs together", {withThousandsSeparators(m_outcome.pairs)});
+            : m_translate("95 % for all {a} pairs together",
+                          {withThousandsSeparators(m_outcome.pairs)});
         if (!m_experiment.takesMean()) {
             return m_translate("{a} Where they differ, the median lead is {b} ({c}).",
-                         {text, gain(test), level});
+                               {text, gain(test), level});
         }
         // A median lead would say little beside means.
-        const auto share = sequentialIntervalOfShare(test.wins, test.wins + test.losses,
-                                           significanceLevel / static_cast<double>(m_outcome.pairs));
-        return m_translate("{a} Where they differ, the first is ahead in {b} to {c} % of seeds ({d}).",
-                     {text, threeDigits(100 * share.low), threeDigits(100 * share.high), level});
+        const auto share =
+            sequentialIntervalOfShare(test.wins, test.wins + test.losses,
+                                      significanceLevel / static_cast<double>(m_outcome.pairs));
+        return m_translate(
+            "{a} Where they differ, the first is ahead in {b} to {c} % of seeds ({d}).",
+            {text, threeDigits(100 * share.low), threeDigits(100 * share.high), level});
     }
 
     [[nodiscard]] std::string withDistances(std::string text) const
@@ -420,7 +436,7 @@ private:
             if (const auto distances = distancesText(geography, m_translate);
                 seen.insert(geography).second && !distances.empty()) {
                 text = m_translate("{a} Between {b}, each way: {c}.",
-                             {text, valueText(geography, m_translate), distances});
+                                   {text, valueText(geography, m_translate), distances});
             }
         }
         return seen.size() < 2
@@ -428,7 +444,8 @@ private:
             : m_translate(
                 "{a} Timeouts do not scale with distance: they keep their values for {b}.",
                 {text,
-                 valueText(sim::settingText(m_experiment.cluster->settings, "geography"), m_translate)});
+                 valueText(sim::settingText(m_experiment.cluster->settings, "geography"),
+                           m_translate)});
     }
 
     [[nodiscard]] std::string assumptions() const
@@ -443,17 +460,19 @@ private:
             return actAs<faults::actions::ConfigureLink>(each.line) != nullptr
                 || actAs<faults::actions::SetDisk>(each.line) != nullptr;
         });
-        auto text = withDistances(m_translate("Simulated: network latency {a}, loss {b}, bandwidth {c}, "
-                                        "regions: {d}, disk latency {e}.",
-                                        {setting("latency"), setting("loss"), setting("bandwidth"),
-                                         setting("geography"), setting("sync")}));
+        auto text =
+            withDistances(m_translate("Simulated: network latency {a}, loss {b}, bandwidth {c}, "
+                                      "regions: {d}, disk latency {e}.",
+                                      {setting("latency"), setting("loss"), setting("bandwidth"),
+                                       setting("geography"), setting("sync")}));
         if (std::ranges::any_of(m_experiment.cases, [](const auto& each) {
                 return each.plan && each.plan->settings.hasLimits();
             })) {
             text = m_translate("{a} Each node: CPU time per step {b}, bandwidth {c}.",
-                         {text, setting("cpuTime"), setting("nodeBandwidth")});
+                               {text, setting("cpuTime"), setting("nodeBandwidth")});
         }
-        return changes ? m_translate("{a} The scenario changes links or disks later.", {text}) : text;
+        return changes ? m_translate("{a} The scenario changes links or disks later.", {text})
+                       : text;
     }
 
     [[nodiscard]] std::string statusText(std::size_t place) const
@@ -480,16 +499,20 @@ private:
     {
         std::vector<std::vector<std::string>> rows{
             {m_translate("value"), m_translate("runs"), m_translate("violated"),
-             m_experiment.takesMean() ? m_translate("mean") : m_translate("median"), m_translate("95 % interval"),
-             m_translate("published"), m_translate("9 of 10 runs"), m_translate("worst"), m_translate("never"),
-             m_translate("excluded"), m_translate("verdict")}};
-        const auto some = [](std::size_t count) { return count > 0 ? withThousandsSeparators(count) : ""; };
+             m_experiment.takesMean() ? m_translate("mean") : m_translate("median"),
+             m_translate("95 % interval"), m_translate("published"), m_translate("9 of 10 runs"),
+             m_translate("worst"), m_translate("never"), m_translate("excluded"),
+             m_translate("verdict")}};
+        const auto some = [](std::size_t count) {
+            return count > 0 ? withThousandsSeparators(count) : "";
+        };
         for (std::size_t i = 0; i < m_outcome.cases.size(); ++i) {
             const auto& own = m_outcome.cases[i];
             const auto& published = m_experiment.cases[i].published;
             const bool any = !own.ranked.empty();
-            rows.push_back({name(i), withThousandsSeparators(own.ranked.size()), some(own.failedRuns),
-                            any ? figure(own.centre) : "", own.interval ? range(*own.interval) : "",
+            rows.push_back({name(i), withThousandsSeparators(own.ranked.size()),
+                            some(own.failedRuns), any ? figure(own.centre) : "",
+                            own.interval ? range(*own.interval) : "",
                             published ? figure(*published) : "", any ? range(own.band) : "",
                             any ? figure(m_results.samples[own.worst].value) : "", some(own.nevers),
                             some(own.notApplied + own.withoutValue), statusText(i)});
@@ -575,11 +598,13 @@ std::string settingText(const Experiment& experiment, std::size_t variation,
         return (card.words.empty() ? card.name : say(card.words)) + " " + text;
     }
     return faults::actions::isNumber(value) || value == "none" ? card.name + "=" + value
-        : variable.scope == Variable::Scope::Lines && faults::actions::isName(value) ? "“" + text + "”"
-                                                                               : text;
+        : variable.scope == Variable::Scope::Lines && faults::actions::isName(value)
+        ? "“" + text + "”"
+        : text;
 }
 
-std::string caseText(const Experiment& experiment, const ExperimentCase& which, const TextTranslator& say)
+std::string caseText(const Experiment& experiment, const ExperimentCase& which,
+                     const TextTranslator& say)
 {
     std::string text;
     for (std::size_t i = 0; i < which.values.size(); ++i) {
@@ -616,13 +641,15 @@ std::string runText(const ExperimentResults& results, std::size_t run, const Tex
                 fullCaseText(experiment, experiment.caseOf(run), say), text});
 }
 
-std::string measuredValueText(const ExperimentResults& results, const Expectation& expected, const TextTranslator& say)
+std::string measuredValueText(const ExperimentResults& results, const Expectation& expected,
+                              const TextTranslator& say)
 {
     const auto& experiment = results.experiment;
     auto places = casesWith(experiment, expected.with);
     if (expected.than.empty()) {
         std::erase_if(places, [&](std::size_t place) {
-            return meetsExpectation(experiment, results.samples, results.outcome.cases[place], expected);
+            return meetsExpectation(experiment, results.samples, results.outcome.cases[place],
+                                    expected);
         });
     } else {
         places.push_back(casesWith(experiment, expected.than).front());

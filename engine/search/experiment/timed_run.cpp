@@ -236,7 +236,8 @@ private:
     {
         using scenario::parser::LineTiming;
         const auto when = m_steppedAt == m_run.now() && m_run.last()
-            ? LineTiming{LineTiming::Kind::Event, m_run.now() - (*m_trace)[m_run.last()].at, m_run.last()}
+            ? LineTiming{LineTiming::Kind::Event, m_run.now() - (*m_trace)[m_run.last()].at,
+                         m_run.last()}
             : LineTiming{LineTiming::Kind::At, m_run.now() - Instant()};
         return toText(scenario::parser::Line{.when = when, .statement = std::move(statement)})
             + "\n";

@@ -272,7 +272,8 @@ private:
             }
         }
         for (auto& each : m_aliases) {
-            each.second.isHarmed = each.second.isHarmed && !(isRepairAct(act) && references.empty());
+            each.second.isHarmed =
+                each.second.isHarmed && !(isRepairAct(act) && references.empty());
         }
         add(act);
         m_design.lines[first].line.when = when;
@@ -353,7 +354,7 @@ private:
         const auto timeAfter = [](Duration before, const RunLine& each) {
             const auto when = each.line.when.value_or(LineTiming());
             return when.kind == LineTiming::Kind::After ? before + when.time
-                                                  : std::max(before, when.time);
+                                                        : std::max(before, when.time);
         };
         const auto* run = std::get_if<scenario::parser::RunFor>(&next->line.statement);
         const Duration due = std::accumulate(lines.begin(), next + 1, Duration(), timeAfter)
@@ -416,7 +417,8 @@ std::vector<RunLine> linesUpTo(FinishedRun& past, EventId act)
     const auto& run = past.before(act);
     const EventId fork(act.value - 1);
     std::vector<RunLine> lines;
-    for (std::size_t i = 0; i < run.lines().size() && run.lines()[i].status != LineIs::NotReached; ++i) {
+    for (std::size_t i = 0; i < run.lines().size() && run.lines()[i].status != LineIs::NotReached;
+         ++i) {
         const auto& line = run.plan().lines[i].line;
         const bool isOver = run.lines()[i].status != LineIs::Waiting
             || std::holds_alternative<scenario::parser::Expect>(line.statement);
@@ -432,8 +434,9 @@ std::vector<RunLine> linesUpTo(FinishedRun& past, EventId act)
             lines.push_back({each.line});
         }
     }
-    lines.push_back({{.when = LineTiming{LineTiming::Kind::Event, past.timeOf(act) - past.timeOf(fork), fork},
-                      .statement = faults::actions::Act(faults::actions::Reseed{1})}});
+    lines.push_back(
+        {{.when = LineTiming{LineTiming::Kind::Event, past.timeOf(act) - past.timeOf(fork), fork},
+          .statement = faults::actions::Act(faults::actions::Reseed{1})}});
     return lines;
 }
 
@@ -514,7 +517,7 @@ Result<ExperimentDesign> designOfRun(const std::string& scenario, const Progress
 }
 
 Result<ExperimentDesign> designOfFork(const std::string& scenario, const session::WhatIfRun& whatIf,
-                            const Progress& progress)
+                                      const Progress& progress)
 {
     auto past = FinishedRun::of(scenario, progress);
     const EventId omitted(whatIf.fork.value + 1);
@@ -523,10 +526,10 @@ Result<ExperimentDesign> designOfFork(const std::string& scenario, const session
     }
     const auto forkAt = past->timeOf(omitted);
     ExperimentDesign design{.cluster = past->end().plan().scenario.cluster,
-                  .lines = linesUpTo(*past, omitted),
-                  .variations = {{"act", {"with", "without"}}},
-                  .seeds = seedsFor(static_cast<double>(whatIf.run.last().value) / 2),
-                  .from = forkAt - Instant()};
+                            .lines = linesUpTo(*past, omitted),
+                            .variations = {{"act", {"with", "without"}}},
+                            .seeds = seedsFor(static_cast<double>(whatIf.run.last().value) / 2),
+                            .from = forkAt - Instant()};
     // Its message is still under way, so this one act can be of any kind.
     design.lines.push_back(
         {{.when = LineTiming{LineTiming::Kind::Event, {}, omitted}, .statement = whatIf.omitted},
@@ -537,7 +540,8 @@ Result<ExperimentDesign> designOfFork(const std::string& scenario, const session
                                           .statement = act};
         const auto [first, last] = later.equal_range(at);
         const auto twin = std::find_if(first, last, [&](const auto& each) {
-            return each.second.line == line && each.second.condition && each.second.condition->value != value;
+            return each.second.line == line && each.second.condition
+                && each.second.condition->value != value;
         });
         if (twin != last) {
             twin->second.condition.reset();
@@ -567,7 +571,7 @@ Result<ExperimentDesign> designOfFork(const std::string& scenario, const session
 }
 
 Result<ExperimentDesign> readDesign(const std::string& text, const std::string& file,
-                          const Progress& progress)
+                                    const Progress& progress)
 {
     auto design = parseDesign(text, file);
     if (!design) {
@@ -581,7 +585,8 @@ Result<ExperimentDesign> readDesign(const std::string& text, const std::string& 
     if (click == lines.rend() || actAs<faults::actions::Reseed>(click->line) != nullptr) {
         return design;
     }
-    if (std::ranges::any_of(lines, [](const RunLine& each) { return each.condition.has_value(); })) {
+    if (std::ranges::any_of(lines,
+                            [](const RunLine& each) { return each.condition.has_value(); })) {
         return Error{"event numbers differ between runs: expected a time, as in: at 2s", file,
                      click->line.position.line, 1};
     }

@@ -10,10 +10,12 @@ namespace lightcone::search::experiment {
 Result<ExperimentDesign> designOfRun(const std::string& scenario, const Progress&);
 
 /// Compares that run with a what-if of it, over many seeds from their fork on.
-Result<ExperimentDesign> designOfFork(const std::string& scenario, const session::WhatIfRun&, const Progress&);
+Result<ExperimentDesign> designOfFork(const std::string& scenario, const session::WhatIfRun&,
+                                      const Progress&);
 
 /// Reads a file's text. The clicks of a saved session are transferred, unless it has a fork.
-Result<ExperimentDesign> readDesign(const std::string& text, const std::string& file, const Progress&);
+Result<ExperimentDesign> readDesign(const std::string& text, const std::string& file,
+                                    const Progress&);
 
 /// The roles and the members that a fault can be aimed at.
 std::vector<std::string> targetsOf(const scenario::parser::Plan& cluster);

@@ -73,7 +73,7 @@ Result<void> sharePercent(Variation& variation, const std::function<bool(std::st
 } // namespace
 
 Result<void> expandValues(Variation& variation, const Variable& variable,
-                            const scenario::parser::Plan& cluster)
+                          const scenario::parser::Plan& cluster)
 {
     // The values of a load are checked later. None of them is a range.
     const bool isChecked =

@@ -128,7 +128,8 @@ Texts candidatesOf(const Variable& variable, const scenario::parser::Plan& clust
     return values;
 }
 
-std::vector<Variable> singleVariables(const ExperimentDesign& design, const scenario::parser::Plan& cluster)
+std::vector<Variable> singleVariables(const ExperimentDesign& design,
+                                      const scenario::parser::Plan& cluster)
 {
     std::vector<Variable> all;
     std::set<std::string> known{"seed"};
@@ -182,7 +183,7 @@ void applyToLoads(const Variable& variable, const std::string& value, std::uint3
     }
     if (factor > 1 && std::ranges::count(design.variations, "clients", &Variation::key) == 0) {
         assignSetting(design.cluster.settings, "clients",
-               magnitudeText(ShapeKind::UInt, std::min(1000.0, clients * factor)));
+                      magnitudeText(ShapeKind::UInt, std::min(1000.0, clients * factor)));
     }
 }
 
@@ -258,7 +259,8 @@ Result<scenario::parser::PlanPtr> clusterOf(const ExperimentDesign& design)
     return scenario::parser::preparePlan(std::move(bare));
 }
 
-std::vector<Variable> variablesOf(const ExperimentDesign& design, const scenario::parser::Plan& cluster)
+std::vector<Variable> variablesOf(const ExperimentDesign& design,
+                                  const scenario::parser::Plan& cluster)
 {
     auto singles = singleVariables(design, cluster);
     const auto single = [&](const std::string& name) {
@@ -270,7 +272,8 @@ std::vector<Variable> variablesOf(const ExperimentDesign& design, const scenario
     std::vector<Variable> all;
     for (auto& card : cards) {
         const auto first = single(card.parameters.empty() ? card.name : card.parameters.front());
-        if (first == singles.end() || !trace::CardEvaluator(cluster.about, nullptr).holds(card.when)) {
+        if (first == singles.end()
+            || !trace::CardEvaluator(cluster.about, nullptr).holds(card.when)) {
             continue;
         }
         card.parameters = card.parameters.empty() ? first->card.parameters : card.parameters;
@@ -321,7 +324,8 @@ void applyValue(const Variable& variable, const std::string& value,
                 const scenario::parser::Plan& cluster, ExperimentDesign& design)
 {
     std::erase_if(design.lines, [&](const RunLine& each) {
-        return each.condition && each.condition->key == variable.card.name && each.condition->value != value;
+        return each.condition && each.condition->key == variable.card.name
+            && each.condition->value != value;
     });
     const auto& keys = variable.card.parameters;
     if (variable.scope == Variable::Scope::Load) {
@@ -344,8 +348,9 @@ void applyValue(const Variable& variable, const std::string& value,
         const auto* other = cluster.about.parameters.find(key);
         if (other != nullptr && requested && own > 0
             && std::ranges::count(design.variations, key, &Variation::key) == 0) {
-            assignSetting(design.cluster.settings, key,
-                   magnitudeText(other->kind(), magnitudeOf(*other) / own * magnitudeOf(*requested)));
+            assignSetting(
+                design.cluster.settings, key,
+                magnitudeText(other->kind(), magnitudeOf(*other) / own * magnitudeOf(*requested)));
         }
     }
 }
@@ -365,15 +370,17 @@ std::vector<std::string> proposedValues(const Variable& variable,
             values.push_back(*value);
         }
     }
-    if (!variable.baselineValue.empty() && std::ranges::count(values, variable.baselineValue) == 0) {
+    if (!variable.baselineValue.empty()
+        && std::ranges::count(values, variable.baselineValue) == 0) {
         const auto size = [](const std::string& text) {
             const auto delay = faults::network::parseLatency(text);
             return delay ? delay->typical.count() : std::strtoll(text.c_str(), nullptr, 10);
         };
-        values.insert(
-            std::ranges::find_if(values,
-                                 [&](const auto& each) { return size(each) > size(variable.baselineValue); }),
-            variable.baselineValue);
+        values.insert(std::ranges::find_if(values,
+                                           [&](const auto& each) {
+                                               return size(each) > size(variable.baselineValue);
+                                           }),
+                      variable.baselineValue);
     }
     return values;
 }

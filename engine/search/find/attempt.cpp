@@ -55,7 +55,8 @@ public:
         for (; m_next < lines.size() && lines[m_next].status != Is::NotReached; ++m_next) {
             const auto& line = run.plan().lines[m_next];
             if (std::holds_alternative<scenario::parser::Act>(line.line.statement)) {
-                result.stuckLine = lines[m_next].status == Is::Failed ? std::optional(m_next) : result.stuckLine;
+                result.stuckLine =
+                    lines[m_next].status == Is::Failed ? std::optional(m_next) : result.stuckLine;
             } else if (m_expected == nullptr
                            ? !std::holds_alternative<scenario::parser::Say>(line.line.statement)
                            : m_expected->what == line.text) {
@@ -68,7 +69,8 @@ public:
         }
         for (const auto i : m_open) {
             if (lines[i].status == Is::Failed && wasChecked(run, i)) {
-                result.violation = m_expected != nullptr ? *m_expected : Symptom{run.plan().lines[i].text};
+                result.violation =
+                    m_expected != nullptr ? *m_expected : Symptom{run.plan().lines[i].text};
                 result.violation->isInvariant = false;
                 result.violation->details = "it failed";
                 result.violation->at = run.now();
@@ -112,8 +114,8 @@ std::set<std::size_t> unservedLinesOf(const session::ScenarioRunner& run, const 
         if (request.outcome == session::UnservedRequest::Outcome::Failed) {
             continue;
         }
-        const auto found = std::ranges::find(planned, request.line,
-                                             [](const auto& each) { return each.line.position.line; });
+        const auto found = std::ranges::find(
+            planned, request.line, [](const auto& each) { return each.line.position.line; });
         lines.insert(static_cast<std::size_t>(found - planned.begin()));
     }
     return lines;
@@ -125,8 +127,8 @@ void ScenarioDraft::add(const std::string& text, std::optional<Instant> at)
 {
     if (auto line = scenario::parser::parseLine(text)) {
         if (at) {
-            line->when =
-                scenario::parser::LineTiming{scenario::parser::LineTiming::Kind::At, at->time_since_epoch()};
+            line->when = scenario::parser::LineTiming{scenario::parser::LineTiming::Kind::At,
+                                                      at->time_since_epoch()};
         }
         lines.push_back(std::move(*line));
     }
@@ -205,7 +207,8 @@ DraftAttempt tryPossibleLines(ScenarioDraft& scenarioDraft, const Symptom& reque
         if (!useless || *useless >= scenarioDraft.lines.size()) {
             return attempt;
         }
-        scenarioDraft.lines.erase(scenarioDraft.lines.begin() + static_cast<std::ptrdiff_t>(*useless));
+        scenarioDraft.lines.erase(scenarioDraft.lines.begin()
+                                  + static_cast<std::ptrdiff_t>(*useless));
     }
 }
 

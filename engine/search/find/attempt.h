@@ -62,7 +62,8 @@ auto* actOfKind(auto& line)
 struct AttemptResult
 {
     std::optional<Symptom> violation{};
-    std::optional<std::size_t> stuckLine{}; ///< the line whose act could not be done; it ends the run
+    std::optional<std::size_t>
+        stuckLine{}; ///< the line whose act could not be done; it ends the run
     std::size_t reached = 0; ///< the number of lines that were executed
 
     // For a breach that is a line:
@@ -73,7 +74,8 @@ struct AttemptResult
 
 /// Runs a scenario. If the wanted breach is a failing line, other breaches are ignored. If it is an
 /// invariant, the run ends at the first violated invariant. Lines count as in Plan::lines.
-AttemptResult runUntilViolation(const scenario::parser::PlanPtr&, const Symptom* requested = nullptr);
+AttemptResult runUntilViolation(const scenario::parser::PlanPtr&,
+                                const Symptom* requested = nullptr);
 
 struct DraftAttempt
 {

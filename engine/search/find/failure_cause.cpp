@@ -34,7 +34,8 @@ bool needsAnEvent(const ScenarioDraft& scenarioDraft, const Symptom& violation)
 
 } // namespace
 
-FailureCause::FailureCause(const ScenarioDraft& scenarioDraft, const DraftAttempt& attempt, Symptom violation)
+FailureCause::FailureCause(const ScenarioDraft& scenarioDraft, const DraftAttempt& attempt,
+                           Symptom violation)
     : m_violation(std::move(violation))
 {
     if (m_violation.isInvariant) {
@@ -83,11 +84,13 @@ bool FailureCause::mayExplain(const ScenarioDraft& scenarioDraft) const
         const auto& settings = scenarioDraft.cluster.settings;
         return control.omitted == ControlRun::Omitted::Setting
             ? std::ranges::count(settings, control.setting, &scenario::parser::Setting::key) > 0
-            : control.omitted != ControlRun::Omitted::Line || std::ranges::any_of(scenarioDraft.lines, isIt);
+            : control.omitted != ControlRun::Omitted::Line
+                || std::ranges::any_of(scenarioDraft.lines, isIt);
     });
 }
 
-bool FailureCause::explains(const ScenarioDraft& scenarioDraft, const DraftAttempt& attempt, std::size_t& trials) const
+bool FailureCause::explains(const ScenarioDraft& scenarioDraft, const DraftAttempt& attempt,
+                            std::size_t& trials) const
 {
     const auto wasServed = [&](std::size_t index) {
         return index < scenarioDraft.lines.size()
@@ -99,7 +102,8 @@ bool FailureCause::explains(const ScenarioDraft& scenarioDraft, const DraftAttem
            });
 }
 
-bool FailureCause::holdsWithout(ScenarioDraft scenarioDraft, const ControlRun& control, std::size_t& trials) const
+bool FailureCause::holdsWithout(ScenarioDraft scenarioDraft, const ControlRun& control,
+                                std::size_t& trials) const
 {
     switch (control.omitted) {
     case ControlRun::Omitted::Line:

@@ -27,7 +27,8 @@ public:
     [[nodiscard]] bool mayExplain(const ScenarioDraft&) const;
 
     /// Whether a draft that shows the breach does so for this reason. Adds its runs to `trials`.
-    [[nodiscard]] bool explains(const ScenarioDraft&, const DraftAttempt&, std::size_t& trials) const;
+    [[nodiscard]] bool explains(const ScenarioDraft&, const DraftAttempt&,
+                                std::size_t& trials) const;
 
 private:
     /// What a control run leaves out.

@@ -155,7 +155,8 @@ std::vector<StateAfterLine> statesAfterLines(const scenario::parser::PlanPtr& pl
     const auto& lines = run.lines();
     while (!run.isOver() && run.last().value < maxAttemptEvents && run.advance(output)) {
         while (all.size() < lines.size()
-               && lines[all.size()].status != scenario::interpreter::LineState::Status::NotReached) {
+               && lines[all.size()].status
+                   != scenario::interpreter::LineState::Status::NotReached) {
             const auto& statement = plan->lines[all.size()].line.statement;
             const bool isReported = std::holds_alternative<scenario::parser::Act>(statement)
                 || std::holds_alternative<scenario::parser::Stop>(statement);
@@ -174,7 +175,8 @@ std::vector<StateAfterLine> statesAfterLines(const scenario::parser::PlanPtr& pl
 
 } // namespace
 
-std::string narratedScenario(const ScenarioDraft& scenarioDraft, const Symptom& violation, bool explained)
+std::string narratedScenario(const ScenarioDraft& scenarioDraft, const Symptom& violation,
+                             bool explained)
 {
     const auto plan = planOfText(textOf(scenarioDraft)).value();
     const auto after = statesAfterLines(plan);
@@ -187,7 +189,8 @@ std::string narratedScenario(const ScenarioDraft& scenarioDraft, const Symptom& 
         text += "# What happens: " + violation.details + "\n";
     } else {
         text = "# Failed expectation\n# This line fails: " + violation.what + "\n";
-        text += violation.anomaly() != Anomaly::None ? "# What happens: " + violation.details + "\n" : "";
+        text += violation.anomaly() != Anomaly::None ? "# What happens: " + violation.details + "\n"
+                                                     : "";
     }
     if (!explained) {
         text += "# The run also fails without its actions, and without any single action or "

@@ -196,7 +196,8 @@ ScenarioDraft draftOf(const trace::Trace& trace, const RecordedSymptom& failure)
         scenarioDraft.add(act.text, act.at);
         end = act.at;
     }
-    scenarioDraft.add(failure.violation.isInvariant ? "stop" : failure.violation.what, end + longestPause);
+    scenarioDraft.add(failure.violation.isInvariant ? "stop" : failure.violation.what,
+                      end + longestPause);
     const auto& about = trace.about();
     scenarioDraft.cluster.protocol = about.card.id;
     const auto* protocol = node::findProtocol(about.card.id);
@@ -208,17 +209,18 @@ ScenarioDraft draftOf(const trace::Trace& trace, const RecordedSymptom& failure)
 }
 
 /// Adds random faults: the run may have had some that no event shows, such as a late message.
-std::optional<FailingScenario> searchNear(ScenarioDraft scenarioDraft, const Symptom& violation, const Progress& work)
+std::optional<FailingScenario> searchNear(ScenarioDraft scenarioDraft, const Symptom& violation,
+                                          const Progress& work)
 {
     const auto plan = tryPossibleLines(scenarioDraft, violation).plan;
     if (!plan) {
         return std::nullopt;
     }
     const SearchGoal goal{.invariant = violation.what,
-                      .settle = 0s,
-                      .steps = stepsToReenact,
-                      .strategy = Strategy::Random,
-                      .needsAllLines = false};
+                          .settle = 0s,
+                          .steps = stepsToReenact,
+                          .strategy = Strategy::Random,
+                          .needsAllLines = false};
     const auto found = search(plan, goal, work);
     if (!found || found->list.empty()) {
         return std::nullopt;
@@ -228,7 +230,8 @@ std::optional<FailingScenario> searchNear(ScenarioDraft scenarioDraft, const Sym
 
 } // namespace
 
-Result<FailingScenario> reproduceInSimulation(const trace::TracePtr& trace, EventId last, const Progress& work)
+Result<FailingScenario> reproduceInSimulation(const trace::TracePtr& trace, EventId last,
+                                              const Progress& work)
 {
     if (node::findProtocol(trace->about().card.id) == nullptr) {
         return fail(fmt::format("the run uses the protocol '{}', which this build cannot simulate",
@@ -244,7 +247,8 @@ Result<FailingScenario> reproduceInSimulation(const trace::TracePtr& trace, Even
         draft.set("seed", seed);
         auto tried = draft;
         const auto attempt = tryPossibleLines(tried, violation);
-        if (auto lesson = attempt.reproduces(violation) ? shrink(tried, violation, work) : std::nullopt) {
+        if (auto lesson =
+                attempt.reproduces(violation) ? shrink(tried, violation, work) : std::nullopt) {
             return std::move(*lesson);
         }
     }

@@ -234,7 +234,7 @@ private:
 };
 
 Result<RequestGenerator> RequestGenerator::make(const scenario::parser::PlanPtr& plan,
-                                const std::vector<std::string>& names)
+                                                const std::vector<std::string>& names)
 {
     const auto& card = plan->protocol->card();
     for (const auto& name : names) {
@@ -252,8 +252,9 @@ Result<RequestGenerator> RequestGenerator::make(const scenario::parser::PlanPtr&
     requests.m_plan = plan;
     const auto own = requestsOf(*plan);
     for (const auto& request : card.requests) {
-        const bool requested = names.empty() ? !request.name.starts_with("heuristic")
-                                          : std::ranges::find(names, request.name) != names.end();
+        const bool requested = names.empty()
+            ? !request.name.starts_with("heuristic")
+            : std::ranges::find(names, request.name) != names.end();
         if (!requested) {
             continue;
         }
@@ -277,8 +278,8 @@ node::PayloadPtr RequestGenerator::body(std::size_t kind, std::uint32_t number, 
 {
     const auto& samples = m_samples[kind];
     const auto& sample = samples[samples.size() == 1 ? 0 : dice.below(samples.size())];
-    auto body = m_plan->protocol->payload(node::PayloadRole::Request,
-                                          SampleMutator(*this, number, dice).of(sample, Facet::None));
+    auto body = m_plan->protocol->payload(
+        node::PayloadRole::Request, SampleMutator(*this, number, dice).of(sample, Facet::None));
     return body ? std::move(*body) : nullptr;
 }
 

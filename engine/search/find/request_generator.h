@@ -21,7 +21,7 @@ public:
     /// names: the requests that clients may send. If empty, all requests are allowed except
     /// heuristic decisions, which override the protocol. The error names an unknown request.
     static Result<RequestGenerator> make(const scenario::parser::PlanPtr&,
-                                 const std::vector<std::string>& names);
+                                         const std::vector<std::string>& names);
 
     /// The number of different requests.
     [[nodiscard]] std::size_t size() const { return m_samples.size(); }

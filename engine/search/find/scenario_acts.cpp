@@ -103,7 +103,8 @@ std::optional<Error> unreachedLineOf(const session::ScenarioRunner& run)
                    && (acts || statementOf<scenario::parser::RunFor>(line) != nullptr)) {
             return errorAt(line,
                            fmt::format("'{}' is never reached, because '{}' in line {} fails",
-                                       line.text, failedWait->text, failedWait->line.position.line));
+                                       line.text, failedWait->text,
+                                       failedWait->line.position.line));
         }
     }
     for (std::size_t i = 0; i < plan.interventions.size(); ++i) {
@@ -125,7 +126,8 @@ std::optional<Error> unreachedLineOf(const session::ScenarioRunner& run)
 
 } // namespace
 
-Result<ScenarioActs> recordActs(const scenario::parser::PlanPtr& plan, const RecordActsOptions& options)
+Result<ScenarioActs> recordActs(const scenario::parser::PlanPtr& plan,
+                                const RecordActsOptions& options)
 {
     const auto trace = std::make_shared<trace::Trace>(plan->about);
     const session::RunOutput output{trace.get(), trace};

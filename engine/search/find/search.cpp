@@ -74,8 +74,8 @@ ScenarioDraft draftOf(const SearchContext& context, const WalkResult& run)
         return scenarioDraft;
     }
     scenarioDraft.add("stop",
-              std::chrono::floor<std::chrono::milliseconds>(run.violation->at)
-                  + std::chrono::milliseconds(1));
+                      std::chrono::floor<std::chrono::milliseconds>(run.violation->at)
+                          + std::chrono::milliseconds(1));
     return scenarioDraft;
 }
 
@@ -93,7 +93,8 @@ Result<scenario::parser::PlanPtr> watchingFor(const std::string& line,
 {
     ScenarioDraft scenarioDraft{plan.scenario.cluster, {}};
     scenarioDraft.add(line, std::nullopt);
-    scenarioDraft.lines.insert(scenarioDraft.lines.end(), plan.scenario.lines.begin(), plan.scenario.lines.end());
+    scenarioDraft.lines.insert(scenarioDraft.lines.end(), plan.scenario.lines.begin(),
+                               plan.scenario.lines.end());
     const auto parsed = scenario::parser::parseScenario(textOf(scenarioDraft));
     const std::array known{plan.protocol};
     return parsed ? preparePlan(*parsed, {}, known) : parsed.error();
@@ -355,7 +356,9 @@ private:
 
     [[nodiscard]] bool isNewViolation(const Symptom& violation) const
     {
-        const auto isKnown = [&](const Counterexample& each) { return each.violation.isSameFailure(violation); };
+        const auto isKnown = [&](const Counterexample& each) {
+            return each.violation.isSameFailure(violation);
+        };
         return std::ranges::none_of(m_findings.list, isKnown)
             && (m_goal.invariant.empty() || m_goal.invariant == violation.what);
     }

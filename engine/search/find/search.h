@@ -4,8 +4,8 @@
 #include "engine/core/progress.h"
 #include "engine/core/time.h"
 #include "engine/scenario/parser/plan.h"
-#include "engine/search/find/budget.h"
 #include "engine/search/find/attempt.h"
+#include "engine/search/find/budget.h"
 
 #include <cstdint>
 #include <functional>

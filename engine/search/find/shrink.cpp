@@ -1,9 +1,9 @@
 #include "engine/search/find/shrink.h"
 
 #include "engine/scenario/parser/binding.h"
+#include "engine/search/find/failure_cause.h"
 #include "engine/search/find/narration.h"
 #include "engine/search/find/scenario_acts.h"
-#include "engine/search/find/failure_cause.h"
 
 #include <algorithm>
 #include <array>
@@ -91,7 +91,8 @@ public:
                 break;
             }
         }
-        m_maxAttempts = m_attempts + maxShrinkAttempts; // A new budget, so that the final pass always runs.
+        m_maxAttempts =
+            m_attempts + maxShrinkAttempts; // A new budget, so that the final pass always runs.
         if (!spreadDeliveries(1ms)) {
             spreadDeliveries(10us);
         }
@@ -109,8 +110,9 @@ private:
     {
         const auto waits = reached < scenarioDraft.lines.size()
             && std::holds_alternative<scenario::parser::Stop>(scenarioDraft.lines.back().statement);
-        scenarioDraft.lines.erase(scenarioDraft.lines.begin() + static_cast<std::ptrdiff_t>(reached),
-                          scenarioDraft.lines.end() - (waits ? 1 : 0));
+        scenarioDraft.lines.erase(scenarioDraft.lines.begin()
+                                      + static_cast<std::ptrdiff_t>(reached),
+                                  scenarioDraft.lines.end() - (waits ? 1 : 0));
     }
 
     /// Removes groups of that many lines. Returns whether any could go.
@@ -346,13 +348,15 @@ std::optional<FailingScenario> lessonOf(const std::string& text, const Symptom& 
 {
     const auto plan = planOfText(text);
     const auto shown = plan ? runUntilViolation(*plan, &requested).violation : std::nullopt;
-    return shown && shown->isSameFailure(requested) ? std::optional(FailingScenario{text, *shown}) : std::nullopt;
+    return shown && shown->isSameFailure(requested) ? std::optional(FailingScenario{text, *shown})
+                                                    : std::nullopt;
 }
 
 /// The scenario's acts at fixed times, without waits and narration. A line that fails begins where
 /// it began.
-std::optional<ScenarioDraft> flatDraftOf(const scenario::parser::PlanPtr& plan, const Symptom& violation,
-                                 std::optional<std::size_t> failed)
+std::optional<ScenarioDraft> flatDraftOf(const scenario::parser::PlanPtr& plan,
+                                         const Symptom& violation,
+                                         std::optional<std::size_t> failed)
 {
     const auto past = recordActs(plan, {.line = failed});
     if (!past) {
@@ -360,22 +364,26 @@ std::optional<ScenarioDraft> flatDraftOf(const scenario::parser::PlanPtr& plan, 
     }
     ScenarioDraft scenarioDraft{plan->scenario.cluster, {}};
     for (const auto& act : past->acts) {
-        const bool opens = scenarioDraft.lines.empty() && act.at == Instant{} && act.text == violation.what;
+        const bool opens =
+            scenarioDraft.lines.empty() && act.at == Instant{} && act.text == violation.what;
         scenarioDraft.add(act.text, opens ? std::nullopt : std::optional(act.at));
     }
     const bool checkedLast = !failed && violation.anomaly() != Anomaly::None;
-    scenarioDraft.add(checkedLast ? violation.what : "stop", std::max(violation.at, past->end) + 10ms);
+    scenarioDraft.add(checkedLast ? violation.what : "stop",
+                      std::max(violation.at, past->end) + 10ms);
     return scenarioDraft;
 }
 
 } // namespace
 
-std::optional<FailingScenario> reproduceUnshrunk(const ScenarioDraft& scenarioDraft, const Symptom& violation)
+std::optional<FailingScenario> reproduceUnshrunk(const ScenarioDraft& scenarioDraft,
+                                                 const Symptom& violation)
 {
     return lessonOf(textOf(scenarioDraft), violation);
 }
 
-std::optional<FailingScenario> shrink(const ScenarioDraft& scenarioDraft, const Symptom& violation, const Progress& work)
+std::optional<FailingScenario> shrink(const ScenarioDraft& scenarioDraft, const Symptom& violation,
+                                      const Progress& work)
 {
     const auto whole = reproduceUnshrunk(scenarioDraft, violation);
     if (!whole) {
@@ -395,11 +403,12 @@ std::optional<FailingScenario> shrink(const ScenarioDraft& scenarioDraft, const 
     return FailingScenario{holds ? std::move(reported) : textOf(best), shrinker.violation()};
 }
 
-FailingScenario shrink(const scenario::parser::PlanPtr& plan, const AttemptResult& result, const Progress& work)
+FailingScenario shrink(const scenario::parser::PlanPtr& plan, const AttemptResult& result,
+                       const Progress& work)
 {
     const auto& violation = result.violation.value();
-    const auto flat =
-        flatDraftOf(plan, violation, violation.isInvariant ? std::nullopt : std::optional(result.line));
+    const auto flat = flatDraftOf(
+        plan, violation, violation.isInvariant ? std::nullopt : std::optional(result.line));
     auto lesson = flat ? shrink(*flat, violation, work) : std::nullopt;
     if (!lesson && plan->interventions.empty()) {
         // The scenario fails only with its original waits.

@@ -24,7 +24,8 @@ struct FailingScenario
 std::optional<FailingScenario> shrink(const ScenarioDraft&, const Symptom&, const Progress& = {});
 
 /// The same for a scenario and its trial, which has a breach.
-FailingScenario shrink(const scenario::parser::PlanPtr&, const AttemptResult&, const Progress& = {});
+FailingScenario shrink(const scenario::parser::PlanPtr&, const AttemptResult&,
+                       const Progress& = {});
 
 /// The same for any failing scenario. A broken invariant comes before a line that fails. Returns an
 /// error if the scenario does not fail.

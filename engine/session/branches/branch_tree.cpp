@@ -5,12 +5,13 @@
 
 namespace lightcone::session {
 
-BranchState& BranchTree::add(std::string name, SourcePtr source, const BranchState* parent, EventId forkedAt)
+BranchState& BranchTree::add(std::string name, SourcePtr source, const BranchState* parent,
+                             EventId forkedAt)
 {
     const BranchId id(++m_ids);
     auto& track = m_branches.emplace_back(
         BranchState{id, name.empty() ? "branch " + std::to_string(id.value) : std::move(name),
-              std::move(source)});
+                    std::move(source)});
     if (parent == nullptr) {
         m_current = &track;
     } else {
@@ -47,8 +48,9 @@ void BranchTree::detachForksOf(const BranchState& track)
 
 bool BranchTree::hasChildren(const BranchState& track) const
 {
-    return std::ranges::any_of(
-        m_branches, [&](const BranchState& each) { return each.parent == track.id && !each.hidden; });
+    return std::ranges::any_of(m_branches, [&](const BranchState& each) {
+        return each.parent == track.id && !each.hidden;
+    });
 }
 
 BranchState* BranchTree::find(BranchId id)

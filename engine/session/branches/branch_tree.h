@@ -40,7 +40,8 @@ class BranchTree
 {
 public:
     /// The first branch has no parent, and is current until another one is.
-    BranchState& add(std::string name, SourcePtr, const BranchState* parent = nullptr, EventId forkedAt = {});
+    BranchState& add(std::string name, SourcePtr, const BranchState* parent = nullptr,
+                     EventId forkedAt = {});
 
     /// Its children go to its parent, and so does the user if it is current. It is not the first.
     void remove(BranchState&);

@@ -9,7 +9,8 @@ namespace lightcone::session {
 
 bool BranchTree::canUndo() const
 {
-    return m_current->source->undoableActCount() > 0 || (m_current->isCreatedByEdit && !hasChildren(*m_current));
+    return m_current->source->undoableActCount() > 0
+        || (m_current->isCreatedByEdit && !hasChildren(*m_current));
 }
 
 void BranchTree::undo()

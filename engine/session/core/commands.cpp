@@ -75,7 +75,7 @@ void SessionCore::remove(BranchId branch)
     }
     if (!track->parent) {
         m_problem = track->source->abilities().fork ? "The first branch cannot be removed"
-                                              : "The live run cannot be removed";
+                                                    : "The live run cannot be removed";
     } else if (track == &m_branches.current()) {
         changeBranch([&] { m_branches.remove(*track); });
     } else {
@@ -94,7 +94,7 @@ void SessionCore::undo()
         });
     } else {
         m_problem = source().abilities().fork ? "There is nothing to undo on this branch"
-                                        : "Actions on real nodes cannot be undone";
+                                              : "Actions on real nodes cannot be undone";
     }
 }
 
@@ -149,7 +149,8 @@ void SessionCore::actTogether(const std::vector<UserAct>& group, EventId at, boo
 }
 
 /// Adds a branch with a scenario of its own, and switches to it.
-void SessionCore::addScenarioBranch(SourcePtr made, const std::string& name, const BranchState& parent)
+void SessionCore::addScenarioBranch(SourcePtr made, const std::string& name,
+                                    const BranchState& parent)
 {
     auto& track = m_branches.add(name, std::move(made), &parent);
     track.scenarioRoot = track.id;

@@ -72,14 +72,15 @@ SessionViewPtr SessionCore::takeView(std::optional<Status> instead)
         }
         const auto& view = *next->views.emplace_back(track.view);
         snapshot.branches.push_back({track.id, track.name, track.parent, track.forkedAt, view.trace,
-                                     view.last.value, view.now, track.source->abilities(), track.scenarioRoot,
-                                     view.states});
+                                     view.last.value, view.now, track.source->abilities(),
+                                     track.scenarioRoot, view.states});
     }
     if (!changed) {
         return nullptr;
     }
     snapshot.running = m_playback.running();
-    snapshot.pace = source().abilities().changePace ? m_playback.pace() : Pace{Pace::Kind::Scaled, 1};
+    snapshot.pace =
+        source().abilities().changePace ? m_playback.pace() : Pace{Pace::Kind::Scaled, 1};
     if (m_playback.isAtLessonPace() && source().abilities().changePace) {
         snapshot.pace.factor = m_playback.factor();
     }
@@ -160,7 +161,8 @@ void SessionCore::start(PlaybackGoal goal)
 void SessionCore::halt(Source::HaltReason why)
 {
     source().halt(m_playback, why);
-    m_playback.stop(why == Source::HaltReason::Manual ? Status::Kind::Manual : Status::Kind::Paused);
+    m_playback.stop(why == Source::HaltReason::Manual ? Status::Kind::Manual
+                                                      : Status::Kind::Paused);
     source().invalidate();
     applySourceUpdate();
 }

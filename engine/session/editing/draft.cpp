@@ -33,8 +33,8 @@ void DraftLine::setTime(std::optional<Instant> at)
     auto requested = line.value();
     requested.when.reset();
     if (at) {
-        requested.when =
-            scenario::parser::LineTiming{scenario::parser::LineTiming::Kind::At, at->time_since_epoch()};
+        requested.when = scenario::parser::LineTiming{scenario::parser::LineTiming::Kind::At,
+                                                      at->time_since_epoch()};
     }
     rewriteDraftLine(*this, requested);
 }
@@ -161,7 +161,8 @@ void ScenarioDraft::moveTo(Lines::iterator line, Instant at)
 ScenarioDraft::Lines::iterator ScenarioDraft::insert(const faults::actions::Act& act, Instant at)
 {
     const scenario::parser::Line manual{
-        .when = scenario::parser::LineTiming{scenario::parser::LineTiming::Kind::Event}, .statement = act};
+        .when = scenario::parser::LineTiming{scenario::parser::LineTiming::Kind::Event},
+        .statement = act};
     const auto line = m_lines.insert(m_lines.end(), {.line = manual, .pinned = act});
     moveTo(line, at);
     return line;

@@ -25,7 +25,8 @@ Instant timeOfManualAct(const trace::Trace& trace, const scenario::parser::LineT
     return at;
 }
 
-std::optional<faults::actions::MessageName> nameOfMessage(EventId message, const sim::Simulation& world)
+std::optional<faults::actions::MessageName> nameOfMessage(EventId message,
+                                                          const sim::Simulation& world)
 {
     const auto packets = world.packets();
     const auto found = std::ranges::find(packets, message, &sim::Packet::id);
@@ -56,11 +57,13 @@ Instant endOfLine(const DraftLine& line, const scenario::interpreter::LineState&
         return line.begin;
     }
     if (state.status == LineStatus::NotChecked) {
-        return saturatedSum(line.begin,
-                            until->within.value_or(scenario::interpreter::InterpreterOptions{}.maxWait));
+        return saturatedSum(
+            line.begin,
+            until->within.value_or(scenario::interpreter::InterpreterOptions{}.maxWait));
     }
-    return state.status == LineStatus::Passed ? std::max(line.begin, state.at ? trace[state.at].at : Instant{})
-                                : Instant::max();
+    return state.status == LineStatus::Passed
+        ? std::max(line.begin, state.at ? trace[state.at].at : Instant{})
+        : Instant::max();
 }
 
 } // namespace
@@ -73,9 +76,11 @@ EventId actEventBefore(const trace::Trace& trace, EventId last)
     return last;
 }
 
-Result<ScenarioDraft> ScenarioDraft::fromRun(const RunPrefix& run, const SimulationView& view, const Progress& progress)
+Result<ScenarioDraft> ScenarioDraft::fromRun(const RunPrefix& run, const SimulationView& view,
+                                             const Progress& progress)
 {
-    const auto parsed = scenario::parser::parseScenario(withMetadata(view.plan->about.scenario, {}));
+    const auto parsed =
+        scenario::parser::parseScenario(withMetadata(view.plan->about.scenario, {}));
     if (!parsed) {
         return parsed.error();
     }
@@ -88,7 +93,8 @@ Result<ScenarioDraft> ScenarioDraft::fromRun(const RunPrefix& run, const Simulat
     scenarioDraft.m_end = run.end;
     scenarioDraft.m_leftScript = view.scriptEnd.has_value();
     scenarioDraft.split(*parsed);
-    if (scenarioDraft.scriptedLines().size() != atEnd->lines().size() || atEnd->last() != run.last()) {
+    if (scenarioDraft.scriptedLines().size() != atEnd->lines().size()
+        || atEnd->last() != run.last()) {
         return fail("this run does not match its scenario");
     }
     scenarioDraft.readManualActs(view);

@@ -24,7 +24,7 @@ Result<scenario::parser::PlanPtr> planOfText(const std::string& text,
 /// Continues with another plan from the last keyframe that its changes do not touch; nullptr if
 /// there is none.
 std::unique_ptr<TracedSimulation> resumeWithPlan(const SimulationView& view,
-                                           const scenario::parser::PlanPtr& plan)
+                                                 const scenario::parser::PlanPtr& plan)
 {
     for (EventId event(view.events); event && event >= view.inherited;) {
         const auto frame = view.keyframes->before(event);
@@ -33,7 +33,7 @@ std::unique_ptr<TracedSimulation> resumeWithPlan(const SimulationView& view,
         }
         if (auto run = frame->withPlan(plan)) {
             return std::make_unique<TracedSimulation>(*view.trace, std::move(run),
-                                                view.trace->about().origin);
+                                                      view.trace->about().origin);
         }
         event = EventId(frame->last().value - 1);
     }
@@ -118,7 +118,9 @@ public:
     /// Why that line has failed; empty if it is only late.
     [[nodiscard]] std::string failure() const
     {
-        return m_run.lines()[m_index].status == LineStatus::Failed ? m_run.report()[m_index].verdict.text : "";
+        return m_run.lines()[m_index].status == LineStatus::Failed
+            ? m_run.report()[m_index].verdict.text
+            : "";
     }
 
 private:
@@ -130,13 +132,15 @@ private:
     std::size_t m_index = 0;
 };
 
-Result<void> resolveConflict(ScenarioDraft& scenarioDraft, DraftLine* line, const std::string& failure)
+Result<void> resolveConflict(ScenarioDraft& scenarioDraft, DraftLine* line,
+                             const std::string& failure)
 {
     if (line == nullptr || line->isEdited) {
         return fail(failure);
     }
     if (!failure.empty() || line->waits() || std::exchange(line->needsTime, true)) {
-        scenarioDraft.commentOut(*line, failure.empty() ? "this line would delay a later one" : failure);
+        scenarioDraft.commentOut(*line,
+                                 failure.empty() ? "this line would delay a later one" : failure);
     }
     return {};
 }
@@ -206,7 +210,8 @@ Result<RunEditor> RunEditor::create(const RunPrefix& run, const Progress& progre
         return draft.error();
     }
     RunEditor editor;
-    editor.m_base = std::make_shared<const OriginalRun>(OriginalRun{run, source->view, std::move(*draft)});
+    editor.m_base =
+        std::make_shared<const OriginalRun>(OriginalRun{run, source->view, std::move(*draft)});
     return editor;
 }
 
@@ -263,7 +268,8 @@ Result<EditedRun> RunEditor::preview(const FaultEdit& edit, const Progress& prog
     const auto number = draft.editedLine();
     std::size_t index = 0;
     for (const auto& each : simulation->run().plan().scenario.lines) {
-        const bool isManual = each.when && each.when->kind == scenario::parser::LineTiming::Kind::Event;
+        const bool isManual =
+            each.when && each.when->kind == scenario::parser::LineTiming::Kind::Event;
         if (number != 0 && each.position.line >= number) {
             edited.line = each.position.line;
             edited.fault = isManual ? EventId(each.when->event.value + 1)
@@ -317,7 +323,7 @@ Result<EditedRun> runEditedText(const RunPrefix& old, const std::string& text,
 }
 
 bool addEditAsBranch(Session& session, const trace::TracePtr& parent, const EditedRun& edited,
-              const std::string& name, bool amends)
+                     const std::string& name, bool amends)
 {
     auto* branching = dynamic_cast<BranchingSession*>(&session);
     const auto source = ResumableRun::fromStates(edited.run.recording.states.get());
@@ -325,12 +331,13 @@ bool addEditAsBranch(Session& session, const trace::TracePtr& parent, const Edit
         return false;
     }
     const auto& run = *edited.run.recording.run;
-    auto simulation = std::make_unique<TracedSimulation>(source->view, std::make_unique<ScenarioRunner>(run),
-                                                   source->view.trace->about().origin);
+    auto simulation = std::make_unique<TracedSimulation>(
+        source->view, std::make_unique<ScenarioRunner>(run), source->view.trace->about().origin);
     return branching->addEdit(
-        std::make_unique<SimulatedSource>(std::move(simulation),
-                                          SimulatedSource::InheritedState{{}, run.interventionsDone()}),
-        parent, {name, edited.fork, !continuesScenario(parent->about(), run.plan().scenario), amends});
+        std::make_unique<SimulatedSource>(
+            std::move(simulation), SimulatedSource::InheritedState{{}, run.interventionsDone()}),
+        parent,
+        {name, edited.fork, !continuesScenario(parent->about(), run.plan().scenario), amends});
 }
 
 } // namespace lightcone::session

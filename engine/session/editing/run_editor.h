@@ -51,12 +51,13 @@ private:
 
 /// Simulates a typed text to its last line. If no line waits or stops after its last act, it runs
 /// at least as far as the old run. A text that names a program or a real system is an error.
-Result<EditedRun> runEditedText(const RunPrefix& old, const std::string& text, const Progress& = {});
+Result<EditedRun> runEditedText(const RunPrefix& old, const std::string& text,
+                                const Progress& = {});
 
 /// Adds the run as a branch of the one with that trace, and switches to it. One undo() removes it.
 /// With `amends`, it replaces that branch if that is an edit which holds no other work. False for a
 /// preview, and if the session no longer has such a branch.
-bool addEditAsBranch(Session&, const trace::TracePtr& parent, const EditedRun&, const std::string& name,
-              bool amends = false);
+bool addEditAsBranch(Session&, const trace::TracePtr& parent, const EditedRun&,
+                     const std::string& name, bool amends = false);
 
 } // namespace lightcone::session

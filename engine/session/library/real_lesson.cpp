@@ -183,7 +183,7 @@ std::optional<scenario::parser::Scenario> realScenarioOf(const Recording& record
 }
 
 std::vector<LineResult> recordedLessonLines(const Recording& recording,
-                                const scenario::parser::Scenario& scenario)
+                                            const scenario::parser::Scenario& scenario)
 {
     const RecordedQueries queries(recording);
     std::vector<LineResult> texts;

@@ -21,7 +21,8 @@ std::filesystem::path codeFolderOf(const std::filesystem::path& resources,
         : resources / "../engine/protocols" / protocol;
 }
 
-std::vector<RuleSourceLocation> codeOfRule(const std::filesystem::path& folder, std::string_view rule)
+std::vector<RuleSourceLocation> codeOfRule(const std::filesystem::path& folder,
+                                           std::string_view rule)
 {
     std::set<std::filesystem::path> files;
     std::error_code missing;

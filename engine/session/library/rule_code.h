@@ -21,6 +21,7 @@ std::filesystem::path codeFolderOf(const std::filesystem::path& resources,
 
 /// The calls of `applies` that name the rule. If there is none, the name reaches one through a
 /// variable, and these are the lines that have it, outside the files of the card.
-std::vector<RuleSourceLocation> codeOfRule(const std::filesystem::path& folder, std::string_view rule);
+std::vector<RuleSourceLocation> codeOfRule(const std::filesystem::path& folder,
+                                           std::string_view rule);
 
 } // namespace lightcone::session

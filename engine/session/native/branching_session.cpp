@@ -114,7 +114,8 @@ void BranchingSession::stateAt(BranchId branch, EventId event, std::function<voi
     m_stateWorker.submit(
         [this, branch, event,
          seen = m_seen ? m_seen->viewOf(branch) : nullptr](const IsStale& stale) {
-            const auto view = seen && seen->hasEvent(event) ? seen : waitForView(branch, event, seen);
+            const auto view =
+                seen && seen->hasEvent(event) ? seen : waitForView(branch, event, seen);
             return view ? view->stateAt(event, stale) : nullptr;
         },
         std::move(done));
@@ -122,7 +123,8 @@ void BranchingSession::stateAt(BranchId branch, EventId event, std::function<voi
 
 /// Waits for a view that includes the event: the window can read events slightly before they are
 /// published. nullptr if none comes, or if the number means an event of another trace by then.
-SourceViewPtr BranchingSession::waitForView(BranchId branch, EventId event, const SourceViewPtr& seen)
+SourceViewPtr BranchingSession::waitForView(BranchId branch, EventId event,
+                                            const SourceViewPtr& seen)
 {
     SourceViewPtr view;
     std::unique_lock lock(m_mutex);
@@ -158,7 +160,8 @@ Result<void> BranchingSession::runUntil(std::string_view query)
 {
     const auto view = published()->current();
     auto parsed = analysis::query::Query::parse(
-        query, analysis::query::QueryContext::forRun(view->trace->about(), analysis::query::Scope::Both));
+        query,
+        analysis::query::QueryContext::forRun(view->trace->about(), analysis::query::Scope::Both));
     if (!parsed) {
         return parsed.error();
     }
@@ -215,8 +218,9 @@ void BranchingSession::fork(EventId at, std::string name)
 bool BranchingSession::addBranch(const std::string& scenario, const std::string& name)
 {
     const auto now = published();
-    auto sibling =
-        now->snapshot.branches.front().abilities.grow ? now->views.front()->createSibling(scenario) : nullptr;
+    auto sibling = now->snapshot.branches.front().abilities.grow
+        ? now->views.front()->createSibling(scenario)
+        : nullptr;
     if (!sibling) {
         return false;
     }
@@ -245,7 +249,8 @@ bool BranchingSession::addFork(SourcePtr source, const trace::TracePtr& parent, 
     return true;
 }
 
-bool BranchingSession::addEdit(SourcePtr source, const trace::TracePtr& parent, EditBranchOptions edit)
+bool BranchingSession::addEdit(SourcePtr source, const trace::TracePtr& parent,
+                               EditBranchOptions edit)
 {
     const auto now = published();
     const auto found = std::ranges::find(now->snapshot.branches, parent, &Branch::trace);

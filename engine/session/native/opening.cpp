@@ -12,7 +12,8 @@ std::unique_ptr<Session> simulatedSession(const scenario::parser::PlanPtr& plan)
 {
     auto opening = InitialSessionState::withBranch(
         "main",
-        std::make_unique<SimulatedSource>(openedSimulation(plan), SimulatedSource::InheritedState{}));
+        std::make_unique<SimulatedSource>(openedSimulation(plan),
+                                          SimulatedSource::InheritedState{}));
     opening.problem = plan->notice;
     opening.opensAt = readMetadata(plan->scenario.text).opensAt;
     return std::make_unique<BranchingSession>(std::move(opening));

@@ -16,8 +16,8 @@ void Playback::start(PlaybackGoal goal, EventId last, Instant now)
     m_until = m_goal.time ? std::optional(now + std::min(*m_goal.time, Instant::max() - now))
                           : std::nullopt;
     m_status = {isAtLessonPace() ? Status::Kind::Running
-                    : paced()     ? Status::Kind::RunningAtPace
-                                  : Status::Kind::RunningUnbounded};
+                    : paced()    ? Status::Kind::RunningAtPace
+                                 : Status::Kind::RunningUnbounded};
     m_next = now;
     m_begin = now;
     m_since = Clock::now();
@@ -25,8 +25,8 @@ void Playback::start(PlaybackGoal goal, EventId last, Instant now)
 
 void Playback::stop(Status::Kind why, std::string detail)
 {
-    m_resumes =
-        m_running && m_goal.kind == PlaybackGoal::Kind::Play && why == Status::Kind::WaitingForAnswer;
+    m_resumes = m_running && m_goal.kind == PlaybackGoal::Kind::Play
+        && why == Status::Kind::WaitingForAnswer;
     m_running = false;
     m_status = {why, std::move(detail)};
     m_breakpoint.reset();
@@ -35,7 +35,8 @@ void Playback::stop(Status::Kind why, std::string detail)
 
 bool Playback::paced() const
 {
-    return m_running && m_goal.kind == PlaybackGoal::Kind::Play && m_pace.kind == Pace::Kind::Scaled;
+    return m_running && m_goal.kind == PlaybackGoal::Kind::Play
+        && m_pace.kind == Pace::Kind::Scaled;
 }
 
 Instant Playback::limit() const
@@ -81,8 +82,8 @@ void Playback::rebaseClock(Instant now, double pastFactor, Duration maximum)
 {
     const auto present = Clock::now();
     const auto taken = std::chrono::duration<double, std::nano>(now - m_begin) / pastFactor;
-    const auto carried =
-        std::clamp<std::chrono::duration<double, std::nano>>(present - m_since - taken, {}, maximum);
+    const auto carried = std::clamp<std::chrono::duration<double, std::nano>>(
+        present - m_since - taken, {}, maximum);
     m_since = present - std::chrono::duration_cast<Clock::duration>(carried);
     m_begin = now;
 }
@@ -95,7 +96,7 @@ void Playback::countStep()
 }
 
 void Playback::checkBreakpoint(const trace::TracePtr& trace, EventId last,
-                     const analysis::query::ClusterView* states)
+                               const analysis::query::ClusterView* states)
 {
     if (!m_running || !m_goal.query) {
         return;

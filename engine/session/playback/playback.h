@@ -74,7 +74,8 @@ public:
 
     /// Stops if the goal's query holds after `last`, or cannot be judged. `states` may be nullptr
     /// unless asksStates(). The trace may be a new one with the same events.
-    void checkBreakpoint(const trace::TracePtr&, EventId last, const analysis::query::ClusterView* states);
+    void checkBreakpoint(const trace::TracePtr&, EventId last,
+                         const analysis::query::ClusterView* states);
     [[nodiscard]] bool needsStates() const;
 
     /// The breakpoint, if it must be shown the states at earlier events before it can judge.

@@ -17,7 +17,8 @@ std::optional<ResumableRun> ResumableRun::fromStates(const trace::StateSource* s
         states = joined->after().get();
     }
     const auto* simulated = dynamic_cast<const SimulationStates*>(states);
-    return simulated != nullptr ? std::optional(ResumableRun{simulated->view(), prior}) : std::nullopt;
+    return simulated != nullptr ? std::optional(ResumableRun{simulated->view(), prior})
+                                : std::nullopt;
 }
 
 Result<ResumableRun> ResumableRun::fromRun(const RunPrefix& run, const Progress& progress)
@@ -56,7 +57,7 @@ RunPrefix ResumableRun::resultOf(const TracedSimulation& simulation) const
 }
 
 Result<void> simulateUntil(TracedSimulation& simulation, Instant end, const Progress& progress,
-                        std::uint64_t maxEvents)
+                           std::uint64_t maxEvents)
 {
     constexpr std::uint64_t stepsBetweenReports = 1024;
     const auto& run = simulation.run();

@@ -31,6 +31,6 @@ struct ResumableRun
 /// Runs a simulation on, past its questions, while its next event is due by that instant. The
 /// error says that this was cancelled, or that the run has become too large.
 Result<void> simulateUntil(TracedSimulation&, Instant, const Progress&,
-                        std::uint64_t maxEvents = trace::Trace::maxEvents);
+                           std::uint64_t maxEvents = trace::Trace::maxEvents);
 
 } // namespace lightcone::session

@@ -18,7 +18,7 @@ RunPrefix RunPrefix::from(Recording recording)
 RunPrefix RunPrefix::from(const Branch& branch)
 {
     auto run = from(Recording{branch.trace->fork(EventId(branch.events), branch.trace->about()),
-                            branch.states});
+                              branch.states});
     run.end = std::max(run.end, branch.now);
     return run;
 }

@@ -51,9 +51,9 @@ bool isIdleIn(const sim::Simulation& world, const sim::Action& action)
             if constexpr (std::is_constructible_v<faults::network::NetworkFault, Action>) {
                 return !changesNetwork(world.network(), each);
             } else if constexpr (std::is_same_v<Action, sim::RegionAction>) {
-                return std::ranges::all_of(world.expandRegionAction(each), [&](const sim::Action& part) {
-                    return isIdleIn(world, part);
-                });
+                return std::ranges::all_of(
+                    world.expandRegionAction(each),
+                    [&](const sim::Action& part) { return isIdleIn(world, part); });
             } else if constexpr (std::is_same_v<Action, sim::SetCpu>) {
                 return each.condition == faults::network::CpuCondition{}
                 && world.cpuOf(each.node) == each.condition;
@@ -162,7 +162,8 @@ public:
     /// Runs up to an instant, and within it as far as the past run had come by that event.
     Result<void> approach(Instant at, EventId reached, const Progress& progress)
     {
-        if (auto done = simulateUntil(m_simulation, at - Duration(1), progress, m_maxEvents); !done) {
+        if (auto done = simulateUntil(m_simulation, at - Duration(1), progress, m_maxEvents);
+            !done) {
             return done;
         }
         const auto before = ownEventsAt(m_past, reached, at);
@@ -182,8 +183,8 @@ public:
         if (!line) {
             return line.error();
         }
-        const auto action =
-            scenario::parser::actionOf(*act, {&run().plan(), &run().cluster(), &run().simulation()});
+        const auto action = scenario::parser::actionOf(
+            *act, {&run().plan(), &run().cluster(), &run().simulation()});
         if (action && !past.wasIdle && isIdleIn(run().simulation(), *action)) {
             return fail("the action would have no effect");
         }
@@ -255,8 +256,8 @@ struct IntervalReplayer::ReplayInterval
     std::vector<PastAct> acts{}; ///< never empty
 };
 
-Result<IntervalReplayer> IntervalReplayer::create(const RunPrefix& run, const ResumableRun& source, EventId first,
-                          Instant until)
+Result<IntervalReplayer> IntervalReplayer::create(const RunPrefix& run, const ResumableRun& source,
+                                                  EventId first, Instant until)
 {
     if (!isActOf(run.trace(), run.last().value, first)) {
         return fail("event " + std::to_string(first.value) + " is not an action");
@@ -342,12 +343,13 @@ Result<WhatIfRun> runWithout(const RunPrefix& run, EventId act, const Progress& 
         return fail("event " + std::to_string(act.value) + " is not an action");
     }
     const auto source = ResumableRun::fromRun(run, progress);
-    const auto reruns = source ? IntervalReplayer::create(run, *source, act, run.end) : source.error();
+    const auto reruns =
+        source ? IntervalReplayer::create(run, *source, act, run.end) : source.error();
     return reruns ? reruns->run({{act}}, progress) : reruns.error();
 }
 
 bool addWhatIfAsBranch(Session& session, const trace::TracePtr& parent, const WhatIfRun& whatIf,
-                const std::string& name)
+                       const std::string& name)
 {
     auto* branching = dynamic_cast<BranchingSession*>(&session);
     const auto source = ResumableRun::fromStates(whatIf.run.recording.states.get());
@@ -358,8 +360,8 @@ bool addWhatIfAsBranch(Session& session, const trace::TracePtr& parent, const Wh
     const auto inherited = std::ranges::count_if(*run.interventions(), [&](const auto& each) {
         return each.line.when->event < whatIf.fork;
     });
-    auto simulation = std::make_unique<TracedSimulation>(source->view, std::make_unique<ScenarioRunner>(run),
-                                                   source->view.trace->about().origin);
+    auto simulation = std::make_unique<TracedSimulation>(
+        source->view, std::make_unique<ScenarioRunner>(run), source->view.trace->about().origin);
     return branching->addFork(
         std::make_unique<SimulatedSource>(
             std::move(simulation),

@@ -56,7 +56,8 @@ public:
     };
 
     /// The stretch begins just before the Act event `first`, and includes the instant `until`.
-    static Result<IntervalReplayer> create(const RunPrefix&, const ResumableRun&, EventId first, Instant until);
+    static Result<IntervalReplayer> create(const RunPrefix&, const ResumableRun&, EventId first,
+                                           Instant until);
 
     /// The error says that this was cancelled, or that the run has too many events.
     [[nodiscard]] Result<WhatIfRun> run(const Variant&, const Progress& = {}) const;
@@ -68,6 +69,7 @@ private:
 
 /// Adds the what-if to a session as a fork of the branch with that trace, and switches to it. False
 /// if the session no longer has such a branch.
-bool addWhatIfAsBranch(Session&, const trace::TracePtr& parent, const WhatIfRun&, const std::string& name);
+bool addWhatIfAsBranch(Session&, const trace::TracePtr& parent, const WhatIfRun&,
+                       const std::string& name);
 
 } // namespace lightcone::session

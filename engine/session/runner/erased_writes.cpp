@@ -145,7 +145,8 @@ std::set<analysis::history::SmallText> keysOfOtherRequests(const trace::Trace& t
 
 } // namespace
 
-analysis::checkers::Verdict verdictOnErasedWrites(const trace::TracePtr& trace, const sim::Simulation& world)
+analysis::checkers::Verdict verdictOnErasedWrites(const trace::TracePtr& trace,
+                                                  const sim::Simulation& world)
 {
     using analysis::checkers::Verdict;
     if (world.recovery().backups() == nullptr) {
@@ -167,7 +168,8 @@ analysis::checkers::Verdict verdictOnErasedWrites(const trace::TracePtr& trace, 
     std::uint64_t examined = 0;
     for (const auto& write : history.operations()) {
         if (write.action == analysis::history::Action::Read || !write.value || write.missed
-            || write.ending != analysis::history::OperationStatus::Ok || unknown.contains(write.key)) {
+            || write.ending != analysis::history::OperationStatus::Ok
+            || unknown.contains(write.key)) {
             continue;
         }
         ++examined;

@@ -15,7 +15,8 @@ namespace {
 using Clock = std::chrono::steady_clock;
 
 std::shared_ptr<const render::Linearization>
-linearizationPointsOf(const analysis::history::History& history, const analysis::checkers::LinearizabilityResult& result)
+linearizationPointsOf(const analysis::history::History& history,
+                      const analysis::checkers::LinearizabilityResult& result)
 {
     auto places = std::make_shared<render::Linearization>();
     const auto& operations = history.operations();
@@ -39,13 +40,13 @@ linearizationPointsOf(const analysis::history::History& history, const analysis:
 }
 
 LinearizabilityResult checkOperationHistory(const analysis::history::History& history,
-                       const analysis::checkers::SearchLimits& limits, const trace::Trace& trace,
-                       EventId last)
+                                            const analysis::checkers::SearchLimits& limits,
+                                            const trace::Trace& trace, EventId last)
 {
     using analysis::checkers::Verdict;
     LinearizabilityResult found{.applies = true, .operations = history.operations().size()};
-    auto result =
-        analysis::checkers::checkLinearizability(history, analysis::checkers::ObjectModel::Kv, limits);
+    auto result = analysis::checkers::checkLinearizability(
+        history, analysis::checkers::ObjectModel::Kv, limits);
     if (!result) {
         found.verdict = Verdict::notChecked(result.error().message);
         return found;
@@ -92,7 +93,7 @@ LinearizabilityPtr initialOf(const trace::TracePtr& trace)
 } // namespace
 
 LinearizabilityResult linearizabilityOf(const trace::TracePtr& trace, EventId last,
-                                  std::uint64_t maxSteps)
+                                        std::uint64_t maxSteps)
 {
     if (const auto initial = initialOf(trace); !initial->applies) {
         return *initial;
@@ -188,7 +189,8 @@ void LinearizabilityChecker::run()
         };
         LinearizabilityPtr made;
         if (news || isFirst) {
-            auto linearizability = checkOperationHistory(gathered->history(), limits, *trace, EventId(events));
+            auto linearizability =
+                checkOperationHistory(gathered->history(), limits, *trace, EventId(events));
             linearizability.events = events;
             made = std::make_shared<const LinearizabilityResult>(std::move(linearizability));
         }

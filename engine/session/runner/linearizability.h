@@ -26,13 +26,14 @@ struct LinearizabilityResult
     std::uint64_t events = 0; ///< the number of events that were judged
     std::uint64_t operations = 0;
 
-    std::shared_ptr<const render::Linearization> linearization{}; ///< nullptr while nothing is known
+    std::shared_ptr<const render::Linearization>
+        linearization{}; ///< nullptr while nothing is known
 };
 using LinearizabilityPtr = std::shared_ptr<const LinearizabilityResult>;
 
 /// Judges the operations up to an event at once. The result is the same on every machine.
 LinearizabilityResult linearizabilityOf(const trace::TracePtr&, EventId last,
-                                  std::uint64_t maxSteps = 100'000'000);
+                                        std::uint64_t maxSteps = 100'000'000);
 
 /// Limits for one judgement.
 struct LinearizabilityLimits

@@ -41,7 +41,8 @@ void addIfAcknowledged(const node::Loss& loss, const std::function<bool(RequestI
     }
 }
 
-LostWrites lostWritesOf(const analysis::checkers::InvariantMonitor& monitor, const sim::Simulation& world)
+LostWrites lostWritesOf(const analysis::checkers::InvariantMonitor& monitor,
+                        const sim::Simulation& world)
 {
     const auto wasDone = [&](RequestId request) { return world.clients().wasDone(request); };
     LostWrites found{{},
@@ -55,18 +56,18 @@ LostWrites lostWritesOf(const analysis::checkers::InvariantMonitor& monitor, con
             addIfAcknowledged(loss, wasDone, found.losses);
         }
         const auto verdict = monitor.checkAt(i).verdict;
-        const bool isSuspended =
-            verdict.status() == analysis::checkers::VerdictStatus::NotChecked && !verdict.isVacuous();
+        const bool isSuspended = verdict.status() == analysis::checkers::VerdictStatus::NotChecked
+            && !verdict.isVacuous();
         auto why = verdict.isViolated() ? "'" + verdict.rule + "' is violated"
-            : isSuspended             ? verdict.text
-                                      : witness->whyBlind();
+            : isSuspended               ? verdict.text
+                                        : witness->whyBlind();
         if (!why.empty()) {
             found.verdict = analysis::checkers::Verdict::notChecked(std::move(why));
         }
     }
     if (!found.losses.empty()) {
-        found.verdict =
-            analysis::checkers::Verdict::violated(found.losses.front().text, found.losses.front().at);
+        found.verdict = analysis::checkers::Verdict::violated(found.losses.front().text,
+                                                              found.losses.front().at);
     }
     return found;
 }

@@ -2,8 +2,8 @@
 
 #include "engine/modules/modules.h"
 #include "engine/session/library/real_lesson.h"
-#include "engine/session/runner/traced_simulation.h"
 #include "engine/session/runner/simulation_states.h"
+#include "engine/session/runner/traced_simulation.h"
 #include "engine/session/saving/old_steps.h"
 #include "engine/session/saving/realign.h"
 #include "engine/trace/formats/blocks.h"
@@ -41,8 +41,8 @@ void takeStageLines(Recording& recording, const scenario::parser::Scenario& less
     }
 }
 
-Result<ReplayResult> replayWithPlan(const Recording& recording, const scenario::parser::PlanPtr& plan,
-                                const Progress& work)
+Result<ReplayResult> replayWithPlan(const Recording& recording,
+                                    const scenario::parser::PlanPtr& plan, const Progress& work)
 {
     TracedSimulation simulation(plan);
     std::uint64_t nextReport = betweenReports;
@@ -58,8 +58,9 @@ Result<ReplayResult> replayWithPlan(const Recording& recording, const scenario::
     }
     ReplayResult replayed;
     replayed.replayedTrace = simulation.trace();
-    replayed.firstDifference = trace::firstDifference(
-        *recording.trace, EventId(end), *replayed.replayedTrace, EventId(replayed.replayedTrace->size()));
+    replayed.firstDifference =
+        trace::firstDifference(*recording.trace, EventId(end), *replayed.replayedTrace,
+                               EventId(replayed.replayedTrace->size()));
     // A step makes several events. Events beyond the end of the recording are not a difference.
     if (replayed.firstDifference && replayed.firstDifference->value == end + 1
         && replayed.replayedTrace->size() > end) {
@@ -87,7 +88,7 @@ Result<std::string> scenarioTextOf(const std::string& path)
 }
 
 Result<scenario::parser::PlanPtr> loadPlan(const std::string& path,
-                                         const std::vector<scenario::parser::Setting>& overrides)
+                                           const std::vector<scenario::parser::Setting>& overrides)
 {
     const auto text = scenarioTextOf(path);
     if (!text) {

@@ -1,9 +1,9 @@
 #include "engine/session/runner/runner.h"
 
 #include "engine/core/check.h"
-#include "engine/scenario/parser/stray_punctuation.h"
 #include "engine/scenario/parser/bug_settings.h"
 #include "engine/scenario/parser/named_nodes.h"
+#include "engine/scenario/parser/stray_punctuation.h"
 #include "engine/session/runner/lost_writes.h"
 #include "engine/session/runner/running_line.h"
 #include "engine/session/runner/simulation_port.h"
@@ -89,7 +89,7 @@ ScenarioRunner::ScenarioRunner(scenario::parser::PlanPtr plan)
 }
 
 ScenarioRunner::ScenarioRunner(scenario::parser::PlanPtr plan, sim::Simulation world,
-               analysis::checkers::InvariantMonitor monitor)
+                               analysis::checkers::InvariantMonitor monitor)
     : m_plan(std::move(plan))
     , m_simulation(std::move(world))
     , m_monitor(std::move(monitor))
@@ -256,7 +256,8 @@ const analysis::query::ClusterView& ScenarioRunner::cluster() const
         m_stepped = {};
     }
     if (!m_clusterFresh) {
-        m_cluster->update(m_simulation.sights(), {m_paused.data(), m_paused.size()}, now(), m_stepped);
+        m_cluster->update(m_simulation.sights(), {m_paused.data(), m_paused.size()}, now(),
+                          m_stepped);
         m_clusterFresh = true;
         m_stepped = {};
     }
@@ -314,7 +315,8 @@ Result<void> ScenarioRunner::intervene(scenario::parser::PlannedLine line, const
     if (auto done = m_interpreter.performAct(line, port); !done) {
         return done;
     }
-    line.line.when = scenario::parser::LineTiming{scenario::parser::LineTiming::Kind::Event, later, at};
+    line.line.when =
+        scenario::parser::LineTiming{scenario::parser::LineTiming::Kind::Event, later, at};
     auto interventions = *m_interventions;
     interventions.resize(m_nextIntervention);
     interventions.push_back(std::move(line));

@@ -43,7 +43,8 @@ public:
 
     /// Continues in an existing world, with invariants that have seen its past. The plan has no
     /// lines.
-    ScenarioRunner(scenario::parser::PlanPtr plan, sim::Simulation world, analysis::checkers::InvariantMonitor monitor);
+    ScenarioRunner(scenario::parser::PlanPtr plan, sim::Simulation world,
+                   analysis::checkers::InvariantMonitor monitor);
     ~ScenarioRunner() = default;
 
     /// A copy that continues with another plan for the same cluster; nullptr unless that plan is
@@ -110,7 +111,10 @@ public:
     }
 
     /// The line with the newest question, until a later line is executed.
-    [[nodiscard]] std::optional<std::size_t> openQuestion() const { return m_interpreter.openQuestion(); }
+    [[nodiscard]] std::optional<std::size_t> openQuestion() const
+    {
+        return m_interpreter.openQuestion();
+    }
     void closeQuestion() { m_interpreter.closeQuestion(); }
 
     /// Skips all lines that are left. Expectations that have begun are still judged, so the run is
@@ -122,7 +126,10 @@ public:
     }
 
     /// Repeats what another run of the same events did.
-    void skipRemainingLines(const scenario::interpreter::ScriptEnd& end) { m_interpreter.skipRemainingLines(end); }
+    void skipRemainingLines(const scenario::interpreter::ScriptEnd& end)
+    {
+        m_interpreter.skipRemainingLines(end);
+    }
 
     /// The newest text, question or verdict.
     [[nodiscard]] const scenario::interpreter::LessonStop& newestStop() const

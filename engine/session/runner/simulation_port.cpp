@@ -34,7 +34,8 @@ EventId ScenarioRunner::SimulationPort::newestChange() const
     if (m_runner.m_observed > m_runner.m_lastEvaluated) {
         return m_runner.m_observed;
     }
-    for (auto id = m_runner.m_lastEvaluated.value + 1; m_output.history && id < last().value; ++id) {
+    for (auto id = m_runner.m_lastEvaluated.value + 1; m_output.history && id < last().value;
+         ++id) {
         if ((*m_output.history)[EventId(id)].kind != trace::Kind::Act) {
             return EventId(id);
         }
@@ -74,8 +75,8 @@ ScenarioRunner::SimulationPort::focusOf(const scenario::parser::PlannedLine& lin
         }));
 }
 
-EventId ScenarioRunner::SimulationPort::record(trace::Kind kind, std::string text, std::uint8_t detail,
-                                  EventId cause)
+EventId ScenarioRunner::SimulationPort::record(trace::Kind kind, std::string text,
+                                               std::uint8_t detail, EventId cause)
 {
     sim::Annotation annotation{kind, std::move(text)};
     annotation.detail = detail;
@@ -144,7 +145,8 @@ bool ScenarioRunner::SimulationPort::isViolated(const scenario::parser::PlannedL
         && (!line.invariant || monitor.checkAt(*line.invariant).verdict.isViolated());
 }
 
-std::optional<analysis::checkers::Verdict> ScenarioRunner::SimulationPort::checkLinearizability(EventId end)
+std::optional<analysis::checkers::Verdict>
+ScenarioRunner::SimulationPort::checkLinearizability(EventId end)
 {
     check(m_output.history != nullptr, "operations are judged where there is a history");
     return linearizabilityOf(m_output.history, end).verdict;

@@ -24,7 +24,10 @@ public:
     {
         return m_runner.m_simulation.openRequests();
     }
-    [[nodiscard]] bool canContinue() const override { return m_runner.m_simulation.nextDue().has_value(); }
+    [[nodiscard]] bool canContinue() const override
+    {
+        return m_runner.m_simulation.nextDue().has_value();
+    }
     std::shared_ptr<const scenario::pacing::Focus> focusOf(const scenario::parser::PlannedLine&,
                                                            EventId after) override;
     EventId record(trace::Kind, std::string text, std::uint8_t detail, EventId cause) override;

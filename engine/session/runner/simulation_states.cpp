@@ -48,10 +48,11 @@ private:
             }
             const auto sight = std::ranges::find(sights, node, &node::Sight::id);
             if (sight != sights.end() && sight->node != nullptr) {
-                auto condition = details ? run.simulation().conditionOf(node) : trace::NodeState{node};
+                auto condition =
+                    details ? run.simulation().conditionOf(node) : trace::NodeState{node};
                 condition.life = run.simulation().lifeOf(node);
                 m_recorder->recordMachine(shown, condition, run.plan().protocol->card().state,
-                                    sight->node->object());
+                                          sight->node->object());
                 continue;
             }
             m_bytes.clear();
@@ -67,7 +68,8 @@ private:
     }
 
     /// Messages that the step itself sent can be reported only after their Send.
-    void tellFlights(const std::vector<trace::InFlightMessage>& flights, EventId shown, EventId last)
+    void tellFlights(const std::vector<trace::InFlightMessage>& flights, EventId shown,
+                     EventId last)
     {
         for (const auto& flight : flights) {
             if (flight.message <= shown) {
@@ -195,7 +197,8 @@ void SimulationStates::visitFields(
     }
 }
 
-void SimulationStates::replayChanges(EventId first, EventId last, trace::StateRecorder& recorder) const
+void SimulationStates::replayChanges(EventId first, EventId last,
+                                     trace::StateRecorder& recorder) const
 {
     const EventId before(first.value - 1);
     auto run = m_view.replayTo(before);

@@ -75,7 +75,7 @@ void count(const trace::Trace& trace, SweepRow& row)
             row.outcomes.push_back(describe::brief(trace[request.end].payload->describe(), names));
         } else {
             row.outcomes.emplace_back(request.isOpen() ? "no answer"
-                                                      : describe::nameOf(request.answer));
+                                                       : describe::nameOf(request.answer));
         }
     }
     bool counts = row.outcomes.empty();
@@ -195,7 +195,8 @@ private:
     }
 
     /// Adds the present moment, if the node can crash now.
-    static void add(std::vector<CrashPoint>& moments, const ScenarioRunner& run, EventId event, NodeId victim)
+    static void add(std::vector<CrashPoint>& moments, const ScenarioRunner& run, EventId event,
+                    NodeId victim)
     {
         if (!run.simulation().whyNot(sim::Crash{victim})) {
             moments.push_back({run.last(), event, victim});
@@ -288,7 +289,8 @@ Result<SweepColumn> sweepColumn(const scenario::parser::Plan& plan, std::string_
     const auto colon = text.find(": ");
     const auto question = colon == std::string_view::npos ? text : text.substr(colon + 2);
     auto query = analysis::query::Query::parse(
-        question, analysis::query::QueryContext::forRun(plan.about, analysis::query::Scope::Cluster));
+        question,
+        analysis::query::QueryContext::forRun(plan.about, analysis::query::Scope::Cluster));
     if (!query) {
         return query.error();
     }

@@ -8,7 +8,8 @@ namespace lightcone::session {
 
 scenario::pacing::Focus focusOfSubjects(
     const scenario::parser::Plan& plan, const scenario::parser::PlannedLine& line,
-    const std::vector<scenario::parser::FocusTarget>& subjects, const analysis::query::ClusterView& cluster,
+    const std::vector<scenario::parser::FocusTarget>& subjects,
+    const analysis::query::ClusterView& cluster,
     const std::function<scenario::pacing::Focus(const analysis::query::Query&)>& ofEvents)
 {
     scenario::pacing::Focus focus;

@@ -20,8 +20,9 @@ EventId SimulationView::replayTargetOf(EventId event) const
     return event;
 }
 
-std::unique_ptr<ScenarioRunner> SimulationView::replayTo(EventId event, std::unique_ptr<ScenarioRunner> from,
-                                              const std::function<bool()>& stop) const
+std::unique_ptr<ScenarioRunner> SimulationView::replayTo(EventId event,
+                                                         std::unique_ptr<ScenarioRunner> from,
+                                                         const std::function<bool()>& stop) const
 {
     const auto frame = keyframes->before(event);
     if (!from || from->last() > event || from->last() < frame->last()) {
@@ -49,7 +50,8 @@ StatePtr SimulationView::stateAt(EventId event, const ScenarioRunner& run) const
     state->event = event;
     state->now = event ? (*trace)[event].at : Instant{};
     // Messages that the rest of the step sends have not left yet.
-    std::erase_if(state->flights, [&](const trace::InFlightMessage& each) { return each.message > event; });
+    std::erase_if(state->flights,
+                  [&](const trace::InFlightMessage& each) { return each.message > event; });
     return state;
 }
 
@@ -58,22 +60,24 @@ TracedSimulation::TracedSimulation(const scenario::parser::PlanPtr& plan)
     , m_lanes(m_trace->lanes(), plan->protocol->card().state)
     , m_run(std::make_unique<ScenarioRunner>(plan))
 {
-    m_keyframes =
-        std::make_shared<Keyframes<ScenarioRunner>>(m_run->last(), std::make_shared<const ScenarioRunner>(*m_run));
+    m_keyframes = std::make_shared<Keyframes<ScenarioRunner>>(
+        m_run->last(), std::make_shared<const ScenarioRunner>(*m_run));
     m_trace->annotations().put(readMetadata(plan->scenario.text).annotations);
 }
 
-TracedSimulation::TracedSimulation(const trace::Trace& past, std::unique_ptr<ScenarioRunner> at, std::string origin)
+TracedSimulation::TracedSimulation(const trace::Trace& past, std::unique_ptr<ScenarioRunner> at,
+                                   std::string origin)
     : m_trace(past.fork(at->last(), std::move(origin)))
     , m_lanes(m_trace->lanes(), at->plan().protocol->card().state)
-    , m_keyframes(
-          std::make_shared<Keyframes<ScenarioRunner>>(at->last(), std::make_shared<const ScenarioRunner>(*at)))
+    , m_keyframes(std::make_shared<Keyframes<ScenarioRunner>>(
+          at->last(), std::make_shared<const ScenarioRunner>(*at)))
     , m_run(std::move(at))
     , m_inherited(m_run->last())
 {
 }
 
-TracedSimulation::TracedSimulation(const SimulationView& from, std::unique_ptr<ScenarioRunner> at, std::string origin)
+TracedSimulation::TracedSimulation(const SimulationView& from, std::unique_ptr<ScenarioRunner> at,
+                                   std::string origin)
     : m_trace(from.trace->fork(at->last(), std::move(origin)))
     , m_lanes(m_trace->lanes(), at->plan().protocol->card().state)
     , m_keyframes(from.keyframes->fork(at->last()))
@@ -117,7 +121,8 @@ bool TracedSimulation::advance()
     const bool moved = m_run->advance(output());
     recordLanes(before);
     // A keyframe at the event where the script was left must still have the script.
-    if (m_run->last() > before && m_run->last() >= m_nextKeyframeAt && m_keyframes->isDue(m_run->last())) {
+    if (m_run->last() > before && m_run->last() >= m_nextKeyframeAt
+        && m_keyframes->isDue(m_run->last())) {
         addKeyframe();
     }
     return moved;
@@ -130,12 +135,14 @@ void TracedSimulation::addKeyframe()
 {
     constexpr std::uint64_t bytesForAnEvent = 64;
     constexpr std::uint64_t minParts = 8;
-    const auto states = encodedSize(m_run->simulation().sights()) + m_run->simulation().bytesBesideMembers();
+    const auto states =
+        encodedSize(m_run->simulation().sights()) + m_run->simulation().bytesBesideMembers();
     const auto bytes = states + m_run->lines().size() * sizeof(scenario::interpreter::LineState)
         + m_run->simulation().openRequests() * sizeof(node::Client::Operation);
     const auto last = m_run->last();
     m_keyframes->add(last, std::make_shared<const ScenarioRunner>(*m_run), states);
-    m_nextKeyframeAt = EventId(last.value + std::min(bytes / bytesForAnEvent, last.value / minParts));
+    m_nextKeyframeAt =
+        EventId(last.value + std::min(bytes / bytesForAnEvent, last.value / minParts));
 }
 
 Result<void> TracedSimulation::intervene(scenario::parser::PlannedLine line)
@@ -168,8 +175,9 @@ void TracedSimulation::recordLanes(EventId before)
         }
         for (const auto& sight : m_run->simulation().sights()) {
             if (sight.id == event.node && sight.node != nullptr) {
-                m_lanes.recordStep(EventId(number), sight.id, sight.node->field(m_lanes.roleField()),
-                                sight.node->field(m_lanes.epochField()));
+                m_lanes.recordStep(EventId(number), sight.id,
+                                   sight.node->field(m_lanes.roleField()),
+                                   sight.node->field(m_lanes.epochField()));
             }
         }
     }

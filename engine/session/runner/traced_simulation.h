@@ -46,7 +46,8 @@ public:
     explicit TracedSimulation(const scenario::parser::PlanPtr&);
 
     /// Continues a run of another kind: the trace up to `at` is kept but cannot be repeated here.
-    TracedSimulation(const trace::Trace& past, std::unique_ptr<ScenarioRunner> at, std::string origin);
+    TracedSimulation(const trace::Trace& past, std::unique_ptr<ScenarioRunner> at,
+                     std::string origin);
 
     /// Shares everything up to that moment with another branch.
     TracedSimulation(const SimulationView&, std::unique_ptr<ScenarioRunner> at, std::string origin);

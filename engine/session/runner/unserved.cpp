@@ -108,11 +108,12 @@ private:
             }
         } else if (request.outcome != analysis::requests::Outcome::Succeeded) {
             UnservedRequest unserved;
-            unserved.outcome = request.isDone()               ? UnservedRequest::Outcome::Failed
+            unserved.outcome = request.isDone()           ? UnservedRequest::Outcome::Failed
                 : request.answer == node::Answer::Refused ? UnservedRequest::Outcome::Refused
-                : request.hasResponse()                    ? UnservedRequest::Outcome::Redirected
+                : request.hasResponse()                   ? UnservedRequest::Outcome::Redirected
                                                           : UnservedRequest::Outcome::TimedOut;
-            unserved.responder = request.responder ? m_trace->about().nameOf(request.responder) : std::string();
+            unserved.responder =
+                request.responder ? m_trace->about().nameOf(request.responder) : std::string();
             auto why = whyOf(request.answer, (*m_trace)[request.end]);
             if (request.isDone()) {
                 unserved.failure = m_trace->about().card.pictures.failures[request.failure].words;
@@ -147,8 +148,8 @@ private:
     {
         // Replies differ in their values, so failures are alike by their word.
         const auto& likeness = unserved.failure.empty() ? why : unserved.failure;
-        const auto [known, isNew] =
-            m_groups.try_emplace({act, unserved.outcome, unserved.responder, likeness}, m_found.size());
+        const auto [known, isNew] = m_groups.try_emplace(
+            {act, unserved.outcome, unserved.responder, likeness}, m_found.size());
         if (!isNew) {
             auto& group = m_found[known->second];
             ++group.operations;
@@ -166,13 +167,15 @@ private:
     const ScenarioRunner* m_run;
     const trace::Trace* m_trace;
     std::map<EventId, RequestLine> m_requestLines;
-    std::map<std::tuple<EventId, UnservedRequest::Outcome, std::string, std::string>, std::size_t> m_groups;
+    std::map<std::tuple<EventId, UnservedRequest::Outcome, std::string, std::string>, std::size_t>
+        m_groups;
     std::vector<UnservedRequest> m_found;
 };
 
 } // namespace
 
-std::vector<UnservedRequest> unservedRequestsOf(const ScenarioRunner& run, const trace::Trace& trace)
+std::vector<UnservedRequest> unservedRequestsOf(const ScenarioRunner& run,
+                                                const trace::Trace& trace)
 {
     return UnservedRequestFinder(run, trace).find();
 }

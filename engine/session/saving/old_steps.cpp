@@ -8,7 +8,7 @@
 namespace lightcone::session {
 
 scenario::parser::PlanPtr withBehaviourOfRelease(const scenario::parser::PlanPtr& plan,
-                                      std::string_view release)
+                                                 std::string_view release)
 {
     const std::string key(node::releaseParameter);
     if (plan->protocol == nullptr || node::changesSince(plan->protocol->card(), release).empty()

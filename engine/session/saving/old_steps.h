@@ -10,7 +10,8 @@
 namespace lightcone::session {
 
 /// The plan with the steps of that release; the plan itself if they are those of this build.
-scenario::parser::PlanPtr withBehaviourOfRelease(const scenario::parser::PlanPtr&, std::string_view release);
+scenario::parser::PlanPtr withBehaviourOfRelease(const scenario::parser::PlanPtr&,
+                                                 std::string_view release);
 
 /// What to try for a run of an unknown release: the plan, and then the plan with the steps of each
 /// earlier release that has others, newest first.

@@ -143,7 +143,8 @@ private:
     {
         const auto requested = expected(anchor);
         auto distance = std::max<Duration>(requested - lastInstant(), std::chrono::seconds(1));
-        TracedSimulation ahead(m_simulation.view(), std::make_unique<ScenarioRunner>(m_simulation.run()), {});
+        TracedSimulation ahead(m_simulation.view(),
+                               std::make_unique<ScenarioRunner>(m_simulation.run()), {});
         const auto& trace = *ahead.trace();
         std::optional<EventId> best;
         auto inTime = ahead.run().last();

@@ -58,7 +58,7 @@ bool readBranchHead(std::string_view words, std::size_t place, SavedBranch& bran
 
 /// The run of the parent at the fork, if the branch has the same past; otherwise nullptr.
 std::unique_ptr<ScenarioRunner> commonPast(const TracedSimulation& parent, EventId at,
-                                   const std::vector<scenario::parser::PlannedLine>& acts)
+                                           const std::vector<scenario::parser::PlannedLine>& acts)
 {
     const auto view = parent.view();
     if (at.value > view.events) {
@@ -92,7 +92,7 @@ Result<void> runToSavedEnd(RestoredBranch& branch, const RestoredBranch* parent,
         : nullptr;
     branch.simulation = parent != nullptr && past
         ? std::make_unique<TracedSimulation>(parent->simulation->view(), std::move(past),
-                                       "branch of " + parent->saved.name)
+                                             "branch of " + parent->saved.name)
         : std::make_unique<TracedSimulation>(branch.plan);
     auto& simulation = *branch.simulation;
     const auto count = acts.size();
@@ -143,7 +143,8 @@ Result<void> restoreBranch(RestoredBranch& branch, const RestoredBranch* parent,
     const auto marks = readMetadata(branch.saved.scenario);
     // A branch of an unknown release is first tried with the steps of its parent.
     const bool inherits = parent != nullptr && marks.release.empty() && !marks.fingerprints.empty();
-    branch.plan = withBehaviourOfRelease(*plan, inherits ? releaseOf(parent->plan->about) : marks.release);
+    branch.plan =
+        withBehaviourOfRelease(*plan, inherits ? releaseOf(parent->plan->about) : marks.release);
     const auto differsFromParent = [&] {
         return parent != nullptr
             && (baseScenarioOf(parent->saved.scenario) != baseScenarioOf(branch.saved.scenario)

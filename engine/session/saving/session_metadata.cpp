@@ -143,7 +143,8 @@ std::string withOpeningEvent(std::string_view scenario, const trace::Trace& trac
 }
 
 SessionMetadata metadataOf(const trace::Trace& trace,
-                   const std::vector<scenario::parser::PlannedLine>& interventions, EventId end)
+                           const std::vector<scenario::parser::PlannedLine>& interventions,
+                           EventId end)
 {
     SessionMetadata marks{trace.annotations().upTo(end)};
     const auto markStep = [&](EventId id) {

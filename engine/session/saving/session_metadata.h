@@ -44,7 +44,8 @@ std::string withOpeningEvent(std::string_view scenario, const trace::Trace&, Eve
 
 /// The marks for a run up to `end`.
 SessionMetadata metadataOf(const trace::Trace&,
-                   const std::vector<scenario::parser::PlannedLine>& interventions, EventId end);
+                           const std::vector<scenario::parser::PlannedLine>& interventions,
+                           EventId end);
 
 /// Covers the events after `after` up to `last`; of a long range, only its end.
 std::uint32_t fingerprintOf(const trace::Trace&, EventId after, EventId last);

@@ -8,7 +8,8 @@
 
 namespace lightcone::session {
 
-CaptureManager::CaptureManager(std::filesystem::path folder, std::function<Writer(const CaptureInterval&)> writerOf)
+CaptureManager::CaptureManager(std::filesystem::path folder,
+                               std::function<Writer(const CaptureInterval&)> writerOf)
     : m_folder(std::move(folder))
     , m_writerOf(std::move(writerOf))
 {

@@ -32,7 +32,8 @@ public:
     using Writer = std::function<Result<void>(const std::filesystem::path&)>;
 
     /// folder: empty if nothing is kept. writerOf: takes what it needs of the run as it is now.
-    CaptureManager(std::filesystem::path folder, std::function<Writer(const CaptureInterval&)> writerOf);
+    CaptureManager(std::filesystem::path folder,
+                   std::function<Writer(const CaptureInterval&)> writerOf);
 
     /// The run has this trace from now on, whose events so far do not trigger. Call write() first
     /// if its events have other numbers.

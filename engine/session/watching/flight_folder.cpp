@@ -90,7 +90,8 @@ Result<void> makeOwnFolder(const std::filesystem::path& path)
                                                 : Result<void>();
 }
 
-void addFlightEntries(const std::filesystem::path& folder, std::vector<FlightRecordingFile>& entries)
+void addFlightEntries(const std::filesystem::path& folder,
+                      std::vector<FlightRecordingFile>& entries)
 {
     using Kind = FlightRecordingFile::Kind;
     const auto title = folder.filename().string();
@@ -105,7 +106,8 @@ void addFlightEntries(const std::filesystem::path& folder, std::vector<FlightRec
             continue;
         }
         lastPart = isPart ? entries.size() : lastPart;
-        entries.push_back({path, isPart ? Kind::Part : Kind::Captured, title.substr(0, title.find('_')),
+        entries.push_back({path, isPart ? Kind::Part : Kind::Captured,
+                           title.substr(0, title.find('_')),
                            std::chrono::time_point_cast<std::chrono::system_clock::duration>(
                                std::chrono::file_clock::to_sys(written)),
                            bytes});
@@ -127,8 +129,9 @@ std::vector<FlightRecordingFile> listFlightRecordings(const std::filesystem::pat
     for (const auto& name : namesIn(folder)) {
         addFlightEntries(folder / name, entries);
     }
-    std::ranges::sort(entries, std::greater(),
-                      [](const FlightRecordingFile& each) { return std::tie(each.written, each.path); });
+    std::ranges::sort(entries, std::greater(), [](const FlightRecordingFile& each) {
+        return std::tie(each.written, each.path);
+    });
     return entries;
 }
 

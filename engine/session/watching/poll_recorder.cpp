@@ -55,7 +55,8 @@ public:
     Result<void> flush()
     {
         if (m_written != m_run.last()) {
-            m_run.states()->replayChanges(EventId(m_written.value + 1), m_run.last(), m_writer.states());
+            m_run.states()->replayChanges(EventId(m_written.value + 1), m_run.last(),
+                                          m_writer.states());
             m_written = m_run.last();
             m_writer.checkpoint(m_written);
         }
@@ -81,8 +82,9 @@ PollRecorder::PollRecorder(trace::RunInfo about, trace::TimeOfDay began, Instant
                            const WatchSettings& settings)
     : m_run(std::move(about), began, origin)
     , m_folder(settings, m_run.trace()->about().card.id)
-    , m_captures(m_folder.path(),
-                  [this](const CaptureInterval& interval) { return captureWriterFor(m_run, interval); })
+    , m_captures(m_folder.path(), [this](const CaptureInterval& interval) {
+        return captureWriterFor(m_run, interval);
+    })
 {
     m_captures.setTrace(m_run.trace());
     beginPart(origin);
@@ -141,8 +143,9 @@ void PollRecorder::beginPart(Instant ofWatch)
         return;
     }
     m_problem.clear();
-    m_part = std::make_unique<PartFile>(PolledRun::partOf(*m_run.states(), m_run.last(), m_run.last()),
-                                    m_folder.path() / flightPartName(++m_parts));
+    m_part =
+        std::make_unique<PartFile>(PolledRun::partOf(*m_run.states(), m_run.last(), m_run.last()),
+                                   m_folder.path() / flightPartName(++m_parts));
     handleWriteResult(m_part->flush(), ofWatch);
 }
 

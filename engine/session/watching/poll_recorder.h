@@ -1,8 +1,8 @@
 #pragma once
 
+#include "engine/session/watching/capture_manager.h"
 #include "engine/session/watching/flight_folder.h"
 #include "engine/session/watching/polled_run.h"
-#include "engine/session/watching/capture_manager.h"
 
 #include <memory>
 #include <string>

@@ -7,7 +7,10 @@ namespace {
 struct PolledView final : SourceView
 {
     /// A paused run has more events than it shows.
-    [[nodiscard]] bool hasEvent(EventId event) const override { return event.value <= trace->size(); }
+    [[nodiscard]] bool hasEvent(EventId event) const override
+    {
+        return event.value <= trace->size();
+    }
 
     [[nodiscard]] Result<std::string> normalizeAct(std::string_view) const override
     {

@@ -62,18 +62,18 @@ PolledRun PolledRun::partOf(const PolledStates& whole, EventId after, EventId la
     const auto pollAt = [&](const node::Member& member, EventId id) {
         const auto [state, since] = whole.log()->stateAt(id, member.id);
         return PollSample{watchTime(id),
-                    member,
-                    polledValue(about, state),
-                    since && state.empty() ? trace::textOf(trace[since]) : std::string(),
-                    {},
-                    whole.linksAt(id)};
+                          member,
+                          polledValue(about, state),
+                          since && state.empty() ? trace::textOf(trace[since]) : std::string(),
+                          {},
+                          whole.linksAt(id)};
     };
     for (const auto& member : about.members) {
         part.addPoll(trace::isRemoved(trace, member.id, after)
-                      ? PollSample{.at = watchTime(after),
-                             .member = member,
-                             .notes = {std::string(trace::removalNote)}}
-                      : pollAt(member, after));
+                         ? PollSample{.at = watchTime(after),
+                                      .member = member,
+                                      .notes = {std::string(trace::removalNote)}}
+                         : pollAt(member, after));
     }
     std::map<std::string, std::string> addresses;
     std::vector<trace::Symptom> symptoms;
@@ -89,7 +89,8 @@ PolledRun PolledRun::partOf(const PolledStates& whole, EventId after, EventId la
     }
     for (const auto& [address, why] : addresses) {
         if (!why.empty()) {
-            part.addPoll({.at = watchTime(after), .notes = {trace::addressNoteText({address, why})}});
+            part.addPoll(
+                {.at = watchTime(after), .notes = {trace::addressNoteText({address, why})}});
         }
     }
     for (auto end = after; end < last;) {

@@ -31,9 +31,10 @@ public:
         std::optional<analysis::query::Query> query;
         if (!trigger.query.empty()) {
             const auto trace = m_live->reportedTrace();
-            auto parsed = analysis::query::Query::parse(
-                trigger.query,
-                analysis::query::QueryContext::forRun(trace->about(), analysis::query::Scope::Both));
+            auto parsed =
+                analysis::query::Query::parse(trigger.query,
+                                              analysis::query::QueryContext::forRun(
+                                                  trace->about(), analysis::query::Scope::Both));
             if (!parsed) {
                 return parsed.error();
             }
@@ -43,9 +44,8 @@ public:
             }
             query = std::move(*parsed);
         }
-        change([trigger, query](WatchingSource& live) {
-            live.captures().setTrigger(trigger, query);
-        });
+        change(
+            [trigger, query](WatchingSource& live) { live.captures().setTrigger(trigger, query); });
         return {};
     }
 
@@ -56,7 +56,10 @@ public:
         });
     }
 
-    [[nodiscard]] RecorderStatus recorderStatus() const override { return m_live->recorderStatus(); }
+    [[nodiscard]] RecorderStatus recorderStatus() const override
+    {
+        return m_live->recorderStatus();
+    }
     [[nodiscard]] bool ownsNodes() const override { return m_live->ownsNodes(); }
 
     Result<void> endFaults(const std::vector<std::string>& lines) override

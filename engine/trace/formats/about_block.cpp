@@ -280,7 +280,8 @@ void writeRun(AboutWriter& out, const RunInfo& about)
             }
         });
     }
-    out.record(AboutPart::Parameters, [&](ByteWriter& writer) { out.value(writer, about.parameters); });
+    out.record(AboutPart::Parameters,
+               [&](ByteWriter& writer) { out.value(writer, about.parameters); });
     out.record(AboutPart::Seed, [&](ByteWriter& writer) { writer.fixed64(about.seed); });
     out.text(AboutPart::Scenario, about.scenario);
     out.text(AboutPart::Origin, about.origin);
@@ -482,7 +483,8 @@ private:
             pictures.waits.push_back(std::move(wait));
         } else if (part == static_cast<std::uint64_t>(AboutPart::RuleGroup)) {
             pictures.algorithm.push_back({text(), {}, text(), reader.byte() != 0});
-        } else if (part == static_cast<std::uint64_t>(AboutPart::Rule) && !pictures.algorithm.empty()) {
+        } else if (part == static_cast<std::uint64_t>(AboutPart::Rule)
+                   && !pictures.algorithm.empty()) {
             node::RuleCard rule{text(), text(), text(), text(), text(), text()};
             while (reader.ok() && !reader.atEnd()) {
                 rule.mistakes.push_back(text());

@@ -108,7 +108,8 @@ std::optional<Bytes> unpack(const Block& block)
 {
     const auto& header = block.header;
     if (header.packing == Compression::Plain) {
-        return header.rawSize == header.storedSize ? std::optional(Bytes(block.stored)) : std::nullopt;
+        return header.rawSize == header.storedSize ? std::optional(Bytes(block.stored))
+                                                   : std::nullopt;
     }
     if (header.packing != Compression::Zstd || header.rawSize > maxExpansion * header.storedSize) {
         return std::nullopt;

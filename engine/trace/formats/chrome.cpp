@@ -54,13 +54,13 @@ public:
     }
 
     void recordNode(EventId event, const NodeState& node, const describe::ShapePtr& shape,
-              BytesView state) override
+                    BytesView state) override
     {
         recordPatch(event, node, shape, state, {});
     }
 
     void recordPatch(EventId event, const NodeState& node, const describe::ShapePtr& shape,
-                 BytesView state, describe::Pieces pieces) override
+                     BytesView state, describe::Pieces pieces) override
     {
         auto& known = knownOf(node.id, shape);
         if (known.fields.empty()
@@ -77,7 +77,7 @@ public:
     }
 
     void recordMachine(EventId event, const NodeState& node, const describe::ShapePtr& shape,
-                 describe::Object state) override
+                       describe::Object state) override
     {
         for (const auto index : knownOf(node.id, shape).fields) {
             const auto& name = shape->fields[index].name;

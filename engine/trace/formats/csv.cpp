@@ -23,14 +23,16 @@ Result<void> writeCsv(const ExportRange& asked, std::ostream& out)
     return forEachExported(excerpt, out, [&](EventId id, const Event& event) {
         const auto node = [&](NodeId each) { return each ? formatter.name(each) : std::string{}; };
         const auto tag = formatter.tag(event);
-        const auto what = !tag.empty()                 ? tag
-            : event.payload && !EventTextFormatter::isText(event) ? std::string(event.payload->name())
-                                                       : std::string{};
+        const auto what = !tag.empty() ? tag
+            : event.payload && !EventTextFormatter::isText(event)
+            ? std::string(event.payload->name())
+            : std::string{};
         out << describe::printable(fmt::format(
             "{},{},{},{},{},{},{},{},{},{}", id.value, event.at.time_since_epoch().count(),
             kindName(event.kind), csvField(node(event.node)), csvField(node(event.peer)),
             event.cause ? std::to_string(event.cause.value) : "", formatter.detail(event),
-            csvField(formatter.request(event)), csvField(what), csvField(formatter.payloadText(event))));
+            csvField(formatter.request(event)), csvField(what),
+            csvField(formatter.payloadText(event))));
         const auto time = timeOfDay(beginning, event.at);
         out << (beginning ? "," : "") << (time ? toIso(*time) : "");
         if (guesses) {

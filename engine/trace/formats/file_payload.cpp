@@ -77,7 +77,8 @@ node::PayloadPtr PayloadPool::payload(std::size_t index) const
     auto& slot = m_slots[index];
     slot.pool = this;
     m_holders.fetch_add(1, std::memory_order_relaxed);
-    return node::PayloadPtr(new (slot.storage) FilePayload(this, static_cast<std::uint32_t>(index)));
+    return node::PayloadPtr(new (slot.storage)
+                                FilePayload(this, static_cast<std::uint32_t>(index)));
 }
 
 BytesView PayloadPool::bytes(std::size_t index) const

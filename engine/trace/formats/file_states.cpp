@@ -4,8 +4,8 @@
 #include "engine/trace/formats/event_block.h"
 #include "engine/trace/formats/node_part.h"
 #include "engine/trace/formats/patch.h"
-#include "engine/trace/formats/value_skipper.h"
 #include "engine/trace/formats/state_block.h"
+#include "engine/trace/formats/value_skipper.h"
 
 #include <algorithm>
 #include <iterator>
@@ -107,8 +107,9 @@ private:
 
     void live(const Event& event)
     {
-        const auto part = std::find_if(parts.begin(), parts.end(),
-                                       [&](const NodePart& each) { return each.node == event.node; });
+        const auto part = std::find_if(parts.begin(), parts.end(), [&](const NodePart& each) {
+            return each.node == event.node;
+        });
         if (part == parts.end()) {
             return;
         }
@@ -290,7 +291,8 @@ public:
         };
         m_cursor->advance(id, [&](EventId, std::uint64_t what, EventId) {
             if (isPart(what)) {
-                auto& part = m_cursor->parts[what - static_cast<std::uint64_t>(ChangeTarget::FirstNode)];
+                auto& part =
+                    m_cursor->parts[what - static_cast<std::uint64_t>(ChangeTarget::FirstNode)];
                 part.skipper.applyPatch(part.bytes.pieces());
                 m_known.erase(part.node);
             }
@@ -385,7 +387,7 @@ const FileStates::Segment* FileStates::segmentAt(EventId id) const
         m_segments.begin(), m_segments.end(), requested,
         [](EventId event, const Segment& segment) { return event < segment.first; });
     return after != m_segments.begin() && requested <= std::prev(after)->last ? &*std::prev(after)
-                                                                           : nullptr;
+                                                                              : nullptr;
 }
 
 FileStates::Cursor& FileStates::cursorAt(EventId id) const
@@ -458,9 +460,10 @@ ClusterState FileStates::clusterStateAt(const Cursor& cursor, EventId id) const
         flight.held = note.held;
         state.flights.push_back(std::move(flight));
     }
-    std::sort(state.flights.begin(), state.flights.end(), [](const InFlightMessage& a, const InFlightMessage& b) {
-        return std::pair(a.due, a.message) < std::pair(b.due, b.message);
-    });
+    std::sort(state.flights.begin(), state.flights.end(),
+              [](const InFlightMessage& a, const InFlightMessage& b) {
+                  return std::pair(a.due, a.message) < std::pair(b.due, b.message);
+              });
     ByteReader links(cursor.links.read(scratch));
     state.links = decodeLinks(links);
     ByteReader rules(cursor.rules.read(scratch));
@@ -583,7 +586,7 @@ private:
         const auto [reported, isNew] = m_reported.try_emplace(part.node, now);
         if (isNew || reported->second.partIndex != place) {
             m_recorder.recordNode(id, head->node, head->shape,
-                            part.bytes.read(m_scratch, now.stateBegin));
+                                  part.bytes.read(m_scratch, now.stateBegin));
         } else {
             tailOf(part.bytes, reported->second.stateBegin, now.stateBegin, m_scratch, m_pieces);
             m_recorder.recordPatch(

@@ -1,6 +1,6 @@
 #include "engine/node/catalog.h"
-#include "engine/trace/card_rows.h"
 #include "engine/trace/card_evaluator.h"
+#include "engine/trace/card_rows.h"
 #include "engine/trace/formats/about_block.h"
 #include "engine/trace/formats/blocks.h"
 #include "engine/trace/formats/event_block.h"
@@ -489,7 +489,8 @@ Result<InputFile> openSource(const std::string& path)
     if (!std::filesystem::is_regular_file(status)) {
         return Error{"is not a file", path};
     }
-    InputFile source{std::ifstream(path, std::ios::binary), std::filesystem::file_size(path, error)};
+    InputFile source{std::ifstream(path, std::ios::binary),
+                     std::filesystem::file_size(path, error)};
     if (!source.in || error) {
         return Error{"cannot be opened for reading", path};
     }

@@ -52,7 +52,7 @@ public:
             declare(node, isClient(node) ? "actor" : "participant");
         }
         auto done = forEachExported(*m_excerpt, *m_out,
-                                 [this](EventId id, const Event& event) { line(id, event); });
+                                    [this](EventId id, const Event& event) { line(id, event); });
         if (done && m_characters > maxMermaidCharacters && m_excerpt->onTooLong) {
             m_excerpt->onTooLong(m_characters, maxMermaidCharacters);
         }
@@ -109,20 +109,23 @@ private:
         switch (event.kind) {
         case Kind::Deliver:
             if (isInferred(*m_excerpt->trace, id)) {
-                arrow(event.peer, "-->>", event.node, m_formatter.payloadSummary(event) + " (inferred)");
+                arrow(event.peer, "-->>", event.node,
+                      m_formatter.payloadSummary(event) + " (inferred)");
             } else {
                 arrow(event.peer, "->>", event.node, m_formatter.payloadSummary(event));
             }
             return;
         case Kind::Drop:
             arrow(event.node, isDeliveryUnknown(event) ? "--)" : "--x", event.peer,
-                  fmt::format("{} ({})", m_formatter.payloadSummary(event), m_formatter.detail(event)));
+                  fmt::format("{} ({})", m_formatter.payloadSummary(event),
+                              m_formatter.detail(event)));
             return;
         case Kind::Send: {
             // A message is shown where it ends, if that is part of the excerpt.
             const auto end = m_index.endOf(id);
             if (!end || end > m_excerpt->last) {
-                arrow(event.node, "-)", event.peer, m_formatter.payloadSummary(event) + " (in flight)");
+                arrow(event.node, "-)", event.peer,
+                      m_formatter.payloadSummary(event) + " (in flight)");
             }
             return;
         }

@@ -55,7 +55,7 @@ void encodeNode(const NodeState& node, Instant now, const Trace& trace, std::uin
 }
 
 DecodedNode decodeNode(ByteReader& reader, Instant now, const Trace& trace,
-                    const std::vector<describe::ShapePtr>& shapes)
+                       const std::vector<describe::ShapePtr>& shapes)
 {
     DecodedNode read;
     auto& node = read.node;

@@ -22,7 +22,8 @@ struct DecodedNode
 };
 
 /// Fails the reader if the bytes are invalid.
-DecodedNode decodeNode(ByteReader&, Instant now, const Trace&, const std::vector<describe::ShapePtr>&);
+DecodedNode decodeNode(ByteReader&, Instant now, const Trace&,
+                       const std::vector<describe::ShapePtr>&);
 
 void encodeLinks(const std::vector<LinkState>&, Bytes& out);
 std::vector<LinkState> decodeLinks(ByteReader&);

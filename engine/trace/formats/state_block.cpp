@@ -98,7 +98,7 @@ void StateEncoder::finishBlock(EventId last)
 {
     constexpr auto maxPatched = std::uint64_t{128} << 20; // in a block of the kind States
     const auto kind = m_continues ? BlockKind::MoreStates
-        : m_patched > maxPatched ? BlockKind::LargeStates
+        : m_patched > maxPatched  ? BlockKind::LargeStates
                                   : BlockKind::States;
     m_sinceKeyframe += m_block.size();
     m_ready.push_back({m_first, last, std::move(m_block), kind});
@@ -147,7 +147,8 @@ void StateEncoder::beginChange(EventId id, std::uint64_t what)
     m_newest = id;
 }
 
-void StateEncoder::writeChange(EventId id, std::uint64_t what, PatchedBytes& known, describe::Pieces now)
+void StateEncoder::writeChange(EventId id, std::uint64_t what, PatchedBytes& known,
+                               describe::Pieces now)
 {
     const auto size = m_block.size();
     const auto newest = m_newest;
@@ -172,13 +173,13 @@ StateEncoder::NodePart& StateEncoder::partOf(EventId id, NodeId node)
 }
 
 void StateEncoder::recordNode(EventId id, const NodeState& node, const describe::ShapePtr& shape,
-                        BytesView state)
+                              BytesView state)
 {
     recordPatch(id, node, shape, state, std::array{describe::Piece{state}});
 }
 
 void StateEncoder::recordPatch(EventId id, const NodeState& node, const describe::ShapePtr& shape,
-                           BytesView, describe::Pieces pieces)
+                               BytesView, describe::Pieces pieces)
 {
     auto& part = partOf(id, node.id);
     part.changes.reset();
@@ -186,7 +187,7 @@ void StateEncoder::recordPatch(EventId id, const NodeState& node, const describe
 }
 
 void StateEncoder::recordMachine(EventId id, const NodeState& node, const describe::ShapePtr& shape,
-                           describe::Object state)
+                                 describe::Object state)
 {
     auto& part = partOf(id, node.id);
     if (!part.changes) {
@@ -227,7 +228,8 @@ void StateEncoder::write(EventId id, NodePart& part, const NodeState& node,
         piece.from += oldBegin;
     }
     const auto place = static_cast<std::uint64_t>(&part - m_parts.data());
-    writeChange(id, static_cast<std::uint64_t>(ChangeTarget::FirstNode) + place, part.bytes, m_pieces);
+    writeChange(id, static_cast<std::uint64_t>(ChangeTarget::FirstNode) + place, part.bytes,
+                m_pieces);
 }
 
 void StateEncoder::recordFlight(EventId id, EventId message, Instant due, bool held)
@@ -257,7 +259,7 @@ void StateEncoder::recordLinks(EventId id, const std::vector<LinkState>& links)
     m_scratch.clear();
     encodeLinks(links, m_scratch);
     writeChange(id, static_cast<std::uint64_t>(ChangeTarget::Links), m_links,
-           std::array{describe::Piece{m_scratch}});
+                std::array{describe::Piece{m_scratch}});
 }
 
 void StateEncoder::recordRules(EventId id, const std::vector<std::string>& rules)
@@ -266,7 +268,7 @@ void StateEncoder::recordRules(EventId id, const std::vector<std::string>& rules
     m_scratch.clear();
     encodeRules(rules, m_scratch);
     writeChange(id, static_cast<std::uint64_t>(ChangeTarget::Rules), m_rules,
-           std::array{describe::Piece{m_scratch}});
+                std::array{describe::Piece{m_scratch}});
 }
 
 } // namespace lightcone::trace::formats

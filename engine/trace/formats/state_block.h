@@ -33,7 +33,13 @@ struct InFlightTracker
 };
 
 /// The subject of a change in a States block. Numbers from firstNode on stand for nodes.
-enum class ChangeTarget : std::uint8_t { Links = 0, Rules = 1, Flight = 2, NewNode = 3, FirstNode = 4 };
+enum class ChangeTarget : std::uint8_t {
+    Links = 0,
+    Rules = 1,
+    Flight = 2,
+    NewNode = 3,
+    FirstNode = 4
+};
 
 /// Encodes the states of a run as blocks: the complete state at a block's beginning, then only
 /// changes. Large states are seldom repeated: most of their blocks continue the one before.
@@ -44,8 +50,9 @@ public:
 
     void recordNode(EventId, const NodeState&, const describe::ShapePtr&, BytesView state) override;
     void recordPatch(EventId, const NodeState&, const describe::ShapePtr&, BytesView state,
-                 describe::Pieces) override;
-    void recordMachine(EventId, const NodeState&, const describe::ShapePtr&, describe::Object) override;
+                     describe::Pieces) override;
+    void recordMachine(EventId, const NodeState&, const describe::ShapePtr&,
+                       describe::Object) override;
     void recordFlight(EventId, EventId message, Instant due, bool held) override;
     void recordLinks(EventId, const std::vector<LinkState>&) override;
     void recordRules(EventId, const std::vector<std::string>&) override;
@@ -83,7 +90,8 @@ private:
     };
 
     NodePart& partOf(EventId, NodeId);
-    void write(EventId, NodePart&, const NodeState&, const describe::ShapePtr&, describe::Pieces state);
+    void write(EventId, NodePart&, const NodeState&, const describe::ShapePtr&,
+               describe::Pieces state);
     void begin(EventId);
     void finishBlock(EventId last);
     [[nodiscard]] std::size_t stateBytes() const;

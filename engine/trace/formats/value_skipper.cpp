@@ -27,8 +27,8 @@ void ValueSkipper::applyPatch(describe::Pieces pieces)
     m_spans.erase(kept, m_spans.end());
 }
 
-std::optional<std::size_t> ValueSkipper::endOf(const describe::Shape& shape, const PatchedBytes& bytes,
-                                          std::size_t from)
+std::optional<std::size_t> ValueSkipper::endOf(const describe::Shape& shape,
+                                               const PatchedBytes& bytes, std::size_t from)
 {
     if (shape.kind == ShapeKind::Record) {
         std::optional at = from;
@@ -49,8 +49,8 @@ std::optional<std::size_t> ValueSkipper::endOf(const describe::Shape& shape, con
 }
 
 std::optional<std::size_t> ValueSkipper::endOfElements(const describe::Shape& shape,
-                                                  const PatchedBytes& bytes, std::size_t from,
-                                                  std::uint64_t count)
+                                                       const PatchedBytes& bytes, std::size_t from,
+                                                       std::uint64_t count)
 {
     constexpr std::size_t longestSpan = std::size_t{64} << 10;
     while (count > 0) {

@@ -1,6 +1,6 @@
 /// What a reader can do to the run of a playable page, and what has happened in it.
-#include "engine/explain/episodes/focus.h"
 #include "engine/explain/episodes/episode_text.h"
+#include "engine/explain/episodes/focus.h"
 #include "engine/explain/incidents/incident_text.h"
 #include "engine/lessons/node_menu.h"
 #include "engine/render/algorithm/explanation.h"
@@ -58,7 +58,8 @@ public:
         } else if (selected.kind == HitTarget::Kind::Wall) {
             m_blocks.push_back({"name", m_page.pageText("Partition")});
             offer(m_page.pageText("Heal all links"), "heal");
-        } else if (selected.kind == HitTarget::Kind::Link || selected.kind == HitTarget::Kind::Flight) {
+        } else if (selected.kind == HitTarget::Kind::Link
+                   || selected.kind == HitTarget::Kind::Flight) {
             addLinkMenu(selected);
         }
         if (!m_blocks.empty()) {
@@ -89,7 +90,7 @@ private:
                UiBlock* list = nullptr)
     {
         for (const auto& each : menuActions(group, target, faults::actions::Frontend::Page,
-                                          m_page.translations.pictures.phrases.get())) {
+                                            m_page.translations.pictures.phrases.get())) {
             if (list != nullptr) {
                 list->options.emplace_back(each.line, each.label);
             } else {
@@ -112,11 +113,13 @@ private:
             const auto text = textOf(*incident, m_about, words);
             newest = {text.headline, text.summary};
         } else if (!all.empty()) {
-            newest = formatEpisode(std::get<explain::episodes::Episode>(all.back()), m_about, words);
+            newest =
+                formatEpisode(std::get<explain::episodes::Episode>(all.back()), m_about, words);
         }
         m_blocks.push_back(
             {"present",
-             fmt::format("{} ", fmt::join(formatClusterStatus(m_page.episodeLog, m_about, words), " "))});
+             fmt::format("{} ",
+                         fmt::join(formatClusterStatus(m_page.episodeLog, m_about, words), " "))});
         m_blocks.push_back({"newest",
                             fmt::format("{}{}{}", newest.title, newest.lines.empty() ? " " : " · ",
                                         fmt::join(newest.lines, " "))});
@@ -170,7 +173,8 @@ private:
                                         {"2", m_page.pageText("10 times slower")},
                                         {"3", m_page.pageText("Real time")}}});
         m_blocks.push_back({"button", m_page.pageText("Skip 1 s"), "skip"});
-        m_blocks.push_back({"button", m_page.pageText("Redo"), "redo", {}, m_session.view().canRedo});
+        m_blocks.push_back(
+            {"button", m_page.pageText("Redo"), "redo", {}, m_session.view().canRedo});
     }
 
     void addEpisodes()
@@ -215,8 +219,8 @@ private:
         if (text.lines.size() > maxListedEpisodes) {
             m_blocks.push_back(
                 {"note",
-                 render::fillPlaceholders(words.more,
-                              {std::to_string(text.lines.size() - maxListedEpisodes)})});
+                 render::fillPlaceholders(
+                     words.more, {std::to_string(text.lines.size() - maxListedEpisodes)})});
         }
         m_blocks.push_back({"note", text.typical});
         if (!m_page.costs || &incident != m_page.newestIncident()) {
@@ -240,10 +244,11 @@ private:
         m_blocks.push_back({"file", m_page.pageText("Open a session"), "open"});
         m_blocks.push_back({"button", m_page.pageText("From the start"), "restart"});
         if (m_page.isLesson()) {
-            m_blocks.push_back({.kind = "list",
-                                .text = m_page.pageText("Reset my progress…"),
-                                .input = "forget",
-                                .options = {{"all", m_page.pageText("Delete my answers and tasks")}}});
+            m_blocks.push_back(
+                {.kind = "list",
+                 .text = m_page.pageText("Reset my progress…"),
+                 .input = "forget",
+                 .options = {{"all", m_page.pageText("Delete my answers and tasks")}}});
         } else {
             m_blocks.push_back({"heading", m_page.pageText("Start with other settings")});
             m_blocks.push_back({.kind = "field",
@@ -291,14 +296,17 @@ private:
     [[nodiscard]] render::ExplanationContext accountSource() const
     {
         const auto& branch = m_session.branch();
-        return {*branch.trace, branch.states.get(), m_session.end().event, m_page.stage.vocabulary()};
+        return {*branch.trace, branch.states.get(), m_session.end().event,
+                m_page.stage.vocabulary()};
     }
 
     /// A menu has room for one line of each of the main parts.
     void addAccount(const render::ExplanationText& account)
     {
-        for (const auto part : {render::ExplanationText::Section::Summary, render::ExplanationText::Section::DeliveryOutcome}) {
-            const auto line = std::ranges::find(account.lines, part, &render::ExplanationText::Line::part);
+        for (const auto part : {render::ExplanationText::Section::Summary,
+                                render::ExplanationText::Section::DeliveryOutcome}) {
+            const auto line =
+                std::ranges::find(account.lines, part, &render::ExplanationText::Line::part);
             if (line != account.lines.end()) {
                 m_blocks.push_back({"note", line->head + line->text});
             }
@@ -356,9 +364,10 @@ UiBlocks tabsOf(const PageState& page)
         return {};
     }
     const auto chosen = page.choices.tab;
-    const std::array names{page.pageText("Nodes"), page.pageText("Data"), page.pageText("Messages")};
-    UiBlocks blocks{
-        {"tab", page.pageText("Overview"), "tab", !chosen || std::ranges::count(tabs, *chosen) == 0}};
+    const std::array names{page.pageText("Nodes"), page.pageText("Data"),
+                           page.pageText("Messages")};
+    UiBlocks blocks{{"tab", page.pageText("Overview"), "tab",
+                     !chosen || std::ranges::count(tabs, *chosen) == 0}};
     for (const auto each : tabs) {
         const auto number = static_cast<std::size_t>(each);
         blocks.push_back({"tab", names.at(number), fmt::format("tab {}", number), chosen == each});
@@ -386,7 +395,8 @@ void PageState::updateIncidentCosts(const session::Branch& shown, bool isWanted)
         measured = {shown.trace, *incident};
         const auto source = session::ResumableRun::fromStates(shown.states.get());
         costs.emplace(session::RunPrefix::from(shown),
-                      source ? Result<session::ResumableRun>(*source) : fail("it is not a simulation"),
+                      source ? Result<session::ResumableRun>(*source)
+                             : fail("it is not a simulation"),
                       *incident);
     }
 }

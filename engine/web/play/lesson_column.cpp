@@ -53,9 +53,10 @@ lessons::SidebarContext hostOf(const PageState& page)
         host.howToAct = page.pageText("Choose a node or a link to see what you can do to it.");
     } else if (page.isFreePlay() && !page.session->view().canUndo) {
         host.howToAct = page.pageText("Choose a node to crash it, or a link to cut it. Drag a line "
-                                 "between the nodes to split the network.");
+                                      "between the nodes to split the network.");
     }
-    host.mistake = page.mistake ? &page.session->runInfo().card.mistakes.at(*page.mistake) : nullptr;
+    host.mistake =
+        page.mistake ? &page.session->runInfo().card.mistakes.at(*page.mistake) : nullptr;
     return host;
 }
 
@@ -72,11 +73,12 @@ void addMistakes(UiBlocks& blocks, const PageState& page)
         }
     }
     for (const auto i : suggested) {
-        blocks.push_back({"button",
-                          suggested.size() == 1
-                              ? page.pageText("Break it")
-                              : page.pageText("Inject a bug: {}", {page.translations.translate(known[i].text)}),
-                          fmt::format("mistake {}", i), page.mistake == i});
+        blocks.push_back(
+            {"button",
+             suggested.size() == 1
+                 ? page.pageText("Break it")
+                 : page.pageText("Inject a bug: {}", {page.translations.translate(known[i].text)}),
+             fmt::format("mistake {}", i), page.mistake == i});
     }
 }
 
@@ -84,7 +86,8 @@ void addMistakes(UiBlocks& blocks, const PageState& page)
 
 std::vector<std::string> PageState::answers() const
 {
-    auto texts = machine().isAwaitingAnswer() ? machine().currentLine()->choices : std::vector<std::string>();
+    auto texts = machine().isAwaitingAnswer() ? machine().currentLine()->choices
+                                              : std::vector<std::string>();
     std::ranges::transform(texts, texts.begin(), machine().translations().translate);
     return texts;
 }
@@ -170,7 +173,8 @@ UiBlocks footerOf(const PageState& page)
         const bool plays = session.isPlaying();
         UiBlocks keys{
             key("‹", page.pageText("Step back"), "stepBack", session.cursor().instant > Instant{}),
-            {"main", plays ? page.pageText("Pause") : page.pageText("Play"), plays ? "pause" : "play"},
+            {"main", plays ? page.pageText("Pause") : page.pageText("Play"),
+             plays ? "pause" : "play"},
             key("›", page.pageText("Step forward"), "stepOn", true),
             key("↶", page.pageText("Undo"), "undo", session.view().canUndo)};
         if (page.isLesson()) {
@@ -179,19 +183,21 @@ UiBlocks footerOf(const PageState& page)
         return keys;
     }
     const auto phase = machine.phase();
-    UiBlocks keys{
-        key("←", page.pageText("Back"), "back", machine.stopIndex() > 0 || phase != Phase::Reading)};
+    UiBlocks keys{key("←", page.pageText("Back"), "back",
+                      machine.stopIndex() > 0 || phase != Phase::Reading)};
     if (phase == Phase::Over) {
         keys.push_back(page.hasNext ? UiBlock{"main", page.pageText("Next lesson"), "leave"}
                                     : UiBlock{"main", page.pageText("Play freely"), "free"});
         return keys;
     }
-    keys.push_back({"key", "▷", "automatic", machine.isAutoplay(), true, page.pageText("Autoplay")});
-    keys.push_back({"main",
-                    phase == Phase::Asking ? page.pageText("Choose an answer") : page.pageText("Continue"),
-                    "next",
-                    {},
-                    phase != Phase::Asking});
+    keys.push_back(
+        {"key", "▷", "automatic", machine.isAutoplay(), true, page.pageText("Autoplay")});
+    keys.push_back(
+        {"main",
+         phase == Phase::Asking ? page.pageText("Choose an answer") : page.pageText("Continue"),
+         "next",
+         {},
+         phase != Phase::Asking});
     return keys;
 }
 

@@ -44,8 +44,8 @@ bool LiveStage::syncWithSession(const PageSession& session, const ViewOptions& c
     if (isNewTrace) {
         m_trace = session.branch().trace;
         m_index.emplace(m_trace);
-        m_director.emplace(m_trace,
-                           [this](const std::string& text) { return m_translations.translate(text); });
+        m_director.emplace(
+            m_trace, [this](const std::string& text) { return m_translations.translate(text); });
         m_recent.clear();
     }
     const auto event = session.cursor().event;
@@ -60,7 +60,8 @@ bool LiveStage::syncWithSession(const PageSession& session, const ViewOptions& c
 }
 
 /// A large stage shows all that the lesson asks for. A small one shows two pictures, or one.
-std::array<Rect, 4> LiveStage::layOutPictures(const trace::RunInfo& about, const ViewOptions& choices)
+std::array<Rect, 4> LiveStage::layOutPictures(const trace::RunInfo& about,
+                                              const ViewOptions& choices)
 {
     const auto& staged = render::stagingOf(m_vocabulary);
     const std::array isStaged{staged.nodesPicture,
@@ -103,14 +104,16 @@ std::array<Rect, 4> LiveStage::layOutPictures(const trace::RunInfo& about, const
             Rect{0, height, width, band}};
 }
 
-SceneState LiveStage::sceneStateOf(const PageSession& session, const ViewOptions& choices, Duration passed)
+SceneState LiveStage::sceneStateOf(const PageSession& session, const ViewOptions& choices,
+                                   Duration passed)
 {
     const auto& machine = session.machine();
     const auto cursor = session.cursor();
     const auto replay = machine.replay();
     const auto moving = replay ? replay->now : cursor.instant;
     m_wall += passed;
-    if (!session.moves() || (!session.isPlaying() && !machine.isInTransition() && !machine.isRepeating())) {
+    if (!session.moves()
+        || (!session.isPlaying() && !machine.isInTransition() && !machine.isRepeating())) {
         m_recent.clear();
     }
     std::erase_if(m_recent, [&](const auto& each) {
@@ -121,8 +124,9 @@ SceneState LiveStage::sceneStateOf(const PageSession& session, const ViewOptions
     return {.event = cursor.event,
             .now = cursor.instant,
             .lostMessageDuration = moving - m_recent.front().second,
-            .highlight = machine.isOnLessonPath() ? render::Highlight{focus.nodes, focus.links, focus.messages}
-                                       : render::Highlight{},
+            .highlight = machine.isOnLessonPath()
+                ? render::Highlight{focus.nodes, focus.links, focus.messages}
+                : render::Highlight{},
             .covered = machine.coveredFields(),
             .selected = choices.selected,
             .replay = replay};
@@ -177,9 +181,9 @@ std::string LiveStage::draw(const PageSession& session, const ViewOptions& choic
     const render::SvgMeasure measure;
     const Scene scene(m_trace, moment, *state, *m_index, measure, m_vocabulary,
                       m_vocabulary.staging ? m_director->gaugesAt(*state, moment.now)
-                                      : std::vector<render::Gauge>());
-    const bool stands =
-        !session.isPlaying() && !session.machine().isInTransition() && !session.machine().isRepeating();
+                                           : std::vector<render::Gauge>());
+    const bool stands = !session.isPlaying() && !session.machine().isInTransition()
+        && !session.machine().isRepeating();
     m_algorithm.isPlaying = session.isPlaying();
     m_algorithm.last = session.end().event;
     m_glided += passed;
@@ -285,11 +289,12 @@ std::optional<Rect> LiveStage::cardOf(NodeId node) const
                 card->height * m_scale};
 }
 
-std::optional<render::PartitionSides> LiveStage::splitAlong(render::Point from, render::Point to) const
+std::optional<render::PartitionSides> LiveStage::splitAlong(render::Point from,
+                                                            render::Point to) const
 {
-    return pictureState(Picture::Nodes).rect.height > 0
-        ? render::splitAlong(m_cards, toPicturePoint(Picture::Nodes, from), toPicturePoint(Picture::Nodes, to))
-        : std::nullopt;
+    return pictureState(Picture::Nodes).rect.height > 0 ? render::splitAlong(
+               m_cards, toPicturePoint(Picture::Nodes, from), toPicturePoint(Picture::Nodes, to))
+                                                        : std::nullopt;
 }
 
 } // namespace lightcone::web

@@ -52,7 +52,7 @@ public:
     [[nodiscard]] std::optional<render::Rect> cardOf(NodeId) const;
     /// The members on each side of a line; nothing unless it passes between two of them.
     [[nodiscard]] std::optional<render::PartitionSides> splitAlong(render::Point from,
-                                                          render::Point to) const;
+                                                                   render::Point to) const;
 
 private:
     struct PictureState
@@ -73,7 +73,10 @@ private:
     void redraw(Picture, const Scene&, const ViewOptions&, bool glides);
     [[nodiscard]] render::Drawing painted(Picture, const ViewOptions&) const;
     [[nodiscard]] render::Point toPicturePoint(Picture, render::Point) const;
-    PictureState& pictureState(Picture which) { return m_pictures.at(static_cast<std::size_t>(which)); }
+    PictureState& pictureState(Picture which)
+    {
+        return m_pictures.at(static_cast<std::size_t>(which));
+    }
     [[nodiscard]] const PictureState& pictureState(Picture which) const
     {
         return m_pictures.at(static_cast<std::size_t>(which));

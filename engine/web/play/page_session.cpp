@@ -59,7 +59,8 @@ Result<void> checkBranchOfPage(const session::SavedBranch& branch, std::string_v
     // A run stops at the end of the slice in which it reaches the limit.
     if (last.value > maxPageEvents + maxPageEvents / 10) {
         return fail(fmt::format("expected a run of at most {} events, found {}",
-                                render::withThousandsSeparators(maxPageEvents), render::withThousandsSeparators(last.value)));
+                                render::withThousandsSeparators(maxPageEvents),
+                                render::withThousandsSeparators(last.value)));
     }
     return {};
 }

@@ -31,13 +31,16 @@ struct PageState
     [[nodiscard]] const lessons::LessonMachine& machine() const { return session->machine(); }
     [[nodiscard]] bool isLesson() const;
     /// Whether the reader drives the run, and not the lesson.
-    [[nodiscard]] bool isFreePlay() const { return !machine().isOnLessonPath() && !machine().isInTransition(); }
+    [[nodiscard]] bool isFreePlay() const
+    {
+        return !machine().isOnLessonPath() && !machine().isInTransition();
+    }
     /// Episodes speak the protocol's language, which a lesson's stage may not have taught yet.
     [[nodiscard]] bool showsEpisodes() const { return isFreePlay() && !stage.vocabulary().staging; }
 
     /// One of the page's own texts in its language, with a value for each {}.
     [[nodiscard]] std::string pageText(std::string_view pattern,
-                                  std::initializer_list<std::string_view> values = {}) const
+                                       std::initializer_list<std::string_view> values = {}) const
     {
         return render::fillPlaceholders(translations.pageTexts(pattern), values);
     }

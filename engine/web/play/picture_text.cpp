@@ -49,10 +49,12 @@ void addPrimitive(std::string& json, const Primitive& each, double opacity)
     json += ']';
 }
 
-std::string messageDescription(const trace::Trace& trace, EventId id, const render::Vocabulary& vocabulary)
+std::string messageDescription(const trace::Trace& trace, EventId id,
+                               const render::Vocabulary& vocabulary)
 {
     const auto& event = trace[id];
-    return fmt::format("{} → {} {}", lessons::nodeDisplayName(trace.about(), event.node, vocabulary),
+    return fmt::format("{} → {} {}",
+                       lessons::nodeDisplayName(trace.about(), event.node, vocabulary),
                        lessons::nodeDisplayName(trace.about(), event.peer, vocabulary),
                        render::labelOf(trace, id, vocabulary).text);
 }
@@ -63,11 +65,12 @@ std::vector<std::string> textsByPart(const render::Drawing& drawing)
     std::vector<std::pair<std::int64_t, std::string>> parts;
     for (const auto& item : drawing.items) {
         const auto* text = std::get_if<render::TextItem>(&item.shape);
-        if (text == nullptr || text->text.empty() || item.hitTarget.kind == HitTarget::Kind::Flight) {
+        if (text == nullptr || text->text.empty()
+            || item.hitTarget.kind == HitTarget::Kind::Flight) {
             continue;
         }
         const auto key = item.hitTarget.node ? -static_cast<std::int64_t>(item.hitTarget.node.value)
-                                           : scaled(text->at.y, 0.1);
+                                             : scaled(text->at.y, 0.1);
         const auto part =
             std::ranges::find(parts, key, [](const auto& each) { return each.first; });
         if (part == parts.end()) {
@@ -128,9 +131,10 @@ std::string descriptionOf(const render::Drawing& drawing, bool isTimeline,
     }
     for (const auto& link : state.links) {
         if (hasLinks && link.cut) {
-            parts.push_back(render::fillPlaceholders(vocabulary.cut,
-                                         {lessons::nodeDisplayName(trace.about(), link.from, vocabulary),
-                                          lessons::nodeDisplayName(trace.about(), link.to, vocabulary)}));
+            parts.push_back(render::fillPlaceholders(
+                vocabulary.cut,
+                {lessons::nodeDisplayName(trace.about(), link.from, vocabulary),
+                 lessons::nodeDisplayName(trace.about(), link.to, vocabulary)}));
         }
     }
     parts.resize(std::min(parts.size(), maxDescribedParts));

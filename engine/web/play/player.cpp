@@ -50,12 +50,14 @@ Result<PageTranslations> readTranslations(const boost::json::object& opening)
         }
     }
     auto narration = scenario::parser::ScenarioTranslation::parse(textAt(opening, "narration"));
-    const auto own = narration ? translations.pageTexts.add(textAt(opening, "pageWords")) : narration.error();
+    const auto own =
+        narration ? translations.pageTexts.add(textAt(opening, "pageWords")) : narration.error();
     if (!own) {
         return own.error();
     }
     translations.narration = std::move(*narration);
-    translations.pictures = phrases->empty() ? render::Vocabulary() : render::Vocabulary::forLanguage(std::move(phrases));
+    translations.pictures = phrases->empty() ? render::Vocabulary()
+                                             : render::Vocabulary::forLanguage(std::move(phrases));
     return translations;
 }
 
@@ -166,7 +168,8 @@ Result<void> Player::Page::begin(const std::string& text)
     }
     session = std::make_unique<PageSession>(std::move(*tree));
     session->setMoves(m_moves);
-    session->machine().setTranslations({[this](const std::string& each) { return translations.translate(each); }});
+    session->machine().setTranslations(
+        {[this](const std::string& each) { return translations.translate(each); }});
     session->runPendingCommands();
     select({});
     mistake.reset();
@@ -340,7 +343,8 @@ bool Player::Page::handleRunInput(std::string_view verb, const Arguments& argume
 /// An open question hides what decides it, and a menu would tell that.
 void Player::Page::select(const HitTarget& target)
 {
-    const bool isNode = target.kind == HitTarget::Kind::Node || target.kind == HitTarget::Kind::Lane;
+    const bool isNode =
+        target.kind == HitTarget::Kind::Node || target.kind == HitTarget::Kind::Lane;
     selected = machine().isAwaitingAnswer() ? HitTarget{} : target;
     selected.kind = isNode && selected.node ? HitTarget::Kind::Node : selected.kind;
     choices.selected = isNode ? selected.node : NodeId{};
@@ -362,13 +366,15 @@ bool Player::Page::handleStageInput(std::string_view verb, const Arguments& argu
     } else if (verb == "select") {
         const NodeId node(static_cast<std::uint32_t>(arguments.number(0).value_or(0)));
         m_tapped = {choices.width / 2, choices.height};
-        select(node && node != choices.selected ? HitTarget{.kind = HitTarget::Kind::Node, .node = node}
-                                                : HitTarget{});
+        select(node && node != choices.selected
+                   ? HitTarget{.kind = HitTarget::Kind::Node, .node = node}
+                   : HitTarget{});
     } else if (verb == "tap") {
         m_tapped = arguments.point(0);
         const auto subject = stage.subjectAt(m_tapped);
-        choices.board = subject.kind == HitTarget::Kind::Tab ? static_cast<std::size_t>(subject.count)
-                                                           : choices.board;
+        choices.board = subject.kind == HitTarget::Kind::Tab
+            ? static_cast<std::size_t>(subject.count)
+            : choices.board;
         select(subject == selected ? HitTarget{} : subject);
         if (const auto step = stage.tapRule(m_tapped); step && step <= session->end().event) {
             session->seek(step);
@@ -410,8 +416,9 @@ void Player::Page::openRun(std::string_view text, bool isLink)
         // An event that is due at that very instant had not happened yet.
         session->runFor(std::chrono::microseconds(*later) - Duration(1));
     }
-    notice = difference.empty() ? pageText("This is a saved run. The page has replayed it.")
-                                : pageText("This page replays the run differently: {}", {difference});
+    notice = difference.empty()
+        ? pageText("This is a saved run. The page has replayed it.")
+        : pageText("This page replays the run differently: {}", {difference});
 }
 
 void Player::Page::openWithSettings(std::string_view settings)
@@ -420,8 +427,8 @@ void Player::Page::openWithSettings(std::string_view settings)
         "cluster {} {}", lesson.cluster.protocol, settings.substr(0, settings.find('\n'))));
     auto other = lesson;
     other.cluster.settings = line ? line->cluster.settings : other.cluster.settings;
-    const auto plan =
-        line ? scenario::parser::preparePlan(std::move(other), line->cluster.settings) : line.error();
+    const auto plan = line ? scenario::parser::preparePlan(std::move(other), line->cluster.settings)
+                           : line.error();
     auto parsed =
         plan ? scenario::parser::parseScenario(textOf((*plan)->scenario, false)) : plan.error();
     if (parsed) {
@@ -619,13 +626,14 @@ void Player::Page::addColumn(std::string& json)
         stage.cardOf(choices.selected).value_or(render::Rect{m_tapped.x, m_tapped.y - 12, 0, 24});
     json += fmt::format(
         R"(,"parts":{{{}}},"mode":"{}","step":{},"progress":"{}","menuAt":[{},{},{}])", changed,
-        isFreePlay()                   ? "free"
-            : telling.isAwaitingAnswer()    ? "asking"
-            : telling.isInTransition() ? "moving"
-                                   : "standing",
-        !telling.isOnLessonPath()                                ? 0
-            : telling.phase() == LessonMachine::Phase::Over ? stops + 1
-                                                            : std::min(telling.stopIndex(), stops) + 1,
+        isFreePlay()                     ? "free"
+            : telling.isAwaitingAnswer() ? "asking"
+            : telling.isInTransition()   ? "moving"
+                                         : "standing",
+        !telling.isOnLessonPath() ? 0
+            : telling.phase() == LessonMachine::Phase::Over
+            ? stops + 1
+            : std::min(telling.stopIndex(), stops) + 1,
         progressOf(machine()), around.centre().x, around.y, around.y + around.height);
 }
 
@@ -651,7 +659,8 @@ std::string Player::Page::frame(Duration passed)
         select({});
     }
     // A new text may speak of a picture that the chosen tab hides.
-    if (machine().isOnLessonPath() && std::exchange(m_lastStopIndex, machine().stopIndex()) != machine().stopIndex()) {
+    if (machine().isOnLessonPath()
+        && std::exchange(m_lastStopIndex, machine().stopIndex()) != machine().stopIndex()) {
         choices.tab.reset();
     }
     // While a run plays, the machine reports a change at each event.

@@ -16,11 +16,12 @@ constexpr std::string_view attemptHead = "#: attempt ";
 
 std::string attemptLineOf(const lessons::AttemptState& attemptState)
 {
-    if (!attemptState.task || attemptState.mode != lessons::AttemptState::Mode::FreePlay || !attemptState.counts
-        || attemptState.status.state != lessons::TaskStatus::State::Open) {
+    if (!attemptState.task || attemptState.mode != lessons::AttemptState::Mode::FreePlay
+        || !attemptState.counts || attemptState.status.state != lessons::TaskStatus::State::Open) {
         return {};
     }
-    return fmt::format("{}{} {} \n", attemptHead, *attemptState.task, fmt::join(attemptState.chosen, " "));
+    return fmt::format("{}{} {} \n", attemptHead, *attemptState.task,
+                       fmt::join(attemptState.chosen, " "));
 }
 
 std::string_view takeAttemptLine(std::string_view& stored)

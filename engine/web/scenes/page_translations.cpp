@@ -18,7 +18,8 @@ bool isPlainName(std::string_view name)
 
 } // namespace
 
-Result<PageTranslations> PageTranslations::load(const ExportSource& source, std::string_view protocol)
+Result<PageTranslations> PageTranslations::load(const ExportSource& source,
+                                                std::string_view protocol)
 {
     PageTranslations translations;
     const auto& name = source.language;
@@ -40,9 +41,10 @@ Result<PageTranslations> PageTranslations::load(const ExportSource& source, std:
     translations.language = name;
     translations.narration = std::move(*narration);
     std::vector<Error> skipped;
-    translations.pictures = render::Vocabulary::forLanguage(std::make_shared<const language::Phrases>(
-        language::phrasesOf(source.resources / "scenarios", isPlainName(protocol) ? protocol : "",
-                            name, skipped, modules::lessonFolderOf(protocol))));
+    translations.pictures = render::Vocabulary::forLanguage(
+        std::make_shared<const language::Phrases>(language::phrasesOf(
+            source.resources / "scenarios", isPlainName(protocol) ? protocol : "", name, skipped,
+            modules::lessonFolderOf(protocol))));
     return translations;
 }
 

@@ -12,8 +12,12 @@ namespace lightcone::web {
 SceneState SceneState::at(const Storyboard& storyboard, const Step& step)
 {
     const auto& focus = step.focus;
-    return {step.at,      storyboard.instantOf(step.at), {}, {focus.nodes, focus.links, focus.messages},
-            step.coveredFields, step.text.empty()};
+    return {step.at,
+            storyboard.instantOf(step.at),
+            {},
+            {focus.nodes, focus.links, focus.messages},
+            step.coveredFields,
+            step.text.empty()};
 }
 
 Scene::Scene(trace::TracePtr trace, const SceneState& moment, const trace::ClusterState& state,
@@ -69,7 +73,8 @@ render::Board Scene::board(const render::Rect& place, std::size_t which,
                            render::AlgorithmViewState* view) const
 {
     const auto& trace = *m_trace;
-    return render::drawBoard(trace.about(), m_state, &trace, optionsFor(place), m_measure, which, view);
+    return render::drawBoard(trace.about(), m_state, &trace, optionsFor(place), m_measure, which,
+                             view);
 }
 
 render::Drawing Scene::gauges(const render::Rect& place) const
@@ -110,7 +115,8 @@ Result<void> forEachScene(const Storyboard& storyboard, std::span<const SceneSta
     }
     render::TimelineIndex index(storyboard.recording.trace);
     scenario::parser::StageDirector director(
-        storyboard.recording.trace, [&](const std::string& text) { return storyboard.translations.translate(text); });
+        storyboard.recording.trace,
+        [&](const std::string& text) { return storyboard.translations.translate(text); });
     const bool isStaged = storyboard.isLesson && !director.empty();
     auto words = storyboard.translations.pictures;
     std::size_t next = 0;

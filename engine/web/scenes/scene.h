@@ -28,8 +28,9 @@ struct SceneState
 class Scene
 {
 public:
-    Scene(trace::TracePtr, const SceneState&, const trace::ClusterState&, const render::TimelineIndex&,
-          const render::TextMeasure&, const render::Vocabulary&, std::vector<render::Gauge>);
+    Scene(trace::TracePtr, const SceneState&, const trace::ClusterState&,
+          const render::TimelineIndex&, const render::TextMeasure&, const render::Vocabulary&,
+          std::vector<render::Gauge>);
 
     /// What the lesson shows at this moment; nullptr: everything.
     [[nodiscard]] const render::Staging* staging() const { return m_vocabulary.staging.get(); }
@@ -58,8 +59,8 @@ private:
 
 /// Passes the scene of each moment, with its index, to see(). The moments must be in order. The
 /// error says that the work was cancelled.
-Result<void> forEachScene(const Storyboard&, std::span<const SceneState>, const render::TextMeasure&,
-                          const Progress&,
+Result<void> forEachScene(const Storyboard&, std::span<const SceneState>,
+                          const render::TextMeasure&, const Progress&,
                           const std::function<void(std::size_t, const Scene&)>& see);
 
 } // namespace lightcone::web

@@ -35,7 +35,7 @@ protected:
     /// The anomalies of a run, and the rules of other breaches. `check` must find the same
     /// anomalies in its recording.
     std::set<std::string> violationsOf(const std::string& program, const std::string& settings,
-                                     const std::string& lines = "") const
+                                       const std::string& lines = "") const
     {
         put("run.scenario",
             "cluster program command=\"python3 -B " + program
@@ -102,7 +102,8 @@ TEST_F(AnomaliesTest, Challenge6aCatchesTransactionsThatAreNotIsolated)
 TEST_F(AnomaliesTest, Challenge6bCatchesANodeThatNeedsTheOther)
 {
     const auto two = registers + "read-uncommitted nodes=2 ";
-    EXPECT_THAT(violationsOf(sample("registers.py"), two + "timeout=5s", split), testing::IsEmpty());
+    EXPECT_THAT(violationsOf(sample("registers.py"), two + "timeout=5s", split),
+                testing::IsEmpty());
     EXPECT_THAT(violationsOf(mistaken("needs_the_first_node"), two + "timeout=1s", split),
                 Contains("enough requests succeed"));
 }
@@ -128,9 +129,9 @@ TEST_F(AnomaliesTest, RequestsByHandShowAWriteSkew)
     const std::string lines = "partition {n0} {n1}\nrequest txn r 1 w 2 20 to n0\n"
                               "request txn r 2 w 1 10 to n1\nat +500ms heal\n";
     EXPECT_THAT(violationsOf(sample("registers.py"),
-                           "workload=txn-rw-register nodes=2 rate=0 time=1s timeout=5s "
-                           "consistencyModels=serializable",
-                           lines),
+                             "workload=txn-rw-register nodes=2 rate=0 time=1s timeout=5s "
+                             "consistencyModels=serializable",
+                             lines),
                 testing::ElementsAre("G2"));
     EXPECT_THAT(cli("show " + at("run.lightcone") + " --where 'kind == violation'").out,
                 HasSubstr("(G2) G2: each of 2 transactions must come before the next"));

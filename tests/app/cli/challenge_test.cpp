@@ -93,7 +93,7 @@ TEST_F(ChallengeTest, FindsAndShrinksOnlyWithLeaveToStartTheProgram)
     EXPECT_EQ(failing.status, 1);
     EXPECT_THAT(failing.out, testing::ContainsRegex("failed [12] of 2 runs"));
     const auto repaired = cli(again + " --set settle=3s --set timeout=60s --set 'command="
-                            + sample("broadcast.py") + "'");
+                              + sample("broadcast.py") + "'");
     EXPECT_EQ(repaired.status, 0) << repaired.out;
     EXPECT_THAT(repaired.out, testing::EndsWith("passed 2 of 2 runs\n"));
 }

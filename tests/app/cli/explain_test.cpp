@@ -38,7 +38,8 @@ TEST_F(ExplainTest, TellsOneRequestOfAScenarioAndOfItsRecording)
     ASSERT_TRUE(std::regex_search(wrong.err, slowest, std::regex("c[0-9]+#[0-9]+"))) << wrong.err;
     const auto command = "explain --request " + slowest.str() + " ";
     const auto reported = cli(command + at("crash.scenario")).out;
-    EXPECT_THAT(reported, testing::ContainsRegex("Succeeded after .*→ You crashed n., at 1.0 s.*lost"));
+    EXPECT_THAT(reported,
+                testing::ContainsRegex("Succeeded after .*→ You crashed n., at 1.0 s.*lost"));
     ASSERT_EQ(cli("run --record " + at("a.lightcone") + " " + at("crash.scenario")).status, 0);
     EXPECT_EQ(cli(command + at("a.lightcone")).out, reported);
     const auto json = boost::json::parse(cli(command + "--json " + at("a.lightcone")).out);

@@ -104,12 +104,14 @@ TEST_F(LiveCliTest, WatchOfALargeStoreBeginsOnce)
         + " --mix put:1 --clients 1 --operations 150 --keys 999999 --length 40000");
     const auto watch = "watch " + cluster->members.front().control + " --for ";
     auto reported = cli(watch + "3s");
-    for (int time = 9; time < 100 && reported.err.find("up to date") == std::string::npos; time *= 3) {
+    for (int time = 9; time < 100 && reported.err.find("up to date") == std::string::npos;
+         time *= 3) {
         reported = cli(watch + std::to_string(time) + "s");
     }
     EXPECT_THAT(reported.err, HasSubstr("up to date"));
     EXPECT_THAT(reported.out, HasSubstr("is the initial leader\n"));
-    EXPECT_EQ(reported.out.find("is the initial leader\n"), reported.out.rfind("is the initial leader\n"))
+    EXPECT_EQ(reported.out.find("is the initial leader\n"),
+              reported.out.rfind("is the initial leader\n"))
         << reported.out;
 }
 

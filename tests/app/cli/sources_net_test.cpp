@@ -192,9 +192,9 @@ TEST_F(EverySource, NothingHoldsThatWasNotExamined)
     EXPECT_EQ(rule.at("standing"), "not judged");
     EXPECT_EQ(rule.at("holds"), true) << "as in earlier releases";
     const auto checked = boost::json::parse(cli("run --json " + at("election.scenario")).out)
-                            .at(0)
-                            .at("invariants")
-                            .at(0);
+                             .at(0)
+                             .at("invariants")
+                             .at(0);
     EXPECT_EQ(checked.at("standing"), "holds");
     EXPECT_GT(checked.at("examined").to_number<int>(), 10);
 }

@@ -71,8 +71,9 @@ public:
     std::optional<describe::Value> answerTo(const std::string& text)
     {
         const auto answer = std::make_shared<std::optional<real::cluster::OperationResult>>();
-        client->submit(client->addClient(), request(text),
-                       [answer](const real::cluster::OperationResult& answered) { *answer = answered; });
+        client->submit(
+            client->addClient(), request(text),
+            [answer](const real::cluster::OperationResult& answered) { *answer = answered; });
         const bool came = real::cluster::testing::runUntil(
             io, [&] { return answer->has_value(); }, std::chrono::seconds(60));
         return came && (*answer)->answer == node::Answer::Done

@@ -167,7 +167,8 @@ TEST_F(ServiceUnderLoad, ABalancerIsKilledAndRemembersWhatWasDrained)
         cluster->kill(balancer);
         goOn(30);
         cluster->start(balancer);
-        ASSERT_TRUE(runUntil(io, [&] { return cluster->serves(balancer); })) << cluster->shownText();
+        ASSERT_TRUE(runUntil(io, [&] { return cluster->serves(balancer); }))
+            << cluster->shownText();
         goOn(200);
     }
     EXPECT_EQ(servedBy, (std::set<NodeId>{NodeId(4), NodeId(5)}));

@@ -60,7 +60,8 @@ public:
         const auto before = client->timedOutAttempts();
         cluster.node(1).send(SIGSTOP);
         client->submit(0, request(words), [answer](const auto& given) { *answer = given; });
-        real::cluster::testing::runUntil(io, [&] { return client->timedOutAttempts() >= before + 2; });
+        real::cluster::testing::runUntil(io,
+                                         [&] { return client->timedOutAttempts() >= before + 2; });
         cluster.node(1).send(SIGCONT);
         real::cluster::testing::runUntil(io, [&] { return answer->has_value(); });
         return answer->value();
@@ -148,7 +149,8 @@ std::set<std::string> deniedTo(const test::RealCluster& nodes, const std::string
         scenario::parser::SourceText sample;
         sample.text = card.sample;
         const auto request = scenario::parser::requestOf(sample, protocol, names);
-        const auto answered = submitAndWait(io, *client, request.value(), client->servers().front());
+        const auto answered =
+            submitAndWait(io, *client, request.value(), client->servers().front());
         if (real::cluster::whyNotDone(answered)
             == "clients cannot send '" + card.name + "': this needs an operator's certificate") {
             denied.insert(card.name);

@@ -55,8 +55,12 @@ protected:
         load.lasts = 1h; // until it is stopped
         load.workload = workload("put:4 get:3 delete:1 cas:2", 8, "mixed");
         mixed = prepared(load);
-        mixed->onBegun = [this](const real::cluster::LoadOperation& each) { history.recordInvocation(each); };
-        mixed->onEnded = [this](const real::cluster::LoadOperation& each) { history.recordCompletion(each); };
+        mixed->onBegun = [this](const real::cluster::LoadOperation& each) {
+            history.recordInvocation(each);
+        };
+        mixed->onEnded = [this](const real::cluster::LoadOperation& each) {
+            history.recordCompletion(each);
+        };
         // Each write has its own key, so that every one can be checked.
         load.clients = 2;
         load.workload = workload("put", std::uint64_t{1} << 50, "once");

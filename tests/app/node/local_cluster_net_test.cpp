@@ -36,9 +36,9 @@ protected:
     }
 
     real::cluster::LocalClusterPlan plan{LIGHTCONE_NODE_PATH,
-                                  std::filesystem::temp_directory_path()
-                                      / ("lightcone_local_" + std::to_string(::getpid())),
-                                  "raft", 3};
+                                         std::filesystem::temp_directory_path()
+                                             / ("lightcone_local_" + std::to_string(::getpid())),
+                                         "raft", 3};
 };
 
 TEST_F(LocalNodes, AreStartedKilledAndStartedAgain)

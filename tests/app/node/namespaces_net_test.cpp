@@ -216,7 +216,8 @@ TEST_F(Namespaces, ALinkThatTheKernelCutsIsSeenInTheTrace)
     const auto cut = last();
     // The follower does not hear the leader any more. The leader keeps sending, until the
     // connection is given up. The third node still works with both.
-    ASSERT_TRUE(eventually([&] { return bool(noteAfter(cut, follower, "could win")); })) << shownText();
+    ASSERT_TRUE(eventually([&] { return bool(noteAfter(cut, follower, "could win")); }))
+        << shownText();
     const auto alone = noteAfter(cut, follower, "could win");
     ASSERT_TRUE(eventually([&] {
         return noteAfter(cut, leader, fmt::format("lost its connection to n{}", follower))

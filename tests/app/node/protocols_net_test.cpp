@@ -63,7 +63,8 @@ protected:
     void expectNothingBroken() const
     {
         for (const auto& check : watched->snapshot().checks) {
-            EXPECT_FALSE(check.verdict.isViolated()) << check.card.name << ": " << check.verdict.text;
+            EXPECT_FALSE(check.verdict.isViolated())
+                << check.card.name << ": " << check.verdict.text;
             EXPECT_TRUE(check.card.needsWholeRun || !check.recorded)
                 << check.card.name << ": " << check.verdict.text;
         }
@@ -150,7 +151,8 @@ TEST_P(EveryProtocol, SurvivesKills)
     }
     for (std::uint32_t node = 1; node <= nodes(); ++node) {
         const auto status = cluster->node(node).wait();
-        EXPECT_TRUE(status && WIFEXITED(*status) && WEXITSTATUS(*status) == 0) << cluster->shownText();
+        EXPECT_TRUE(status && WIFEXITED(*status) && WEXITSTATUS(*status) == 0)
+            << cluster->shownText();
     }
     expectNothingBroken();
 }

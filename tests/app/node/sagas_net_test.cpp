@@ -109,14 +109,15 @@ private:
         const bool sells = m_dice.chance(0.7);
         const auto amount = static_cast<std::int64_t>(1 + m_dice.below(100));
         ++underWay;
-        asked->client->submit(who,
-                              asked->request(sells ? fmt::format("start sell {{amount={}}}", amount)
-                                                   : std::string("start refill {}")),
-                              [this, who, sells, amount](const real::cluster::OperationResult& answered) {
-                                  --underWay;
-                                  note(answered, sells, amount);
-                                  beginAgain(who);
-                              });
+        asked->client->submit(
+            who,
+            asked->request(sells ? fmt::format("start sell {{amount={}}}", amount)
+                                 : std::string("start refill {}")),
+            [this, who, sells, amount](const real::cluster::OperationResult& answered) {
+                --underWay;
+                note(answered, sells, amount);
+                beginAgain(who);
+            });
     }
 
     void note(const real::cluster::OperationResult& answered, bool sells, std::int64_t amount)

@@ -35,7 +35,7 @@ Board ballotsAfter(const Stops& stops, std::uint64_t event, std::size_t which = 
     auto options = stops.options(0, stops.places().board);
     options.coveredFields.clear();
     return drawBoard(stops.trace().about(), stops.recording().states->at(EventId(event)),
-                 &stops.trace(), options, SvgMeasure(), which);
+                     &stops.trace(), options, SvgMeasure(), which);
 }
 
 bool ballotsEverSay(const Stops& stops, const std::string& part)
@@ -155,7 +155,7 @@ TEST(BallotsBoard, WithoutATraceShowsTheStatesAndMarksTheRestAsUnknown)
     const Stops stops("paxos/a_value_outlives_its_proposer");
     const auto stop = stops.saying("n2 and n3 promise");
     const auto drawn = drawBoard(stops.trace().about(), stops.state(stop), nullptr,
-                             stops.options(stop, stops.places().board), SvgMeasure());
+                                 stops.options(stop, stops.places().board), SvgMeasure());
     EXPECT_THAT(ballotRow(drawn, 2), ElementsAre("green", "promised"));
     EXPECT_THAT(allTexts(drawn.drawing), Contains("?").Times(2));
 }
@@ -173,7 +173,7 @@ TEST(BallotsBoard, SurvivesACardWhosePathsLeadToOtherKinds)
         about.card.pictures.boards[0].fields.push_back({"accepts", "Vote|Pledge"});
         const auto last = stops.size() - 1;
         EXPECT_THAT(allTexts(drawBoard(about, stops.state(last), &stops.trace(),
-                                   stops.options(last, stops.places().board), SvgMeasure())
+                                       stops.options(last, stops.places().board), SvgMeasure())
                                  .drawing),
                     Contains("n5"))
             << path;

@@ -79,7 +79,8 @@ TEST(LogicalClocksOfARun, StayReadableOnWideAndOnNarrowLanes)
     for (const double height : {180.0, 240.0, 400.0}) {
         const auto draw = [&](ClockKind clocks) {
             options.clocks = clocks;
-            return drawStepTimeline(index, {.width = 900, .height = height}, {}, options, SvgMeasure())
+            return drawStepTimeline(index, {.width = 900, .height = height}, {}, options,
+                                    SvgMeasure())
                 .drawing;
         };
         const auto vector = testing::MatchesRegex("([0-9]+,){4}[0-9]+");
@@ -106,7 +107,8 @@ std::vector<std::string> stampsOn(const Drawing& drawing, std::uint32_t node)
     std::vector<std::string> stamps;
     for (const auto& item : drawing.items) {
         const auto* text = std::get_if<TextItem>(&item.shape);
-        if (text != nullptr && text->face == Typeface::Data && item.hitTarget.node == NodeId(node)) {
+        if (text != nullptr && text->face == Typeface::Data
+            && item.hitTarget.node == NodeId(node)) {
             stamps.push_back(text->text);
         }
     }

@@ -51,7 +51,8 @@ TEST_P(LessonPath, HasButtonsTasksAndAControl)
     for (const auto& [entry, scenario] : lessons) {
         EXPECT_TRUE(!entry.core || !scenario.exercises.tries.empty()) << entry.file;
         for (const auto& each : scenario.exercises.tries) {
-            EXPECT_TRUE(!entry.core || (!each.lines.empty() && !each.outcomeText.empty())) << each.text;
+            EXPECT_TRUE(!entry.core || (!each.lines.empty() && !each.outcomeText.empty()))
+                << each.text;
         }
         for (const auto& task : scenario.exercises.tasks) {
             EXPECT_FALSE(task.hint.empty() || task.solution.empty()) << task.text;

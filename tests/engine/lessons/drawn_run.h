@@ -12,10 +12,10 @@ namespace lightcone::render {
 struct DrawnRun
 {
     explicit DrawnRun(const std::string& text)
-        : recording(
-            session::recordScenario(
-                scenario::parser::preparePlan(scenario::parser::parseScenario(text).value()).value())
-                .value())
+        : recording(session::recordScenario(
+                        scenario::parser::preparePlan(scenario::parser::parseScenario(text).value())
+                            .value())
+                        .value())
         , about(recording.trace->about())
         , state(recording.states->at(EventId(recording.trace->size())))
     {

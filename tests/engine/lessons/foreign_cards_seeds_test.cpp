@@ -82,7 +82,7 @@ TEST_P(ForeignCards, AreDrawnInAnySize)
                              static_cast<double>(1 + dice.below(600))};
             const auto drawn =
                 drawBoard(about, stops.state(stop), round % 5 != 0 ? &stops.trace() : nullptr,
-                      stops.options(stop, place), SvgMeasure());
+                          stops.options(stop, place), SvgMeasure());
             ASSERT_TRUE(isFinite(drawn.drawing)) << card.kind << " in round " << round;
             for (const auto& cell : drawn.cells) {
                 if (const auto* node = stops.state(0).node(cell.node);

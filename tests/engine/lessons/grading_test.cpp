@@ -67,7 +67,8 @@ std::string savedAfter(const std::string& text, std::string_view acts)
         if (act == "drop next") {
             while ((*simulation.trace())[run.last()].kind != trace::Kind::Send
                    && simulation.advance()) { }
-            act = fmt::format("drop #{}", run.simulation().networkState().flights.at(0).message.value);
+            act = fmt::format("drop #{}",
+                              run.simulation().networkState().flights.at(0).message.value);
         }
         simulation.intervene(readAct(*plan, act).value()).value();
     }
@@ -160,8 +161,8 @@ TEST(Grading, TellsAChoiceFromAShownSolutionThatAChoiceContinues)
     const auto end = recordScenario(plan).value().run;
     const auto chosen = [&](bool isShown) {
         lessons::LessonVariation variation{{{"latency", "9ms"}},
-                                     {{{}, "restart n3"}, {{}, "isolate n1"}},
-                                     std::chrono::seconds(2)};
+                                           {{{}, "restart n3"}, {{}, "isolate n1"}},
+                                           std::chrono::seconds(2)};
         variation.continuesTryOrSolution = isShown;
         const auto text = scenarioOf(plan->scenario, {end->last(), end->now()}, variation);
         return gradesOf(savedAfter(text, "")).tasks[0].outcome;
@@ -182,14 +183,16 @@ TEST(Grading, KeepsAnActBetweenTheEventsOfOneInstant)
     while (!run.isOver() && simulation.advance()) { }
     simulation.intervene(readAct(*plan, "request transfer a b 1").value()).value();
     const auto query = analysis::query::Query::parse(
-        "p1.inDoubt", analysis::query::QueryContext::forRun(plan->about, analysis::query::Scope::Cluster));
+        "p1.inDoubt",
+        analysis::query::QueryContext::forRun(plan->about, analysis::query::Scope::Cluster));
     while (!query.value().holds(run.cluster()) && simulation.advance()) { }
     ASSERT_EQ(simulation.nextAt(), run.now());
     simulation.intervene(readAct(*plan, "crash p2").value()).value();
     for (int step = 0; step < 4; ++step) {
         simulation.advance();
     }
-    EXPECT_EQ(gradesOf(scenarioOf(*plan, simulation.view()), text).tasks[0].outcome, Graded::Solved);
+    EXPECT_EQ(gradesOf(scenarioOf(*plan, simulation.view()), text).tasks[0].outcome,
+              Graded::Solved);
 }
 
 TEST(Grading, ATryIsNoAttempt)

@@ -48,7 +48,8 @@ TEST(KeysBoard, PutsEachKeyOnAnArcOfTheNodeThatStoresIt)
     std::size_t points = 0;
     for (const auto& item : drawing.items) {
         if (const auto* point = std::get_if<EllipseItem>(&item.shape)) {
-            EXPECT_EQ(arcColorAt(drawing, point->centre), ownerColor(run.about, item.hitTarget.node));
+            EXPECT_EQ(arcColorAt(drawing, point->centre),
+                      ownerColor(run.about, item.hitTarget.node));
             ++points;
         }
     }

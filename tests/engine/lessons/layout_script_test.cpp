@@ -85,7 +85,7 @@ TEST_P(LessonPictures, HaveReadableNodesThatStandStill)
                 << where << " lacks " << stops.trace().about().nameOf(node);
         }
         const auto layout = layOutNodes(stops.trace().about(), stops.state(stop),
-                                       stops.options(stop, stops.places().nodes));
+                                        stops.options(stop, stops.places().nodes));
         for (const auto& [node, rect] : layout.nodes) {
             const auto old = before.find(node);
             EXPECT_TRUE(stop == 0 || old == before.end()

@@ -30,7 +30,8 @@ std::string logRowOf(const Board& board, std::uint32_t node)
 
 session::Recording raftRun(const std::string& text)
 {
-    return session::recordScenario(preparePlan(scenario::parser::parseScenario(text).value()).value())
+    return session::recordScenario(
+               preparePlan(scenario::parser::parseScenario(text).value()).value())
         .value();
 }
 
@@ -40,7 +41,7 @@ Board logsAtTheEnd(const session::Recording& run, const trace::RunInfo& about)
     options.width = 470;
     options.height = 324;
     return drawBoard(about, run.states->at(EventId(run.trace->size())), run.trace.get(), options,
-                 SvgMeasure());
+                     SvgMeasure());
 }
 
 TEST(LogsBoard, IsFigure7AtTheFirstText)

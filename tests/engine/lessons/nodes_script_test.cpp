@@ -91,7 +91,8 @@ TEST(LessonNodes, DoNotShowAnAbortAsGoodNews)
 {
     const Stops stops("two_phase_commit/a_no_vote");
     const auto drawing = stops.nodes(stops.saying("Nothing has changed"));
-    EXPECT_EQ(std::get<TextItem>(itemSaying(drawing, "aborted: voted-no").shape).color, ColorRole::Text);
+    EXPECT_EQ(std::get<TextItem>(itemSaying(drawing, "aborted: voted-no").shape).color,
+              ColorRole::Text);
 }
 
 } // namespace

@@ -70,7 +70,7 @@ say "Choose."
     for (const std::size_t choice : {0U, 1U}) {
         const auto failed =
             lessons::measureChoice(plan->scenario, {lesson.run->last(), lesson.run->now()}, {},
-                               plan->scenario.exercises.controls.at(0), choice)
+                                   plan->scenario.exercises.controls.at(0), choice)
                 .values.at(0);
         EXPECT_GT(failed.whole.value(), 30);
         EXPECT_EQ(failed.number.value(), choice == 0 ? *failed.whole : 0);
@@ -111,18 +111,21 @@ TEST(Offers, AreReadFromTheOpening)
 
 TEST(Offers, ThatFailAreNamed)
 {
-    EXPECT_THAT(diagnosticsWith("# try: A\n#   do: crash n9\n"), ElementsAre(HasSubstr("the try \"A\"")));
+    EXPECT_THAT(diagnosticsWith("# try: A\n#   do: crash n9\n"),
+                ElementsAre(HasSubstr("the try \"A\"")));
     EXPECT_THAT(diagnosticsWith("# try: A\n#   do: expect term == 99\n"),
                 ElementsAre(HasSubstr("the try \"A\"")));
     EXPECT_THAT(diagnosticsWith("# task: B\n#   goal: any(role == leader)\n"),
                 ElementsAre(HasSubstr("without any action")));
-    EXPECT_THAT(diagnosticsWith("# task: B\n#   goal: broken election safety\n#   solution: crash n1\n"),
-                ElementsAre(HasSubstr("does not reach")));
+    EXPECT_THAT(
+        diagnosticsWith("# task: B\n#   goal: broken election safety\n#   solution: crash n1\n"),
+        ElementsAre(HasSubstr("does not reach")));
     EXPECT_THAT(diagnosticsWith("# task: B\n#   goal: broken manners\n"),
                 ElementsAre(HasSubstr("expected an invariant")));
-    EXPECT_THAT(diagnosticsWith("# control: C\n#   set: latency\n#   switch: 1ms | 9ms\n#   better: 9ms "
-                          "than 1ms in p50\n"),
-                ElementsAre(HasSubstr("is not better")));
+    EXPECT_THAT(
+        diagnosticsWith("# control: C\n#   set: latency\n#   switch: 1ms | 9ms\n#   better: 9ms "
+                        "than 1ms in p50\n"),
+        ElementsAre(HasSubstr("is not better")));
 }
 
 TEST(Offers, AChoiceKeepsTheArrivalsAndTheTime)

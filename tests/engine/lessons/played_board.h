@@ -34,7 +34,7 @@ public:
     [[nodiscard]] Board board() const
     {
         auto drawn = render::drawBoard(about, state, withTrace ? m_recording.trace.get() : nullptr,
-                                   options, SvgMeasure());
+                                       options, SvgMeasure());
         EXPECT_THAT(diagnosticsOf(drawn.drawing, SvgMeasure()), testing::IsEmpty());
         return drawn;
     }
@@ -65,10 +65,11 @@ public:
     [[nodiscard]] std::size_t count(IconKind kind) const
     {
         const auto items = board().drawing.items;
-        return static_cast<std::size_t>(std::ranges::count_if(items, [kind](const DrawingItem& item) {
-            const auto* own = std::get_if<IconItem>(&item.shape);
-            return own != nullptr && own->icon == kind;
-        }));
+        return static_cast<std::size_t>(
+            std::ranges::count_if(items, [kind](const DrawingItem& item) {
+                const auto* own = std::get_if<IconItem>(&item.shape);
+                return own != nullptr && own->icon == kind;
+            }));
     }
 
     /// "Write CommitRecord": the event that a click on a node's cell leads to. For an arrival it
@@ -79,10 +80,11 @@ public:
         const auto& trace = *m_recording.trace;
         for (const auto& item : drawn.drawing.items) {
             const auto* text = std::get_if<TextItem>(&item.shape);
-            if (text != nullptr && text->text == cell && item.hitTarget.kind == HitTarget::Kind::Cell
+            if (text != nullptr && text->text == cell
+                && item.hitTarget.kind == HitTarget::Kind::Cell
                 && about.nameOf(item.hitTarget.node) == node) {
-                const auto& event = trace[render::findWritingEvent(drawn.cells.at(item.hitTarget.count),
-                                                           *m_recording.states, state.event)];
+                const auto& event = trace[render::findWritingEvent(
+                    drawn.cells.at(item.hitTarget.count), *m_recording.states, state.event)];
                 const auto& payload = event.payload ? event.payload : trace[event.cause].payload;
                 return fmt::format("{} {}", describe::nameOf(event.kind), payload->name());
             }

@@ -14,8 +14,9 @@ using testing::Not;
 std::vector<DrawingItem> requestDots(const Drawing& drawing)
 {
     auto dots = drawing.items;
-    std::erase_if(
-        dots, [](const DrawingItem& item) { return !std::holds_alternative<EllipseItem>(item.shape); });
+    std::erase_if(dots, [](const DrawingItem& item) {
+        return !std::holds_alternative<EllipseItem>(item.shape);
+    });
     return dots;
 }
 
@@ -39,8 +40,8 @@ TEST(QueuesBoard, ColoursRequestsByAgeAndLeadsToTheirArrival)
                 ElementsAre(std::pair(ColorRole::Bad, true), std::pair(ColorRole::Cursor, false),
                             std::pair(ColorRole::Calm, false)));
     EXPECT_TRUE(board.showsAges);
-    const auto arrival =
-        findWritingEvent(board.cells.at(dots.at(1).hitTarget.count), *run.recording.states, run.state.event);
+    const auto arrival = findWritingEvent(board.cells.at(dots.at(1).hitTarget.count),
+                                          *run.recording.states, run.state.event);
     EXPECT_EQ(labelOf(*run.recording.trace, arrival, {}).text, "fetch k2");
 }
 

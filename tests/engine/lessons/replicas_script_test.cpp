@@ -58,7 +58,7 @@ Board replicasOfCard(const Stops& stops, std::vector<node::FieldCard> fields,
     auto about = stops.trace().about();
     about.card.pictures.boards = {{"replicas", "", std::move(fields)}};
     return drawBoard(about, state, &stops.trace(), stops.options(0, stops.places().board),
-                 SvgMeasure());
+                     SvgMeasure());
 }
 
 TEST(ReplicasBoard, ShowsEachCopysValueAndLag)

@@ -30,7 +30,8 @@ protected:
             const auto tokens = readFile(LIGHTCONE_SOURCE_DIR "/resources/theme/tokens.json");
             std::ofstream(fmt::format("{}/{}-{}.svg", folder, session::testName(GetParam()), where))
                 << toSvg(drawing,
-                         Palette::read(tokens, inChinese ? ColorScheme::Dark : ColorScheme::Light).value());
+                         Palette::read(tokens, inChinese ? ColorScheme::Dark : ColorScheme::Light)
+                             .value());
         }
     }
 };
@@ -103,12 +104,14 @@ TEST(StagedLessons, DrawTheirPoints)
              {"raft/a_minority_partition", "both have x=2", "x=2 is not committed", ColorRole::Bad},
              {"raft/cap", "c1 still waits", "x = 3", ColorRole::Calm},
              {"raft/pre_vote", "has run out", "1 of 5 would vote", ColorRole::Calm},
-             {"two_phase_commit/a_commit", "All votes are yes", "decision: commit", ColorRole::Good},
+             {"two_phase_commit/a_commit", "All votes are yes", "decision: commit",
+              ColorRole::Good},
              {"paxos/one_proposer", "Nobody told n1", "promises that n1 has: 3", ColorRole::Good},
              {"replication/one_copy", "It says 9", "tea = 9", ColorRole::Bad},
              {"replication/the_primary_dies_sync", "answers only when", "x=2 was never promised",
               ColorRole::Good},
-             {"replication/the_primary_dies_async", "one lost write", "Lost writes: 1", ColorRole::Bad},
+             {"replication/the_primary_dies_async", "one lost write", "Lost writes: 1",
+              ColorRole::Bad},
              {"replication/who_takes_over", "has only one", "has 1 of 3 writes", ColorRole::Bad},
              {"replication/a_slow_backup", "still waiting", "The client has waited 89 ms",
               ColorRole::Bad},

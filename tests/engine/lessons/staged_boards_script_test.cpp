@@ -42,7 +42,8 @@ struct WholeBoard
         options.now = run.state.now + later;
         options.coveredFields = covered;
         options.vocabulary.staging = std::make_shared<const Staging>(staging);
-        auto drawn = drawBoard(run.about, run.state, run.recording.trace.get(), options, SvgMeasure());
+        auto drawn =
+            drawBoard(run.about, run.state, run.recording.trace.get(), options, SvgMeasure());
         EXPECT_THAT(diagnosticsOf(drawn.drawing, SvgMeasure()), IsEmpty());
         return std::move(drawn.drawing);
     }
@@ -171,7 +172,7 @@ TEST(StagedBoards, ShowRenamedNamesFromTheData)
     EXPECT_THAT(saga.texts(), IsSupersetOf({"saga 1 · 订票", "座位", "undo 座位", "空座 5→4"}));
     const Vocabulary vocabulary{.staging = std::make_shared<const Staging>(saga.staging)};
     EXPECT_EQ(valueDisplayText(describe::Value::text(describe::shapeOf<std::string>(), "seat"),
-                        saga.run.about, vocabulary),
+                               saga.run.about, vocabulary),
               "座位");
 
     WholeBoard table("cluster partitioning strategy=column groups=\"name | price\"\nrun 100ms\n"
@@ -190,12 +191,14 @@ TEST(StagedNodes, AMarkLeavesTheSignsOfACrashVisible)
     options.gauges[0].node = NodeId(1);
     std::optional<Point> cross;
     std::vector<RectItem> green;
-    for (const auto& item : drawTopology(run.about, run.state, nullptr, options, SvgMeasure()).items) {
+    for (const auto& item :
+         drawTopology(run.about, run.state, nullptr, options, SvgMeasure()).items) {
         const auto* rect = std::get_if<RectItem>(&item.shape);
         if (const auto* mark = std::get_if<IconItem>(&item.shape)) {
             cross = mark->icon == IconKind::Crash ? mark->centre : cross;
         } else if (rect != nullptr && item.hitTarget.node == NodeId(1)
-                   && (rect->fill.color == ColorRole::Good || rect->stroke.color == ColorRole::Good)) {
+                   && (rect->fill.color == ColorRole::Good
+                       || rect->stroke.color == ColorRole::Good)) {
             green.push_back(*rect);
         }
     }
@@ -284,7 +287,8 @@ TEST(LargeRing, NamesItsNodesAndCountsTheKeysThatMove)
     EXPECT_THAT(whole.texts(), Contains(testing::StartsWith("k")).Times(26));
     EXPECT_THAT(whole.texts(), IsSupersetOf({"7 of 26 keys moved", "7 keys"}));
     EXPECT_EQ(std::ranges::count_if(
-                  whole.dots(), [](const EllipseItem& dot) { return dot.fill.color == ColorRole::Cursor; }),
+                  whole.dots(),
+                  [](const EllipseItem& dot) { return dot.fill.color == ColorRole::Cursor; }),
               7);
 }
 

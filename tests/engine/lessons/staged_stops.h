@@ -17,16 +17,21 @@ public:
                                     .value()
                               : scenario::parser::ScenarioTranslation())
         , texts(lessons::scheduleOf(recording, narration).texts)
-        , words(Vocabulary::forLanguage(inChinese ? phrasesFor(recording.trace->about().card.id) : nullptr))
+        , words(Vocabulary::forLanguage(inChinese ? phrasesFor(recording.trace->about().card.id)
+                                                  : nullptr))
         , director(recording.trace,
                    [this](const std::string& text) {
-                       return narration.hasTranslation(text) ? narration(text) : words.translate(text);
+                       return narration.hasTranslation(text) ? narration(text)
+                                                             : words.translate(text);
                    })
         , m_index(recording.trace)
     {
     }
 
-    [[nodiscard]] Vocabulary wordsAt(EventId event) { return words.withStaging(director.stagingAt(event)); }
+    [[nodiscard]] Vocabulary wordsAt(EventId event)
+    {
+        return words.withStaging(director.stagingAt(event));
+    }
 
     /// The nodes, the board and the gauges; then the timeline, if it is shown. Events must not
     /// decrease.
@@ -46,16 +51,17 @@ public:
         options.height = !staging.timelinePicture          ? whole
             : staging.nodesPicture || staging.boardPicture ? screen.stage
                                                            : 120;
-        std::vector pictures{
-            drawStage(recording.trace->about(), state, recording.trace.get(), options, SvgMeasure())};
+        std::vector pictures{drawStage(recording.trace->about(), state, recording.trace.get(),
+                                       options, SvgMeasure())};
         if (staging.timelinePicture) {
             m_index.grow(event);
             pictures.push_back(drawRecentSteps(
                 m_index,
-                {screen.width, staging.hasSinglePicture() ? whole - 50 : screen.timeline, event, state.now,
-                 options.highlight, options.vocabulary,
-                 staging.shows("order") ? session::linearizabilityOf(recording.trace, event).linearization
-                                        : nullptr},
+                {screen.width, staging.hasSinglePicture() ? whole - 50 : screen.timeline, event,
+                 state.now, options.highlight, options.vocabulary,
+                 staging.shows("order")
+                     ? session::linearizabilityOf(recording.trace, event).linearization
+                     : nullptr},
                 SvgMeasure()));
         }
         return pictures;

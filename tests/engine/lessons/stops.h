@@ -39,7 +39,10 @@ public:
     Vocabulary words{};
 
     [[nodiscard]] std::size_t size() const { return m_texts.size(); }
-    [[nodiscard]] const lessons::ScheduledText& text(std::size_t stop) const { return m_texts.at(stop); }
+    [[nodiscard]] const lessons::ScheduledText& text(std::size_t stop) const
+    {
+        return m_texts.at(stop);
+    }
     [[nodiscard]] const trace::ClusterState& state(std::size_t stop) const
     {
         return m_states.at(stop);
@@ -80,13 +83,13 @@ public:
     [[nodiscard]] Drawing nodes(std::size_t stop) const
     {
         return drawTopology(trace().about(), state(stop), &trace(), options(stop, places().nodes),
-                        SvgMeasure());
+                            SvgMeasure());
     }
 
     [[nodiscard]] Board board(std::size_t stop, std::size_t which = 0) const
     {
-        return render::drawBoard(trace().about(), state(stop), &trace(), options(stop, places().board),
-                             SvgMeasure(), which);
+        return render::drawBoard(trace().about(), state(stop), &trace(),
+                                 options(stop, places().board), SvgMeasure(), which);
     }
 
     [[nodiscard]] Drawing timeline(std::size_t stop) const
@@ -94,9 +97,9 @@ public:
         TimelineIndex index(m_recording.trace);
         index.grow(text(stop).at);
         return drawRecentSteps(index,
-                           {screen.width, screen.timeline, text(stop).at, state(stop).now,
-                            options(stop, {}).highlight, words},
-                           SvgMeasure());
+                               {screen.width, screen.timeline, text(stop).at, state(stop).now,
+                                options(stop, {}).highlight, words},
+                               SvgMeasure());
     }
 
 private:

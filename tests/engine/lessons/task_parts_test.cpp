@@ -1,6 +1,6 @@
+#include "engine/lessons/attempt_formatter.h"
 #include "engine/lessons/offer_checks.h"
 #include "engine/lessons/tasks/task_checker.h"
-#include "engine/lessons/attempt_formatter.h"
 #include "engine/lessons/variation.h"
 #include "engine/render/drawing/staging.h"
 #include "engine/session/runner/recording.h"
@@ -33,14 +33,15 @@ lessons::TaskStatus statusAfter(std::string_view opening, std::string_view lines
 {
     const auto lesson = lessonThatOffers(opening);
     return lessons::checkTaskAfterLines(lesson, lesson.exercises.tasks.at(0),
-                               scenario::parser::splitOutsideQuotes(lines, ';'))
+                                        scenario::parser::splitOutsideQuotes(lines, ';'))
         .value();
 }
 
 std::vector<std::string> typosWith(std::string_view opening)
 {
     std::vector<std::string> sentences;
-    for (const auto& typo : lessons::typosInOffers(*preparePlan(lessonThatOffers(opening)).value())) {
+    for (const auto& typo :
+         lessons::typosInOffers(*preparePlan(lessonThatOffers(opening)).value())) {
         sentences.push_back(fmt::format("{}: {}", typo.line, typo.text));
     }
     return sentences;
@@ -172,8 +173,8 @@ TEST(TaskParts, BrokenPromisesAndHistoriesAreConditions)
                                       parts);
         const auto lesson = scenario::parser::parseScenario(text).value();
         return lessons::checkTaskAfterLines(lesson, lesson.exercises.tasks.at(0),
-                                   {"isolate n1", "request put x 1 to n1", "run 2s",
-                                    "request get x to n2", "run 1s", "crash n2"})
+                                            {"isolate n1", "request put x 1 to n1", "run 2s",
+                                             "request get x to n2", "run 1s", "crash n2"})
             .value()
             .state;
     };
@@ -192,7 +193,8 @@ TEST(TaskParts, AJudgeThatFollowsARunAgreesWithOneThatReadsItAtOnce)
         recordScenario(preparePlan(scenario::parser::parseScenario(text).value()).value()).value();
     const auto status = [&](std::uint64_t portion) {
         auto checker =
-            lessons::TaskChecker::create(lesson.exercises.tasks.at(0), run.trace, EventId(1)).value();
+            lessons::TaskChecker::create(lesson.exercises.tasks.at(0), run.trace, EventId(1))
+                .value();
         for (std::uint64_t last = 1; last < run.trace->size() + portion; last += portion) {
             checker.advance(*run.states, EventId(std::min(last, run.trace->size())));
         }

@@ -52,7 +52,8 @@ TEST(Modules, WhatIsNotBuiltSaysSoAndAppearsLater)
 TEST(Modules, ARecordingCanGoOnWhenItsProtocolHasCome)
 {
     const auto file = testing::TempDir() + "lightcone_late_protocol.lightcone";
-    if (const auto plan = preparePlan(*scenario::parser::parseScenario("cluster paxos\nrun 100ms\n"))) {
+    if (const auto plan =
+            preparePlan(*scenario::parser::parseScenario("cluster paxos\nrun 100ms\n"))) {
         ASSERT_TRUE(session::saveRecording(*session::recordScenario(*plan), file));
     }
     if (!PartialBuild::begin()) {
@@ -85,7 +86,8 @@ TEST(Modules, OtherFilesAreRefusedUnread)
         EXPECT_THAT(readProtocolName(file).error().message, HasSubstr("cannot be read")) << file;
     }
     for (const auto* file : {LIGHTCONE_SOURCE_DIR "/LICENSE", "/bin/sh"}) {
-        EXPECT_THAT(readProtocolName(file).error().message, HasSubstr("not a complete protocol module"))
+        EXPECT_THAT(readProtocolName(file).error().message,
+                    HasSubstr("not a complete protocol module"))
             << file;
     }
 }

@@ -31,7 +31,8 @@ TEST(AnAbsentRealNode, HasCrashedOnlyIfAnActCrashedIt)
             run.trace = real;
             for (const auto& drawing :
                  {run.nodes(), run.board(), run.whole(),
-                  drawSequenceDiagram(sequenceDiagramOf(*real, {{end}, end}, {}), {}, SvgMeasure())}) {
+                  drawSequenceDiagram(sequenceDiagramOf(*real, {{end}, end}, {}), {},
+                                      SvgMeasure())}) {
                 const auto texts = testing::PrintToString(allTexts(drawing));
                 EXPECT_THAT(texts, testing::HasSubstr(word));
                 EXPECT_EQ(texts.find("crash") != std::string::npos, word == "crashed") << texts;

@@ -1,7 +1,7 @@
 #include "engine/analysis/query/query.h"
 #include "engine/explain/episodes/step_root_cause.h"
-#include "engine/render/algorithm/explanation.h"
 #include "engine/render/algorithm/algorithm_view.h"
+#include "engine/render/algorithm/explanation.h"
 #include "engine/render/algorithm/step_rules.h"
 #include "engine/session/library/rule_code.h"
 #include "engine/trace/formats/lightcone_file.h"
@@ -35,7 +35,7 @@ struct RuledRun : FreeRun
                 [this](EventId step) {
                     analysis::requests::RequestAnalysis known(*trace);
                     return explain::episodes::rootCauseOfStep(known, step, EventId(trace->size()),
-                                                           options.vocabulary);
+                                                              options.vocabulary);
                 }};
     }
 
@@ -44,7 +44,7 @@ struct RuledRun : FreeRun
         state = at ? recording.states->at(at) : state;
         view.last = EventId(trace->size());
         return render::drawBoard(trace->about(), state, trace.get(), options, SvgMeasure(),
-                             boardTabsOf(trace->about(), options.vocabulary).size() - 1, &view)
+                                 boardTabsOf(trace->about(), options.vocabulary).size() - 1, &view)
             .drawing;
     }
 
@@ -74,8 +74,10 @@ protected:
 
     Result<std::vector<EventId>> found(std::string_view text) const
     {
-        const auto asked = analysis::query::Query::parse(
-            text, analysis::query::QueryContext::forRun(run.trace->about(), analysis::query::Scope::Events));
+        const auto asked =
+            analysis::query::Query::parse(text,
+                                          analysis::query::QueryContext::forRun(
+                                              run.trace->about(), analysis::query::Scope::Events));
         if (!asked) {
             return asked.error();
         }
@@ -226,9 +228,9 @@ TEST_F(AccountOfFaults, ALateMessageNamesThePauseOfItsReceiver)
     while ((*late.trace)[arrival].kind != trace::Kind::Deliver) {
         --arrival.value;
     }
-    EXPECT_THAT(
-        shownText(explainMessage(late.source(), sendEventOf(*late.trace, arrival)), Part::DeliveryOutcome),
-        HasSubstr("n2 itself was paused for 200"));
+    EXPECT_THAT(shownText(explainMessage(late.source(), sendEventOf(*late.trace, arrival)),
+                          Part::DeliveryOutcome),
+                HasSubstr("n2 itself was paused for 200"));
 }
 
 TEST_F(AccountOfFaults, ARetryNamesAPauseThatBeganBeforeItsTimer)
@@ -251,8 +253,9 @@ TEST_F(AccountOfFaults, ANodeBehindACutNamesThePauseOfItsLeaderToo)
     const RuledRun both{"cluster paxos seed=1 preVote=true\nrun 1s\ncut n2 n3\nrun 1s\n"
                         "pause n3\nuntil applies == missesLeader and node == n2 within 1s\n"};
     const auto uses = both.trace->marks().rules().count("missesLeader", both.state.event);
-    EXPECT_THAT(shownText(explainStep(both.source(), both.use("missesLeader", uses - 1)), Part::Summary),
-                HasSubstr("the link from n3 to n2 was cut; in addition, n3 was paused"));
+    EXPECT_THAT(
+        shownText(explainStep(both.source(), both.use("missesLeader", uses - 1)), Part::Summary),
+        HasSubstr("the link from n3 to n2 was cut; in addition, n3 was paused"));
 }
 
 TEST_F(AccountOfFaults, ABackendThatReturnsHasOnlyItsOwnPast)
@@ -282,8 +285,8 @@ protected:
 
     void speakChinese()
     {
-        run.options.vocabulary =
-            Vocabulary::forLanguage(std::make_shared<const language::Phrases>(session::chinese(GetParam())));
+        run.options.vocabulary = Vocabulary::forLanguage(
+            std::make_shared<const language::Phrases>(session::chinese(GetParam())));
     }
 
     RuledRun run{scenarioOf(GetParam())};
@@ -304,7 +307,8 @@ TEST_P(AlgorithmOf, ShowsTheRuleOfEachStepReadably)
             EXPECT_THAT(diagnosticsOf(drawing, SvgMeasure()), testing::IsEmpty()) << name;
             const auto rules = rulesOfStep(*run.trace, run.use(name));
             ASSERT_FALSE(rules.empty()) << name;
-            EXPECT_GT(run.control(run.options.vocabulary.translate(mainRuleOf(rules)->row->text)).rect.width,
+            EXPECT_GT(run.control(run.options.vocabulary.translate(mainRuleOf(rules)->row->text))
+                          .rect.width,
                       0)
                 << name;
         }
@@ -323,8 +327,8 @@ TEST_P(AlgorithmOf, HasItsCoreOnOnePage)
             EXPECT_THAT(diagnosticsOf(run.draw(), SvgMeasure()), testing::IsEmpty());
             for (const auto& [group, rule] : rows) {
                 if (!group->isFolded && (rule == nullptr || isEnlarged)) {
-                    const auto text =
-                        run.options.vocabulary.translate(rule != nullptr ? rule->text : group->title);
+                    const auto text = run.options.vocabulary.translate(
+                        rule != nullptr ? rule->text : group->title);
                     EXPECT_GT(run.control(text).rect.width, 0) << text;
                 }
             }
@@ -358,8 +362,8 @@ TEST_P(AlgorithmOf, TellsStepsAndMessagesInChinese)
     const auto expectChinese = [](const ExplanationText& account) {
         EXPECT_FALSE(account.title.empty() || session::hasEnglish(account.title)) << account.title;
         for (const auto& line : account.lines) {
-            const bool isData =
-                line.part >= ExplanationText::Section::Content || line.part == ExplanationText::Section::Changed;
+            const bool isData = line.part >= ExplanationText::Section::Content
+                || line.part == ExplanationText::Section::Changed;
             EXPECT_TRUE(isData || !session::hasEnglish(line.head + "|" + line.text))
                 << line.head << line.text;
         }

@@ -121,7 +121,8 @@ TEST_F(AnomalyPicture, IsLeftOutIfAFileNamesWhatIsNotThere)
 {
     const auto trace = author.trace();
     EXPECT_FALSE(anomalyTimeRange(*trace, check({"a", "G2", {first}, {{0, 1, "b"}}})));
-    EXPECT_FALSE(anomalyTimeRange(*trace, check({"a", "G2", {{"T1", "", 1, 1'000}}, {{0, 0, "b"}}})));
+    EXPECT_FALSE(
+        anomalyTimeRange(*trace, check({"a", "G2", {{"T1", "", 1, 1'000}}, {{0, 0, "b"}}})));
     EXPECT_FALSE(anomalyTimeRange(*trace, check({"a", "G2", {{"T1", "", 0, 1}}, {{0, 0, "b"}}})));
 }
 

@@ -12,10 +12,10 @@ namespace lightcone::render {
 struct FreeRun
 {
     explicit FreeRun(const std::string& text)
-        : recording(
-            session::recordScenario(
-                scenario::parser::preparePlan(scenario::parser::parseScenario(text).value()).value())
-                .value())
+        : recording(session::recordScenario(
+                        scenario::parser::preparePlan(scenario::parser::parseScenario(text).value())
+                            .value())
+                        .value())
         , trace(recording.trace)
         , state(recording.states->at(EventId(trace->size())))
     {

@@ -59,7 +59,8 @@ protected:
                         readFile(LIGHTCONE_SOURCE_DIR "/resources/theme/tokens.json");
                     std::ofstream(fmt::format("{}/{}.svg", folder, where)) << toSvg(
                         drawing,
-                        Palette::read(tokens, inChinese ? ColorScheme::Dark : ColorScheme::Light).value());
+                        Palette::read(tokens, inChinese ? ColorScheme::Dark : ColorScheme::Light)
+                            .value());
                 }
             }
         }
@@ -89,7 +90,7 @@ TEST_P(FreePictures, HaveAReadableOverview)
     using namespace std::chrono_literals;
     expectReadable("overview", [&] {
         return run.whole({.outages = {{Instant(2s), Instant(2300ms), "300 ms"},
-                                   {Instant(2400ms), Instant(2500ms), "100 ms"}},
+                                      {Instant(2400ms), Instant(2500ms), "100 ms"}},
                           .vocabulary = run.options.vocabulary});
     });
 }
@@ -109,15 +110,16 @@ TEST_P(FreePictures, HaveReadableMessages)
                                     .vocabulary = run.options.vocabulary,
                                     .steps = steps,
                                     .readableLanes = readableLanes(scale.height)};
-            options.groups = groupSimilarMembers(roles, run.state.now - 200ms, run.state.now, {}, 9);
+            options.groups =
+                groupSimilarMembers(roles, run.state.now - 200ms, run.state.now, {}, 9);
             options.lanes = allLanes(index, options);
             EXPECT_GE(layOutLanes(options.lanes.size(), scale.height).spacing, 22);
             scale.gutter = gutterWidthFor(index, options, SvgMeasure());
             return steps ? drawStepTimeline(index, scale, {run.state.event, run.state.now}, options,
-                                         SvgMeasure())
+                                            SvgMeasure())
                                .drawing
                          : drawTimeline(index, scale.fitted(run.state.now - 200ms, run.state.now),
-                                    options, SvgMeasure());
+                                        options, SvgMeasure());
         });
     }
 }

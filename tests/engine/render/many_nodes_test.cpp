@@ -63,7 +63,8 @@ TEST_F(ManyNodes, TheTimelineFoldsOnlyEqualOnes)
     EXPECT_EQ(groups.front().size(), 21U);
     EXPECT_THAT(groups.front(),
                 Not(Contains(testing::AnyOf(run.leader(), NodeId(19), NodeId(23), NodeId(24)))));
-    EXPECT_THAT(groupSimilarMembers(index, run.state.now, run.state.now, {}, 25), testing::IsEmpty());
+    EXPECT_THAT(groupSimilarMembers(index, run.state.now, run.state.now, {}, 25),
+                testing::IsEmpty());
 }
 
 TEST(ShortNames, LeaveOutWhatAllHaveInCommon)
@@ -108,7 +109,7 @@ TEST(ShortNames, AreInAllPictures)
     TimelineIndex index(run.trace);
     index.grow();
     const auto messages = drawTimeline(index, TimeScale{.gutter = 90}.fitted({}, run.state.now),
-                                   {.lanes = allLanes(index)}, SvgMeasure());
+                                       {.lanes = allLanes(index)}, SvgMeasure());
     for (const auto& drawing : {run.nodes(), run.board(), run.whole(), messages}) {
         EXPECT_THAT(allTexts(drawing), IsSupersetOf({"raft-n1", "raft-n2", "raft-n3"}));
         EXPECT_THAT(allTexts(drawing), Not(Contains(HasSubstr("production"))));

@@ -29,7 +29,8 @@ struct ProposedRun : FreeRun
 
     static std::string opening(const std::string& cluster)
     {
-        const auto proposal = newRunDefaultsFor(scenario::parser::parseScenario(cluster).value().cluster);
+        const auto proposal =
+            newRunDefaultsFor(scenario::parser::parseScenario(cluster).value().cluster);
         return fmt::format("{} {} {} clients={}\n{}\n", cluster, toText(proposal.parameters),
                            toText(proposal.simulationSettings), proposal.clientsFor(proposal.rate),
                            proposal.loadLine(proposal.rate));
@@ -147,8 +148,9 @@ TEST_P(NewRuns, ServeOnThreeContinentsAndGroupTheirNodes)
                 ContainsRegex("8.0 s You isolated the region us.*us is connected "
                               "again.*You crashed the region eu: .*The region eu is back"));
     for (const auto& each : run.story.episodes) { // two candidates may race at the start
-        EXPECT_TRUE(each.from >= Instant(8s)
-                    || (each.to < Instant(2s) && each.kind != explain::episodes::EpisodeKind::Outage))
+        EXPECT_TRUE(
+            each.from >= Instant(8s)
+            || (each.to < Instant(2s) && each.kind != explain::episodes::EpisodeKind::Outage))
             << run.text();
     }
     for (const auto time : {7500ms, 8500ms, 9500ms}) {
@@ -233,9 +235,9 @@ TEST(NewRun, TheMinimapMarksEachFaultButNotItsEnd)
         "at 4s network reset\nat 5s disk mail slow=9ms\nat 6s rule drop Done\nat 7s unrule\n");
     TimelineIndex index(run.trace);
     index.grow();
-    EXPECT_EQ(
-        std::ranges::count_if(drawMinimap(index, {1000, 30, Instant(8s)}, {}, {}, {}).items, isRedItem),
-        4);
+    EXPECT_EQ(std::ranges::count_if(drawMinimap(index, {1000, 30, Instant(8s)}, {}, {}, {}).items,
+                                    isRedItem),
+              4);
 }
 
 TEST(NewRun, TheOverviewsWordsStandAtTheirTime)

@@ -80,8 +80,8 @@ TEST(Overview, TheMessagesOfAPartitionHaveOneLabelToo)
     TimeScale scale;
     scale.width = 900;
     scale.height = 400;
-    const auto drawing =
-        drawTimeline(index, scale.fitted(Instant(12'900ms), Instant(13'100ms)), options, SvgMeasure());
+    const auto drawing = drawTimeline(index, scale.fitted(Instant(12'900ms), Instant(13'100ms)),
+                                      options, SvgMeasure());
     EXPECT_THAT(allTexts(drawing), Contains("6 links are cut").Times(1));
     EXPECT_THAT(allTexts(drawing), Not(Contains(HasSubstr("is cut"))));
 }
@@ -107,7 +107,8 @@ TEST(Overview, EachKindOfFaultEndsWithItsRepair)
         expectBar(run, drawing, label, 1s, 3s);
         const auto labelsInRow = std::ranges::count_if(drawing.items, [](const DrawingItem& item) {
             const auto* text = std::get_if<TextItem>(&item.shape);
-            return text != nullptr && item.hitTarget.kind == HitTarget::Kind::Fault && text->at.y < 48;
+            return text != nullptr && item.hitTarget.kind == HitTarget::Kind::Fault
+                && text->at.y < 48;
         });
         EXPECT_EQ(labelsInRow, 1) << "a repair is no fault: " << repair;
     }
@@ -117,7 +118,7 @@ TEST(Overview, ShowsTheGapsThatItIsGivenAndNoAnswerInThem)
 {
     const FreeRun run(troubledRaft);
     const auto drawing = run.whole({.outages = {{Instant(4s), Instant(4212ms), "212 ms"},
-                                             {Instant(13s), Instant(18s), "5.0 s"}}});
+                                                {Instant(13s), Instant(18s), "5.0 s"}}});
     expectBar(run, drawing, "outage of 212 ms", 4s, 4212ms);
     expectBar(run, drawing, "outage of 5.0 s", 13s, 18s);
     const auto gap = barNamed(drawing, "outage of 5.0 s").grown(-1);
@@ -156,7 +157,8 @@ TEST(Overview, TwoBranchesShareAnAxisAndTheFork)
     const FreeRun one(troubledRaft);
     const FreeRun other("cluster raft nodes=5 seed=1 clients=3\nrun 6s\n");
     const auto forkIn = [&](const FreeRun& run) {
-        const auto drawing = drawOverview(run.trace, one.room(), {.fork = Instant(4s)}, SvgMeasure());
+        const auto drawing =
+            drawOverview(run.trace, one.room(), {.fork = Instant(4s)}, SvgMeasure());
         EXPECT_THAT(allTexts(drawing), Contains("identical up to here"));
         return std::get<LineItem>(drawing.items.back().shape).from.x;
     };
@@ -173,7 +175,8 @@ TEST(Overview, DoesNotDependOnHowTheTraceGrew)
         index.grow(id);
     }
     const auto scale = overviewScale(run.trace->about(), run.room(), {}, SvgMeasure());
-    EXPECT_EQ(toSvg(drawOverview(index, scale, {}, SvgMeasure()), {}, ""), toSvg(run.whole(), {}, ""));
+    EXPECT_EQ(toSvg(drawOverview(index, scale, {}, SvgMeasure()), {}, ""),
+              toSvg(run.whole(), {}, ""));
 }
 
 TEST(Overview, OfManyEventsHasNoMoreItemsThanItsWidthAllows)

@@ -22,7 +22,8 @@ TEST(Note, NamesItsNode)
     EXPECT_EQ(noteWithNodeName(about, n1, "must propose what ballot 3 proposed"),
               "n1 must propose what ballot 3 proposed");
     EXPECT_EQ(noteWithNodeName(about, n1, "n2 does not answer"), "n1 · n2 does not answer");
-    EXPECT_EQ(noteWithNodeName(about, n1, "transaction 1 is committed"), "n1 · transaction 1 is committed");
+    EXPECT_EQ(noteWithNodeName(about, n1, "transaction 1 is committed"),
+              "n1 · transaction 1 is committed");
     EXPECT_EQ(noteWithNodeName(about, n1, "1 acknowledged writes are lost"),
               "n1 · 1 acknowledged writes are lost");
     EXPECT_EQ(noteWithNodeName(about, n1, ""), "n1 · ");
@@ -44,20 +45,24 @@ TEST(Condition, UsesTheScenarioLanguage)
               "skew=+100ms drift=1.1");
     EXPECT_EQ(shownText(Kind::Clock, faults::network::ClockCondition{{}, 0.5}), "drift=0.5");
     EXPECT_EQ(shownText(Kind::Clock, faults::network::ClockCondition{}), "skew=+0s");
-    EXPECT_EQ(shownText(Kind::Disk, faults::network::DiskCondition{faults::network::DiskKind::Slow, 10}),
-              "slow=10");
     EXPECT_EQ(
-        shownText(Kind::Disk, faults::network::DiskCondition{faults::network::DiskKind::Slow, 1, 90ms}),
-        "slow=90ms");
-    EXPECT_EQ(shownText(Kind::Disk, faults::network::DiskCondition{faults::network::DiskKind::Full}),
-              "full");
+        shownText(Kind::Disk, faults::network::DiskCondition{faults::network::DiskKind::Slow, 10}),
+        "slow=10");
     EXPECT_EQ(shownText(Kind::Disk,
-                   faults::network::DiskCondition{faults::network::DiskKind::Forgetful, 10, {}, 3}),
-              "forgets=3");
+                        faults::network::DiskCondition{faults::network::DiskKind::Slow, 1, 90ms}),
+              "slow=90ms");
+    EXPECT_EQ(
+        shownText(Kind::Disk, faults::network::DiskCondition{faults::network::DiskKind::Full}),
+        "full");
+    EXPECT_EQ(
+        shownText(Kind::Disk,
+                  faults::network::DiskCondition{faults::network::DiskKind::Forgetful, 10, {}, 3}),
+        "forgets=3");
     EXPECT_EQ(shownText(Kind::Disk, faults::network::DiskCondition{}), "ok");
     EXPECT_EQ(shownText(Kind::Link, sim::LinkModel{sim::LatencyModel::uniform(1ms, 5ms), 0.2, 0.1}),
               "latency=1ms..5ms loss=20% duplicate=10%");
-    EXPECT_EQ(shownText(Kind::Link, sim::LinkModel{sim::LatencyModel::constant(40ms)}), "latency=40ms");
+    EXPECT_EQ(shownText(Kind::Link, sim::LinkModel{sim::LatencyModel::constant(40ms)}),
+              "latency=40ms");
     EXPECT_EQ(shownText(Kind::Link, sim::LinkModel{sim::LatencyModel::longTailed(2ms, 1.2)}),
               "latency=long 2ms 1.2");
     EXPECT_EQ(conditionText(trace::Event{}), "");

@@ -121,7 +121,7 @@ TEST(TimelineClients, ManyShareOne)
         const bool arrow = std::holds_alternative<LineItem>(item.shape);
         messages += arrow && item.hitTarget.kind == HitTarget::Kind::Bundle ? item.hitTarget.count
             : arrow && item.hitTarget.kind == HitTarget::Kind::Message      ? 1
-                                                                        : 0;
+                                                                            : 0;
     }
     EXPECT_EQ(messages, 900U);
 }

@@ -66,7 +66,8 @@ protected:
             const auto step = author.put(at + 1ms + i * 10us, NodeId(i), Kind::Deliver,
                                          EventId(timer.value + i - 1), leader, 0, asks);
             if (withReasons && i == 2) {
-                author.trace()->recordReason(step, {node::Reason::Kind::Refuses, "its log is longer"});
+                author.trace()->recordReason(step,
+                                             {node::Reason::Kind::Refuses, "its log is longer"});
                 refusal = EventId(step.value + 1);
             }
             if (withReasons && i == 3) {
@@ -215,7 +216,8 @@ TEST_F(TimelineOnSteps, ALessonHasNoNarrationAndNoQueryOnEitherAxis)
     options.lesson = true;
     for (const auto& drawing : {inTime(1190ms, 1210ms), steps().drawing}) {
         EXPECT_THAT(allTexts(drawing), Contains("some messages are affected"));
-        EXPECT_EQ(drawing.items.end(), std::ranges::find_if(drawing.items, [&](const DrawingItem& item) {
+        EXPECT_EQ(drawing.items.end(),
+                  std::ranges::find_if(drawing.items, [&](const DrawingItem& item) {
                       return item.hitTarget.kind == HitTarget::Kind::Fault
                           && trace()[item.hitTarget.event].kind == Kind::Say;
                   }));
@@ -239,7 +241,8 @@ TEST_F(TimelineOnSteps, TimeHasRefusalsRolesAndFaultsToo)
 
 TEST_F(TimelineOnSteps, AnExportIsAsWideAsItsSteps)
 {
-    const auto drawing = timelinePicture(author.trace(), {.timelineOptions = options}, measure).value();
+    const auto drawing =
+        timelinePicture(author.trace(), {.timelineOptions = options}, measure).value();
     EXPECT_THAT(allTexts(drawing),
                 testing::IsSupersetOf({"asks for votes", "crashes", "1.05 s", "150 ms"}));
     EXPECT_LT(drawing.width, 1200);
@@ -253,7 +256,7 @@ TEST(TimelineStepsOfALongRun, CostWhatThePictureCostsAndAgreeWhereverTheyBegin)
     options.lanes = allLanes(index);
     const auto around = [&](std::uint64_t anchor) {
         return drawStepTimeline(index, {}, {.anchor = EventId(anchor), .x = 400}, options,
-                             sample::FixedMeasure());
+                                sample::FixedMeasure());
     };
     const auto one = around(100'000);
     const auto other = around(100'010);
@@ -270,7 +273,8 @@ TEST(TimelineStepsOfALongRun, CostWhatThePictureCostsAndAgreeWhereverTheyBegin)
 TEST(TimelineStepsOfNoEvents, AreOnlyLanes)
 {
     const TimelineIndex index(std::make_shared<trace::Trace>(sample::about(2)));
-    EXPECT_THAT(allTexts(drawRecentSteps(index, {}, SvgMeasure())), testing::ElementsAre("n1", "n2"));
+    EXPECT_THAT(allTexts(drawRecentSteps(index, {}, SvgMeasure())),
+                testing::ElementsAre("n1", "n2"));
 }
 
 } // namespace

@@ -1,8 +1,8 @@
 #include "engine/render/timeline/minimap.h"
 #include "engine/render/timeline/timeline.h"
 #include "engine/trace/causality.h"
-#include "engine/trace/vector_clocks.h"
 #include "engine/trace/late_record.h"
+#include "engine/trace/vector_clocks.h"
 #include "tests/engine/render/sample.h"
 
 #include <gtest/gtest.h>
@@ -51,9 +51,10 @@ const Story& million()
 template <class Shape>
 std::size_t count(const Drawing& drawing, HitTarget::Kind kind)
 {
-    return static_cast<std::size_t>(std::ranges::count_if(drawing.items, [&](const DrawingItem& item) {
-        return item.hitTarget.kind == kind && std::holds_alternative<Shape>(item.shape);
-    }));
+    return static_cast<std::size_t>(
+        std::ranges::count_if(drawing.items, [&](const DrawingItem& item) {
+            return item.hitTarget.kind == kind && std::holds_alternative<Shape>(item.shape);
+        }));
 }
 
 TEST(TimelineIndex, FindsTheFirstEventAtOrAfterAnyInstant)
@@ -133,9 +134,9 @@ TEST(Timeline, AMessageThatMayHaveArrivedIsAShortDashedLine)
     const Story run(100);
     const auto own = std::make_shared<trace::Trace>(run.trace->about());
     own->record(EventId(1), {{}, Instant(100ms), NodeId(1), NodeId(2), trace::Kind::Send});
-    own->record(
-        EventId(2),
-        {EventId(1), Instant(900ms), NodeId(1), NodeId(2), trace::Kind::Drop, trace::unknownDelivery});
+    own->record(EventId(2),
+                {EventId(1), Instant(900ms), NodeId(1), NodeId(2), trace::Kind::Drop,
+                 trace::unknownDelivery});
     TimelineIndex index(own);
     index.grow();
     const auto drawing =
@@ -207,7 +208,8 @@ TEST(Timeline, LanesAreTintedByEpochFromTheEventOn)
         const auto* rect = std::get_if<RectItem>(&item.shape);
         if (item.hitTarget.kind == HitTarget::Kind::Lane && item.hitTarget.node == NodeId(2)
             && rect != nullptr) {
-            begins = begins || (rect->fill.color == termColor(2) && std::abs(rect->rect.x - x) < 0.01);
+            begins =
+                begins || (rect->fill.color == termColor(2) && std::abs(rect->rect.x - x) < 0.01);
             ends = ends
                 || (rect->fill.color == termColor(1)
                     && std::abs(rect->rect.x + rect->rect.width - x) < 0.01);
@@ -342,7 +344,8 @@ TEST(Timeline, AnImpossibleOperationIsRedInABundleToo)
         int red = 0;
         for (const auto& item : drawing.items) {
             const auto* bar = std::get_if<RectItem>(&item.shape);
-            if (bar != nullptr && item.hitTarget.node == clientId(1) && bar->fill.color == ColorRole::Bad) {
+            if (bar != nullptr && item.hitTarget.node == clientId(1)
+                && bar->fill.color == ColorRole::Bad) {
                 ++red;
                 EXPECT_GE(bar->rect.x + bar->rect.width,
                           scale.x((*run.trace)[impossible.begin].at) - 1);
@@ -413,8 +416,9 @@ TEST(Timeline, DensityCountsEveryEventOfALane)
     const auto drawing = run.draw(Instant{}, run.end());
     std::map<NodeId, std::uint64_t> counted;
     for (const auto& item : drawing.items) {
-        if (item.hitTarget.kind == HitTarget::Kind::Bundle && item.hitTarget.peer == item.hitTarget.node
-            && item.hitTarget.node && std::holds_alternative<RectItem>(item.shape)
+        if (item.hitTarget.kind == HitTarget::Kind::Bundle
+            && item.hitTarget.peer == item.hitTarget.node && item.hitTarget.node
+            && std::holds_alternative<RectItem>(item.shape)
             && std::get<RectItem>(item.shape).fill.color == ColorRole::Text) {
             counted[item.hitTarget.node] += item.hitTarget.count;
         }

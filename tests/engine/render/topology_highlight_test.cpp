@@ -55,8 +55,8 @@ bool glows(const Drawing& drawing, NodeId node)
     return std::ranges::any_of(drawing.items, [&](const DrawingItem& item) {
         const auto* rect = std::get_if<RectItem>(&item.shape);
         return rect != nullptr && item.hitTarget.kind == HitTarget::Kind::Node
-            && item.hitTarget.node == node && rect->stroked && rect->stroke.color == ColorRole::Cursor
-            && rect->stroke.width > 2;
+            && item.hitTarget.node == node && rect->stroked
+            && rect->stroke.color == ColorRole::Cursor && rect->stroke.width > 2;
     });
 }
 
@@ -92,7 +92,9 @@ TEST(TopologyLight, ALitNodeGlowsAndTheOthersStayReadable)
         const auto palette = Palette::read(tokens, shade);
         ASSERT_TRUE(palette.has_value());
         for (const auto& text : textsOf(drawing, NodeId(5))) {
-            EXPECT_GE(contrast(palette->rgbOf(text.color), palette->rgbOf(ColorRole::Raised), text.opacity), 4.5)
+            EXPECT_GE(contrast(palette->rgbOf(text.color), palette->rgbOf(ColorRole::Raised),
+                               text.opacity),
+                      4.5)
                 << text.text;
         }
     }
@@ -146,7 +148,8 @@ TEST(TopologyLight, ALitMessageStaysWhenItHasArrivedOrIsLost)
     options.highlight.messages = {one, other, EventId(99)};
     std::vector<std::string> message;
     for (const auto& item :
-         drawTopology(sample::about(5), state, author.trace().get(), options, FixedMeasure()).items) {
+         drawTopology(sample::about(5), state, author.trace().get(), options, FixedMeasure())
+             .items) {
         const auto* text = std::get_if<TextItem>(&item.shape);
         if (text != nullptr && item.hitTarget.kind == HitTarget::Kind::Message) {
             message.push_back(text->text);

@@ -121,8 +121,9 @@ TEST_F(Busy, AMessageWithoutARequestFaresAsTheOneBehindIt)
     const auto refused = node::makePayload(Message(Answer{Outcome::Refused}));
     EXPECT_EQ(requestStatusesAt(Instant(400ms), served)->kind, RequestStatus::Kind::Served);
     EXPECT_EQ(requestStatusesAt(Instant(400ms), refused)->kind, RequestStatus::Kind::Refused);
-    EXPECT_FALSE(
-        RequestStatusFinder(about(), nullptr, {}, Instant(400ms)).statusOf(flight(on, forward)).has_value());
+    EXPECT_FALSE(RequestStatusFinder(about(), nullptr, {}, Instant(400ms))
+                     .statusOf(flight(on, forward))
+                     .has_value());
 }
 
 TEST_F(Busy, RequestsHaveNamesUntilThereAreManyInAShortTime)
@@ -169,7 +170,8 @@ TEST_F(Busy, ThousandsOfMessagesAreAFewHundredDotsWithoutLabels)
     options.now = Instant(405ms);
     std::size_t dots = 0;
     std::size_t crosses = 0;
-    for (const auto& item : drawTopology(about(), state, trace.get(), options, FixedMeasure()).items) {
+    for (const auto& item :
+         drawTopology(about(), state, trace.get(), options, FixedMeasure()).items) {
         if (item.hitTarget.kind == HitTarget::Kind::Flight) {
             dots += std::holds_alternative<EllipseItem>(item.shape) ? 1 : 0;
             crosses += std::holds_alternative<IconItem>(item.shape) ? 1 : 0;

@@ -175,8 +175,8 @@ TEST(Topology, TheProtocolsCardChoosesRoleEpochFactAndTimer)
     EXPECT_FALSE(hasText(drawing, "is current", NodeId(1))) << "it has crashed";
     EXPECT_EQ(nodesWithATimer(drawing), std::set{NodeId(4)});
     options.coveredFields = {"votes"};
-    EXPECT_FALSE(
-        hasText(drawTopology(about, sample::cluster(), nullptr, options, FixedMeasure()), "1 vote"));
+    EXPECT_FALSE(hasText(drawTopology(about, sample::cluster(), nullptr, options, FixedMeasure()),
+                         "1 vote"));
 }
 
 TEST(Topology, CardMarksFaultsOfDiskAndClock)
@@ -394,7 +394,8 @@ TEST(Topology, MessagePositionFollowsTime)
     auto options = sized(1000, 420);
     const auto pillAt = [&](Instant now) {
         options.now = now;
-        for (const auto& item : drawTopology(about, state, nullptr, options, FixedMeasure()).items) {
+        for (const auto& item :
+             drawTopology(about, state, nullptr, options, FixedMeasure()).items) {
             const auto* rect = std::get_if<RectItem>(&item.shape);
             if (item.hitTarget.kind == HitTarget::Kind::Flight && rect != nullptr) {
                 return rect->rect.centre();
@@ -417,8 +418,8 @@ TEST(Topology, MessagePositionFollowsTime)
 
 TEST(Topology, PillsDoNotHideEachOther)
 {
-    const auto drawing =
-        drawTopology(sample::about(5), sample::cluster(), nullptr, sized(1000, 420), FixedMeasure());
+    const auto drawing = drawTopology(sample::about(5), sample::cluster(), nullptr,
+                                      sized(1000, 420), FixedMeasure());
     std::vector<Rect> pills;
     for (const auto& item : drawing.items) {
         const auto* rect = std::get_if<RectItem>(&item.shape);
@@ -434,8 +435,8 @@ TEST(Topology, PillsDoNotHideEachOther)
 
 TEST(Topology, NoTailCrossesAPill)
 {
-    const auto drawing =
-        drawTopology(sample::about(5), sample::cluster(), nullptr, sized(1000, 420), FixedMeasure());
+    const auto drawing = drawTopology(sample::about(5), sample::cluster(), nullptr,
+                                      sized(1000, 420), FixedMeasure());
     std::size_t lastTail = 0;
     std::size_t firstText = drawing.items.size();
     for (std::size_t i = 0; i < drawing.items.size(); ++i) {
@@ -503,7 +504,8 @@ TEST(Topology, OnlyTheNewestLostMessageHasALabel)
     std::size_t words = 0;
     std::size_t lines = 0;
     for (const auto& item :
-         drawTopology(sample::about(5), state, author.trace().get(), options, FixedMeasure()).items) {
+         drawTopology(sample::about(5), state, author.trace().get(), options, FixedMeasure())
+             .items) {
         if (item.hitTarget.kind == HitTarget::Kind::Message) {
             words += std::holds_alternative<TextItem>(item.shape) ? 1 : 0;
             lines += std::holds_alternative<LineItem>(item.shape) ? 1 : 0;
@@ -515,8 +517,8 @@ TEST(Topology, OnlyTheNewestLostMessageHasALabel)
 
 TEST(Topology, CutsAreDashedWithScissorsAndOneWayOnesHaveArrows)
 {
-    const auto drawing =
-        drawTopology(sample::about(5), sample::cluster(), nullptr, sized(1000, 420), FixedMeasure());
+    const auto drawing = drawTopology(sample::about(5), sample::cluster(), nullptr,
+                                      sized(1000, 420), FixedMeasure());
     int scissors = 0;
     int arrows = 0;
     for (const auto& item : drawing.items) {

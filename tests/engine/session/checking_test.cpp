@@ -76,7 +76,8 @@ TEST(Judging, ALineThatCannotBeJudgedFailsAndNamesTheValue)
 TEST(Judging, AfterAnUntilThatCannotBeJudgedNothingIsDone)
 {
     const auto done = performed(storePlan("", "until all(store.word < 9)"));
-    EXPECT_EQ(done.run->lines().back().status, scenario::interpreter::LineState::Status::NotReached);
+    EXPECT_EQ(done.run->lines().back().status,
+              scenario::interpreter::LineState::Status::NotReached);
     const auto went = performed(storePlan("", "expect all(store.word < 9)"));
     EXPECT_EQ(went.run->lines().back().status, scenario::interpreter::LineState::Status::Done);
 }

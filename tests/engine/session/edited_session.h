@@ -15,7 +15,8 @@ inline Instant instantAtMs(std::int64_t milliseconds)
 /// What `lightcone-cli run` does with a text.
 inline Recording commandLineRun(const std::string& text)
 {
-    return recordScenario(preparePlan(scenario::parser::parseScenario(text).value()).value()).value();
+    return recordScenario(preparePlan(scenario::parser::parseScenario(text).value()).value())
+        .value();
 }
 
 /// A session whose faults are edited as in the window.
@@ -51,8 +52,8 @@ struct EditedSession : Watched
         const auto base = editor();
         auto preview = base.preview(edit);
         if (preview) {
-            EXPECT_TRUE(
-                addEditAsBranch(*session, branch().trace, base.apply(edit).value(), "edit", amends));
+            EXPECT_TRUE(addEditAsBranch(*session, branch().trace, base.apply(edit).value(), "edit",
+                                        amends));
             const auto kept = hash();
             const auto saved = session->toSessionText({}).value();
             EXPECT_EQ(trace::traceHash(preview->run.trace()), kept) << preview->text;

@@ -98,10 +98,10 @@ TEST_F(DrivenLesson, StopsAtEachTextQuestionAndVerdict)
     std::vector<std::string> reported;
     while (!machine.hasEnded() && reported.size() < 9) {
         reported.push_back(machine.currentStop()->kind == lessons::StopPoint::Kind::Verdict
-                           ? machine.currentLine()->because
-                           : machine.currentLine()->text);
+                               ? machine.currentLine()->because
+                               : machine.currentLine()->text);
         machine.isAwaitingAnswer() ? does(&lessons::LessonMachine::answer, "No")
-                          : does(&lessons::LessonMachine::goForward);
+                                   : does(&lessons::LessonMachine::goForward);
     }
     EXPECT_THAT(reported,
                 testing::ElementsAre("One leads.", "It will crash.", "Does another one lead?",
@@ -113,7 +113,8 @@ TEST_F(DrivenLesson, EndsOnlyWhenItIsToldThatTheEngineHasFinished)
 {
     goTo("That was all.");
     machine.goForward();
-    EXPECT_EQ(machine.takeOutput().commands.back().kind, lessons::LessonCommand::Kind::RunToNextStop);
+    EXPECT_EQ(machine.takeOutput().commands.back().kind,
+              lessons::LessonCommand::Kind::RunToNextStop);
     machine.advance(seconds(60));
     machine.engineReported(false);
     EXPECT_EQ(machine.phase(), LessonPhase::Moving);
@@ -248,7 +249,8 @@ TEST_F(DrivenLesson, ASolutionThatWasShownSolvesNothing)
 TEST_F(DrivenLesson, AnAttemptFromElsewhereIsReplayed)
 {
     driver.finish();
-    lessons::LessonVariation attempt{.acts = {{{}, "restart (up)"}, {milliseconds(5), "crash (up)"}}};
+    lessons::LessonVariation attempt{
+        .acts = {{{}, "restart (up)"}, {milliseconds(5), "crash (up)"}}};
     EXPECT_EQ(driver.replayAttempt(0, attempt).value().state, TaskState::Open);
     attempt.acts.push_back({milliseconds(9), "crash (up)"});
     attempt.settings.push_back({"latency", "9ms"});

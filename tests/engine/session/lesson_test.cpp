@@ -341,7 +341,8 @@ TEST(LessonSchedule, GivesEachTextItsReadingTime)
 
 TEST(LessonSchedule, IsTranslated)
 {
-    const auto narration = scenario::parser::ScenarioTranslation::parse("It goes on.\n= 它继续。\n");
+    const auto narration =
+        scenario::parser::ScenarioTranslation::parse("It goes on.\n= 它继续。\n");
     ASSERT_TRUE(narration);
     const auto schedule = lessons::scheduleOf(recordingOf(lessonText), *narration);
     EXPECT_EQ(schedule.texts[2].text, "它继续。");

@@ -61,7 +61,8 @@ TEST_F(LibraryTest, ListsMistakesFromTheText)
     put("raft/b.scenario", "cluster raft mistake=inThisRun\nrun 1s\n");
     const auto entries = loadLibrary(folder);
     ASSERT_EQ(entries.size(), 2);
-    EXPECT_EQ(entries[0].injectedBugs, (std::vector<std::string>{"forgetsVote", "countsUnwritten"}));
+    EXPECT_EQ(entries[0].injectedBugs,
+              (std::vector<std::string>{"forgetsVote", "countsUnwritten"}));
     EXPECT_TRUE(entries[1].injectedBugs.empty());
 }
 

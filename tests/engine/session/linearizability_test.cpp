@@ -51,7 +51,7 @@ trace::TracePtr healthyRun()
 }
 
 LinearizabilityPtr checkedBy(LinearizabilityChecker& desk, const trace::TracePtr& trace,
-                            std::uint64_t events)
+                             std::uint64_t events)
 {
     desk.setTrace(trace, events);
     EXPECT_TRUE(test::comesTrue([&] { return desk.isUpToDate(); }));

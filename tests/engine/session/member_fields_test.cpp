@@ -57,12 +57,12 @@ TEST(MemberFields, AreThoseOfTheWholeStates)
 {
     const auto plan =
         preparePlan(scenario::parser::parseScenario("# A\ncluster raft nodes=3 seed=7 clients=3\n"
-                                                "until count(role == leader) == 1 within 2s\n"
-                                                "load loop=open rate=100/s duration=500ms\n"
-                                                "run 100ms\ncrash leader\nrun 100ms\npause n1\n"
-                                                "run 50ms\nresume n1\nrun 1s\n",
-                                                "test.scenario")
-                    .value());
+                                                    "until count(role == leader) == 1 within 2s\n"
+                                                    "load loop=open rate=100/s duration=500ms\n"
+                                                    "run 100ms\ncrash leader\nrun 100ms\npause n1\n"
+                                                    "run 50ms\nresume n1\nrun 1s\n",
+                                                    "test.scenario")
+                        .value());
     ASSERT_TRUE(plan) << plan.error().text();
     const auto recording = recordScenario(*plan).value();
     std::vector<EventId> every;

@@ -24,14 +24,16 @@ protected:
     [[nodiscard]] std::vector<render::OfferedNodeRequest> offersTo(const std::string& name) const
     {
         const auto& about = m_run.trace->about();
-        return render::offeredRequestsOf(about, m_run.states->at(EventId(m_run.trace->size())),
-                                std::ranges::find(about.members, name, &node::Member::name)->id);
+        return render::offeredRequestsOf(
+            about, m_run.states->at(EventId(m_run.trace->size())),
+            std::ranges::find(about.members, name, &node::Member::name)->id);
     }
 
     [[nodiscard]] std::vector<std::string> wordsFor(const std::string& name) const
     {
         std::vector<std::string> all;
-        std::ranges::transform(offersTo(name), std::back_inserter(all), &render::OfferedNodeRequest::label);
+        std::ranges::transform(offersTo(name), std::back_inserter(all),
+                               &render::OfferedNodeRequest::label);
         return all;
     }
 

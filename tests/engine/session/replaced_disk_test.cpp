@@ -319,7 +319,8 @@ TEST(ReplacedDisk, ACopyOfTheRunFromAnyMomentEndsInTheSameWay)
     ASSERT_FALSE(whole.run->simulation().isRejoining(NodeId(2)));
     const RunOutput output{nullptr, whole.trace};
     std::vector<std::unique_ptr<ScenarioRunner>> copies;
-    for (auto run = std::make_unique<ScenarioRunner>(plan); !run->isOver() && run->advance(output);) {
+    for (auto run = std::make_unique<ScenarioRunner>(plan);
+         !run->isOver() && run->advance(output);) {
         if (run->simulation().isRejoining(NodeId(2))) {
             copies.push_back(std::make_unique<ScenarioRunner>(*run));
         }

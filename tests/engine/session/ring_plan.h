@@ -43,7 +43,8 @@ struct Performed
 
 inline Performed performed(const scenario::parser::PlanPtr& plan, std::uint64_t maximum = 1'000'000)
 {
-    Performed result{std::make_shared<trace::Trace>(plan->about), std::make_unique<ScenarioRunner>(plan)};
+    Performed result{std::make_shared<trace::Trace>(plan->about),
+                     std::make_unique<ScenarioRunner>(plan)};
     const RunOutput pen{result.trace.get(), result.trace};
     while (!result.run->isOver() && result.trace->size() < maximum && result.run->advance(pen)) { }
     return result;

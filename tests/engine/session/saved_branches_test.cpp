@@ -110,7 +110,8 @@ TEST(SavedBranches, KeepAnswersAndRunsOfOtherScenarios)
     auto watched = openedText("cluster raft\nask \"Who?\" choices \"n1\" | \"n 2\"\nrun 1s\n");
     watched.session->runFor(1s);
     ASSERT_TRUE(watched.rest().question);
-    EXPECT_TRUE(openedText(watched.session->toSessionText({}).value()).session->snapshot().question);
+    EXPECT_TRUE(
+        openedText(watched.session->toSessionText({}).value()).session->snapshot().question);
     watched.session->answer("n 2");
     ASSERT_TRUE(watched.session->addBranch("# Found\n\ncluster raft nodes=1\nrun 1s\n", "found"));
     watched.session->runFor(1s);

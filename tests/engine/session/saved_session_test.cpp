@@ -1,8 +1,8 @@
 #include "engine/analysis/metrics/divergence.h"
 #include "engine/analysis/query/moment.h"
 #include "engine/session/runner/recording.h"
-#include "engine/session/runner/traced_simulation.h"
 #include "engine/session/runner/simulation_states.h"
+#include "engine/session/runner/traced_simulation.h"
 #include "engine/session/saving/realign.h"
 #include "engine/session/saving/session_metadata.h"
 #include "engine/trace/formats/lightcone_file.h"
@@ -32,7 +32,8 @@ Recording realignedRun(const std::string& text,
 analysis::query::Query queryFor(const trace::Trace& trace, const std::string& text)
 {
     return analysis::query::Query::parse(
-               text, analysis::query::QueryContext::forRun(trace.about(), analysis::query::Scope::Both))
+               text,
+               analysis::query::QueryContext::forRun(trace.about(), analysis::query::Scope::Both))
         .value();
 }
 
@@ -126,7 +127,8 @@ TEST(SavedMarks, ThatCannotBeReadStayComments)
 
 TEST(ARunThatHasLeftItsScript, IsRepeatedWithoutTheLaterLines)
 {
-    TracedSimulation simulation(realignedPlan("cluster raft nodes=3\nrun 500ms\ncrash leader\nrun 2s\n"));
+    TracedSimulation simulation(
+        realignedPlan("cluster raft nodes=3\nrun 500ms\ncrash leader\nrun 2s\n"));
     while (simulation.run().last().value < 20) {
         ASSERT_TRUE(simulation.advance());
     }

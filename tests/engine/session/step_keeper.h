@@ -134,7 +134,8 @@ inline scenario::parser::PlanPtr keepingPlan(const std::string& text)
 {
     static const KeepingRing ring;
     static const std::array<const node::Protocol*, 1> known{&ring};
-    auto plan = preparePlan(scenario::parser::parseScenario(text, "test.scenario").value(), {}, known);
+    auto plan =
+        preparePlan(scenario::parser::parseScenario(text, "test.scenario").value(), {}, known);
     if (!plan) {
         throw std::runtime_error(plan.error().text());
     }

@@ -1,6 +1,6 @@
 #include "engine/core/dice.h"
-#include "engine/session/runner/traced_simulation.h"
 #include "engine/session/runner/sweep.h"
+#include "engine/session/runner/traced_simulation.h"
 #include "engine/session/sources/simulated/simulated_source.h"
 #include "tests/engine/session/step_keeper.h"
 #include "tests/engine/session/watched.h"

@@ -16,9 +16,9 @@ std::vector<std::string> unserved(const std::string& lines)
     for (const auto& each : unservedRequestsOf(*done.run, *done.trace)) {
         const auto& event = (*done.trace)[each.event];
         EXPECT_EQ(event.kind,
-                  each.outcome == UnservedRequest::Outcome::Queued    ? trace::Kind::Act
+                  each.outcome == UnservedRequest::Outcome::Queued        ? trace::Kind::Act
                       : each.outcome == UnservedRequest::Outcome::Pending ? trace::Kind::Request
-                                                        : trace::Kind::Reply);
+                                                                          : trace::Kind::Reply);
         all.push_back(std::to_string(each.line) + ": " + each.text + ": "
                       + (each.responder.empty() ? "" : each.responder + ": ") + each.why
                       + (each.operations == 1 ? "" : " ×" + std::to_string(each.operations)));

@@ -1,6 +1,6 @@
 #include "engine/session/runner/recording.h"
-#include "engine/session/runner/traced_simulation.h"
 #include "engine/session/runner/sweep.h"
+#include "engine/session/runner/traced_simulation.h"
 #include "engine/trace/hash.h"
 #include "engine/trace/losses.h"
 

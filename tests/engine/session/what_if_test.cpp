@@ -345,7 +345,8 @@ TEST(RunComparison, MeasuresFromTheForkAndListsWhatDiffers)
                 testing::Not(testing::Contains(
                     testing::Field(&Episode::kind, explain::episodes::EpisodeKind::Fault))));
     EXPECT_TRUE(std::ranges::any_of(comparison.episodes.both, [](const auto& pair) {
-        return pair[0].kind == explain::episodes::EpisodeKind::Recovery && pair[1].from == Instant(8s);
+        return pair[0].kind == explain::episodes::EpisodeKind::Recovery
+            && pair[1].from == Instant(8s);
     }));
 }
 
@@ -375,21 +376,24 @@ TEST(EpisodePairs, DifferByKindOrNodesAndNotByTime)
         return episode;
     };
     explain::episodes::EpisodeLog left;
-    left.episodes = {
-        made(EpisodeKind::Fault, 1, 1s, {made(EpisodeKind::Outage, 1, 1s)}),
-        made(EpisodeKind::Fault, 1, 5s, {made(EpisodeKind::Election, 2, 6s), made(EpisodeKind::CatchUp, 2, 7s)})};
+    left.episodes = {made(EpisodeKind::Fault, 1, 1s, {made(EpisodeKind::Outage, 1, 1s)}),
+                     made(EpisodeKind::Fault, 1, 5s,
+                          {made(EpisodeKind::Election, 2, 6s), made(EpisodeKind::CatchUp, 2, 7s)})};
     explain::episodes::EpisodeLog right;
     right.episodes = {
-        made(EpisodeKind::Fault, 1, 4s, {made(EpisodeKind::Election, 3, 6s), made(EpisodeKind::CatchUp, 2, 9s)})};
+        made(EpisodeKind::Fault, 1, 4s,
+             {made(EpisodeKind::Election, 3, 6s), made(EpisodeKind::CatchUp, 2, 9s)})};
     const auto pairs = explain::compare::pairEpisodes(left, {}, right, {});
     const auto at = [](EpisodeKind kind, Duration time) {
         return testing::AllOf(testing::Field(&Episode::kind, kind),
                               testing::Field(&Episode::from, Instant(time)));
     };
-    EXPECT_THAT(pairs.only[0], ElementsAre(at(EpisodeKind::Fault, 1s), at(EpisodeKind::Election, 6s)))
+    EXPECT_THAT(pairs.only[0],
+                ElementsAre(at(EpisodeKind::Fault, 1s), at(EpisodeKind::Election, 6s)))
         << "the outage is told with its fault";
     EXPECT_THAT(pairs.only[1], ElementsAre(at(EpisodeKind::Election, 6s)));
-    EXPECT_THAT(pairs.both, ElementsAre(ElementsAre(at(EpisodeKind::Fault, 5s), at(EpisodeKind::Fault, 4s))));
+    EXPECT_THAT(pairs.both,
+                ElementsAre(ElementsAre(at(EpisodeKind::Fault, 5s), at(EpisodeKind::Fault, 4s))));
 }
 
 } // namespace

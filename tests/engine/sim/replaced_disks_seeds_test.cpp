@@ -116,7 +116,7 @@ void runWithReplacements(const std::string& cluster, Checked checked, std::uint6
         return act;
     };
     plan.checker = [&](const Simulation& world,
-                     const test::History& history) -> std::optional<std::string> {
+                       const test::History& history) -> std::optional<std::string> {
         if (auto problem = world.hasLoad()
                 ? whyNotRecovered(world, history, Instant(plan.chaosLasts))
                 : std::nullopt) {

@@ -144,12 +144,13 @@ TEST(Causality, VisitsTheClocksOfARange)
         synthetic::makeTrace({.seed = 12, .loss = 0.1, .duplicates = 0.15}, 2 * Causality::stride);
     Causality causality(trace);
     EventId next(Causality::stride - 50);
-    causality.forEachClock(next, EventId(Causality::stride + 400), [&](EventId id, const auto& clock) {
-        ASSERT_EQ(id, next);
-        next.value++;
-        Causality other(trace);
-        ASSERT_EQ(clock, other.vectorClock(id)) << id.value;
-    });
+    causality.forEachClock(next, EventId(Causality::stride + 400),
+                           [&](EventId id, const auto& clock) {
+                               ASSERT_EQ(id, next);
+                               next.value++;
+                               Causality other(trace);
+                               ASSERT_EQ(clock, other.vectorClock(id)) << id.value;
+                           });
     EXPECT_EQ(next.value, Causality::stride + 401);
 }
 

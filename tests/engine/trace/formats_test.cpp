@@ -386,8 +386,9 @@ TEST(ChromeFormat, DrawsEpochAndCommitIndex)
             const auto& state = run.members().at(node).state;
             last[{"term", node.value}] = state.term;
             last[{"committed", node.value}] = state.committed;
-            writer.states().recordNode(id, run.nodeState(node), describe::shapeOf<synthetic::State>(),
-                                 describe::toBytes(state));
+            writer.states().recordNode(id, run.nodeState(node),
+                                       describe::shapeOf<synthetic::State>(),
+                                       describe::toBytes(state));
         }
     };
     run.until(9000);
@@ -467,7 +468,8 @@ TEST(Formats, WriteNoControlCharacters)
         text += mark + "z";
     }
     const auto trace = traceOfNote(text + "\xFF\rz", text + "\xFF");
-    std::vector<std::string> results{eventLine(*trace, EventId(1), EventTextFormatter(trace->about()))};
+    std::vector<std::string> results{
+        eventLine(*trace, EventId(1), EventTextFormatter(trace->about()))};
     for (const auto& format : formats()) {
         results.push_back(written(format.name, *trace));
     }

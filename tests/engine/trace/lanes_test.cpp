@@ -31,8 +31,8 @@ constexpr auto facets(describe::Tag<Machine>)
 void step(LaneRecorder& recorder, std::uint64_t event, std::uint32_t node, const Machine& machine)
 {
     recorder.recordStep(EventId(event), NodeId(node),
-                     describe::fieldToValue(machine, recorder.roleField()),
-                     describe::fieldToValue(machine, recorder.epochField()));
+                        describe::fieldToValue(machine, recorder.roleField()),
+                        describe::fieldToValue(machine, recorder.epochField()));
 }
 
 TEST(Lanes, KeepsOnlyChanges)

@@ -58,7 +58,7 @@ struct Recording
             const auto state = run.nodeState(node);
             const bool started = state.state.exists();
             states.recordNode(id, state, started ? state.state.shape() : nullptr,
-                        started ? describe::toBytes(run.members().at(node).state) : Bytes{});
+                              started ? describe::toBytes(run.members().at(node).state) : Bytes{});
         }
         if (const auto flight = run.flights().find(id); flight != run.flights().end()) {
             states.recordFlight(id, id, flight->second.due, flight->second.held);

@@ -1,7 +1,7 @@
 #include "engine/node/effects.h"
 #include "engine/trace/hash.h"
-#include "engine/trace/trace.h"
 #include "engine/trace/mapped_arena.h"
+#include "engine/trace/trace.h"
 #include "tests/support/synthetic_run.h"
 
 #include <gtest/gtest.h>

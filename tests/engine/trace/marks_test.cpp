@@ -17,8 +17,8 @@ std::vector<std::string> linesOfMarks(const MarkLog& marks)
         const auto& mark = marks[i];
         lines.push_back(fmt::format("#{} {} {}:{} {} {}:{} {} of", mark.step,
                                     static_cast<int>(mark.kind), marks.nameAt(mark.subjectName),
-                                    mark.subject, marks.nameAt(mark.what), marks.nameAt(mark.otherName),
-                                    mark.other, mark.needed));
+                                    mark.subject, marks.nameAt(mark.what),
+                                    marks.nameAt(mark.otherName), mark.other, mark.needed));
         for (const auto peer : marks.peersOf(mark)) {
             lines.back() += fmt::format(" {}", peer.value);
         }

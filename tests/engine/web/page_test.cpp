@@ -1,9 +1,9 @@
 #include "engine/modules/modules.h"
 #include "engine/render/drawing/svg.h"
 #include "engine/web/film.h"
+#include "engine/web/frame_store.h"
 #include "engine/web/html.h"
 #include "engine/web/module.h"
-#include "engine/web/frame_store.h"
 #include "tests/engine/web/stories.h"
 
 #include <boost/json.hpp>
@@ -236,12 +236,14 @@ TEST(Reel, KeepsWhatIsEqualOnceAndGivesAMessageAKey)
     const auto at = [](double x) {
         render::Drawing drawing;
         drawing.add(render::LineItem{{0, 0}, {1, std::nan("")}});
-        drawing.add(render::EllipseItem{{x, 2}, 3, 3}, {render::HitTarget::Kind::Flight, EventId(9)});
+        drawing.add(render::EllipseItem{{x, 2}, 3, 3},
+                    {render::HitTarget::Kind::Flight, EventId(9)});
         return drawing;
     };
     FrameStore frameStore;
-    EXPECT_THAT((std::vector{frameStore.add(at(1)), frameStore.add(at(2.5)), frameStore.add(at(1))}),
-                ElementsAre(0, 1, 0));
+    EXPECT_THAT(
+        (std::vector{frameStore.add(at(1)), frameStore.add(at(2.5)), frameStore.add(at(1))}),
+        ElementsAre(0, 1, 0));
     EXPECT_THAT(frameStore.json(),
                 HasSubstr(R"("items":[[0,0,0,0,10,0],[1,1,10,20,30,30],[1,1,25,20,30,30]],)"
                           R"("drawings":[[0,1],[0,2]])"));

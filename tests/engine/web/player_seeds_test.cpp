@@ -163,7 +163,8 @@ TEST(PlayedLessons, GiveRandomStudentsTheGradesThatTheySaw)
         student.send("step 99");
         SCOPED_TRACE(fmt::format("seed {}{}", seed, student.done));
         const auto grades = lessons::grade(quiz().recording.run->planPtr(), saved, {}).value();
-        EXPECT_EQ(grades.tasks.at(0).outcome == lessons::TaskGrade::Outcome::Solved, student.sawSolved);
+        EXPECT_EQ(grades.tasks.at(0).outcome == lessons::TaskGrade::Outcome::Solved,
+                  student.sawSolved);
         EXPECT_EQ(student.reader.shownText("progress") == "solved", student.sawSolved);
         EXPECT_EQ(grades.answers.at(0).isRight, student.wasRight);
         EXPECT_THAT(student.reader.texts("narration"),

@@ -202,7 +202,8 @@ TEST(Player, AShownSolutionSolvesNothing)
     EXPECT_THAT(reader.texts("narration"), HasSubstr("Isolate leader"));
     reader.press("Skip 1 s");
     EXPECT_EQ(reader.shownText("progress"), "read");
-    EXPECT_EQ(gradesOf(reader.session()).tasks.at(0).outcome, lessons::TaskGrade::Outcome::SolutionShown);
+    EXPECT_EQ(gradesOf(reader.session()).tasks.at(0).outcome,
+              lessons::TaskGrade::Outcome::SolutionShown);
 }
 
 TEST(Player, SolutionsThatWereLeftOutAreNowhere)
@@ -408,7 +409,8 @@ TEST(Player, HasTheWordsOfTasksAndControlsInChinese)
     auto source = quiz();
     source.language = "zh_CN";
     const auto phrases = PageTranslations::load(source, "raft").value().pictures.phrases;
-    const auto code = language::readText(LIGHTCONE_SOURCE_DIR "/engine/lessons/attempt_formatter.cpp")
+    const auto code =
+        language::readText(LIGHTCONE_SOURCE_DIR "/engine/lessons/attempt_formatter.cpp")
         + language::readText(LIGHTCONE_SOURCE_DIR "/engine/lessons/sidebar.cpp")
         + language::readText(LIGHTCONE_SOURCE_DIR "/engine/lessons/node_menu.cpp");
     const std::regex pattern(R"re("((?:[A-Z]|\{[a-z])[^"\n]*)")re");

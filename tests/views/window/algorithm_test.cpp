@@ -1,8 +1,8 @@
 #include "tests/views/window/real_window.h"
 #include "views/common/run/selection.h"
 #include "views/pages/compare/compare_page.h"
-#include "views/panels/inspector/explanation_view.h"
 #include "views/panels/inspector/code_dialog.h"
+#include "views/panels/inspector/explanation_view.h"
 #include "views/panels/inspector/field_model.h"
 #include "views/panels/inspector/field_tree.h"
 #include "views/panels/inspector/inspector.h"
@@ -122,8 +122,8 @@ TEST_F(WhyWindow, StructuresStayFoldedUntilTheyAreAskedFor)
         EXPECT_TRUE(!model.hasChildren(field) || tree.isRowHidden(field.row(), {})) << field.row();
     }
     const auto lines = details().explanation().lines;
-    const auto raw =
-        std::ranges::find(lines, render::ExplanationText::Section::Structures, &render::ExplanationText::Line::part);
+    const auto raw = std::ranges::find(lines, render::ExplanationText::Section::Structures,
+                                       &render::ExplanationText::Line::part);
     ASSERT_NE(raw, lines.end());
     const auto head = QString::fromStdString(raw->head + "</span>");
     EXPECT_FALSE(details().text().contains(head));

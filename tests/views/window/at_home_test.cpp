@@ -135,7 +135,7 @@ TEST_F(OnADesktop, AsksBeforeAnAddedSuffixReplacesAFile)
         });
         person.start(10);
         return dialogs::exports::askSavePath(&window(), "Save", folder.filePath("run"),
-                                          "Runs (*.csv);;Chart (*.svg)");
+                                             "Runs (*.csv);;Chart (*.svg)");
     };
     EXPECT_EQ(pathFor("new", QMessageBox::No), folder.filePath("new.csv"));
     EXPECT_EQ(pathFor("old", QMessageBox::No), "");

@@ -84,7 +84,7 @@ protected:
     {
         pages::compare::ComparedRuns both{.names = {"one", "other"}};
         ASSERT_TRUE(both.analyse(session::RunPrefix::from(std::move(left)),
-                              session::RunPrefix::from(std::move(right))));
+                                 session::RunPrefix::from(std::move(right))));
         compared = std::make_unique<pages::compare::ComparePage>(palette, std::move(both));
         compared->setAttribute(Qt::WA_DeleteOnClose, false);
         compared->resize(1280, 766);
@@ -99,7 +99,8 @@ protected:
         return compared->charts().differences();
     }
 
-    [[nodiscard]] const pages::compare::DifferencesModel::DifferenceRow* row(const QString& name) const
+    [[nodiscard]] const pages::compare::DifferencesModel::DifferenceRow*
+    row(const QString& name) const
     {
         const auto& rows = differences().rows();
         const auto found =
@@ -124,8 +125,9 @@ TEST_F(CompareTest, SidesShareOneMoment)
     for (std::size_t i = 0; i < 2; ++i) {
         auto& side = compared->side(i);
         EXPECT_EQ(side.currentEvent(), trace::eventAt(*side.trace(), moment));
-        ASSERT_TRUE(waitUntil(
-            [&] { return side.run().state() && side.run().state()->event == side.currentEvent(); }));
+        ASSERT_TRUE(waitUntil([&] {
+            return side.run().state() && side.run().state()->event == side.currentEvent();
+        }));
     }
     EXPECT_NE(compared->side(0).currentEvent(), compared->side(1).currentEvent()) << "other dice";
     compared->setAlign(pages::compare::ComparePage::AlignBy::Event);
@@ -286,9 +288,9 @@ TEST_F(CompareTest, TheModelIsSound)
                                           QAbstractItemModelTester::FailureReportingMode::Fatal);
     model.setTitles("one", "other");
     model.setRows({{{Measure::Done, {}, Unit::Count, BetterDirection::More, 4.0}, 5.0},
-                {{Measure::Open, {}, Unit::Count, BetterDirection::Less, 4.0}, 4.0},
-                {{Measure::P99, {}, Unit::Time, BetterDirection::Less, 1e6}, 21e6}},
-               {{"n1 term", "3", "4", {}, 0}});
+                   {{Measure::Open, {}, Unit::Count, BetterDirection::Less, 4.0}, 4.0},
+                   {{Measure::P99, {}, Unit::Time, BetterDirection::Less, 1e6}, 21e6}},
+                  {{"n1 term", "3", "4", {}, 0}});
     ASSERT_EQ(model.rowCount(), 3) << "what is alike is left out";
     EXPECT_EQ(model.index(0, 3).data(), QStringLiteral("+1"));
     EXPECT_EQ(model.index(1, 3).data(), QStringLiteral("× 21"));

@@ -184,7 +184,8 @@ TEST_F(RealWindow, PeoplesTextIsNeverTakenForHtml)
     }
     EXPECT_GE(seen, 3);
     seen = 0;
-    for (auto* part : window().findChild<pages::lesson::LessonHeading*>()->findChildren<QWidget*>()) {
+    for (auto* part :
+         window().findChild<pages::lesson::LessonHeading*>()->findChildren<QWidget*>()) {
         for (QPoint at(0, part->height() / 2); at.x() < part->width(); at.rx() += 3) {
             QHelpEvent help(QEvent::ToolTip, at, part->mapToGlobal(at));
             QApplication::sendEvent(part, &help);

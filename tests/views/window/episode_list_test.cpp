@@ -52,8 +52,9 @@ protected:
     {
         QToolButton* found = nullptr;
         waitUntil([&] {
-            for (auto* each :
-                 window().findChild<panels::topology::NodeActionBar*>()->findChildren<QToolButton*>()) {
+            for (auto* each : window()
+                                  .findChild<panels::topology::NodeActionBar*>()
+                                  ->findChildren<QToolButton*>()) {
                 found = each->isVisible() && each->text() == text ? each : found;
             }
             return found != nullptr;
@@ -189,8 +190,9 @@ TEST_F(WhatHappened, AnOfferDoesNotWaitForAClientThatHangs)
     offer->click();
     runFor(std::chrono::milliseconds(100));
     ASSERT_TRUE(waitUntil([&] { return run().isFullyChecked(); }));
-    EXPECT_THAT(formatEpisode(run().episodeLog()->episodes.back(), run().trace()->about(), {}).title,
-                testing::HasSubstr("You made cards fail"));
+    EXPECT_THAT(
+        formatEpisode(run().episodeLog()->episodes.back(), run().trace()->about(), {}).title,
+        testing::HasSubstr("You made cards fail"));
 }
 
 TEST_F(WhatHappened, HealEndsCutsAndThenSlowLinks)
@@ -212,8 +214,9 @@ TEST_F(WhatHappened, ARegionIsCutOffAndCrashedByMouse)
     for (const auto& [entry, present] :
          {std::pair(0, "n1 and n4 are cut off"), std::pair(3, "n1 and n4 are down")}) {
         const auto& items = nodes.drawing().items;
-        const auto name = std::ranges::find(items, render::HitTarget{render::HitTarget::Kind::Region},
-                                            &render::DrawingItem::hitTarget);
+        const auto name =
+            std::ranges::find(items, render::HitTarget{render::HitTarget::Kind::Region},
+                              &render::DrawingItem::hitTarget);
         ASSERT_NE(name, items.end());
         const auto at = std::get<render::RectItem>(name->shape).rect.centre();
         QTest::mouseClick(&nodes, Qt::LeftButton, {}, QPointF(at.x, at.y).toPoint());
@@ -258,7 +261,8 @@ TEST_F(WhatHappened, TrafficComesBackAsItBegan)
     for (const bool isOn : {false, true}) {
         traffic->trigger();
         runFor(std::chrono::milliseconds(100));
-        ASSERT_TRUE(waitUntil([&] { return window().isUpToDate() && traffic->isChecked() == isOn; }));
+        ASSERT_TRUE(
+            waitUntil([&] { return window().isUpToDate() && traffic->isChecked() == isOn; }));
     }
     EXPECT_THAT(run().session().toScenarioText().value(),
                 testing::ContainsRegex("load stop.*rate=7/s keys=64"));
@@ -335,7 +339,8 @@ TEST_F(WhatHappened, AFaultOffersItsWhatIf)
     // Its charts use the window's one dialog.
     auto& page = *window().findChild<pages::compare::ComparePage*>();
     page.setView(pages::compare::CompareMode::Charts);
-    ASSERT_TRUE(waitUntil([&] { return page.findChild<panels::charts::ChartFrame*>() != nullptr; }));
+    ASSERT_TRUE(
+        waitUntil([&] { return page.findChild<panels::charts::ChartFrame*>() != nullptr; }));
     emit page.findChild<panels::charts::ChartFrame*>()->exportRequested();
     EXPECT_NE(window().findChild<dialogs::exports::ExportDialog*>(), nullptr);
 }

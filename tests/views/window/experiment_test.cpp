@@ -32,7 +32,8 @@ protected:
     void stopAfter(std::size_t runs) const
     {
         ASSERT_TRUE(waitUntil([&] {
-            return page() != nullptr && page()->results() && page()->results()->outcome.done >= runs;
+            return page() != nullptr && page()->results()
+                && page()->results()->outcome.done >= runs;
         }));
         if (!page()->results()->outcome.hasVerdict) {
             press("more");
@@ -76,9 +77,9 @@ TEST_F(Experiments, AClickOnADotOpensThatRunAndKeepsTheOwnOne)
     ASSERT_TRUE(
         waitUntil([&] { return page() == nullptr && run().snapshot().branches.size() == 2; }));
     EXPECT_EQ(run().eventCount(), sample.events);
-    EXPECT_EQ(analysis::metrics::totalsBetween(run().trace(), {}, {}, run().now())
-                  .outageTime.count(),
-              std::llround(sample.value));
+    EXPECT_EQ(
+        analysis::metrics::totalsBetween(run().trace(), {}, {}, run().now()).outageTime.count(),
+        std::llround(sample.value));
 
     ASSERT_TRUE(waitUntil([&] { return window().actions()["experiment"]->isEnabled(); }));
     window().actions()["experiment"]->trigger();

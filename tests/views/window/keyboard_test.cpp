@@ -100,7 +100,7 @@ TEST_F(Opened, TabVisitsAllVisibleWidgets)
         names << stop->accessibleName();
     }
     for (const auto* expected : {"Topology", "Timeline", "Event filter", "Events",
-                               "State of the node", "Client request"}) {
+                                 "State of the node", "Client request"}) {
         EXPECT_FALSE(names.filter(QString::fromLatin1(expected)).isEmpty()) << expected;
     }
     EXPECT_FALSE(names.contains(QStringLiteral("Library"))) << "it is closed";

@@ -29,7 +29,7 @@ protected:
                 return true;
             }
             player().isAwaitingAnswer() ? player().answer(player().currentLine()->choices.front())
-                               : player().goForward();
+                                        : player().goForward();
             return false;
         }));
         player().setRepeats(true);

@@ -49,7 +49,10 @@ protected:
         ASSERT_TRUE(waitUntil([&] { return player().phase() == LessonPlayer::Phase::Reading; }));
     }
 
-    [[nodiscard]] LessonPlayer& player() const { return window->findChild<LessonStage*>()->player(); }
+    [[nodiscard]] LessonPlayer& player() const
+    {
+        return window->findChild<LessonStage*>()->player();
+    }
 
     [[nodiscard]] bool shows(PanelId id) const
     {
@@ -163,9 +166,11 @@ TEST_F(Opened, EveryLessonOpensOnItsFirstText)
         }
         ++lessons;
         player.startOrResume();
-        ASSERT_TRUE(waitUntil([&] { return player.phase() != LessonPlayer::Phase::Moving; })) << path;
+        ASSERT_TRUE(waitUntil([&] { return player.phase() != LessonPlayer::Phase::Moving; }))
+            << path;
         // Until the engine has answered, and the player has asked for nothing more.
-        for (auto events = run.eventCount() + 1; std::exchange(events, run.eventCount()) != run.eventCount();) {
+        for (auto events = run.eventCount() + 1;
+             std::exchange(events, run.eventCount()) != run.eventCount();) {
             const auto name = std::to_string(events);
             run.session().rename(run.snapshot().current, name);
             ASSERT_TRUE(waitUntil([&] {

@@ -7,8 +7,8 @@
 #include "tests/engine/real/cluster/loopback.h"
 #include "tests/views/real_run.h"
 #include "tests/views/window/opened.h"
-#include "views/common/run/protocol_translations.h"
 #include "views/common/run/event_formatter.h"
+#include "views/common/run/protocol_translations.h"
 #include "views/dialogs/connect/connect_dialog.h"
 #include "views/dialogs/connect/health_dialog.h"
 #include "views/dialogs/connect/recorder_dialog.h"
@@ -73,7 +73,8 @@ TEST_F(RealNodes, TheirHealthIsShownAndTheirRunIsWorthSaving)
     EXPECT_TRUE(healthSays("problems", "n1 is not reached"));
     const QLocale before;
     QLocale::setDefault(QLocale(QStringLiteral("zh_CN")));
-    common::run::ProtocolTranslations::setFolder(QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources/scenarios"));
+    common::run::ProtocolTranslations::setFolder(
+        QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources/scenarios"));
     EXPECT_TRUE(healthSays("problems", "无法连上 n1"));
     common::run::ProtocolTranslations::setFolder({});
     QLocale::setDefault(before);
@@ -187,7 +188,8 @@ TEST_F(RealNodes, TrafficIsOneSwitch)
     traffic->trigger();
     EXPECT_TRUE(testing_support::waitUntil([&] {
         return !traffic->isChecked() && run.episodeLog()
-            && run.episodeLog()->status.service == explain::episodes::ClusterStatus::Availability::Idle;
+            && run.episodeLog()->status.service
+            == explain::episodes::ClusterStatus::Availability::Idle;
     }));
 }
 
@@ -200,7 +202,8 @@ TEST_F(RealNodes, AnEpisodeOutlivesItsEvents)
     }));
     run.act("cut n1 n2");
     EXPECT_TRUE(testing_support::waitUntil([&] {
-        return run.episodeLog() && std::ranges::any_of(run.episodeLog()->episodes, [](const auto& each) {
+        return run.episodeLog()
+            && std::ranges::any_of(run.episodeLog()->episodes, [](const auto& each) {
                    return each.kind == explain::episodes::EpisodeKind::Fault && each.dropped;
                });
     }));
@@ -222,13 +225,16 @@ TEST_F(RealNodes, TheWindowShowsANewMemberAndKeepsItsPlace)
     ASSERT_TRUE(testing_support::waitUntil([&] { return run.eventCount() > 20; }));
     cursor.setEvent(EventId(10), (*run.trace())[EventId(10)].at);
     const QSignalSpy startsOver(&run, &common::run::RunView::opened);
-    const auto reported = std::async(std::launch::async, [control = cluster.members.front().control] {
-        const real::cluster::Roster roster{{{NodeId(4), "n4", "127.0.0.1:1", "127.0.0.1:1"}}};
-        real::cluster::AdminClient({{}, {}, real::cluster::explorersHello("test", {}, {})})
-            .sendToAll({control}, real::cluster::ChangeRoster{1, roster}, std::chrono::seconds(30));
-    });
+    const auto reported =
+        std::async(std::launch::async, [control = cluster.members.front().control] {
+            const real::cluster::Roster roster{{{NodeId(4), "n4", "127.0.0.1:1", "127.0.0.1:1"}}};
+            real::cluster::AdminClient({{}, {}, real::cluster::explorersHello("test", {}, {})})
+                .sendToAll({control}, real::cluster::ChangeRoster{1, roster},
+                           std::chrono::seconds(30));
+        });
     ASSERT_TRUE(testing_support::waitUntil([&] {
-        return common::run::EventFormatter::statusText(run.snapshot()).contains("3 of 4 nodes connected");
+        return common::run::EventFormatter::statusText(run.snapshot())
+            .contains("3 of 4 nodes connected");
     }));
     EXPECT_EQ(run.trace()->about().members.size(), 4U);
     EXPECT_EQ(startsOver.size(), 1);
@@ -267,8 +273,8 @@ TEST_F(RealNodes, TheWindowRestsUntilAKeyIsPressed)
 {
     connectWindow();
     LiveRunMonitor watch(run, cursor, nullptr, std::chrono::milliseconds(1));
-    EXPECT_TRUE(
-        testing_support::waitUntil([&] { return watch.attention() == session::UserActivity::Away; }));
+    EXPECT_TRUE(testing_support::waitUntil(
+        [&] { return watch.attention() == session::UserActivity::Away; }));
     QKeyEvent key(QEvent::KeyPress, Qt::Key_Shift, {});
     QCoreApplication::sendEvent(&window, &key);
     EXPECT_EQ(watch.attention(), session::UserActivity::Present);
@@ -294,7 +300,8 @@ TEST_F(RealNodes, ATriggerKeepsAFileAndACrashIsOfferedAgain)
     EXPECT_TRUE(dialog->findChild<QLabel*>("status")->text().contains("trem"));
     set("n1.term > 0");
     const auto* watch = dialogs::connect::watchOf(run);
-    ASSERT_TRUE(testing_support::waitUntil([&] { return !watch->recorderStatus().capturedFiles.empty(); }));
+    ASSERT_TRUE(
+        testing_support::waitUntil([&] { return !watch->recorderStatus().capturedFiles.empty(); }));
 
     const auto recording = watch->recorderStatus().capturedFiles[0].parent_path();
     std::filesystem::copy(recording, recording.parent_path() / "crashed");

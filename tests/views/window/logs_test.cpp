@@ -414,7 +414,9 @@ TEST_F(LogsInTheWindow, ARememberedLayoutGivesEachPanelOneTab)
     ASSERT_TRUE(window().close());
     desktop.reset();
     Services services;
-    services.lessonGroups = [](const QString&) { return std::vector<panels::library::LessonGroup>(); };
+    services.lessonGroups = [](const QString&) {
+        return std::vector<panels::library::LessonGroup>();
+    };
     CommandLine line;
     line.settings = folder.filePath(QStringLiteral("settings.ini"));
     line.language = QStringLiteral("en");

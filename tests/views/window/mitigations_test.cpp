@@ -31,7 +31,8 @@ protected:
         runFor(1220ms);
         run().act("crash leader", EventId(run().eventCount()));
         runFor(1s);
-        ASSERT_TRUE(waitUntil([&] { return window().isUpToDate() && button("remedies") != nullptr; }));
+        ASSERT_TRUE(
+            waitUntil([&] { return window().isUpToDate() && button("remedies") != nullptr; }));
     }
 
     [[nodiscard]] auto* page() const

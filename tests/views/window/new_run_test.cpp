@@ -109,7 +109,8 @@ TEST_F(NewRunWithTraffic, OneDragOfTheSliderChangesOnlyTheRate)
 TEST_F(NewRunWithTraffic, AScenarioWithOtherLinesStillPausesAtItsEnd)
 {
     transport.setPace(common::run::PlaybackController::paceCount - 2);
-    ASSERT_TRUE(window.startPage().startScenario("cluster raft nodes=3\nrun 10ms\nload rate=20/s\n"));
+    ASSERT_TRUE(
+        window.startPage().startScenario("cluster raft nodes=3\nrun 10ms\nload rate=20/s\n"));
     EXPECT_TRUE(testing_support::waitUntil(
         [&] { return run.snapshot().status.kind == session::Status::Kind::Over; }));
 }

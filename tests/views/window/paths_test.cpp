@@ -63,7 +63,8 @@ protected:
         services.lessonGroups = [this](const QString& language) {
             for (const auto& path : session::learningPaths(shipped)) {
                 if (path.id == protocol && !path.title.empty()) {
-                    return std::vector{lessonGroupOf(path, QString::fromStdString(shipped), language)};
+                    return std::vector{
+                        lessonGroupOf(path, QString::fromStdString(shipped), language)};
                 }
             }
             if (node::findProtocol(protocol) == nullptr) {
@@ -79,7 +80,8 @@ protected:
         };
         CommandLine line;
         line.language = QString::fromStdString(std::get<1>(GetParam()));
-        line.mode = line.language == u"en" ? common::theme::ThemeMode::Light : common::theme::ThemeMode::Dark;
+        line.mode = line.language == u"en" ? common::theme::ThemeMode::Light
+                                           : common::theme::ThemeMode::Dark;
         line.settings = folder.filePath(QStringLiteral("settings.ini"));
         desktop = std::make_unique<DesktopApp>(std::move(services), line);
         window().setWindowState(Qt::WindowNoState);
@@ -194,7 +196,8 @@ protected:
         ASSERT_NO_FATAL_FAILURE(click("try", which));
         EXPECT_TRUE(waitUntil([&] {
             hurry();
-            return panel().accessibleDescription() == player().translated(offers.tries[which].outcomeText);
+            return panel().accessibleDescription()
+                == player().translated(offers.tries[which].outcomeText);
         })) << offers.tries[which].text;
         photograph(lesson, QStringLiteral("try-%1").arg(which + 1));
     }
@@ -211,7 +214,8 @@ protected:
         }
     }
 
-    void turnControl(const std::string& lesson, const scenario::parser::LessonControl& control) const
+    void turnControl(const std::string& lesson,
+                     const scenario::parser::LessonControl& control) const
     {
         const std::size_t other = control.initial == 0 ? control.choices.size() - 1 : 0;
         if (control.isSlider) {

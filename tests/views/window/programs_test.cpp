@@ -1,8 +1,8 @@
 #include "tests/views/real_run.h"
 #include "tests/views/window/opened.h"
 #include "views/common/theme/text.h"
-#include "views/dialogs/general/program_dialogs.h"
 #include "views/dialogs/general/message_rule_dialog.h"
+#include "views/dialogs/general/program_dialogs.h"
 #include "views/panels/inspector/checks_view.h"
 
 #include <QFile>
@@ -88,26 +88,29 @@ TEST_F(Opened, OwnNodesLeadFromTheMenuToWhereAValueStopped)
     run.act("request broadcast 1");
     ASSERT_TRUE(waitUntil([&] { return run.trace()->about().card.message != nullptr; }));
 
-    onNextDialog<dialogs::general::MessageRuleDialog>(window, [](dialogs::general::MessageRuleDialog& rules) {
-        QStringList lines;
-        auto* outcome = rules.findChild<QComboBox*>("fate");
-        for (int i = outcome->count() - 1; i >= 0; --i) {
-            outcome->setCurrentIndex(i);
-            lines << rules.scenarioLine();
-        }
-        EXPECT_EQ(lines.join("; ").toStdString(),
-                  "rule hold tell; rule hold tell times 1; rule delay 500ms tell chance 0.5; rule "
-                  "duplicate tell; rule delay 500ms tell; rule drop tell");
-        rules.accept();
-    });
+    onNextDialog<dialogs::general::MessageRuleDialog>(
+        window, [](dialogs::general::MessageRuleDialog& rules) {
+            QStringList lines;
+            auto* outcome = rules.findChild<QComboBox*>("fate");
+            for (int i = outcome->count() - 1; i >= 0; --i) {
+                outcome->setCurrentIndex(i);
+                lines << rules.scenarioLine();
+            }
+            EXPECT_EQ(
+                lines.join("; ").toStdString(),
+                "rule hold tell; rule hold tell times 1; rule delay 500ms tell chance 0.5; rule "
+                "duplicate tell; rule delay 500ms tell; rule drop tell");
+            rules.accept();
+        });
     window.actions()["rules"]->trigger();
     run.session().runUntil("kind == drop").value();
     run.act("request broadcast 2");
     ASSERT_TRUE(waitUntil(
         [&] { return !run.snapshot().running && run.state() && !run.state()->rules.empty(); }));
-    onNextDialog<dialogs::general::MessageRuleDialog>(window, [](dialogs::general::MessageRuleDialog& rules) {
-        rules.findChild<QPushButton*>("endRule")->click();
-    });
+    onNextDialog<dialogs::general::MessageRuleDialog>(
+        window, [](dialogs::general::MessageRuleDialog& rules) {
+            rules.findChild<QPushButton*>("endRule")->click();
+        });
     window.actions()["rules"]->trigger();
     ASSERT_TRUE(waitUntil([&] { return run.state()->rules.empty(); }));
 

@@ -57,7 +57,8 @@ run 3s)");
     }
 
     MainWindow window{WindowContext{theme, cursor, run, transport, settings, services}};
-    panels::operations::OperationsView* table = window.findChild<panels::operations::OperationsView*>();
+    panels::operations::OperationsView* table =
+        window.findChild<panels::operations::OperationsView*>();
 };
 
 TEST_F(Questions, OperationsAreSortedAndFiltered)
@@ -130,11 +131,12 @@ TEST_F(Questions, ASelectedNodeAmongManyGetsALaneInView)
 {
     testing_support::perform(run, "cluster raft nodes=99\nrun 110ms");
     auto& canvas = window.findChild<panels::timeline::Timeline*>()->canvas();
-    ASSERT_TRUE(
-        waitUntil([&] { return canvas.isUpToDate() && canvas.renderedTimeline()->lanes.size() < 99; }));
+    ASSERT_TRUE(waitUntil(
+        [&] { return canvas.isUpToDate() && canvas.renderedTimeline()->lanes.size() < 99; }));
     cursor.setNode(NodeId(70));
     ASSERT_TRUE(waitUntil([&] {
-        return canvas.isUpToDate() && std::ranges::count(canvas.renderedTimeline()->lanes, NodeId(70)) == 1;
+        return canvas.isUpToDate()
+            && std::ranges::count(canvas.renderedTimeline()->lanes, NodeId(70)) == 1;
     }));
     const auto& lanes = canvas.renderedTimeline()->lanes;
     const auto place =

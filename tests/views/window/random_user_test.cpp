@@ -69,8 +69,8 @@ protected:
         m_loop.exec();
         RecordProperty("steps", m_done["step"]);
         if (m_minutes > 0) {
-            fmt::print(stderr, "seed {}: up to {} events, longest step {}; {}\n", seed,
-                       m_maxEvents, isSanitized ? "not measured" : m_longestStep,
+            fmt::print(stderr, "seed {}: up to {} events, longest step {}; {}\n", seed, m_maxEvents,
+                       isSanitized ? "not measured" : m_longestStep,
                        testing::PrintToString(m_done));
         } else {
             EXPECT_TRUE(hasDoneEnough()) << testing::PrintToString(m_done);
@@ -146,7 +146,7 @@ private:
             return;
         }
         const auto reported = fmt::format("{} ({}) took {} at {} events", m_done["step"],
-                                      m_doing.toStdString(), toText(took), m_events);
+                                          m_doing.toStdString(), toText(took), m_events);
         if (took > m_longest) {
             m_longest = took;
             m_longestStep = reported;
@@ -385,7 +385,8 @@ private:
         auto* details = window().findChild<panels::inspector::ExplanationView*>();
         window().revealPanel(PanelId::Details);
         m_doing = QStringLiteral("ask why");
-        if (const auto lines = details->explanation().lines.size(); lines > 0 && m_dice.chance(0.5)) {
+        if (const auto lines = details->explanation().lines.size();
+            lines > 0 && m_dice.chance(0.5)) {
             ++m_done["link"];
             emit details->linkActivated(QString::number(m_dice.below(lines)));
         } else if (trigger("algorithm"); !board->algorithm().controls.empty()) {

@@ -115,7 +115,8 @@ TEST_F(Recovery, TheCopyGoesWithASaveAnUndoADiscardOrACleanQuit)
     start(own);
     runFor(1s);
     desktop->autosave().flush();
-    EXPECT_FALSE(QFile::exists(services.unsavedFolder)) << "a run that has only advanced is no work";
+    EXPECT_FALSE(QFile::exists(services.unsavedFolder))
+        << "a run that has only advanced is no work";
     const auto works = [&](const std::string& line) {
         act(line);
         desktop->autosave().flush();
@@ -404,8 +405,8 @@ TEST_F(Recovery, TheWindowsThreadDoesNotMakeTheText)
     view->trace = testing_support::FakeSession().snapshot().branch().trace;
     services.open = [view](const std::string&, const Progress&) {
         return Result<std::unique_ptr<session::Session>>(
-            std::make_unique<session::BranchingSession>(
-                session::InitialSessionState::withBranch("main", std::make_unique<SpyingSource>(view))));
+            std::make_unique<session::BranchingSession>(session::InitialSessionState::withBranch(
+                "main", std::make_unique<SpyingSource>(view))));
     };
     start(write("long.scenario", ""));
     view->askedByWindow = false;
@@ -426,7 +427,8 @@ TEST_F(Recovery, ADamagedCopyIsNeverOpenedAndCanBeDiscarded)
          {std::string(), std::string(4096, '\0'), changed, whole.substr(0, whole.find("at #")),
           whole.substr(0, whole.size() - 9)}) {
         ASSERT_TRUE(writeFile(file.toStdString(), text));
-        EXPECT_TRUE(UnsavedCopy::takeAbandoned(services.unsavedFolder).at(0)->read().damaged) << text;
+        EXPECT_TRUE(UnsavedCopy::takeAbandoned(services.unsavedFolder).at(0)->read().damaged)
+            << text;
     }
     expectDialog<RecoveryDialog>([](QDialog& dialog) {
         EXPECT_THAT(detailOf(dialog), HasSubstr("incomplete"));

@@ -58,7 +58,8 @@ TEST_P(Repainting, LeavesNoStalePixels)
         const auto screen = window().screen()->grabWindow(window().winId()).toImage().copy(place);
         ASSERT_EQ(stalePixels(screen, window().grab(place).toImage()), 0) << event.value;
         const auto& lanes = *canvas.renderedTimeline();
-        ASSERT_EQ(stalePixels(lanes.image, painter.renderImage(lanes.drawing, 1)), 0) << event.value;
+        ASSERT_EQ(stalePixels(lanes.image, painter.renderImage(lanes.drawing, 1)), 0)
+            << event.value;
     }
 }
 
@@ -69,7 +70,9 @@ INSTANTIATE_TEST_SUITE_P(Protocols, Repainting,
 
 TEST(Damage, HoldsOnlyWhatHasChangedOrIsNowCovered)
 {
-    const auto disc = [](double x) { return render::DrawingItem{render::EllipseItem{{x, 20}, 5, 5}}; };
+    const auto disc = [](double x) {
+        return render::DrawingItem{render::EllipseItem{{x, 20}, 5, 5}};
+    };
     const render::Drawing before{400, 40, {disc(20), disc(100), disc(300), disc(304)}};
     EXPECT_TRUE(common::theme::damageBetween(before, before).isEmpty());
     const auto damage = common::theme::damageBetween(

@@ -135,7 +135,9 @@ TEST_F(OneRequest, AnEpisodeAChartAndTheTimelineLeadToOne)
     const auto clickTheCanvas = [&] {
         QCoreApplication::processEvents();
         EXPECT_TRUE(waitUntil([&] { return canvas.isUpToDate(); }));
-        return click(canvas, placeOf(canvas.renderedTimeline()->drawing, render::HitTarget::Kind::Operation));
+        return click(
+            canvas,
+            placeOf(canvas.renderedTimeline()->drawing, render::HitTarget::Kind::Operation));
     };
     auto& answers = the<panels::strip::FaultStrip>();
     ASSERT_TRUE(waitUntil([&] { return answers.isUpToDate(); }));
@@ -150,7 +152,8 @@ TEST_F(OneRequest, AnEpisodeAChartAndTheTimelineLeadToOne)
 
     window().revealPanel(PanelId::Charts);
     auto& latency = the<panels::charts::PlotView>();
-    ASSERT_TRUE(waitUntil([&] { return latency.requestAt({}) && latency.emptyReason().isEmpty(); }));
+    ASSERT_TRUE(
+        waitUntil([&] { return latency.requestAt({}) && latency.emptyReason().isEmpty(); }));
     EXPECT_THAT(click(*latency.viewport(), QPoint(qRound(latency.xOf(Instant(6s))), 60)),
                 HasSubstr("c1#16"));
 }

@@ -183,7 +183,7 @@ TEST_F(Showing, AComparisonLeadsToTheFirstDifferentLeader)
             .value();
     pages::compare::ComparedRuns compared;
     ASSERT_TRUE(compared.analyse(session::RunPrefix::from(run.snapshot().branch()),
-                              session::RunPrefix::from(other)));
+                                 session::RunPrefix::from(other)));
     pages::compare::ComparePage both(theme, std::move(compared));
     EXPECT_EQ(both.findChild<QPushButton*>("divergence")->focusPolicy(), Qt::TabFocus);
     for (int round = 0; round < 2; ++round) {

@@ -4,14 +4,14 @@
 #include "tests/views/window/painting.h"
 #include "tests/views/window/real_window.h"
 #include "views/dialogs/exports/export_dialog.h"
-#include "views/panels/charts/charts_view.h"
 #include "views/panels/charts/chart_frame.h"
+#include "views/panels/charts/charts_view.h"
 #include "views/panels/events/events_view.h"
 #include "views/panels/timeline/canvas.h"
 #include "views/panels/topology/board_view.h"
 #include "views/panels/topology/topology.h"
-#include "views/window/stage/run_controls.h"
 #include "views/window/stage/filter_bar.h"
+#include "views/window/stage/run_controls.h"
 
 #include <QComboBox>
 #include <QDialogButtonBox>
@@ -42,7 +42,8 @@ protected:
         ASSERT_TRUE(QTest::qWaitForWindowActive(&window()));
         window().open(write("free.scenario", "cluster raft nodes=5 clients=2\nload rate=20/s\n"));
         runFor(std::chrono::seconds(1));
-        ASSERT_TRUE(waitUntil([&] { return nodes().board().isVisible() && window().isUpToDate(); }));
+        ASSERT_TRUE(
+            waitUntil([&] { return nodes().board().isVisible() && window().isUpToDate(); }));
     }
 
     /// Layouts follow a change over several events.

@@ -125,7 +125,8 @@ TEST_F(StagedWindow, TheTimelineHasTheButtonClocksOnceTheLessonShowsThem)
     ASSERT_NO_FATAL_FAILURE(open("stage nodes timeline", "show lamport"));
     const auto& clocks = *window->findChild<QToolButton*>(QStringLiteral("clocks"));
     const auto& canvas = *window->findChild<panels::timeline::Canvas*>();
-    ASSERT_TRUE(waitUntil([&] { return canvas.renderedTimeline() && !canvas.renderedTimeline()->types.empty(); }));
+    ASSERT_TRUE(waitUntil(
+        [&] { return canvas.renderedTimeline() && !canvas.renderedTimeline()->types.empty(); }));
     const auto& filter = *window->findChild<QToolButton*>(QStringLiteral("openFilter"));
     EXPECT_FALSE(clocks.isVisible() || filter.isVisible());
     const auto place = canvas.geometry();

@@ -89,7 +89,8 @@ protected:
     {
         const auto node = view().runStrip()->members.at(index);
         for (const auto& item : canvas().renderedTimeline()->drawing.items) {
-            if (item.hitTarget.kind == render::HitTarget::Kind::Lane && item.hitTarget.node == node) {
+            if (item.hitTarget.kind == render::HitTarget::Kind::Lane
+                && item.hitTarget.node == node) {
                 return {canvas().scale().x(Instant(at)),
                         std::get<render::RectItem>(item.shape).rect.centre().y};
             }
@@ -140,7 +141,8 @@ protected:
     [[nodiscard]] bool showsHarmAt(Duration time) const
     {
         const auto at = onAnswers(time);
-        return view().drawing().hitTest({at.x(), at.y()}).kind == render::HitTarget::Kind::Operation;
+        return view().drawing().hitTest({at.x(), at.y()}).kind
+            == render::HitTarget::Kind::Operation;
     }
 
     Qt::KeyboardModifiers held;
@@ -268,8 +270,8 @@ TEST_F(Strip, ADragDoesNotDropATextWithErrors)
     open();
     auto& document = *window().findChild<panels::editor::ScenarioDocument*>();
     document.edit("cluster raft\ncrahs n1");
-    ASSERT_TRUE(
-        waitUntil([&] { return document.state() == panels::editor::ScenarioDocument::State::Invalid; }));
+    ASSERT_TRUE(waitUntil(
+        [&] { return document.state() == panels::editor::ScenarioDocument::State::Invalid; }));
     drag(view(), onBar(1, 1500ms), onBar(1, 3s));
     EXPECT_EQ(run().snapshot().branches.size(), 1U);
     EXPECT_EQ(document.text(), "cluster raft\ncrahs n1");

@@ -136,8 +136,9 @@ TEST_F(TakingAlong, AListKeepsTheKeyForItsOwnLines)
     ASSERT_TRUE(waitUntil([&] { return !clipboard.image().isNull(); }));
     window().revealPanel(PanelId::Events);
     EXPECT_TRUE(waitUntil([&] {
-        copyIn(
-            window().findChild<panels::events::EventsView*>()->findChild<panels::events::EventList*>());
+        copyIn(window()
+                   .findChild<panels::events::EventsView*>()
+                   ->findChild<panels::events::EventList*>());
         return !clipboard.text().isEmpty();
     }));
 }
@@ -166,8 +167,8 @@ TEST_F(TakingAlong, TheNoticeOfASaveEndsWithTheNextChange)
 {
     const auto& notice = *window().findChild<NoticeBar*>()->findChild<QLabel*>();
     for (const auto* change : {"traffic", "undo"}) {
-        ASSERT_TRUE(
-            files().writeRecording(session::Branch(run().snapshot().branch()), folder.filePath("saved")));
+        ASSERT_TRUE(files().writeRecording(session::Branch(run().snapshot().branch()),
+                                           folder.filePath("saved")));
         EXPECT_TRUE(notice.isVisible());
         const auto events = run().eventCount();
         window().actions()[change]->trigger();
@@ -180,7 +181,9 @@ TEST_F(TakingAlong, TheCommandLineDrawsAFigure)
 {
     desktop.reset();
     Services services;
-    services.lessonGroups = [](const QString&) { return std::vector<panels::library::LessonGroup>(); };
+    services.lessonGroups = [](const QString&) {
+        return std::vector<panels::library::LessonGroup>();
+    };
     services.openToEnd = [&](const std::string&) {
         return session::openScenario(scenario + "stop\n");
     };

@@ -6,9 +6,9 @@
 #include "engine/search/find/module.h"
 #include "engine/session/runner/recording.h"
 #include "tests/views/window/opened.h"
-#include "views/common/run/protocol_translations.h"
-#include "views/common/run/lesson_search.h"
 #include "views/common/run/event_formatter.h"
+#include "views/common/run/lesson_search.h"
+#include "views/common/run/protocol_translations.h"
 #include "views/window/lesson/lesson_shelf.h"
 #include "views/window/library_item.h"
 
@@ -89,9 +89,10 @@ TEST_F(Topics, EachTermOfTheTextbooksFindsItsLessonFirst)
                 const auto item = itemOf(*entry, language);
                 EXPECT_TRUE(folders.split(u'|').contains(entry->folder.c_str())) << file;
                 const common::run::SearchableLesson named{.topics = item.topics};
-                EXPECT_GE(common::run::searchRank(term, named, {}), 60) << file << " lacks the topic";
+                EXPECT_GE(common::run::searchRank(term, named, {}), 60)
+                    << file << " lacks the topic";
                 const common::run::SearchableLesson titled{itemOf(*entry, "zh_CN").title,
-                                                   item.englishTitle};
+                                                           item.englishTitle};
                 EXPECT_TRUE(item.core || common::run::searchRank(term, titled, {}) > 0)
                     << file << " is no core lesson, and its title lacks the term";
                 palette.setFilterText(term);
@@ -181,7 +182,8 @@ TEST_F(Topics, TheRangeOfEverySettingIsChinese)
     for (const auto* id : {"raft", "paxos", "two_phase_commit", "saga", "replication",
                            "partitioning", "load_balancer"}) {
         for (const auto& parameter : node::findProtocol(id)->card().parameters) {
-            const auto range = common::run::ProtocolTranslations::text(id, node::valuesText(parameter));
+            const auto range =
+                common::run::ProtocolTranslations::text(id, node::valuesText(parameter));
             EXPECT_FALSE(range.contains(english)) << id << ": " << range.toStdString();
         }
     }
@@ -192,7 +194,7 @@ TEST_F(Topics, AFoundRunIsToldInChinese)
     QLocale::setDefault(QLocale("zh_CN"));
     const auto failing =
         session::loadPlan(shippedLessons.toStdString() + "/raft/a_vote_is_kept.scenario",
-                        {{"mistake", "forgetsVote"}})
+                          {{"mistake", "forgetsVote"}})
             .value();
     const auto found = modules::loaded<search::find::Module>().shrink(failing, {});
     ASSERT_TRUE(found) << found.error().text();

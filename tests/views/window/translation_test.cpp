@@ -2,8 +2,8 @@
 
 #include "engine/scenario/parser/scenario.h"
 #include "engine/session/library/real_lesson.h"
-#include "views/common/run/protocol_translations.h"
 #include "views/common/run/event_formatter.h"
+#include "views/common/run/protocol_translations.h"
 #include "views/window/lesson/scenario_translation.h"
 
 #include <QCoreApplication>
@@ -91,7 +91,8 @@ TEST(Translation, PicturesAndTheEngineSpeakChinese)
     QCoreApplication::installTranslator(&chinese);
     render::Vocabulary vocabulary;
     QLocale::setDefault(QLocale("zh_CN"));
-    common::run::ProtocolTranslations::setFolder(QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources/scenarios"));
+    common::run::ProtocolTranslations::setFolder(
+        QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources/scenarios"));
     common::run::EventFormatter::translateVocabulary(vocabulary);
     common::run::ProtocolTranslations::setFolder({});
     QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates));
@@ -116,7 +117,8 @@ TEST(Translation, PicturesAndTheEngineSpeakChinese)
     EXPECT_EQ(text(Is::Stopped, "n1.term == 3"), "Stopped: n1.term == 3");
 }
 
-void checkText(const ScenarioTranslation& translation, const std::string& file, const std::string& text)
+void checkText(const ScenarioTranslation& translation, const std::string& file,
+               const std::string& text)
 {
     if (!text.empty()) {
         EXPECT_TRUE(translation.contains(QString::fromStdString(text)))

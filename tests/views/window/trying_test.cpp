@@ -2,8 +2,8 @@
 
 #include "tests/views/window/real_window.h"
 #include "views/dialogs/exports/export_dialog.h"
-#include "views/pages/lesson/load_chart.h"
 #include "views/pages/lesson/lesson_column.h"
+#include "views/pages/lesson/load_chart.h"
 #include "views/panels/timeline/canvas.h"
 #include "views/panels/timeline/timeline.h"
 #include "views/panels/topology/topology.h"
@@ -475,8 +475,7 @@ TEST_F(TryingWindow, AControlGoesOnFromTheSameTimeAndComparesBothChoices)
     EXPECT_GE(run().now(), end);
     EXPECT_EQ(run().trace()->about().seed, 5U);
     EXPECT_TRUE(timePasses());
-    EXPECT_GT(figures()[1].values.at(1).number,
-              figures()[0].values.at(1).number.value() + 20e6);
+    EXPECT_GT(figures()[1].values.at(1).number, figures()[0].values.at(1).number.value() + 20e6);
     ASSERT_TRUE(comesToSay("P99 response time"));
     EXPECT_TRUE(label("P99 response time")->text().contains("Near"));
     EXPECT_TRUE(button("Far")->isChecked());
@@ -629,8 +628,9 @@ TEST_F(TryingWindow, APageWithoutSolutionsIsTheLessonAlsoWhileASolutionIsShown)
     const auto page = [&](const QString& name, bool solutions) {
         window().actions()["export"]->trigger();
         const QPointer dialog = window().findChildren<dialogs::exports::ExportDialog*>().last();
-        dialog->addOffers(dialogs::exports::ExportOfferFactory(theme, run())
-                          .webPageOffers(QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources"), {}));
+        dialog->addOffers(
+            dialogs::exports::ExportOfferFactory(theme, run())
+                .webPageOffers(QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources"), {}));
         dialog->selectOffer(QStringLiteral("Web page"));
         dialog->findChild<QCheckBox*>()->setChecked(solutions);
         dialog->findChildren<QLineEdit*>().last()->setText(folder.filePath(name));

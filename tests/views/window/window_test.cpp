@@ -119,8 +119,10 @@ TEST_F(Opened, StepsByTheEventsOfTheSelectedNode)
 TEST_F(Opened, SpeedsCoverTheWholeRange)
 {
     EXPECT_DOUBLE_EQ(common::run::PlaybackController::paceAt(0).factor, 0.001);
-    EXPECT_EQ(common::run::PlaybackController::paceAt(common::run::PlaybackController::paceCount - 1).kind,
-              session::Pace::Kind::Unbounded);
+    EXPECT_EQ(
+        common::run::PlaybackController::paceAt(common::run::PlaybackController::paceCount - 1)
+            .kind,
+        session::Pace::Kind::Unbounded);
     for (int place = 1; place + 1 < common::run::PlaybackController::paceCount; ++place) {
         if (place != common::run::PlaybackController::defaultPace) {
             EXPECT_GT(common::run::PlaybackController::paceAt(place).factor,
@@ -278,8 +280,9 @@ TEST_F(Opened, ObserversSeeWhyActionsAreDisabled)
     EXPECT_EQ(send->toolTip(), "n1: requests are an operator's");
     EXPECT_FALSE(window.actions()["send"]->isEnabled());
     EXPECT_TRUE(window.actions()["fork"]->isEnabled());
-    session->change(
-        [](auto& snapshot) { snapshot.branches.back().abilities = session::recordingAbilities(true); });
+    session->change([](auto& snapshot) {
+        snapshot.branches.back().abilities = session::recordingAbilities(true);
+    });
     settle();
     EXPECT_FALSE(window.actions()["fork"]->isEnabled());
     session->change([](auto& snapshot) { snapshot.branches.back().abilities = {}; });
@@ -294,8 +297,9 @@ TEST_F(Opened, ObserversSeeWhyActionsAreDisabled)
 TEST_F(Opened, ActionsContinueARecording)
 {
     const MainWindow window({theme, cursor, run, transport, settings, services});
-    session->change(
-        [](auto& snapshot) { snapshot.branches.back().abilities = session::recordingAbilities(true); });
+    session->change([](auto& snapshot) {
+        snapshot.branches.back().abilities = session::recordingAbilities(true);
+    });
     cursor.setNode(NodeId(1));
     transport.goToEnd();
     settle();

@@ -25,7 +25,8 @@ void EpisodeWorker::requestFigure(std::optional<FigureTopic> topic)
     if (topic && m_lastJob.branch.trace) {
         m_lastJob.question =
             std::make_shared<FigureQuery>(FigureQuery{std::move(*topic), m_lastJob.branch.events});
-        EventFormatter::translateVocabulary(m_lastJob.question->vocabulary, m_lastJob.branch.trace->about().card.id);
+        EventFormatter::translateVocabulary(m_lastJob.question->vocabulary,
+                                            m_lastJob.branch.trace->about().card.id);
         m_worker.submit(m_lastJob);
     }
 }

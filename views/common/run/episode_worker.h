@@ -1,7 +1,7 @@
 #pragma once
 
-#include "engine/explain/episodes/figure/figure.h"
 #include "engine/explain/episodes/episode_log_reader.h"
+#include "engine/explain/episodes/figure/figure.h"
 #include "engine/explain/incidents/incident.h"
 #include "views/common/run/worker.h"
 
@@ -31,7 +31,8 @@ public:
     [[nodiscard]] EpisodeResults newest() const;
     [[nodiscard]] bool isUpToDate() const { return m_worker.idle(); }
 
-    using FigureTopic = std::variant<explain::episodes::RequestSelector, explain::episodes::Episode>;
+    using FigureTopic =
+        std::variant<explain::episodes::RequestSelector, explain::episodes::Episode>;
     struct FigureResult
     {
         std::shared_ptr<const explain::episodes::RequestExplanation> request{};

@@ -124,12 +124,14 @@ QString EventFormatter::narration(const trace::RunInfo& about, const std::string
     return reported;
 }
 
-void EventFormatter::translateVocabulary(render::Vocabulary& vocabulary, const std::string& protocol)
+void EventFormatter::translateVocabulary(render::Vocabulary& vocabulary,
+                                         const std::string& protocol)
 {
     vocabulary = render::Vocabulary::forLanguage(ProtocolTranslations::forProtocol(protocol));
 }
 
-QString EventFormatter::lifeText(const trace::Trace& trace, const trace::NodeState& node, EventId now)
+QString EventFormatter::lifeText(const trace::Trace& trace, const trace::NodeState& node,
+                                 EventId now)
 {
     if (node.life == trace::Life::Up || node.life == trace::Life::Paused) {
         return lifeText(node.life);
@@ -186,8 +188,9 @@ QString EventFormatter::dropReason(const trace::Event& drop)
 QString EventFormatter::payloadText(const trace::RunInfo& about, const trace::Event& event)
 {
     if (event.kind == Kind::Timer) {
-        return event.tag < about.card.timers.size() ? protocolText(about, about.card.timers[event.tag])
-                                                    : QString::number(event.tag);
+        return event.tag < about.card.timers.size()
+            ? protocolText(about, about.card.timers[event.tag])
+            : QString::number(event.tag);
     }
     if (event.kind == Kind::Violation && event.tag < about.card.invariants.size()) {
         return protocolText(about, about.card.invariants[event.tag].name);
@@ -196,9 +199,9 @@ QString EventFormatter::payloadText(const trace::RunInfo& about, const trace::Ev
         return {};
     }
     if (auto text = textOf(event); !text.empty()) {
-        return event.kind == Kind::Say ? narration(about, text)
-            : hasProtocolText(event.kind)       ? protocolText(about, text)
-                                       : q(text);
+        return event.kind == Kind::Say    ? narration(about, text)
+            : hasProtocolText(event.kind) ? protocolText(about, text)
+                                          : q(text);
     }
     if (auto condition = render::conditionText(event); !condition.empty()) {
         return q(condition);
@@ -235,7 +238,8 @@ QString EventFormatter::sentence(const trace::Trace& trace, EventId id, bool pla
     return plainSentence(&vocabulary, trace, id);
 }
 
-QString EventFormatter::plainSentence(const render::Vocabulary* vocabulary, const trace::Trace& trace, EventId id)
+QString EventFormatter::plainSentence(const render::Vocabulary* vocabulary,
+                                      const trace::Trace& trace, EventId id)
 {
     const auto& event = trace[id];
     const auto renamed = vocabulary != nullptr && vocabulary->staging

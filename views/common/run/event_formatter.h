@@ -21,7 +21,8 @@ class EventFormatter
 
 public:
     /// Translates the words of pictures, and what that protocol says in them.
-    static void translateVocabulary(render::Vocabulary& vocabulary, const std::string& protocol = {});
+    static void translateVocabulary(render::Vocabulary& vocabulary,
+                                    const std::string& protocol = {});
 
     /// A text or a name of the protocol: a note, an invariant, a reason, a role, a timer.
     static QString protocolText(const trace::RunInfo& about, const std::string& text);
@@ -50,14 +51,18 @@ public:
     static QString sentence(const trace::Trace& trace, EventId id, bool plain = false);
 
     /// The plain sentence in the words of a picture, with a lesson's names. nullptr: not plain.
-    static QString plainSentence(const render::Vocabulary* vocabulary, const trace::Trace& trace, EventId id);
+    static QString plainSentence(const render::Vocabulary* vocabulary, const trace::Trace& trace,
+                                 EventId id);
 
     /// The reason of a step, a crash or a pause: "Vote{term 3, granted} from n5", "the election
     /// timer ran out".
     static QString causeText(const trace::Trace& trace, EventId step);
 
     static QString instantText(Instant instant) { return QString::fromStdString(toText(instant)); }
-    static QString durationText(Duration time) { return QString::fromStdString(trace::durationText(time)); }
+    static QString durationText(Duration time)
+    {
+        return QString::fromStdString(trace::durationText(time));
+    }
 
     /// "1,284", formatted for the window's language.
     static QString countText(std::uint64_t number);

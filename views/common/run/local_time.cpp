@@ -30,7 +30,8 @@ QString runTimeText(const trace::Trace& trace, Instant at)
 QString runAndLocalTimeText(const trace::Trace& trace, Instant at)
 {
     const auto local = localTime(trace, at);
-    return local.isEmpty() ? runTimeText(trace, at) : EventFormatter::instantText(at) + QStringLiteral(" · ") + local;
+    return local.isEmpty() ? runTimeText(trace, at)
+                           : EventFormatter::instantText(at) + QStringLiteral(" · ") + local;
 }
 
 } // namespace lightcone::common::run

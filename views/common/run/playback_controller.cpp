@@ -1,9 +1,9 @@
 #include "views/common/run/playback_controller.h"
 
 #include "engine/scenario/pacing/pacing.h"
+#include "views/common/run/event_formatter.h"
 #include "views/common/run/event_provenance.h"
 #include "views/common/run/selection.h"
-#include "views/common/run/event_formatter.h"
 
 #include <algorithm>
 #include <array>
@@ -103,8 +103,8 @@ QString PlaybackController::paceText(int place)
                                 : tr("×%1 speed").arg(QString::fromLatin1(steps[index].text));
 }
 
-Instant PlaybackController::replayedInstant(int place, const std::vector<trace::TracePtr>& traces, Instant now,
-                            Instant end, Duration wall)
+Instant PlaybackController::replayedInstant(int place, const std::vector<trace::TracePtr>& traces,
+                                            Instant now, Instant end, Duration wall)
 {
     const auto pace = paceAt(place);
     if (pace == session::lessonPace) {
@@ -267,7 +267,8 @@ void PlaybackController::tick()
     const auto passed = std::chrono::nanoseconds(m_since.nsecsElapsed());
     m_since.restart();
     m_replay.setInterval(std::max(m_run.frameInterval(), RunView::playingInterval));
-    const auto next = replayedInstant(m_pace, {m_run.trace()}, m_cursor.instant(), m_run.now(), passed);
+    const auto next =
+        replayedInstant(m_pace, {m_run.trace()}, m_cursor.instant(), m_run.now(), passed);
     if (next >= m_run.now() || m_run.eventCount() == 0) {
         m_replay.stop();
         m_cursor.setFollowsEnd(true);

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "engine/session/playback/playback.h"
-#include "views/common/run/trace_scoped.h"
 #include "views/common/run/run_view.h"
+#include "views/common/run/trace_scoped.h"
 #include "views/common/theme/cursor.h"
 
 #include <QElapsedTimer>
@@ -32,7 +32,7 @@ public:
 
     /// The instant that recorded runs reach at a speed when `wall` has passed; at most `end`.
     static Instant replayedInstant(int place, const std::vector<trace::TracePtr>&, Instant now,
-                            Instant end, Duration wall);
+                                   Instant end, Duration wall);
 
     [[nodiscard]] int pace() const { return m_pace; }
     void setPace(int place);

@@ -50,7 +50,8 @@ void ProtocolTranslations::setFolder(const QString& folder)
     read.withErrors.clear();
 }
 
-std::shared_ptr<const language::Phrases> ProtocolTranslations::forProtocol(const std::string& protocol)
+std::shared_ptr<const language::Phrases>
+ProtocolTranslations::forProtocol(const std::string& protocol)
 {
     auto& read = translationCache();
     const std::scoped_lock lock(read.mutex);
@@ -74,7 +75,8 @@ std::shared_ptr<const language::Phrases> ProtocolTranslations::forProtocol(const
     return place->second;
 }
 
-std::shared_ptr<const language::Phrases> ProtocolTranslations::withErrors(const std::string& protocol)
+std::shared_ptr<const language::Phrases>
+ProtocolTranslations::withErrors(const std::string& protocol)
 {
     const auto words = forProtocol(protocol);
     if (!words) {

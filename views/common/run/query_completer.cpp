@@ -32,7 +32,8 @@ QueryCompleter::QueryCompleter(QLineEdit& field, const RunView& run, analysis::q
     learn();
     connect(&run, &RunView::opened, this, learn);
     connect(&field, &QLineEdit::textEdited, this, &QueryCompleter::showCompletions);
-    connect(this, qOverload<const QString&>(&QCompleter::activated), this, &QueryCompleter::insertCompletion);
+    connect(this, qOverload<const QString&>(&QCompleter::activated), this,
+            &QueryCompleter::insertCompletion);
 }
 
 /// Tab takes a word. Enter takes only a chosen one; otherwise it belongs to the field.

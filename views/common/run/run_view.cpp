@@ -2,10 +2,10 @@
 
 #include "engine/trace/capabilities.h"
 #include "engine/trace/counterpart.h"
+#include "views/common/run/episode_worker.h"
 #include "views/common/run/error_text.h"
 #include "views/common/run/selection.h"
 #include "views/common/run/staged_run.h"
-#include "views/common/run/episode_worker.h"
 
 #include <QThreadPool>
 
@@ -81,7 +81,8 @@ void RunView::open(std::unique_ptr<session::Session> session)
     auto oldStoryWorker = std::move(m_episodeWorker);
     auto oldShown = m_shown;
     m_snapshot = m_session ? m_session->snapshot() : session::Snapshot{};
-    m_linearizabilityChecker = m_session ? std::make_unique<session::LinearizabilityChecker>() : nullptr;
+    m_linearizabilityChecker =
+        m_session ? std::make_unique<session::LinearizabilityChecker>() : nullptr;
     m_episodeWorker = m_session ? std::make_shared<EpisodeWorker>() : nullptr;
     m_limit.reset();
     m_fetches.clear();
@@ -211,7 +212,8 @@ void RunView::poll()
     auto snapshot = m_session->snapshot();
     if (snapshot.revision == m_snapshot.revision && !m_snapshot.branches.empty()) {
         updateLinearizability();
-        const bool rests = !m_snapshot.running && !m_awaitsState && m_fetches.empty() && isFullyChecked();
+        const bool rests =
+            !m_snapshot.running && !m_awaitsState && m_fetches.empty() && isFullyChecked();
         m_timer.setInterval(std::max(
             rests ? std::min(m_timer.interval() * 5 / 4, seldomInterval) : 0, frameInterval()));
         return;
@@ -323,7 +325,8 @@ bool RunView::isFullyChecked() const
     const bool isReported = !m_shown.trace
         || (m_episodeWorker->isUpToDate() && m_shown.episodeLog
             && m_shown.episodeLog == m_episodeWorker->newest().episodeLog);
-    return isReported && m_linearizabilityChecker->isUpToDate() && m_shown.linearizability == m_linearizabilityChecker->latestResult();
+    return isReported && m_linearizabilityChecker->isUpToDate()
+        && m_shown.linearizability == m_linearizabilityChecker->latestResult();
 }
 
 void RunView::requestState(EventId event)
@@ -352,7 +355,8 @@ void RunView::requestBeforeState(EventId event)
 void RunView::sendStateRequest()
 {
     const bool mine = !m_shown.haveState || !m_shown.haveBefore;
-    if (!m_session || m_awaitsState || m_snapshot.branches.empty() || (!mine && m_fetches.empty())) {
+    if (!m_session || m_awaitsState || m_snapshot.branches.empty()
+        || (!mine && m_fetches.empty())) {
         return;
     }
     m_awaitsState = true;
@@ -380,7 +384,7 @@ void RunView::sendStateRequest()
 }
 
 void RunView::fetchState(session::BranchId branch, EventId event,
-                    std::function<void(const session::StatePtr&)> done)
+                         std::function<void(const session::StatePtr&)> done)
 {
     m_fetches.push_back({branch, event, std::move(done)});
     sendStateRequest();
@@ -424,7 +428,8 @@ void RunView::act(const std::string& line, EventId at)
         return;
     }
     if (const auto done = m_session->act(line, at); !done) {
-        emit actFailed(errorMessage(done.error(), trace() ? trace()->about().card.id : std::string()));
+        emit actFailed(
+            errorMessage(done.error(), trace() ? trace()->about().card.id : std::string()));
     } else {
         emit actAccepted();
     }

@@ -88,7 +88,10 @@ public:
     [[nodiscard]] std::uint64_t eventCount() const { return m_shown.events; }
 
     /// An event that a view has kept may be gone, because an undo or a new run arrives at any time.
-    [[nodiscard]] bool hasEvent(EventId event) const { return event && event.value <= eventCount(); }
+    [[nodiscard]] bool hasEvent(EventId event) const
+    {
+        return event && event.value <= eventCount();
+    }
 
     /// The time of an event; the start for none, and now() for one that is gone.
     [[nodiscard]] Instant timeOf(EventId event) const
@@ -113,7 +116,7 @@ public:
 
     /// Requests one state of any branch, with the lowest priority.
     void fetchState(session::BranchId branch, EventId event,
-               std::function<void(const session::StatePtr&)> done);
+                    std::function<void(const session::StatePtr&)> done);
 
     /// The state for lookAt(); while it is being found, another one of this trace or
     /// nullptr.
@@ -157,7 +160,8 @@ public:
 
     /// Why the user cannot execute this line at an event; nothing if it is possible. Before the
     /// end of the run, only missing rights are known.
-    [[nodiscard]] std::optional<std::string> whyCannotAct(const std::string& line, EventId at) const;
+    [[nodiscard]] std::optional<std::string> whyCannotAct(const std::string& line,
+                                                          EventId at) const;
 
     /// Executes a line of the scenario language at an event. failed() reports syntax errors.
     void act(const std::string& line, EventId at);
@@ -263,7 +267,8 @@ private:
     std::deque<StateFetch> m_fetches;
     std::uint64_t m_generation = 0; ///< increases with each change of branch, to ignore outdated
                                     ///< answers
-    std::unique_ptr<session::LinearizabilityChecker> m_linearizabilityChecker; ///< exists while a run is open
+    std::unique_ptr<session::LinearizabilityChecker>
+        m_linearizabilityChecker; ///< exists while a run is open
     std::shared_ptr<EpisodeWorker> m_episodeWorker; ///< exists while a run is open
     std::shared_ptr<const render::Staging> m_staging;
     std::shared_ptr<StagedRun> m_staged;

@@ -1,8 +1,8 @@
 #include "views/common/run/selection.h"
 
 #include "engine/explain/episodes/focus.h"
-#include "views/common/run/run_view.h"
 #include "views/common/run/episode_worker.h"
+#include "views/common/run/run_view.h"
 
 #include <algorithm>
 #include <set>
@@ -11,7 +11,8 @@ namespace lightcone::common::run {
 namespace {
 
 std::vector<EventId> stopsOfEpisode(const explain::episodes::Episode& episode,
-                                    const render::SequenceDiagram& diagram, const trace::Trace& trace)
+                                    const render::SequenceDiagram& diagram,
+                                    const trace::Trace& trace)
 {
     std::set stops{focusOf(episode, trace).event};
     if (episode.is(explain::episodes::EpisodeType::Request) && !episode.dropped) {
@@ -123,7 +124,8 @@ void Selection::selectRange(Instant from, Instant to)
     if (clamped.from < clamped.to) {
         const auto middle = clamped.from + (clamped.to - clamped.from) / 2;
         m_range = clamped;
-        m_rangeAnchor = std::min(trace::eventAt(*m_run.trace(), middle), EventId(m_run.eventCount()));
+        m_rangeAnchor =
+            std::min(trace::eventAt(*m_run.trace(), middle), EventId(m_run.eventCount()));
         m_run.cursor().setEvent(m_rangeAnchor, middle);
         m_run.cursor().setNode({});
     }
@@ -210,8 +212,9 @@ void Selection::rebuildFigure()
         return;
     }
     m_isOutdated = false;
-    m_run.m_episodeWorker->requestFigure(m_episode ? EpisodeWorker::FigureTopic(*m_episode)
-                                       : explain::episodes::RequestSelector{m_request->request.begin});
+    m_run.m_episodeWorker->requestFigure(
+        m_episode ? EpisodeWorker::FigureTopic(*m_episode)
+                  : explain::episodes::RequestSelector{m_request->request.begin});
     m_run.pollSoon();
 }
 
@@ -289,8 +292,8 @@ void Selection::updateFromRun()
     }
     m_request = reported->request;
     m_figure = reported->figure;
-    m_stops =
-        m_request ? m_request->stops : stopsOfEpisode(*m_episode, m_figure->diagram, *m_run.trace());
+    m_stops = m_request ? m_request->stops
+                        : stopsOfEpisode(*m_episode, m_figure->diagram, *m_run.trace());
     const bool isNew = std::exchange(m_isPicking, false);
     if (!m_request) {
         m_isIsolated = m_figure->hasMessages() && (isNew || m_isIsolated) && containsCursor();
@@ -321,7 +324,8 @@ void Selection::goToRequestEnd()
     if (!m_request) {
         return m_run.cursor().setEvent(m_stops.back(), m_run.timeOf(m_stops.back()));
     }
-    const auto end = m_request->request.isOpen() ? EventId(m_run.eventCount()) : m_request->request.end;
+    const auto end =
+        m_request->request.isOpen() ? EventId(m_run.eventCount()) : m_request->request.end;
     m_figureAnchor = end;
     if (!m_request->request.isOpen() || !m_run.cursor().followsEnd()) {
         m_run.cursor().setEvent(end, m_run.timeOf(end));

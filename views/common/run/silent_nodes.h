@@ -15,8 +15,8 @@ inline std::vector<NodeId> silentNodes(RunView& run)
 {
     using State = session::LiveNode::State;
     std::vector<NodeId> nodes;
-    const bool isAtEnd =
-        run.isOpen() && (run.cursor().followsEnd() || run.cursor().event().value >= run.eventCount());
+    const bool isAtEnd = run.isOpen()
+        && (run.cursor().followsEnd() || run.cursor().event().value >= run.eventCount());
     if (isAtEnd && run.showsRealNodes()) {
         for (const auto& node : run.snapshot().nodes) {
             if (node.state != State::Connected && node.state != State::Connecting) {
@@ -30,8 +30,8 @@ inline std::vector<NodeId> silentNodes(RunView& run)
             std::ranges::copy(story->status.silent, std::back_inserter(nodes));
         }
         for (const auto& episode : story->episodes) {
-            if (episode.is(explain::episodes::EpisodeType::Silence) && !isAtEnd && episode.from <= now
-                && (episode.open || now < episode.to)) {
+            if (episode.is(explain::episodes::EpisodeType::Silence) && !isAtEnd
+                && episode.from <= now && (episode.open || now < episode.to)) {
                 std::ranges::copy(episode.nodes, std::back_inserter(nodes));
             }
             if (episode.logged && episode.logged->gap == explain::episodes::LogGap::Ends

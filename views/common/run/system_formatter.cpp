@@ -21,9 +21,10 @@ QString SystemFormatter::cutDescription(const trace::RunInfo& about)
         return {};
     }
     static const auto offers = modules::loaded<real::systems::Module>().supportedSystems();
-    const auto offer = std::ranges::find_if(offers, [&](const real::systems::SupportedSystem& each) {
-        return each.card->id == about.card.id;
-    });
+    const auto offer =
+        std::ranges::find_if(offers, [&](const real::systems::SupportedSystem& each) {
+            return each.card->id == about.card.id;
+        });
     return offer != offers.end() ? cutDescription(offer->cutsDropMessages) : QString();
 }
 

@@ -169,7 +169,8 @@ void Painter::repaint(QImage& frame, const Drawing& before, const Drawing& drawi
         onPool([&] {
             QPainter painter(&frame);
             painter.setClipRegion(damage);
-            painter.fillRect(damage.boundingRect().adjusted(-1, -1, 1, 1), colorOf(ColorRole::Background));
+            painter.fillRect(damage.boundingRect().adjusted(-1, -1, 1, 1),
+                             colorOf(ColorRole::Background));
             paint(painter, drawing, damage);
         });
     }
@@ -291,8 +292,9 @@ bool Painter::paintInSlices(QPainter& painter, const RectItem& rect, double opac
     if (m_boxes.size() > maxBoxes) {
         m_boxes.clear(); // boxes that fade have many looks
     }
-    auto& box = m_boxes[{fill.rgba(), colorOf(rect.stroke.color, rect.stroke.opacity * opacity).rgba(),
-                         width, rect.radius, ratio}];
+    auto& box =
+        m_boxes[{fill.rgba(), colorOf(rect.stroke.color, rect.stroke.opacity * opacity).rgba(),
+                 width, rect.radius, ratio}];
     if (box.isNull()) {
         const double side = 2 * corner + 1;
         const int pixels = static_cast<int>(side * ratio);

@@ -40,7 +40,8 @@ Result<Palette> Palette::read(const QByteArray& json, ColorScheme shade)
         return fail("The theme's tokens are not valid JSON: " + error.errorString().toStdString()
                     + ".");
     }
-    const QString name = shade == ColorScheme::Dark ? QStringLiteral("dark") : QStringLiteral("light");
+    const QString name =
+        shade == ColorScheme::Dark ? QStringLiteral("dark") : QStringLiteral("light");
     const auto colours = document.object().value(name).toObject();
     Palette palette;
     for (std::size_t i = 0; i <= static_cast<std::size_t>(ColorRole::Busy); ++i) {

@@ -239,7 +239,8 @@ QString Theme::styleSheet() const
             if (Palette::tokenOf(static_cast<ColorRole>(color)) == match.captured(1)) {
                 auto shown = colorOf(static_cast<ColorRole>(color));
                 if (match.hasCaptured(2)) {
-                    shown = mix(colorOf(ColorRole::Panel), shown, match.captured(2).toDouble() / 100);
+                    shown =
+                        mix(colorOf(ColorRole::Panel), shown, match.captured(2).toDouble() / 100);
                 }
                 result += shown.name();
                 known = true;
@@ -311,8 +312,9 @@ double FontMeasure::width(const std::string& text, Typeface face, double size) c
     if (found == m_fontCache->faces.end()) {
         auto font = m_fontCache->fonts[static_cast<std::size_t>(face)];
         font.setPointSizeF(size * m_fontCache->pointsPerPixel);
-        found =
-            m_fontCache->faces.emplace(std::pair(face, size), FontCache::CachedFont{QFontMetricsF(font)}).first;
+        found = m_fontCache->faces
+                    .emplace(std::pair(face, size), FontCache::CachedFont{QFontMetricsF(font)})
+                    .first;
     }
     auto& [metrics, widths] = found->second;
     const auto known = widths.find(text);

@@ -73,7 +73,8 @@ public:
 
     /// resources/icons/NAME.svg in that colour, sharp at any scale, grey if disabled. An empty icon
     /// if there is no such file.
-    [[nodiscard]] QIcon icon(const QString& name, render::ColorRole color = render::ColorRole::Text) const;
+    [[nodiscard]] QIcon icon(const QString& name,
+                             render::ColorRole color = render::ColorRole::Text) const;
 
     [[nodiscard]] QPalette qtPalette() const;
     [[nodiscard]] QString styleSheet() const;

@@ -70,20 +70,20 @@ ConnectDialog::ConnectDialog(const common::theme::Theme& /*theme*/, const Connec
 void ConnectDialog::makeClusterForm(const ConnectionSettings& last)
 {
     auto& form = *FormFields::makeForm(*m_clusterForm);
-    m_file =
-        FormFields::addFileField(form, tr("Cluster &file"), tr("Clusters (*.toml);;All files (*)"), "file");
+    m_file = FormFields::addFileField(form, tr("Cluster &file"),
+                                      tr("Clusters (*.toml);;All files (*)"), "file");
     m_file->setPlaceholderText(tr("operator/cluster.toml, created by lightcone-node init"));
     auto* either =
         new QLabel(tr("Without a cluster file, enter the address of a node's control port:"), this);
     either->setProperty("kind", "muted");
     form.addRow(either);
-    m_addresses =
-        FormFields::addTextField(form, tr("&Addresses"), QStringLiteral("127.0.0.1:7201"), "addresses");
+    m_addresses = FormFields::addTextField(form, tr("&Addresses"), QStringLiteral("127.0.0.1:7201"),
+                                           "addresses");
     m_caCertificate = FormFields::addPemFileField(form, tr("CA cert&ificate"), "authority");
     m_certificate = FormFields::addPemFileField(form, tr("&Certificate"), "certificate");
     m_key = FormFields::addPemFileField(form, tr("&Key"), "key");
-    m_token = FormFields::addTextField(form, tr("&Token"),
-                               tr("for local nodes without certificates; not saved"), "token");
+    m_token = FormFields::addTextField(
+        form, tr("&Token"), tr("for local nodes without certificates; not saved"), "token");
     m_token->setEchoMode(QLineEdit::Password);
     m_oldest = new QCheckBox(tr("Start with the oldest events that the nodes &retain"), this);
     form.addRow(m_oldest);
@@ -108,9 +108,9 @@ void ConnectDialog::makeWatchForms(const ConnectionSettings& last)
         const auto id = q(system.id);
         m_system->addItem(common::run::ProtocolTranslations::text(system.id, system.title), id);
         const auto before = last.watches.find(id);
-        auto* form = m_watches.emplace_back(
-            new WatchForm(std::move(system),
-                          before != last.watches.end() ? before->second : WatchFormSettings(), this));
+        auto* form = m_watches.emplace_back(new WatchForm(
+            std::move(system), before != last.watches.end() ? before->second : WatchFormSettings(),
+            this));
         layout()->addWidget(form);
         connect(form, &WatchForm::changed, this, [this, form] {
             if (form == chosenWatch()) {
@@ -148,9 +148,9 @@ ConnectionSettings ConnectDialog::connectionSettings() const
         now.watches[now.system] = watch->watchSettings();
         return now;
     }
-    return {m_file->text().trimmed(),      m_addresses->text().trimmed(),
+    return {m_file->text().trimmed(),          m_addresses->text().trimmed(),
             m_caCertificate->text().trimmed(), m_certificate->text().trimmed(),
-            m_key->text().trimmed(),       m_oldest->isChecked()};
+            m_key->text().trimmed(),           m_oldest->isChecked()};
 }
 
 QString ConnectDialog::inputError() const

@@ -19,7 +19,8 @@ QFormLayout* FormFields::makeForm(QWidget& widget)
     return form;
 }
 
-QString FormFields::mnemonicTitle(const std::string& system, const std::string& title, QString& taken)
+QString FormFields::mnemonicTitle(const std::string& system, const std::string& title,
+                                  QString& taken)
 {
     auto english = QString::fromStdString(title);
     english.replace(0, 1, english.left(1).toUpper());
@@ -35,7 +36,7 @@ QString FormFields::mnemonicTitle(const std::string& system, const std::string& 
 }
 
 QLineEdit* FormFields::addTextField(QFormLayout& form, const QString& title, const QString& hint,
-                            const char* name)
+                                    const char* name)
 {
     auto* made = new QLineEdit(form.parentWidget());
     made->setObjectName(QLatin1String(name));
@@ -45,7 +46,7 @@ QLineEdit* FormFields::addTextField(QFormLayout& form, const QString& title, con
 }
 
 QLineEdit* FormFields::addFileField(QFormLayout& form, const QString& title, const QString& filter,
-                            const char* name)
+                                    const char* name)
 {
     auto* row = new QWidget(form.parentWidget());
     auto* line = new QHBoxLayout(row);
@@ -73,7 +74,8 @@ QLineEdit* FormFields::addFileField(QFormLayout& form, const QString& title, con
 
 QLineEdit* FormFields::addPemFileField(QFormLayout& form, const QString& title, const char* name)
 {
-    return addFileField(form, title, tr("Certificates and keys (*.pem *.crt *.key);;All files (*)"), name);
+    return addFileField(form, title, tr("Certificates and keys (*.pem *.crt *.key);;All files (*)"),
+                        name);
 }
 
 QString FormFields::missingFileError(const QStringList& paths)

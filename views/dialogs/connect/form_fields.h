@@ -16,14 +16,15 @@ public:
     static QFormLayout* makeForm(QWidget& widget);
 
     /// The translation of a title that a system gives, with a mnemonic that is not in `taken` yet.
-    static QString mnemonicTitle(const std::string& system, const std::string& title, QString& taken);
+    static QString mnemonicTitle(const std::string& system, const std::string& title,
+                                 QString& taken);
 
     static QLineEdit* addTextField(QFormLayout&, const QString& title, const QString& hint,
-                           const char* name);
+                                   const char* name);
 
     /// With a button that opens a dialog for files.
     static QLineEdit* addFileField(QFormLayout&, const QString& title, const QString& filter,
-                           const char* name);
+                                   const char* name);
     static QLineEdit* addPemFileField(QFormLayout&, const QString& title, const char* name);
 
     /// Empty if each of the paths is a file, or is empty.

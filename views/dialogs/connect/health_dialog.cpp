@@ -75,9 +75,9 @@ void HealthDialog::refresh()
     m_send->setEnabled(!report.isRequestPending);
     constexpr int longestAnswer = 500;
     const auto answer = q(report.answer);
-    m_response->setText(report.isRequestPending                       ? tr("Waiting for the response…")
-                          : answer.size() > longestAnswer ? answer.left(longestAnswer) + u'…'
-                                                          : answer);
+    m_response->setText(report.isRequestPending             ? tr("Waiting for the response…")
+                            : answer.size() > longestAnswer ? answer.left(longestAnswer) + u'…'
+                                                            : answer);
     if (!report.health) {
         return;
     }
@@ -96,9 +96,10 @@ void HealthDialog::refresh()
                            leader->status.roleSeconds)));
     }
     m_verdict->setText(verdict);
-    const auto style = QStringLiteral("color: %1; font-size: %2px")
-                           .arg(m_theme.colorOf(good ? render::ColorRole::Good : render::ColorRole::Bad).name())
-                           .arg(common::theme::FontSize::title);
+    const auto style =
+        QStringLiteral("color: %1; font-size: %2px")
+            .arg(m_theme.colorOf(good ? render::ColorRole::Good : render::ColorRole::Bad).name())
+            .arg(common::theme::FontSize::title);
     if (m_verdict->styleSheet() != style) {
         m_verdict->setStyleSheet(style);
     }
@@ -151,7 +152,8 @@ void HealthDialog::showMembers(const real::cluster::ClusterHealth& health)
         const bool bad = (down && member.votes) || !status.alarms.empty();
         for (int column = 0; column < cells.size(); ++column) {
             item->setText(column, cells[column].isEmpty() ? QStringLiteral("-") : cells[column]);
-            item->setForeground(column, m_theme.colorOf(bad ? render::ColorRole::Bad : render::ColorRole::Text));
+            item->setForeground(
+                column, m_theme.colorOf(bad ? render::ColorRole::Bad : render::ColorRole::Text));
         }
     }
     while (m_members->topLevelItemCount() > row) {

@@ -1,9 +1,9 @@
 #include "views/dialogs/connect/live_nodes_view.h"
 
 #include "engine/trace/capabilities.h"
+#include "views/common/run/event_formatter.h"
 #include "views/common/run/event_provenance.h"
 #include "views/common/run/system_formatter.h"
-#include "views/common/run/event_formatter.h"
 #include "views/common/theme/text.h"
 #include "views/dialogs/connect/program_log.h"
 
@@ -15,7 +15,8 @@ namespace lightcone::dialogs::connect {
 
 using common::theme::Space;
 
-LiveNodesView::LiveNodesView(const common::theme::Theme& theme, common::run::RunView& run, QWidget* parent)
+LiveNodesView::LiveNodesView(const common::theme::Theme& theme, common::run::RunView& run,
+                             QWidget* parent)
     : QWidget(parent)
     , m_run(run)
     , m_model(theme)

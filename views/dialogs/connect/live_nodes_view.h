@@ -19,7 +19,8 @@ class LiveNodesView final : public QWidget
     Q_OBJECT
 
 public:
-    LiveNodesView(const common::theme::Theme& theme, common::run::RunView& run, QWidget* parent = nullptr);
+    LiveNodesView(const common::theme::Theme& theme, common::run::RunView& run,
+                  QWidget* parent = nullptr);
 
     [[nodiscard]] const NodeModel& model() const { return m_model; }
 

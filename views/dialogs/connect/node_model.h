@@ -21,7 +21,8 @@ public:
     explicit NodeModel(const common::theme::Theme& theme, QObject* parent = nullptr);
 
     /// ages: of the nodes' polled states.
-    void setNodes(const std::vector<session::LiveNode>& nodes, std::map<NodeId, Duration> ages = {});
+    void setNodes(const std::vector<session::LiveNode>& nodes,
+                  std::map<NodeId, Duration> ages = {});
     [[nodiscard]] int connectedCount() const;
 
     [[nodiscard]] int rowCount(const QModelIndex& parent = {}) const override;

@@ -79,7 +79,8 @@ RecorderDialog::RecorderDialog(common::run::RunView& run, std::filesystem::path 
 QWidget* RecorderDialog::makeTrigger()
 {
     const auto* open = watchOf(m_run);
-    const auto trigger = open != nullptr ? open->recorderStatus().trigger : session::CaptureTrigger{};
+    const auto trigger =
+        open != nullptr ? open->recorderStatus().trigger : session::CaptureTrigger{};
     m_query->setObjectName("query");
     m_query->setText(q(trigger.query));
     m_query->setPlaceholderText(QStringLiteral("count(role == leader) == 0"));
@@ -145,7 +146,8 @@ void RecorderDialog::refresh()
 
 void RecorderDialog::showFiles()
 {
-    const auto before = selectedEntry() != nullptr ? selectedEntry()->path : std::filesystem::path();
+    const auto before =
+        selectedEntry() != nullptr ? selectedEntry()->path : std::filesystem::path();
     m_entries = session::listFlightRecordings(m_folder);
     const std::array kinds{tr("Segment of a run"), tr("Being recorded"),
                            tr("Last segment before a crash"), tr("Kept around a trigger")};

@@ -70,9 +70,10 @@ QString directoryFor(const QString& home, const StartPlan& requested)
 
 } // namespace
 
-StartClusterDialog::StartClusterDialog(const common::theme::Theme& /*theme*/, std::vector<ClusterProtocol> offers,
-                         const StartPlan& last, QWidget* parent,
-                         const std::vector<real::systems::SupportedSystem>& systems)
+StartClusterDialog::StartClusterDialog(const common::theme::Theme& /*theme*/,
+                                       std::vector<ClusterProtocol> offers, const StartPlan& last,
+                                       QWidget* parent,
+                                       const std::vector<real::systems::SupportedSystem>& systems)
     : QDialog(parent)
     , m_protocols(std::move(offers))
     , m_protocol(new QComboBox(this))
@@ -123,9 +124,9 @@ void StartClusterDialog::makeClusterForm(const StartPlan& last)
 {
     auto* form = FormFields::makeForm(*m_clusterForm);
     for (const auto& offer : m_protocols) {
-        m_protocol->addItem(
-            common::run::ProtocolTranslations::text(offer.id.toStdString(), offer.title.toStdString()),
-            offer.id);
+        m_protocol->addItem(common::run::ProtocolTranslations::text(offer.id.toStdString(),
+                                                                    offer.title.toStdString()),
+                            offer.id);
     }
     m_protocol->setCurrentIndex(std::max(m_protocol->findData(last.protocol), 0));
     m_nodes->setRange(1, 50);
@@ -152,15 +153,16 @@ void StartClusterDialog::makeClusterForm(const StartPlan& last)
 }
 
 void StartClusterDialog::makeSystemForms(const std::vector<real::systems::SupportedSystem>& systems,
-                                  const QString& last)
+                                         const QString& last)
 {
     if (!systems.empty() && !m_protocols.empty()) {
         m_protocol->insertSeparator(m_protocol->count());
     }
     for (const auto& offer : systems) {
-        const auto title = common::run::ProtocolTranslations::text(offer.card->id, offer.card->title);
+        const auto title =
+            common::run::ProtocolTranslations::text(offer.card->id, offer.card->title);
         m_protocol->addItem(offer.missingPackages.empty() ? tr("%1 (real system)").arg(title)
-                                                  : tr("%1 (not installed)").arg(title),
+                                                          : tr("%1 (not installed)").arg(title),
                             q(offer.card->id));
         auto* form = m_systems.emplace_back(new SystemForm(offer, last, this));
         layout()->addWidget(form);

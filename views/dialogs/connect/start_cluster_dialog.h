@@ -39,9 +39,9 @@ class StartClusterDialog final : public QDialog
     Q_OBJECT
 
 public:
-    StartClusterDialog(const common::theme::Theme& theme, std::vector<ClusterProtocol> offers, const StartPlan& last,
-                QWidget* parent = nullptr,
-                const std::vector<real::systems::SupportedSystem>& systems = {});
+    StartClusterDialog(const common::theme::Theme& theme, std::vector<ClusterProtocol> offers,
+                       const StartPlan& last, QWidget* parent = nullptr,
+                       const std::vector<real::systems::SupportedSystem>& systems = {});
 
     [[nodiscard]] StartPlan plan() const;
 

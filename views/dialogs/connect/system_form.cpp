@@ -57,7 +57,8 @@ SystemForm::SystemForm(real::systems::SupportedSystem offer, const QString& last
         box->setToolTip(plainTooltip(text));
         form.addRow(FormFields::mnemonicTitle(card.id, parameter.name, mnemonics), box);
     }
-    m_more = FormFields::addTextField(form, tr("&More settings"), others.mid(0, 2).join(u' '), "more");
+    m_more =
+        FormFields::addTextField(form, tr("&More settings"), others.mid(0, 2).join(u' '), "more");
     m_more->setToolTip(plainTooltip(help.join(u'\n')));
     loadClusterLine(last);
     for (auto* box : m_counts) {

@@ -19,7 +19,8 @@ auto endpointsIn(const std::string& system, const QString& addresses)
 
 } // namespace
 
-WatchForm::WatchForm(real::systems::WatchableSystem system, const WatchFormSettings& last, QWidget* parent)
+WatchForm::WatchForm(real::systems::WatchableSystem system, const WatchFormSettings& last,
+                     QWidget* parent)
     : QWidget(parent)
     , m_system(std::move(system))
 {
@@ -33,14 +34,16 @@ WatchForm::WatchForm(real::systems::WatchableSystem system, const WatchFormSetti
     };
     note(tr("Lightcone only reads the members' status, twice a second. It writes nothing, injects "
             "no faults, and sees neither their messages nor your data."));
-    m_addresses = FormFields::addTextField(form, tr("&Addresses"), q(m_system.example), "endpoints");
+    m_addresses =
+        FormFields::addTextField(form, tr("&Addresses"), q(m_system.example), "endpoints");
     m_user = FormFields::addTextField(form, tr("Us&er"), {}, "user");
     m_password = FormFields::addTextField(form, tr("&Password"), tr("not saved"), "password");
     auto mnemonics = QStringLiteral("AEPICKRMN"); // of the other fields, and Connect
-    const auto ownField = [&](const real::systems::WatchableSystem::Field& field, const char* name) {
+    const auto ownField = [&](const real::systems::WatchableSystem::Field& field,
+                              const char* name) {
         const auto title = FormFields::mnemonicTitle(m_system.id, field.title, mnemonics);
-        auto* edit = FormFields::addTextField(form, title,
-                                      common::run::ProtocolTranslations::text(m_system.id, field.hint), name);
+        auto* edit = FormFields::addTextField(
+            form, title, common::run::ProtocolTranslations::text(m_system.id, field.hint), name);
         form.setRowVisible(edit, !field.title.empty());
         return edit;
     };
@@ -52,9 +55,9 @@ WatchForm::WatchForm(real::systems::WatchableSystem system, const WatchFormSetti
     m_caCertificate->setPlaceholderText(tr("for TLS; default: this machine's trusted CAs"));
     m_certificate = FormFields::addPemFileField(form, tr("&Certificate"), "watchCertificate");
     m_key = FormFields::addPemFileField(form, tr("&Key"), "watchKey");
-    m_serverName =
-        FormFields::addTextField(form, tr("Se&rver name"),
-                         tr("only if the certificates do not name the hosts"), "serverName");
+    m_serverName = FormFields::addTextField(form, tr("Se&rver name"),
+                                            tr("only if the certificates do not name the hosts"),
+                                            "serverName");
     m_finds = new QCheckBox(tr("Also poll discovered &members, with the same password"), this);
     form.addRow(m_finds);
     form.setRowVisible(m_finds, m_system.namesMembers);

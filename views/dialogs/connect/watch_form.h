@@ -28,7 +28,8 @@ class WatchForm final : public QWidget
     Q_OBJECT
 
 public:
-    WatchForm(real::systems::WatchableSystem system, const WatchFormSettings& last, QWidget* parent);
+    WatchForm(real::systems::WatchableSystem system, const WatchFormSettings& last,
+              QWidget* parent);
 
     [[nodiscard]] QString system() const;
     [[nodiscard]] real::systems::WatchPlan plan() const;

@@ -9,7 +9,7 @@
 namespace lightcone::dialogs::exports {
 
 QString askSavePath(QWidget* parent, const QString& title, const QString& suggested,
-                 const QString& filter)
+                    const QString& filter)
 {
     const QFileInfo file(QDir::home(), suggested);
     QFileDialog dialog(parent, title, file.path(), filter);

@@ -9,6 +9,6 @@ namespace lightcone::dialogs::exports {
 /// Asks for a file name; empty if the user cancels. Adds a missing extension before asking whether
 /// to overwrite.
 QString askSavePath(QWidget* parent, const QString& title, const QString& suggested,
-                 const QString& filter);
+                    const QString& filter);
 
 } // namespace lightcone::dialogs::exports

@@ -2,8 +2,8 @@
 
 #include "engine/analysis/query/query.h"
 #include "views/common/run/error_text.h"
-#include "views/common/run/selection.h"
 #include "views/common/run/query_completer.h"
+#include "views/common/run/selection.h"
 #include "views/common/theme/text.h"
 #include "views/dialogs/exports/export_preview.h"
 
@@ -220,8 +220,8 @@ void ExportDialog::showFormat()
 void ExportDialog::browse()
 {
     const auto path = QFileDialog::getSaveFileName(this, tr("Export"), m_path->text(),
-                                                   QStringLiteral("*.") + format().extension, nullptr,
-                                                   QFileDialog::DontConfirmOverwrite);
+                                                   QStringLiteral("*.") + format().extension,
+                                                   nullptr, QFileDialog::DontConfirmOverwrite);
     if (!path.isEmpty()) {
         m_path->setText(path);
     }
@@ -331,19 +331,20 @@ void ExportDialog::startJob(ExportJob job, std::function<void(const ExportOutput
 {
     showError({});
     setBusy(true);
-    m_runningJob = new BackgroundJob(std::move(job), m_run, *this,
-                          [this, use = std::move(use)](const Result<ExportOutput>& product) {
-                              setBusy(false);
-                              const bool isWritten = product && product->pages.empty()
-                                  && product->text.empty() && product->image.isNull();
-                              if (std::exchange(m_runningJob, nullptr)->isCancelled() && !isWritten) {
-                                  showError(tr("Cancelled; nothing was written."));
-                              } else if (product) {
-                                  use(*product);
-                              } else {
-                                  showError(common::run::errorText(product.error()));
-                              }
-                          });
+    m_runningJob = new BackgroundJob(
+        std::move(job), m_run, *this,
+        [this, use = std::move(use)](const Result<ExportOutput>& product) {
+            setBusy(false);
+            const bool isWritten = product && product->pages.empty() && product->text.empty()
+                && product->image.isNull();
+            if (std::exchange(m_runningJob, nullptr)->isCancelled() && !isWritten) {
+                showError(tr("Cancelled; nothing was written."));
+            } else if (product) {
+                use(*product);
+            } else {
+                showError(common::run::errorText(product.error()));
+            }
+        });
 }
 
 void ExportDialog::setBusy(bool busy)

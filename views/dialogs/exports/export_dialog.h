@@ -30,8 +30,8 @@ class ExportDialog final : public QDialog
 public:
     /// `offers`: at least one. `visible`: the time that the timeline shows.
     ExportDialog(const common::theme::Theme& theme, common::run::RunView& run,
-                 std::vector<ExportOffer> offers, std::optional<std::pair<Instant, Instant>> visible,
-                 QWidget* parent);
+                 std::vector<ExportOffer> offers,
+                 std::optional<std::pair<Instant, Instant>> visible, QWidget* parent);
 
     /// Adds to the ends of their groups, and goes to the first that is suggested.
     void addOffers(std::vector<ExportOffer> offers);

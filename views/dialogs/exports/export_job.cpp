@@ -57,7 +57,7 @@ void copyToClipboard(const ExportOutput& product)
 }
 
 Result<void> writeExportOutput(const ExportOutput& product, const common::theme::Theme& theme,
-                          const QString& path)
+                               const QString& path)
 {
     if (product.pages.empty()) {
         return product.text.empty() ? Result<void>() : writeFile(path.toStdString(), product.text);
@@ -76,7 +76,7 @@ Result<void> writeExportOutput(const ExportOutput& product, const common::theme:
 }
 
 BackgroundJob::BackgroundJob(ExportJob job, QObject& parent, QObject& receiver,
-               std::function<void(const Result<ExportOutput>&)> done)
+                             std::function<void(const Result<ExportOutput>&)> done)
     : QObject(&parent)
     , m_done(std::move(done))
 {
@@ -91,8 +91,8 @@ BackgroundJob::BackgroundJob(ExportJob job, QObject& parent, QObject& receiver,
         try {
             m_result = job(progress);
         } catch (const std::bad_alloc&) {
-            m_result =
-                fail(ExportOfferFactory::tr("There is not enough memory for this export.").toStdString());
+            m_result = fail(ExportOfferFactory::tr("There is not enough memory for this export.")
+                                .toStdString());
         } catch (const std::exception& error) {
             m_result = fail(error.what());
         } catch (const Error& error) {

@@ -34,7 +34,7 @@ void copyToClipboard(const ExportOutput& product);
 
 /// Writes the text, or the pages in the format that the path's extension names.
 Result<void> writeExportOutput(const ExportOutput& product, const common::theme::Theme& theme,
-                          const QString& path);
+                               const QString& path);
 
 /// A job on its own thread. It deletes itself when it is done, and only its parent ever waits for
 /// it. So a dialog closes at once, also in the middle of a long job.
@@ -43,7 +43,7 @@ class BackgroundJob final : public QObject
 public:
     /// The end of `receiver` cancels the job. `done` is not called then.
     BackgroundJob(ExportJob job, QObject& parent, QObject& receiver,
-           std::function<void(const Result<ExportOutput>&)> done);
+                  std::function<void(const Result<ExportOutput>&)> done);
     ~BackgroundJob() override;
 
     void cancel() { m_cancelled = true; }

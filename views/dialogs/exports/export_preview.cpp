@@ -11,8 +11,8 @@
 
 namespace lightcone::dialogs::exports {
 
-ExportPreview::ExportPreview(const common::theme::Theme& theme, QObject& keeper, std::function<ExportJob()> prepare,
-                 QWidget* parent)
+ExportPreview::ExportPreview(const common::theme::Theme& theme, QObject& keeper,
+                             std::function<ExportJob()> prepare, QWidget* parent)
     : QStackedWidget(parent)
     , m_theme(theme)
     , m_jobParent(keeper)
@@ -76,8 +76,9 @@ void ExportPreview::startJob()
         m_debounceTimer.start();
         return;
     }
-    m_runningJob = new BackgroundJob(withPreviewImage(std::move(job), m_theme, widthInPixels()), m_jobParent, *this,
-                          [this](const Result<ExportOutput>& product) {
+    m_runningJob =
+        new BackgroundJob(withPreviewImage(std::move(job), m_theme, widthInPixels()), m_jobParent,
+                          *this, [this](const Result<ExportOutput>& product) {
                               if (!std::exchange(m_runningJob, nullptr)->isCancelled()) {
                                   showOutput(product);
                               }

@@ -18,12 +18,15 @@ class ExportPreview final : public QStackedWidget
 
 public:
     /// `keeper` is the parent of its errands. `prepare`: see Offer.
-    ExportPreview(const common::theme::Theme& theme, QObject& keeper, std::function<ExportJob()> prepare,
-            QWidget* parent);
+    ExportPreview(const common::theme::Theme& theme, QObject& keeper,
+                  std::function<ExportJob()> prepare, QWidget* parent);
 
     /// Forgets what it shows, and asks for a new job when the choice has come to rest.
     void invalidate();
-    [[nodiscard]] bool isUpToDate() const { return m_runningJob == nullptr && !m_debounceTimer.isActive(); }
+    [[nodiscard]] bool isUpToDate() const
+    {
+        return m_runningJob == nullptr && !m_debounceTimer.isActive();
+    }
 
 protected:
     void resizeEvent(QResizeEvent* event) override;

@@ -3,8 +3,8 @@
 #include "engine/explain/episodes/figure/figure.h"
 #include "engine/explain/episodes/figure/provenance.h"
 #include "engine/trace/formats/writers.h"
-#include "views/common/run/selection.h"
 #include "views/common/run/event_formatter.h"
+#include "views/common/run/selection.h"
 #include "views/dialogs/exports/offers.h"
 
 namespace lightcone::dialogs::exports {
@@ -41,8 +41,8 @@ struct RunCapture
 
 using FigureFinder = std::function<Result<FigureList>(const RunCapture&, const Progress&)>;
 
-ExportJob figureJob(const common::theme::Theme& theme, const RunCapture& run, const FileFormat& format,
-              const FigureFinder& find)
+ExportJob figureJob(const common::theme::Theme& theme, const RunCapture& run,
+                    const FileFormat& format, const FigureFinder& find)
 {
     return [=, measure = std::make_shared<common::theme::FontMeasure>(theme)](
                const Progress& progress) -> Result<ExportOutput> {
@@ -53,8 +53,8 @@ ExportJob figureJob(const common::theme::Theme& theme, const RunCapture& run, co
         if (!figures) {
             return figures.error();
         }
-        const auto imprint =
-            explain::episodes::provenanceOf(run.trace->about(), run.scenario, run.version, run.vocabulary);
+        const auto imprint = explain::episodes::provenanceOf(run.trace->about(), run.scenario,
+                                                             run.version, run.vocabulary);
         if (format.extension != ExportOfferFactory::mermaidFormat().extension) {
             return ExportOutput{{explain::episodes::drawFigures(*figures, imprint, *measure)}};
         }
@@ -96,8 +96,8 @@ std::optional<ExportOffer> ExportOfferFactory::selectionOffer() const
         };
     } else if (const auto* incident = m_run.selection().incident();
                incident != nullptr && !incident->episodes.empty()) {
-        find = [story = m_run.episodeLog(), indices = incident->episodes](RunCapture run,
-                                                                     const Progress& progress) {
+        find = [story = m_run.episodeLog(),
+                indices = incident->episodes](RunCapture run, const Progress& progress) {
             run.states = nullptr;
             const auto figures = run.read(progress);
             FigureList all;
@@ -149,7 +149,8 @@ ExportOffer ExportOfferFactory::allEpisodesOffer() const
     return offer;
 }
 
-ExportJob ExportOfferFactory::namedFigureJob(const std::string& request, const std::string& episode) const
+ExportJob ExportOfferFactory::namedFigureJob(const std::string& request,
+                                             const std::string& episode) const
 {
     return figureJob(m_theme, RunCapture(m_run), {},
                      [request, episode](const RunCapture& run, const Progress& progress) {

@@ -34,10 +34,11 @@ Result<EventPredicate> predicateOf(const std::string& text, const trace::TracePt
         analysis::query::EventFilter filter;
         std::vector<bool> answers;
     };
-    auto checked =
-        std::make_shared<FilterResults>(FilterResults{analysis::query::EventFilter(*question, trace), {}});
+    auto checked = std::make_shared<FilterResults>(
+        FilterResults{analysis::query::EventFilter(*question, trace), {}});
     while (question->mayFail() && checked->answers.size() < trace->size()) {
-        checked->answers.push_back(checked->filter.matchNext()); // find errors before writing the file
+        checked->answers.push_back(
+            checked->filter.matchNext()); // find errors before writing the file
     }
     if (const auto& problem = checked->filter.problem()) {
         return *problem;
@@ -55,7 +56,8 @@ ExportJob jobWith(ExportOutput product)
     return [product = std::move(product)](const Progress&) { return product; };
 }
 
-Result<ExportOutput> beginningOf(const trace::formats::ExportFormat& format, trace::formats::ExportRange excerpt)
+Result<ExportOutput> beginningOf(const trace::formats::ExportFormat& format,
+                                 trace::formats::ExportRange excerpt)
 {
     auto id = excerpt.first;
     for (int left = 60; id < excerpt.last && left > 0 && !excerpt.progress.cancelled();
@@ -71,7 +73,7 @@ Result<ExportOutput> beginningOf(const trace::formats::ExportFormat& format, tra
 }
 
 Result<ExportOutput> exportEvents(const trace::TracePtr& trace, const trace::StateSource* states,
-                             const ExportOptions& choice, const Progress& progress)
+                                  const ExportOptions& choice, const Progress& progress)
 {
     const auto& format = *trace::formats::findFormat(choice.format.title.toStdString());
     const auto where = predicateOf(choice.filter, trace);
@@ -79,16 +81,17 @@ Result<ExportOutput> exportEvents(const trace::TracePtr& trace, const trace::Sta
         return where.error();
     }
     trace::formats::ExportRange excerpt{trace.get(), states, choice.first,
-                                    choice.last, *where, progress};
+                                        choice.last, *where, progress};
     if (choice.path.empty()) {
         return beginningOf(format, excerpt);
     }
     ExportOutput product;
     excerpt.onTooLong = [&](std::size_t written, std::size_t maximum) {
-        product.warning = ExportOfferFactory::tr("Exported, but the diagram has %1 characters, and %2 draws at "
-                                     "most %3 by default. Try a shorter range or a filter.")
-                              .arg(common::run::EventFormatter::countText(written), choice.format.title,
-                                   common::run::EventFormatter::countText(maximum));
+        product.warning =
+            ExportOfferFactory::tr("Exported, but the diagram has %1 characters, and %2 draws at "
+                                   "most %3 by default. Try a shorter range or a filter.")
+                .arg(common::run::EventFormatter::countText(written), choice.format.title,
+                     common::run::EventFormatter::countText(maximum));
     };
     auto out = OutputFile::open(choice.path);
     const auto done = out ? out->finish(format.write(excerpt, out->stream())) : out.error();
@@ -110,7 +113,8 @@ std::vector<FileFormat> ExportOfferFactory::pictureFormats()
 
 ExportOffer ExportOfferFactory::viewOffer(const ExportableView& shown) const
 {
-    ExportOffer offer{ExportCategory::Picture, shown.title, tr("As shown in the window."), pictureFormats()};
+    ExportOffer offer{ExportCategory::Picture, shown.title, tr("As shown in the window."),
+                      pictureFormats()};
     offer.takesRange = offer.takesFilter = shown.timeline.has_value();
     offer.canBeCopied = true;
     offer.prepare = [*this, shown,
@@ -131,7 +135,8 @@ ExportOffer ExportOfferFactory::viewOffer(const ExportableView& shown) const
             const auto where = predicateOf(filter, trace);
             options.where = where ? *where : EventPredicate();
             auto drawing = where ? timelinePicture(trace, options, *measure) : where.error();
-            return drawing ? Result<ExportOutput>(ExportOutput{{std::move(*drawing)}}) : drawing.error();
+            return drawing ? Result<ExportOutput>(ExportOutput{{std::move(*drawing)}})
+                           : drawing.error();
         };
     };
     return offer;
@@ -139,9 +144,10 @@ ExportOffer ExportOfferFactory::viewOffer(const ExportableView& shown) const
 
 ExportOffer ExportOfferFactory::eventsOffer() const
 {
-    ExportOffer offer{ExportCategory::Data, tr("Events"),
-                tr("Each event, for scripts (json), spreadsheets (csv), Perfetto (chrome), ShiViz "
-                   "or Mermaid.")};
+    ExportOffer offer{
+        ExportCategory::Data, tr("Events"),
+        tr("Each event, for scripts (json), spreadsheets (csv), Perfetto (chrome), ShiViz "
+           "or Mermaid.")};
     for (const auto& format : trace::formats::formats()) {
         offer.formats.push_back({q(std::string(format.name)), q(std::string(format.extension))});
     }
@@ -157,9 +163,9 @@ ExportOffer ExportOfferFactory::eventsOffer() const
 ExportOffer ExportOfferFactory::recordingOffer(Write write) const
 {
     ExportOffer offer{ExportCategory::Ticket,
-                tr("Trace (.lightcone)"),
-                tr("All events and states of this branch, in a file that Lightcone opens."),
-                {{"Lightcone", "lightcone"}}};
+                      tr("Trace (.lightcone)"),
+                      tr("All events and states of this branch, in a file that Lightcone opens."),
+                      {{"Lightcone", "lightcone"}}};
     offer.prepare = [*this](const ExportOptions&) {
         const auto size = tr("Nodes: %1 · Events: %2")
                               .arg(m_run.trace()->about().members.size())
@@ -170,10 +176,11 @@ ExportOffer ExportOfferFactory::recordingOffer(Write write) const
     return offer;
 }
 
-ExportOffer ExportOfferFactory::chartOffer(const QString& title, std::function<QImage()> grab, Write write)
+ExportOffer ExportOfferFactory::chartOffer(const QString& title, std::function<QImage()> grab,
+                                           Write write)
 {
-    ExportOffer offer{ExportCategory::Picture, title, tr("The chart as shown in the window, or its data."),
-                pictureFormats()};
+    ExportOffer offer{ExportCategory::Picture, title,
+                      tr("The chart as shown in the window, or its data."), pictureFormats()};
     offer.formats.push_back({"CSV", "csv"});
     offer.prepare = [grab = std::move(grab)](const ExportOptions&) {
         const auto image = grab();

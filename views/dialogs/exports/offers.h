@@ -77,7 +77,8 @@ public:
     [[nodiscard]] std::optional<ExportOffer> selectionOffer() const;
     [[nodiscard]] ExportOffer allEpisodesOffer() const;
     /// The figure that the command line names with one of the two.
-    [[nodiscard]] ExportJob namedFigureJob(const std::string& request, const std::string& episode) const;
+    [[nodiscard]] ExportJob namedFigureJob(const std::string& request,
+                                           const std::string& episode) const;
 
     [[nodiscard]] ExportOffer viewOffer(const ExportableView& shown) const;
     [[nodiscard]] ExportOffer eventsOffer() const;
@@ -88,7 +89,8 @@ public:
 
     /// What the module `web` writes. `resources` is the folder with the player and the
     /// translations; `file` is that of the run, and may be empty.
-    [[nodiscard]] std::vector<ExportOffer> webPageOffers(const QString& resources, const QString& file) const;
+    [[nodiscard]] std::vector<ExportOffer> webPageOffers(const QString& resources,
+                                                         const QString& file) const;
 
     static std::vector<FileFormat> pictureFormats();
     static FileFormat mermaidFormat();

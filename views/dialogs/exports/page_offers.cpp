@@ -29,7 +29,8 @@ void makePlayable(web::ExportSource& source, common::run::RunView& run)
     }
 }
 
-web::ExportSource sourceFor(WebExportKind what, common::run::RunView& run, const ExportOptions& choice)
+web::ExportSource sourceFor(WebExportKind what, common::run::RunView& run,
+                            const ExportOptions& choice)
 {
     const bool isStill = what == WebExportKind::Stage || what == WebExportKind::Slide;
     web::ExportSource source;
@@ -55,25 +56,30 @@ web::ExportSource sourceFor(WebExportKind what, common::run::RunView& run, const
     return source;
 }
 
-Result<ExportOutput> makeWith(const web::Module& module, WebExportKind what, web::ExportSource source,
-                         const render::TextMeasure& measure, const Progress& progress)
+Result<ExportOutput> makeWith(const web::Module& module, WebExportKind what,
+                              web::ExportSource source, const render::TextMeasure& measure,
+                              const Progress& progress)
 {
     QString warning;
     source.warn = [&](const Error& failure) {
         if (warning.isEmpty()) {
             warning = failure.line == 0
-                ? ExportOfferFactory::tr("Exported as a replay, because a browser cannot run this protocol.")
+                ? ExportOfferFactory::tr(
+                    "Exported as a replay, because a browser cannot run this protocol.")
                 : ExportOfferFactory::tr("Exported, but a line of the lesson failed: %1")
                       .arg(common::run::errorMessage(failure));
         }
     };
     if (what == WebExportKind::Slides) {
         auto slides = module.slides(source, measure, progress);
-        return slides ? Result<ExportOutput>(ExportOutput{std::move(*slides), {}, warning}) : slides.error();
+        return slides ? Result<ExportOutput>(ExportOutput{std::move(*slides), {}, warning})
+                      : slides.error();
     }
     if (what == WebExportKind::Stage || what == WebExportKind::Slide) {
-        auto still = module.still(
-            source, what == WebExportKind::Stage ? web::StillLayout::Stage : web::StillLayout::Slide, measure);
+        auto still = module.still(source,
+                                  what == WebExportKind::Stage ? web::StillLayout::Stage
+                                                               : web::StillLayout::Slide,
+                                  measure);
         return still ? Result<ExportOutput>(ExportOutput{{std::move(*still)}}) : still.error();
     }
     auto page = (what == WebExportKind::Report ? module.report : module.page)(source, progress);
@@ -82,12 +88,14 @@ Result<ExportOutput> makeWith(const web::Module& module, WebExportKind what, web
 
 } // namespace
 
-std::vector<ExportOffer> ExportOfferFactory::webPageOffers(const QString& resources, const QString& file) const
+std::vector<ExportOffer> ExportOfferFactory::webPageOffers(const QString& resources,
+                                                           const QString& file) const
 {
     if (resources.isEmpty()) {
         return {};
     }
-    const auto prepare = [*this, resources, file](WebExportKind what, const ExportOptions& choice) -> ExportJob {
+    const auto prepare = [*this, resources, file](WebExportKind what,
+                                                  const ExportOptions& choice) -> ExportJob {
         // The window has no browser, so the preview of a page shows its pictures.
         if (choice.path.empty() && what == WebExportKind::Report) {
             return allEpisodesOffer().prepare(choice);
@@ -114,7 +122,9 @@ std::vector<ExportOffer> ExportOfferFactory::webPageOffers(const QString& resour
         offer.takesRange = !offer.canBeCopied && what != WebExportKind::Playable;
         offer.takesSolutions = hasSolutions && what <= WebExportKind::Page;
         offer.isSuggested = what == (plays ? WebExportKind::Playable : WebExportKind::Page);
-        offer.prepare = [prepare, what](const ExportOptions& choice) { return prepare(what, choice); };
+        offer.prepare = [prepare, what](const ExportOptions& choice) {
+            return prepare(what, choice);
+        };
         all.push_back(std::move(offer));
     };
     const std::vector html{FileFormat{"HTML", "html"}};
@@ -128,8 +138,8 @@ std::vector<ExportOffer> ExportOfferFactory::webPageOffers(const QString& resour
              tr("One file with an interactive simulation that runs in a browser."), html});
     }
     add(WebExportKind::Page,
-        {ExportCategory::Teaching, tr("Web page"), tr("One file that replays this run in a browser."),
-         html});
+        {ExportCategory::Teaching, tr("Web page"),
+         tr("One file that replays this run in a browser."), html});
     add(WebExportKind::Slides,
         {ExportCategory::Teaching,
          tr("Slides"),

@@ -165,7 +165,8 @@ LinkDialog::LinkDialog(const trace::RunInfo& about, NodeId from, NodeId to, QWid
     refresh();
 }
 
-void LinkDialog::disableImpossibleFaults(const std::function<bool(const std::string& line)>& isPossible)
+void LinkDialog::disableImpossibleFaults(
+    const std::function<bool(const std::string& line)>& isPossible)
 {
     m_loss->setEnabled(isPossible("network loss=1%"));
     m_duplicate->setEnabled(isPossible("network duplicate=1%"));

@@ -4,9 +4,9 @@
 #include "engine/scenario/parser/plan.h"
 #include "engine/scenario/parser/scenario.h"
 #include "views/common/run/error_text.h"
+#include "views/common/run/event_formatter.h"
 #include "views/common/run/field_error.h"
 #include "views/common/run/query_completer.h"
-#include "views/common/run/event_formatter.h"
 #include "views/common/theme/text.h"
 
 #include <QDialogButtonBox>
@@ -19,14 +19,15 @@ namespace lightcone::dialogs::general {
 using common::run::EventFormatter;
 using common::theme::Space;
 
-FindRunDialog::FindRunDialog(const common::theme::Theme& theme, common::run::RunView& run, Instant now,
-                       QWidget* parent)
+FindRunDialog::FindRunDialog(const common::theme::Theme& theme, common::run::RunView& run,
+                             Instant now, QWidget* parent)
     : QDialog(parent)
     , m_trace(run.trace())
     , m_scenario(run.session().toScenarioText())
     , m_now(now)
     , m_question(new QLineEdit(this))
-    , m_fromNow(new QCheckBox(tr("Change nothing before %1").arg(EventFormatter::instantText(now)), this))
+    , m_fromNow(
+          new QCheckBox(tr("Change nothing before %1").arg(EventFormatter::instantText(now)), this))
     , m_bar(new QProgressBar(this))
     , m_outcome(
           new QLabel(tr("Your own faults and requests stay in every run that is tried."), this))
@@ -157,7 +158,8 @@ QString FindRunDialog::coverageText() const
         return tr("No such run exists within this budget up to %1: all states were explored (%2). "
                   "This assumes this seed's random choices, such as timeouts, and that messages "
                   "arrive immediately unless a fault delays them.")
-            .arg(EventFormatter::instantText(coverage.until), EventFormatter::countText(coverage.states));
+            .arg(EventFormatter::instantText(coverage.until),
+                 EventFormatter::countText(coverage.states));
     }
     auto text = tr("Nothing was found, but such a run may still exist.");
     if (coverage.deviations) {
@@ -329,13 +331,14 @@ void FindRunDialog::finish()
         const auto& about = m_trace->about();
         verdict = violation.isInvariant
             ? tr("Found a run that violates “%1”: %2")
-                  .arg(EventFormatter::protocolText(about, violation.what), EventFormatter::protocolText(about, violation.details))
+                  .arg(EventFormatter::protocolText(about, violation.what),
+                       EventFormatter::protocolText(about, violation.details))
             : violation.anomaly() != search::find::Anomaly::None
             ? tr("Found a run: %1").arg(EventFormatter::protocolText(about, violation.details))
-            : violation.afterRepairs
-            ? tr("Found a run where the query still does not hold at %1.")
-                  .arg(EventFormatter::instantText(violation.at))
-            : tr("Found a run where the query holds at %1.").arg(EventFormatter::instantText(violation.at));
+            : violation.afterRepairs ? tr("Found a run where the query still does not hold at %1.")
+                                           .arg(EventFormatter::instantText(violation.at))
+                                     : tr("Found a run where the query holds at %1.")
+                                           .arg(EventFormatter::instantText(violation.at));
         m_watch->setEnabled(true);
         m_watch->setFocus();
     }

@@ -30,7 +30,7 @@ class FindRunDialog final : public QDialog
 public:
     /// `now` is the moment at the cursor.
     FindRunDialog(const common::theme::Theme& theme, common::run::RunView& run, Instant now,
-               QWidget* parent);
+                  QWidget* parent);
     ~FindRunDialog() override;
 
 signals:

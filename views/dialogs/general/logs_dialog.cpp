@@ -47,8 +47,9 @@ LogsDialog::LogsDialog(const QString& list, QString folder, QWidget* parent)
     };
     addTool(tr("&Add files…"),
             [this] { addPaths(QFileDialog::getOpenFileNames(this, windowTitle(), m_folder)); });
-    addTool(tr("Add a fol&der…"),
-            [this] { addPaths({QFileDialog::getExistingDirectory(this, windowTitle(), m_folder)}); });
+    addTool(tr("Add a fol&der…"), [this] {
+        addPaths({QFileDialog::getExistingDirectory(this, windowTitle(), m_folder)});
+    });
     tools->addStretch();
     m_save = addTool(tr("&Save the list…"), [this] { save(); });
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
@@ -85,8 +86,8 @@ void LogsDialog::addPaths(const QStringList& paths)
 
 void LogsDialog::validate()
 {
-    const auto plan = modules::loaded<real::logs::Module>().parseFollowPlan(sourceList().toStdString(),
-                                                                            m_folder.toStdString());
+    const auto plan = modules::loaded<real::logs::Module>().parseFollowPlan(
+        sourceList().toStdString(), m_folder.toStdString());
     m_plan = plan ? *plan : real::logs::FollowPlan{};
     m_problem->clear();
     if (!plan && !sourceList().trimmed().isEmpty()) {
@@ -103,14 +104,15 @@ void LogsDialog::save()
 {
     const auto path =
         exports::askSavePath(this, windowTitle(), m_folder + QStringLiteral("/logs.follow"),
-                          tr("Lists of logs (*.follow)"));
+                             tr("Lists of logs (*.follow)"));
     if (!path.isEmpty()) {
         const auto written = writeFile(path.toStdString(), sourceList().toStdString() + '\n');
         m_problem->setText(written ? QString() : common::run::errorText(written.error()));
     }
 }
 
-bool LogsDialog::confirmCommands(const QString& file, const real::logs::FollowPlan& plan, QWidget* parent)
+bool LogsDialog::confirmCommands(const QString& file, const real::logs::FollowPlan& plan,
+                                 QWidget* parent)
 {
     QStringList lines;
     for (const auto& command : plan.commands) {
@@ -121,8 +123,9 @@ bool LogsDialog::confirmCommands(const QString& file, const real::logs::FollowPl
         }
         lines << words.join(u' ');
     }
-    const auto wish = tr("%1 wants to start a program for each log (%2), in its own folder.")
-                          .arg(quotedWithEscapes(file.toStdString()), QString::number(lines.size()));
+    const auto wish =
+        tr("%1 wants to start a program for each log (%2), in its own folder.")
+            .arg(quotedWithEscapes(file.toStdString()), QString::number(lines.size()));
     return lines.isEmpty() || ConsentDialog(wish, lines.join(u'\n'), parent).exec() == Accepted;
 }
 

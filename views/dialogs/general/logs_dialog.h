@@ -26,7 +26,8 @@ public:
     [[nodiscard]] const real::logs::FollowPlan& plan() const { return m_plan; }
 
     /// Shows the commands that a file wants to start. Returns whether the user allows them.
-    static bool confirmCommands(const QString& file, const real::logs::FollowPlan& plan, QWidget* parent);
+    static bool confirmCommands(const QString& file, const real::logs::FollowPlan& plan,
+                                QWidget* parent);
 
 private:
     void validate();

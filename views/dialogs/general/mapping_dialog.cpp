@@ -3,8 +3,8 @@
 #include "engine/core/output_file.h"
 #include "engine/session/sources/recorded/recorded_source.h"
 #include "views/common/run/error_text.h"
-#include "views/common/run/protocol_translations.h"
 #include "views/common/run/event_formatter.h"
+#include "views/common/run/protocol_translations.h"
 #include "views/common/theme/text.h"
 #include "views/dialogs/exports/ask_save_path.h"
 
@@ -62,8 +62,9 @@ QString meaningLabel(const real::logs::Module& module, std::string_view name)
 {
     const auto all = module.meanings();
     const auto known = std::ranges::find(all, name, &real::logs::Meaning::name);
-    return known != all.end() ? common::run::ProtocolTranslations::text({}, std::string(known->text))
-                              : q(std::string(name));
+    return known != all.end()
+        ? common::run::ProtocolTranslations::text({}, std::string(known->text))
+        : q(std::string(name));
 }
 
 /// A name such as node-2 or 10.0.0.1:2380 is one word.
@@ -193,8 +194,9 @@ QWidget* MappingDialog::makeSource()
     presets->addAction(tr("Suggested mapping"), this,
                        [this, begin] { begin(m_module.proposeMapping(*m_inputs)); });
     for (const auto& preset : m_module.presets()) {
-        presets->addAction(escapeMnemonics(common::run::ProtocolTranslations::text({}, preset.name)), this,
-                           [begin, preset] { begin(preset); });
+        presets->addAction(
+            escapeMnemonics(common::run::ProtocolTranslations::text({}, preset.name)), this,
+            [begin, preset] { begin(preset); });
     }
     button("begin", tr("Presets"))->setMenu(presets);
     connect(button("load", tr("Load…")), &QPushButton::clicked, this, &MappingDialog::load);
@@ -286,7 +288,8 @@ std::optional<std::pair<std::size_t, real::logs::WordMeaning>> MappingDialog::se
     }
     const auto bytes = [&](int at) { return bytesInSample(m_samples[row], at - block.position()); };
     return std::pair(
-        row, real::logs::WordMeaning{{}, bytes(cursor.selectionStart()), bytes(cursor.selectionEnd())});
+        row,
+        real::logs::WordMeaning{{}, bytes(cursor.selectionStart()), bytes(cursor.selectionEnd())});
 }
 
 void MappingDialog::assignMeaning(const std::string& meaning)
@@ -365,9 +368,10 @@ void MappingDialog::showSamples()
             if (place == meanings.size()) {
                 meanings.push_back(word.meaning);
             }
-            const auto colour = m_theme.colorOf(
-                static_cast<ColorRole>(static_cast<std::size_t>(ColorRole::Owner0) + place % render::ownerColorCount),
-                0.35);
+            const auto colour =
+                m_theme.colorOf(static_cast<ColorRole>(static_cast<std::size_t>(ColorRole::Owner0)
+                                                       + place % render::ownerColorCount),
+                                0.35);
             part(word.begin, word.end).setBackground(colour);
             const auto entry = QStringLiteral("<span style=\"background:%1\">&nbsp;%2&nbsp;</span>")
                                    .arg(colour.name(QColor::HexArgb),
@@ -406,15 +410,19 @@ void MappingDialog::showPreview()
             [&](EventId id, const trace::Event& event) {
                 arrows += event.kind == trace::Kind::Send ? 1 : 0;
                 const auto logged = shown ? std::nullopt : trace::logSourceOf(event);
-                shown = logged && std::pair(logged->file, logged->line) == m_lastMarkedLine ? id : shown;
+                shown = logged && std::pair(logged->file, logged->line) == m_lastMarkedLine ? id
+                                                                                            : shown;
             });
     shown = shown ? shown : EventId(1);
     m_preview.cursor().setEvent(shown, (*run->trace)[shown].at);
     m_canvas->showStepsAround(shown);
     const auto& report = run->report;
-    showStatus(tr("Lines previewed: %1 · parsed: %2 · with protocol fields: %5 · nodes: %3 · messages: %4")
-            .arg(EventFormatter::countText(report.lines), EventFormatter::countText(report.lines - report.notUnderstood),
-                 EventFormatter::countText(run->trace->about().members.size()), EventFormatter::countText(arrows),
+    showStatus(
+        tr("Lines previewed: %1 · parsed: %2 · with protocol fields: %5 · nodes: %3 · messages: %4")
+            .arg(EventFormatter::countText(report.lines),
+                 EventFormatter::countText(report.lines - report.notUnderstood),
+                 EventFormatter::countText(run->trace->about().members.size()),
+                 EventFormatter::countText(arrows),
                  EventFormatter::countText(report.withFacts.value_or(0))),
         "muted");
 }
@@ -463,7 +471,7 @@ void MappingDialog::save()
     m_file = path;
     const auto written = writeFile(m_file.toStdString(), text().toStdString());
     showStatus(written ? tr("Saved as %1.").arg(m_file) : common::run::errorText(written.error()),
-        written ? "good" : "bad");
+               written ? "good" : "bad");
 }
 
 } // namespace lightcone::dialogs::general

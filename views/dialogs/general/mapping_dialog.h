@@ -64,7 +64,8 @@ private:
     QString m_file;
     std::optional<real::logs::Mapping> m_mapping; ///< nothing while the text has an error
     std::vector<real::logs::SampleLine> m_samples; ///< one for each row of m_lines
-    std::pair<std::string, std::uint64_t> m_lastMarkedLine; ///< the file and line that was marked last
+    std::pair<std::string, std::uint64_t>
+        m_lastMarkedLine; ///< the file and line that was marked last
     common::run::RunView m_preview;
     QTimer m_typing;
     panels::timeline::Canvas* m_canvas = nullptr;

@@ -74,8 +74,8 @@ QLayout* MessageRuleDialog::makeForm()
     }
     m_effect->setObjectName(QStringLiteral("fate"));
     m_effect->addItems({tr("Drop them"), tr("Delay them"), tr("Duplicate them"),
-                      tr("Reorder them (delay some)"), tr("Hold the next one"),
-                      tr("Hold them all")});
+                        tr("Reorder them (delay some)"), tr("Hold the next one"),
+                        tr("Hold them all")});
     m_share->setRange(1, 100);
     m_share->setValue(100);
     m_share->setSuffix(QStringLiteral(" %"));

@@ -147,8 +147,9 @@ ProgramDialog::ProgramDialog(const QString& last, const QString& samples, QWidge
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(buttons, &QDialogButtonBox::helpRequested, this, &ProgramDialog::helpRequested);
-    loadClusterLine(QStringLiteral("cluster program command=\"python3 broadcast_once.py\" "
-                          "workload=broadcast nodes=5 rate=4 time=2m latency=50ms seed=1"));
+    loadClusterLine(
+        QStringLiteral("cluster program command=\"python3 broadcast_once.py\" "
+                       "workload=broadcast nodes=5 rate=4 time=2m latency=50ms seed=1"));
     loadClusterLine(last);
     // The sample of another challenge would not understand the requests.
     if (challenge != nullptr && m_folder->text() == samples
@@ -205,9 +206,10 @@ QLayout* ProgramDialog::makeForm()
     command->addWidget(m_command, 1);
     command->addWidget(choose);
     for (const auto& each : modules::loaded<real::programs::Module>().workloadCards()) {
-        m_workload->addItem(QStringLiteral("%1: %2").arg(
-                                q(each.name), common::run::ProtocolTranslations::text(each.name, each.text)),
-                            q(each.name));
+        m_workload->addItem(
+            QStringLiteral("%1: %2").arg(
+                q(each.name), common::run::ProtocolTranslations::text(each.name, each.text)),
+            q(each.name));
     }
     m_workload->setObjectName(QStringLiteral("workload"));
     m_model->setObjectName(QStringLiteral("model"));

@@ -42,7 +42,10 @@ public:
                   const real::programs::Challenge* challenge = nullptr);
 
     /// Whether the run is to start again when the program changes.
-    [[nodiscard]] bool restartsOnChange() const { return m_challenge != nullptr && m_watch->isChecked(); }
+    [[nodiscard]] bool restartsOnChange() const
+    {
+        return m_challenge != nullptr && m_watch->isChecked();
+    }
 
     /// The choices as the first line of a scenario.
     [[nodiscard]] QString clusterLine() const;

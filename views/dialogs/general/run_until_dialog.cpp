@@ -3,10 +3,10 @@
 #include "engine/analysis/query/moment.h"
 #include "engine/analysis/query/query.h"
 #include "views/common/run/error_text.h"
+#include "views/common/run/event_formatter.h"
 #include "views/common/run/example_queries.h"
 #include "views/common/run/local_time.h"
 #include "views/common/run/query_completer.h"
-#include "views/common/run/event_formatter.h"
 #include "views/dialogs/general/progress_task.h"
 
 #include <QDialogButtonBox>
@@ -21,13 +21,13 @@
 
 namespace lightcone::dialogs::general {
 
-using common::theme::Space;
 using common::theme::FontSize;
+using common::theme::Space;
 using render::Typeface;
 
 RunUntilDialog::RunUntilDialog(const common::theme::Theme& theme, common::theme::Cursor& cursor,
-                         common::run::RunView& run, const QStringList& history,
-                         const QString& question, QWidget* parent)
+                               common::run::RunView& run, const QStringList& history,
+                               const QString& question, QWidget* parent)
     : QDialog(parent)
     , m_cursor(cursor)
     , m_run(run)
@@ -51,8 +51,8 @@ RunUntilDialog::RunUntilDialog(const common::theme::Theme& theme, common::theme:
     m_field->setEditText(question);
     m_field->setMinimumWidth(460);
     m_field->setAccessibleName(tr("Query"));
-    const auto examples =
-        run.trace() ? common::run::ExampleQueries(run.trace()->about()) : common::run::ExampleQueries();
+    const auto examples = run.trace() ? common::run::ExampleQueries(run.trace()->about())
+                                      : common::run::ExampleQueries();
     m_field->setCompleter(nullptr);
     new common::run::QueryCompleter(*m_field->lineEdit(), run, analysis::query::Scope::Both);
     m_field->lineEdit()->setPlaceholderText(examples.count);
@@ -114,20 +114,23 @@ QLayout* RunUntilDialog::makeSearchRow()
 
 Result<std::optional<EventId>> RunUntilDialog::findOccurrence(SearchDirection which, EventId from)
 {
-    const auto question = analysis::query::Query::parse(
-        m_field->currentText().trimmed().toStdString(),
-        analysis::query::QueryContext::forRun(m_run.trace()->about(), analysis::query::Scope::Both));
+    const auto question =
+        analysis::query::Query::parse(m_field->currentText().trimmed().toStdString(),
+                                      analysis::query::QueryContext::forRun(
+                                          m_run.trace()->about(), analysis::query::Scope::Both));
     if (!question) {
         return question.error();
     }
     const auto states = m_run.states();
-    const analysis::query::RecordedRun past{m_run.trace(), states.get(), EventId(m_run.eventCount())};
+    const analysis::query::RecordedRun past{m_run.trace(), states.get(),
+                                            EventId(m_run.eventCount())};
     Result<std::optional<EventId>> found;
     const QScopedValueRollback searching(m_searching, true);
     ProgressTask(this, tr("Searching the trace…")).run([&](const Progress& progress) {
         found = which == SearchDirection::Previous
             ? findPreviousMatch(*question, past, from, progress)
-            : findNextMatch(*question, past, which == SearchDirection::First ? EventId{} : from, progress);
+            : findNextMatch(*question, past, which == SearchDirection::First ? EventId{} : from,
+                            progress);
     });
     return found;
 }
@@ -142,9 +145,10 @@ void RunUntilDialog::search(SearchDirection which)
         return;
     }
     if (!*found) {
-        m_answer->setText(which == SearchDirection::First      ? tr("The query never holds in this trace.")
+        m_answer->setText(which == SearchDirection::First
+                              ? tr("The query never holds in this trace.")
                               : which == SearchDirection::Next ? tr("There is no later match.")
-                                                      : tr("There is no earlier match."));
+                                                               : tr("There is no earlier match."));
         return;
     }
     using common::run::EventFormatter;
@@ -161,9 +165,10 @@ void RunUntilDialog::search(SearchDirection which)
 void RunUntilDialog::requestWatch()
 {
     const auto question = m_field->currentText().trimmed();
-    const auto parsed = analysis::query::Query::parse(
-        question.toStdString(),
-        analysis::query::QueryContext::forRun(m_run.trace()->about(), analysis::query::Scope::Both));
+    const auto parsed =
+        analysis::query::Query::parse(question.toStdString(),
+                                      analysis::query::QueryContext::forRun(
+                                          m_run.trace()->about(), analysis::query::Scope::Both));
     if (!parsed) {
         showError(parsed.error());
         return;

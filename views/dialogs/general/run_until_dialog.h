@@ -1,7 +1,7 @@
 #pragma once
 
-#include "views/common/run/trace_scoped.h"
 #include "views/common/run/run_view.h"
+#include "views/common/run/trace_scoped.h"
 #include "views/common/theme/cursor.h"
 #include "views/common/theme/theme.h"
 
@@ -21,8 +21,8 @@ class RunUntilDialog final : public QDialog
 
 public:
     RunUntilDialog(const common::theme::Theme& theme, common::theme::Cursor& cursor,
-                common::run::RunView& run, const QStringList& history, const QString& question,
-                QWidget* parent);
+                   common::run::RunView& run, const QStringList& history, const QString& question,
+                   QWidget* parent);
 
     void done(int result) override;
 
@@ -41,7 +41,8 @@ private:
     void start();
     void requestWatch();
     void search(SearchDirection which);
-    [[nodiscard]] Result<std::optional<EventId>> findOccurrence(SearchDirection which, EventId from);
+    [[nodiscard]] Result<std::optional<EventId>> findOccurrence(SearchDirection which,
+                                                                EventId from);
     void showError(const std::optional<Error>& error);
 
     common::theme::Cursor& m_cursor;

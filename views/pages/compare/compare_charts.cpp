@@ -70,7 +70,8 @@ void CompareCharts::addPanel(const ChartTopic& topic)
     connect(m_log, &QToolButton::toggled, panel, &ChartFrame::setLogScale);
     connect(panel, &ChartFrame::momentPicked, this, &CompareCharts::momentPicked);
     connect(panel, &ChartFrame::statusReported, this, &CompareCharts::statusReported);
-    connect(panel, &ChartFrame::exportRequested, this, [this, panel] { emit exportRequested(panel); });
+    connect(panel, &ChartFrame::exportRequested, this,
+            [this, panel] { emit exportRequested(panel); });
     connect(panel, &ChartFrame::closed, this, [this, panel] {
         std::erase(m_panels, panel);
         panel->deleteLater();
@@ -96,7 +97,7 @@ void CompareCharts::addTable()
 std::vector<ChartTopic> CompareCharts::topics() const
 {
     std::vector<ChartTopic> all{{ChartTopic::Kind::Plot, Chart::Latency, {}},
-                           {ChartTopic::Kind::Plot, Chart::Throughput, {}}};
+                                {ChartTopic::Kind::Plot, Chart::Throughput, {}}};
     std::size_t gauges = 0;
     if (m_compared->runs.aligned.sameProtocol()) {
         const auto& card = m_compared->run(0).trace().about().card;
@@ -159,7 +160,9 @@ void CompareCharts::startMeasuring()
         const auto& run = m_compared->run(i);
         m_measurers.at(i) = std::make_unique<panels::charts::Measurer>();
         connect(m_measurers.at(i).get(), &panels::charts::Measurer::measurementsReady, this,
-                [this, i](const panels::charts::MeasurementsPtr& survey) { receiveMeasurements(i, survey); });
+                [this, i](const panels::charts::MeasurementsPtr& survey) {
+                    receiveMeasurements(i, survey);
+                });
         m_measurers.at(i)->submit(
             {.trace = run.recording.trace,
              .events = run.last().value,
@@ -184,7 +187,8 @@ bool CompareCharts::measureStates(const ComparedRuns& compared)
     return false;
 }
 
-void CompareCharts::receiveMeasurements(std::size_t side, const panels::charts::MeasurementsPtr& survey)
+void CompareCharts::receiveMeasurements(std::size_t side,
+                                        const panels::charts::MeasurementsPtr& survey)
 {
     m_measurements.at(side) = survey;
     if (m_measurements[0] && m_measurements[1]) {
@@ -226,7 +230,7 @@ void CompareCharts::showDifferences()
         totals.at(i).stateMetrics = m_stateMetrics->at(i);
     }
     m_model->setRows(analysis::metrics::compareTotals(totals[0], totals[1]), std::move(others),
-                  m_compared->run(0).trace().about().card.id);
+                     m_compared->run(0).trace().about().card.id);
 }
 
 /// Differences between the nodes' states: by field; for lists and maps only their number.
@@ -245,7 +249,10 @@ void CompareCharts::addNodes(std::vector<DifferencesModel::DifferenceRow>& rows)
     for (const auto& diff : diffOf(*one, *other)) {
         const auto name = q(about.nameOf(diff.node));
         if (diff.one != diff.other) {
-            rows.push_back({name, EventFormatter::lifeText(diff.one), EventFormatter::lifeText(diff.other), {}});
+            rows.push_back({name,
+                            EventFormatter::lifeText(diff.one),
+                            EventFormatter::lifeText(diff.other),
+                            {}});
         }
         std::map<std::string, std::uint64_t> inside;
         for (const auto& change : diff.changes) {

@@ -4,8 +4,8 @@
 #include "views/pages/compare/compare_card.h"
 #include "views/pages/compare/compared_runs.h"
 #include "views/pages/compare/differences_model.h"
-#include "views/panels/charts/measurer.h"
 #include "views/panels/charts/chart_frame.h"
+#include "views/panels/charts/measurer.h"
 
 #include <QTableView>
 #include <QToolButton>
@@ -32,7 +32,10 @@ public:
     void toggleLogScale() { m_log->toggle(); }
 
     [[nodiscard]] const DifferencesModel& differences() const { return *m_model; }
-    [[nodiscard]] const std::vector<panels::charts::ChartFrame*>& panels() const { return m_panels; }
+    [[nodiscard]] const std::vector<panels::charts::ChartFrame*>& panels() const
+    {
+        return m_panels;
+    }
 
     /// Whether everything has been measured, if it is shown.
     [[nodiscard]] bool isUpToDate() const;

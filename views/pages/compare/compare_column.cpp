@@ -60,7 +60,8 @@ CompareColumn::CompareColumn(const common::theme::Theme& theme,
     setProperty("kind", "column");
     setFixedWidth(compareColumnWidth);
     for (std::size_t i = 0; i < 2; ++i) {
-        EventFormatter::translateVocabulary(m_vocabularies.at(i), m_compared->run(i).trace().about().card.id);
+        EventFormatter::translateVocabulary(m_vocabularies.at(i),
+                                            m_compared->run(i).trace().about().card.id);
     }
     auto* page = new QWidget(this);
     auto* texts = new QVBoxLayout(page);
@@ -166,13 +167,15 @@ void CompareColumn::addMetrics()
     };
     if (left.totals.submitted + right.totals.submitted > 0) {
         time(tr("outage"), left.totals.outageTime, right.totals.outageTime);
-        count(tr("succeeded"), left.totals.succeeded(), right.totals.succeeded(), BetterDirection::More);
+        count(tr("succeeded"), left.totals.succeeded(), right.totals.succeeded(),
+              BetterDirection::More);
     }
     for (const auto& [own, other] : analysis::metrics::compareTotals(left.totals, right.totals)) {
         if (own.measure >= analysis::metrics::Measure::Failed
             && own.measure <= analysis::metrics::Measure::Unknown && (own.value > 0 || other > 0)) {
-            count(own.qualifier.empty() ? panels::charts::MetricFormatter::name(own)
-                                 : q(m_vocabularies.at(own.value > 0 ? 0 : 1).translate(own.qualifier)),
+            count(own.qualifier.empty()
+                      ? panels::charts::MetricFormatter::name(own)
+                      : q(m_vocabularies.at(own.value > 0 ? 0 : 1).translate(own.qualifier)),
                   static_cast<std::uint64_t>(own.value.value_or(0)),
                   static_cast<std::uint64_t>(other.value_or(0)), BetterDirection::Less);
         }
@@ -290,9 +293,9 @@ void CompareColumn::addEpisode(const explain::episodes::Episode& episode, std::s
         std::ranges::transform(formatter.lines, std::back_inserter(lines), q);
     } else {
         const auto when = instantText(inOther->from, 1);
-        const auto title =
-            explain::episodes::formatEpisode(*inOther, m_compared->run(1).trace().about(), m_vocabularies[1])
-                .title;
+        const auto title = explain::episodes::formatEpisode(
+                               *inOther, m_compared->run(1).trace().about(), m_vocabularies[1])
+                               .title;
         if (title != formatter.title) {
             lines << tr("In “%1” at %2: %3").arg(m_compared->names[1], when, q(title));
         } else if (when != time) {
@@ -317,9 +320,9 @@ void CompareColumn::addSkipped()
             ->setObjectName("skipped");
     }
     if (skipped.size() > maxListed) {
-        m_list->addWidget(
-            columnLabel(tr("and %1 more").arg(EventFormatter::countText(skipped.size() - maxListed)), "muted",
-                        m_results));
+        m_list->addWidget(columnLabel(
+            tr("and %1 more").arg(EventFormatter::countText(skipped.size() - maxListed)), "muted",
+            m_results));
     }
 }
 
@@ -335,8 +338,9 @@ void CompareColumn::addDivergences()
         link->setProperty("link", true);
         link->setFocusPolicy(Qt::TabFocus); // Space still plays after a click
         link->setCursor(Qt::PointingHandCursor);
-        link->setToolTip(m_compared->names[0] + ": " + CompareFormatter::divergenceText(*m_compared, found, 0)
-                         + "\n" + m_compared->names[1] + ": "
+        link->setToolTip(m_compared->names[0] + ": "
+                         + CompareFormatter::divergenceText(*m_compared, found, 0) + "\n"
+                         + m_compared->names[1] + ": "
                          + CompareFormatter::divergenceText(*m_compared, found, 1));
         link->setToolTip(plainTooltip(link->toolTip()));
         connect(link, &QPushButton::clicked, this, [this, found] { emit divergenceChosen(found); });

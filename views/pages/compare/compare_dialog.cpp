@@ -51,7 +51,8 @@ CompareDialog::CompareDialog(const common::theme::Theme& theme, const common::ru
     }
     auto title = QFileInfo(path).completeBaseName();
     for (const auto& shelf : shelves) {
-        const auto found = std::ranges::find(shelf.items, path, &panels::library::LibraryItem::path);
+        const auto found =
+            std::ranges::find(shelf.items, path, &panels::library::LibraryItem::path);
         title = found != shelf.items.end() ? found->title : title;
     }
     if (path.endsWith(QStringLiteral(".scenario"))) {
@@ -62,7 +63,7 @@ CompareDialog::CompareDialog(const common::theme::Theme& theme, const common::ru
         for (const auto& item : shelf.items) {
             if (item.path != path && !item.borrowed) {
                 addTarget(shelf.title + QStringLiteral(" · ") + item.title, item.path,
-                    {{}, item.path, item.title, {}});
+                          {{}, item.path, item.title, {}});
             }
         }
     }

@@ -72,7 +72,8 @@ QStringList CompareFormatter::remarks(const ComparedRuns& compared)
         const auto ended = aligned.endedAt.at(i);
         if (ended < aligned.to) {
             remarks << tr("“%1” ended at %2, so its simulation was extended to %3.")
-                           .arg(compared.names.at(i), EventFormatter::instantText(ended), EventFormatter::instantText(aligned.to));
+                           .arg(compared.names.at(i), EventFormatter::instantText(ended),
+                                EventFormatter::instantText(aligned.to));
         } else if (ended > aligned.to) {
             remarks << tr("“%1” cannot be extended beyond %2, so the rest of “%3” is left out.")
                            .arg(compared.names.at(1 - i), EventFormatter::instantText(aligned.to),
@@ -91,12 +92,13 @@ QString CompareFormatter::violationText(const ComparedRuns& compared, std::size_
     const auto& trace = compared.run(side).trace();
     const auto& about = trace.about();
     const auto& first = broken.front();
-    QStringList lines{
-        tr("Violated invariant: %1. %2 (%3)")
-            .arg(EventFormatter::protocolText(about, first.card.name), EventFormatter::protocolText(about, first.card.text),
-                 q(first.card.source)),
-        tr("What happened at %1: %2")
-            .arg(EventFormatter::instantText(trace[first.recorded].at), EventFormatter::protocolText(about, first.verdict.text))};
+    QStringList lines{tr("Violated invariant: %1. %2 (%3)")
+                          .arg(EventFormatter::protocolText(about, first.card.name),
+                               EventFormatter::protocolText(about, first.card.text),
+                               q(first.card.source)),
+                      tr("What happened at %1: %2")
+                          .arg(EventFormatter::instantText(trace[first.recorded].at),
+                               EventFormatter::protocolText(about, first.verdict.text))};
     // Later violations are only named. Their descriptions would fill the column.
     QStringList later;
     for (std::size_t i = 1; i < broken.size(); ++i) {
@@ -110,9 +112,9 @@ QString CompareFormatter::violationText(const ComparedRuns& compared, std::size_
 
 QString CompareFormatter::eventText(const trace::Trace& trace, EventId id)
 {
-    return id.value > trace.size()
-        ? tr("no further event")
-        : EventFormatter::instantText(trace[id].at) + QLatin1Char(' ') + EventFormatter::sentence(trace, id);
+    return id.value > trace.size() ? tr("no further event")
+                                   : EventFormatter::instantText(trace[id].at) + QLatin1Char(' ')
+            + EventFormatter::sentence(trace, id);
 }
 
 QString CompareFormatter::divergenceName(analysis::metrics::Divergence::Kind kind)
@@ -122,8 +124,9 @@ QString CompareFormatter::divergenceName(analysis::metrics::Divergence::Kind kin
     return names.at(static_cast<std::size_t>(kind));
 }
 
-QString CompareFormatter::divergenceText(const ComparedRuns& compared, const analysis::metrics::Divergence& found,
-                           std::size_t side)
+QString CompareFormatter::divergenceText(const ComparedRuns& compared,
+                                         const analysis::metrics::Divergence& found,
+                                         std::size_t side)
 {
     const auto id = found.events.at(side);
     const auto& run = compared.run(side);

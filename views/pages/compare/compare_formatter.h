@@ -31,7 +31,8 @@ public:
     static QString divergenceName(analysis::metrics::Divergence::Kind);
 
     /// What happens in one run at a divergence.
-    static QString divergenceText(const ComparedRuns&, const analysis::metrics::Divergence&, std::size_t side);
+    static QString divergenceText(const ComparedRuns&, const analysis::metrics::Divergence&,
+                                  std::size_t side);
 };
 
 } // namespace lightcone::pages::compare

@@ -31,7 +31,7 @@ CompareOverview::CompareOverview(const common::theme::Theme& theme, const Compar
     showInOverview(compared.runs.sides.at(which).episodeLog, about, m_options);
     const auto gutter = [&](std::size_t side) {
         return render::overviewGutterWidth(compared.run(side).trace().about(), m_options.vocabulary,
-                                      m_measure);
+                                           m_measure);
     };
     m_widest = compared.run(gutter(1) > gutter(0) ? 1 : 0).recording.trace;
     m_whole.from = aligned.fork ? compared.run(0).begin() : aligned.from;
@@ -65,7 +65,7 @@ void CompareOverview::setMoment(Instant moment)
 render::TimeScale CompareOverview::scale() const
 {
     const render::OverviewViewport room{m_span.from, m_span.to, static_cast<double>(width()),
-                                    static_cast<double>(height())};
+                                        static_cast<double>(height())};
     return render::overviewScale(m_widest->about(), room, m_options.vocabulary, m_measure);
 }
 
@@ -112,7 +112,7 @@ void CompareOverview::wheelEvent(QWheelEvent* event)
     const auto around = std::clamp(shown.at(event->position().x()), m_span.from, m_span.to);
     const double factor = std::pow(0.998, delta.y());
     emit spanRequested(around - times(around - m_span.from, factor),
-                    around + times(m_span.to - around, factor));
+                       around + times(m_span.to - around, factor));
 }
 
 void CompareOverview::mousePressEvent(QMouseEvent* event)
@@ -130,7 +130,8 @@ bool CompareOverview::event(QEvent* event)
     const auto* help = static_cast<QHelpEvent*>(event);
     const QPointF at = help->pos();
     const auto subject = drawing().hitTest({at.x(), at.y()});
-    const bool known = subject.kind != render::HitTarget::Kind::None && subject.count < m_tips.size();
+    const bool known =
+        subject.kind != render::HitTarget::Kind::None && subject.count < m_tips.size();
     QToolTip::showText(help->globalPos(),
                        known ? plainTooltip(q(m_tips[subject.count]))
                              : tr("Double-click to show the messages. Scroll to zoom both runs."),

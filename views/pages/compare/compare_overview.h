@@ -21,8 +21,8 @@ class CompareOverview final : public QWidget
     Q_OBJECT
 
 public:
-    CompareOverview(const common::theme::Theme& theme, const ComparedRuns& compared, std::size_t which,
-                    QWidget* parent);
+    CompareOverview(const common::theme::Theme& theme, const ComparedRuns& compared,
+                    std::size_t which, QWidget* parent);
 
     void setSpan(Instant from, Instant to);
     void setMoment(Instant moment);

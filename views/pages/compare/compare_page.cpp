@@ -101,8 +101,10 @@ void ComparePage::connectSides()
 {
     for (std::size_t i = 0; i < 2; ++i) {
         auto* side = m_sides.at(i);
-        connect(side, &CompareSide::momentChanged, this, [this, i](Instant moment) { followSide(i, moment); });
-        connect(&side->overview(), &CompareOverview::momentPicked, this, &ComparePage::selectMoment);
+        connect(side, &CompareSide::momentChanged, this,
+                [this, i](Instant moment) { followSide(i, moment); });
+        connect(&side->overview(), &CompareOverview::momentPicked, this,
+                &ComparePage::selectMoment);
         connect(&side->overview(), &CompareOverview::messagesRequested, this,
                 [this] { setView(CompareMode::Messages); });
         for (auto* each : m_sides) {
@@ -146,8 +148,8 @@ void ComparePage::showInitialView()
     const auto& trace = m_compared->run(paced).recording.trace;
     const auto broken = m_compared->violatedChecks(paced);
     m_lessonPacing.emplace(trace, EventId{},
-                    broken.empty() ? trace::eventAt(*trace, runs.aligned.endedAt.at(paced))
-                                   : broken.front().recorded);
+                           broken.empty() ? trace::eventAt(*trace, runs.aligned.endedAt.at(paced))
+                                          : broken.front().recorded);
     setView(CompareMode::Nodes);
     goTo(playbackEnd());
     for (auto* side : m_sides) {

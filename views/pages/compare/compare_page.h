@@ -30,7 +30,8 @@ public:
     enum class AlignBy : std::uint8_t { Time, Event };
 
     /// With a lesson, it plays both runs up to the promise that the second one breaks.
-    ComparePage(const common::theme::Theme& theme, ComparedRuns compared, QWidget* parent = nullptr);
+    ComparePage(const common::theme::Theme& theme, ComparedRuns compared,
+                QWidget* parent = nullptr);
 
     void setView(CompareMode view);
     void setAlign(AlignBy align);
@@ -105,7 +106,8 @@ private:
     std::pair<Instant, double> m_sharedScale{}; ///< of the messages: their start, and their zoom
     QTimer m_frames; ///< runs while both runs play
     QElapsedTimer m_sinceFrame;
-    std::optional<scenario::pacing::Pacing> m_lessonPacing; ///< of a lesson: up to where the runs part
+    std::optional<scenario::pacing::Pacing>
+        m_lessonPacing; ///< of a lesson: up to where the runs part
 };
 
 } // namespace lightcone::pages::compare

@@ -1,5 +1,5 @@
-#include "views/common/run/playback_controller.h"
 #include "views/common/run/event_formatter.h"
+#include "views/common/run/playback_controller.h"
 #include "views/pages/compare/compare_page.h"
 
 #include <QActionGroup>
@@ -146,10 +146,10 @@ void ComparePage::advancePlayback(Duration wall)
     const auto goal = inStory ? playbackEnd() : end();
     // A story takes seconds however long its run is.
     goTo(inStory && m_pace == common::run::PlaybackController::defaultPace
-               ? std::max(m_lessonPacing->instantAt(m_lessonPacing->elapsedAt(m_moment) + wall),
-                          m_moment + Duration(1))
-               : common::run::PlaybackController::replayedInstant(
-                   m_pace, {m_sides[0]->trace(), m_sides[1]->trace()}, m_moment, goal, wall));
+             ? std::max(m_lessonPacing->instantAt(m_lessonPacing->elapsedAt(m_moment) + wall),
+                        m_moment + Duration(1))
+             : common::run::PlaybackController::replayedInstant(
+                 m_pace, {m_sides[0]->trace(), m_sides[1]->trace()}, m_moment, goal, wall));
     if (m_moment >= goal) {
         pause();
     }
@@ -260,9 +260,10 @@ void ComparePage::refresh()
     for (auto* side : m_sides) {
         side->overview().setMoment(m_moment);
     }
-    m_status->setText(m_alignment == AlignBy::Time
-                          ? tr("Both runs at %1").arg(EventFormatter::instantText(m_moment))
-                          : tr("Both runs after event %1").arg(EventFormatter::countText(m_event.value)));
+    m_status->setText(
+        m_alignment == AlignBy::Time
+            ? tr("Both runs at %1").arg(EventFormatter::instantText(m_moment))
+            : tr("Both runs after event %1").arg(EventFormatter::countText(m_event.value)));
     m_column->setResultsShown(!m_lessonPacing || !isPlaying() || m_moment >= playbackEnd());
 }
 

@@ -12,13 +12,14 @@ namespace {
 QString subtitleOfSide(const ComparedRuns& compared, std::size_t which)
 {
     const auto own = CompareFormatter::clusterText(compared.run(which).recording);
-    return own == CompareFormatter::clusterText(compared.run(1 - which).recording) ? QString() : own;
+    return own == CompareFormatter::clusterText(compared.run(1 - which).recording) ? QString()
+                                                                                   : own;
 }
 
 } // namespace
 
-CompareSide::CompareSide(const common::theme::Theme& theme, ComparedRuns& compared, std::size_t which,
-                         QWidget* parent)
+CompareSide::CompareSide(const common::theme::Theme& theme, ComparedRuns& compared,
+                         std::size_t which, QWidget* parent)
     : CompareCard(theme, compared.names.at(which), subtitleOfSide(compared, which), parent)
     , m_overview(new CompareOverview(theme, compared, which, this))
     , m_topology(new panels::topology::Topology(theme, m_run.cursor(), m_run, this))
@@ -37,7 +38,8 @@ CompareSide::CompareSide(const common::theme::Theme& theme, ComparedRuns& compar
         bodyLayout().addWidget(picture, picture == m_topology ? 3 : 2);
     }
     connect(&m_run.cursor(), &common::theme::Cursor::changed, this, [this] {
-        if (std::exchange(m_requestedMoment, m_run.cursor().instant()) != m_run.cursor().instant()) {
+        if (std::exchange(m_requestedMoment, m_run.cursor().instant())
+            != m_run.cursor().instant()) {
             emit momentChanged(m_requestedMoment);
         }
     });

@@ -8,7 +8,7 @@
 namespace lightcone::pages::compare {
 
 Result<void> ComparedRuns::analyse(session::RunPrefix first, session::RunPrefix second,
-                            const Progress& progress)
+                                   const Progress& progress)
 {
     const explain::compare::ComparisonOptions options{
         .expectations = whatIf ? analysis::metrics::Expectations::Ignored

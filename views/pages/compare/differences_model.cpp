@@ -30,7 +30,7 @@ void DifferencesModel::setTitles(const QString& left, const QString& right)
 }
 
 void DifferencesModel::setRows(const std::vector<analysis::metrics::ComparedRow>& numbers,
-                            std::vector<DifferenceRow> others, const std::string& protocol)
+                               std::vector<DifferenceRow> others, const std::string& protocol)
 {
     beginResetModel();
     m_rows.clear();
@@ -74,9 +74,9 @@ QVariant DifferencesModel::data(const QModelIndex& index, int role) const
         return m_theme.font(index.column() == 0 ? Typeface::Ui : Typeface::Data, FontSize::small);
     case Qt::ForegroundRole:
         return m_theme.colorOf(index.column() == 0                     ? ColorRole::Muted
-                                  : index.column() < 3 || !row.better ? ColorRole::Text
-                                  : row.better > 0                    ? ColorRole::Good
-                                                                      : ColorRole::Bad);
+                                   : index.column() < 3 || !row.better ? ColorRole::Text
+                                   : row.better > 0                    ? ColorRole::Good
+                                                                       : ColorRole::Bad);
     default:
         return {};
     }

@@ -32,8 +32,8 @@ public:
     void setTitles(const QString& left, const QString& right);
 
     /// Shows the numbers, followed by the other rows. The protocol names its fields.
-    void setRows(const std::vector<analysis::metrics::ComparedRow>& numbers, std::vector<DifferenceRow> others,
-              const std::string& protocol = {});
+    void setRows(const std::vector<analysis::metrics::ComparedRow>& numbers,
+                 std::vector<DifferenceRow> others, const std::string& protocol = {});
 
     [[nodiscard]] const std::vector<DifferenceRow>& rows() const { return m_rows; }
 

@@ -53,7 +53,7 @@ std::optional<Duration> timeAfter(const scenario::parser::Line& line,
     const auto* run = std::get_if<scenario::parser::RunFor>(&line.statement);
     const auto before = reached.value_or(Duration());
     return (when.kind == scenario::parser::LineTiming::Kind::At ? std::max(before, when.time)
-                                                          : before + when.time)
+                                                                : before + when.time)
         + (run != nullptr ? run->time : Duration());
 }
 
@@ -68,7 +68,8 @@ bool isAtFork(const search::experiment::ExperimentDesign& design, std::size_t li
 
 } // namespace
 
-DesignForm::DesignForm(const ExperimentContext& context, search::experiment::ExperimentDesign design,
+DesignForm::DesignForm(const ExperimentContext& context,
+                       search::experiment::ExperimentDesign design,
                        scenario::parser::PlanPtr cluster)
     : m_context(context)
     , m_design(std::move(design))
@@ -129,8 +130,10 @@ void DesignForm::addRow(std::size_t which)
         if (std::exchange(hadWords, !card.words.empty()) && card.words.empty()) {
             box.insertSeparator(box.count());
         }
-        box.addItem(q(card.words.empty() ? card.name : m_context.language(card.words)), q(card.name));
-        box.setItemData(box.count() - 1, plainTooltip(q(m_context.language(each.text))), Qt::ToolTipRole);
+        box.addItem(q(card.words.empty() ? card.name : m_context.language(card.words)),
+                    q(card.name));
+        box.setItemData(box.count() - 1, plainTooltip(q(m_context.language(each.text))),
+                        Qt::ToolTipRole);
     }
     values.setObjectName(QStringLiteral("values"));
     values.setAccessibleName(tr("Comma-separated values"));
@@ -296,7 +299,8 @@ QString DesignForm::targetText(const std::string& target) const
 {
     const bool isRole = std::ranges::count(m_context.engine.targetsOf(*m_cluster), target) > 0
         && !m_cluster->about.names().find(target);
-    return isRole ? tr("the %1").arg(q(m_context.language.protocol.displayName(target))) : q(target);
+    return isRole ? tr("the %1").arg(q(m_context.language.protocol.displayName(target)))
+                  : q(target);
 }
 
 /// An act as markup, with a link for each node. The first use of a `let` shows what that means.

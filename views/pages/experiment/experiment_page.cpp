@@ -5,8 +5,8 @@
 #include "views/common/run/event_formatter.h"
 #include "views/common/theme/picture_file.h"
 #include "views/pages/experiment/design_form.h"
-#include "views/pages/experiment/run_overview.h"
 #include "views/pages/experiment/results_chart.h"
+#include "views/pages/experiment/run_overview.h"
 
 #include <QBoxLayout>
 #include <QFileInfo>
@@ -45,7 +45,8 @@ void showIfAny(QLabel& label, const QString& text)
 
 } // namespace
 
-ExperimentPage::ExperimentPage(ExperimentContext context, const search::experiment::ExperimentDesign& design,
+ExperimentPage::ExperimentPage(ExperimentContext context,
+                               const search::experiment::ExperimentDesign& design,
                                const ResultsPtr& known)
     : m_context(std::move(context))
     , m_runner(m_context.engine)
@@ -148,9 +149,9 @@ QLayout* ExperimentPage::makeButtons()
     m_adopt = add("adopt", {}, 2, [this] {
         if (const auto run = bestRun()) {
             const auto& made = m_results->experiment;
-            emit runRequested(q(m_context.engine.faultFreeScenarioOf(made, *run)),
-                           q(m_context.engine.caseText(made, made.caseOf(*run), m_context.language)),
-                           true);
+            emit runRequested(
+                q(m_context.engine.faultFreeScenarioOf(made, *run)),
+                q(m_context.engine.caseText(made, made.caseOf(*run), m_context.language)), true);
         }
     });
     m_adopt->setProperty("primary", true);
@@ -254,7 +255,8 @@ void ExperimentPage::stopOrAddRuns()
         m_runner.stop();
         return;
     }
-    if (const auto& made = m_results->experiment; m_results->outcome.done == m_results->outcome.requested) {
+    if (const auto& made = m_results->experiment;
+        m_results->outcome.done == m_results->outcome.requested) {
         m_form->setSeeds(
             std::min(2 * made.design.seeds, search::experiment::maxRuns / made.cases.size()));
     }
@@ -273,7 +275,8 @@ void ExperimentPage::refresh()
     m_chart->setResults(m_results, chartKind());
     m_chart->setHidden(isTable);
     m_table->setVisible(isTable);
-    m_key->setText(isTable ? tr("Click a row to select its worst run") : q(m_chart->chartData().legend));
+    m_key->setText(isTable ? tr("Click a row to select its worst run")
+                           : q(m_chart->chartData().legend));
     m_progress->setVisible(m_isRunning);
     m_progress->setMaximum(m_results ? static_cast<int>(m_results->outcome.requested) : 1);
     m_progress->setValue(m_results ? static_cast<int>(m_results->outcome.done) : 0);
@@ -291,7 +294,7 @@ void ExperimentPage::refresh()
 void ExperimentPage::showSummary()
 {
     const auto reported = m_results ? m_context.engine.summaryTextOf(*m_results, m_context.language)
-                              : search::experiment::SummaryText();
+                                    : search::experiment::SummaryText();
     const bool isBroken = m_results && m_results->outcome.failedRuns > 0;
     QStringList remarks;
     std::ranges::transform(reported.remarks, std::back_inserter(remarks), q);
@@ -300,11 +303,12 @@ void ExperimentPage::showSummary()
     }
     showIfAny(*m_alarm, isBroken && m_problem.isEmpty() ? q(reported.checks) : m_problem);
     showIfAny(*m_result,
-              !m_isRunning   ? q(reported.result)
-                  : !m_results ? tr("Starting…")
-                             : tr("%1 of %2 runs…")
-                                   .arg(common::run::EventFormatter::countText(m_results->outcome.done),
-                                        common::run::EventFormatter::countText(m_results->outcome.requested)));
+              !m_isRunning ? q(reported.result)
+                  : !m_results
+                  ? tr("Starting…")
+                  : tr("%1 of %2 runs…")
+                        .arg(common::run::EventFormatter::countText(m_results->outcome.done),
+                             common::run::EventFormatter::countText(m_results->outcome.requested)));
     showIfAny(*m_remarks, remarks.join(u'\n'));
     showIfAny(*m_checks, isBroken ? QString() : q(reported.checks));
     showIfAny(*m_method, q(reported.method + "\n" + reported.assumptions).trimmed());
@@ -333,8 +337,8 @@ void ExperimentPage::showTable(const search::experiment::SummaryText& reported)
 std::optional<std::size_t> ExperimentPage::selectedRun() const
 {
     return m_picked || !m_results ? m_picked
-        : m_isRunning           ? m_results->outcome.firstFailedRun
-                                : m_results->outcome.worst;
+        : m_isRunning             ? m_results->outcome.firstFailedRun
+                                  : m_results->outcome.worst;
 }
 
 /// A run of the case that people have picked, or else of the one that won.
@@ -360,7 +364,8 @@ void ExperimentPage::selectRun(std::optional<std::size_t> run)
         shown && shown == m_results->outcome.worst ? tr("The worst run. %1").arg(title) : title);
     m_open->setEnabled(shown.has_value());
     m_chart->setSelected(shown);
-    m_runOverview->setScenario(shown ? engine.scenarioOf(m_results->experiment, *shown) : std::string());
+    m_runOverview->setScenario(shown ? engine.scenarioOf(m_results->experiment, *shown)
+                                     : std::string());
     const auto liked = bestRun();
     m_adopt->setVisible(liked.has_value());
     if (liked) {
@@ -378,7 +383,7 @@ void ExperimentPage::openSelected()
 {
     if (const auto run = selectedRun()) {
         emit runRequested(q(m_context.engine.scenarioOf(m_results->experiment, *run)),
-                       q(m_context.engine.runText(*m_results, *run, m_context.language)), false);
+                          q(m_context.engine.runText(*m_results, *run, m_context.language)), false);
     }
 }
 
@@ -392,8 +397,8 @@ Result<void> ExperimentPage::write(const QString& path) const
     const auto format = QFileInfo(path).suffix().toLower().toStdString();
     if (format == "png" || format == "pdf") {
         auto* context = m_chart->parentWidget();
-        return common::theme::writePicture(path, context->size(),
-                                           [context](QPainter& painter) { context->render(&painter); });
+        return common::theme::writePicture(
+            path, context->size(), [context](QPainter& painter) { context->render(&painter); });
     }
     if (!m_results || std::ranges::count(search::experiment::fileFormats, format) == 0) {
         return fail(
@@ -404,9 +409,9 @@ Result<void> ExperimentPage::write(const QString& path) const
     const auto colours = render::Palette::read(
         tokens.open(QIODevice::ReadOnly) ? tokens.readAll().toStdString() : "",
         render::ColorScheme::Light);
-    return colours ? writeFile(
-               path.toStdString(),
-               m_context.engine.exportResults(*m_results, format, {*colours, chartKind(), m_context.language}))
+    return colours ? writeFile(path.toStdString(),
+                               m_context.engine.exportResults(
+                                   *m_results, format, {*colours, chartKind(), m_context.language}))
                    : colours.error();
 }
 

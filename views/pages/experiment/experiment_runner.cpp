@@ -13,7 +13,7 @@ ExperimentRunner::ExperimentRunner(const search::experiment::Module& engine)
 }
 
 void ExperimentRunner::start(Result<search::experiment::ExperimentDesign> design,
-                        search::experiment::Samples known)
+                             search::experiment::Samples known)
 {
     m_worker.submit({++m_newest, std::move(design), {{}, std::move(known)}});
 }
@@ -35,15 +35,17 @@ Result<void> ExperimentRunner::advance(ExperimentJob& order)
     MemoryWatch memory;
     auto done = m_engine.runMissing(
         study.experiment, study.samples, {.shouldPause = [&] { return slice.hasExpired(); }},
-        {.cancelled = [&] { return isStopped() || m_worker.isSuperseded() || memory.checkExhausted(); }});
+        {.cancelled = [&] {
+            return isStopped() || m_worker.isSuperseded() || memory.checkExhausted();
+        }});
     if (memory.isExhausted()) {
         return fail(MemoryWatch::errorText);
     }
-    study.outcome =
-        m_engine.outcomeOf(study.experiment, study.samples, search::experiment::CompareCases::NotYet);
+    study.outcome = m_engine.outcomeOf(study.experiment, study.samples,
+                                       search::experiment::CompareCases::NotYet);
     if (isStopped() || study.outcome.done == study.outcome.requested) {
-        study.outcome =
-            m_engine.outcomeOf(study.experiment, study.samples, search::experiment::CompareCases::Now);
+        study.outcome = m_engine.outcomeOf(study.experiment, study.samples,
+                                           search::experiment::CompareCases::Now);
     }
     return done;
 }

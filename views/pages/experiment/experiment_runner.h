@@ -16,7 +16,8 @@ public:
     explicit ExperimentRunner(const search::experiment::Module& engine);
 
     /// Nothing more is reported of earlier ones. `known`: runs that are done already.
-    void start(Result<search::experiment::ExperimentDesign> design, search::experiment::Samples known = {});
+    void start(Result<search::experiment::ExperimentDesign> design,
+               search::experiment::Samples known = {});
 
     /// The runs so far are judged, and reported once more.
     void stop() { m_stopped = m_newest; }

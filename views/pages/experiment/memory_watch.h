@@ -25,8 +25,9 @@ public:
     [[nodiscard]] bool isExhausted() const { return m_isFull; }
 
     /// The words of experiments translate it.
-    static constexpr const char* errorText = "the runs do not fit into the memory that this process "
-                                           "may use: try a shorter run or less load";
+    static constexpr const char* errorText =
+        "the runs do not fit into the memory that this process "
+        "may use: try a shorter run or less load";
 
 private:
     std::atomic<unsigned> m_calls = 0;

@@ -104,8 +104,8 @@ bool MitigationPage::runSearch(const MitigationSearch& study)
         QMetaObject::invokeMethod(this,
                                   [this, share] { m_progress->setValue(qRound(100 * share)); });
     };
-    auto found = m_context.engine.findMitigations(session::RunPrefix::from(study.branch), study.incident,
-                                               progress, publish);
+    auto found = m_context.engine.findMitigations(session::RunPrefix::from(study.branch),
+                                                  study.incident, progress, publish);
     if (memory.isExhausted()) {
         found = fail(MemoryWatch::errorText);
     }
@@ -123,7 +123,8 @@ void MitigationPage::showMitigations(const Result<search::experiment::Mitigation
     }
     delete m_scroll->takeWidget();
     if (!found) {
-        m_answer->setText(common::run::errorMessage(fail(m_context.language(found.error().message))));
+        m_answer->setText(
+            common::run::errorMessage(fail(m_context.language(found.error().message))));
         return;
     }
     m_search->found = *found;
@@ -161,7 +162,7 @@ void MitigationPage::showMitigations(const Result<search::experiment::Mitigation
 
 /// `remedy` is nullptr for the baseline.
 void MitigationPage::addRow(QGridLayout& grid, const search::experiment::MitigationsText::Row& text,
-                        const search::experiment::Mitigation* mitigation)
+                            const search::experiment::Mitigation* mitigation)
 {
     const int row = grid.rowCount();
     const bool isSure = mitigation == nullptr || mitigation->isConfirmed;

@@ -36,7 +36,7 @@ void ResultsChart::setResults(ResultsPtr study, search::experiment::ChartKind ki
 {
     m_results = std::move(study);
     m_chart = m_results ? m_context.engine.chartOf(*m_results, kind, m_context.language)
-                      : search::experiment::Chart();
+                        : search::experiment::Chart();
     setAccessibleName(q(m_chart.title));
     rebuild();
 }
@@ -100,7 +100,8 @@ void ResultsChart::drawForeground(QPainter* painter, const QRectF& /*rect*/)
     for (const auto& dot : m_chart.dots) {
         if (dot.run == m_selected) {
             const auto at = search::experiment::toPlotPixels(m_plot, dot.at);
-            drawing.add(render::EllipseItem{at, 7, 7, {ColorRole::Panel}, true, {ColorRole::Text, 2}, true});
+            drawing.add(render::EllipseItem{
+                at, 7, 7, {ColorRole::Panel}, true, {ColorRole::Text, 2}, true});
             drawing.add(render::EllipseItem{at, 3, 3, {dot.color}});
         }
     }

@@ -49,9 +49,11 @@ bool RunOverview::simulate(const std::string& text)
     auto parsed = scenario::parser::parseScenario(text);
     const auto plan = parsed ? scenario::parser::preparePlan(std::move(*parsed)) : parsed.error();
     MemoryWatch memory;
-    const auto made = plan ? session::recordScenario(
-                          *plan, {.cancelled = [&] { return m_worker.isSuperseded() || memory.checkExhausted(); }})
-                           : plan.error();
+    const auto made = plan
+        ? session::recordScenario(
+            *plan,
+            {.cancelled = [&] { return m_worker.isSuperseded() || memory.checkExhausted(); }})
+        : plan.error();
     if (memory.isExhausted()) {
         QMetaObject::invokeMethod(this, [this, text] {
             if (text == m_scenario) {
@@ -65,8 +67,8 @@ bool RunOverview::simulate(const std::string& text)
     }
     const auto index = std::make_shared<render::OverviewIndex>(made->trace);
     index->grow();
-    const auto story =
-        explain::episodes::episodeLogOf(made->trace, made->states, made->run->last(), made->run->now());
+    const auto story = explain::episodes::episodeLogOf(made->trace, made->states, made->run->last(),
+                                                       made->run->now());
     QMetaObject::invokeMethod(this, [this, text, index, story, events = made->trace] {
         if (text == m_scenario) {
             m_trace = events;
@@ -88,7 +90,8 @@ void RunOverview::reportSummary(const explain::episodes::EpisodeLog& episodeLog)
         const bool isPast = !episode.open && episode.from < fork && episode.to <= fork;
         if ((episode.kind != explain::episodes::EpisodeKind::Start && !isPast)
             || episodeLog.episodes.size() == 1) {
-            const auto formatter = explain::episodes::formatEpisode(episode, m_trace->about(), words);
+            const auto formatter =
+                explain::episodes::formatEpisode(episode, m_trace->about(), words);
             QStringList lines;
             std::ranges::transform(formatter.lines, std::back_inserter(lines), q);
             parts << (lines.isEmpty() ? q(formatter.title)

@@ -17,7 +17,8 @@ constexpr double maxDots = 30;
 class ComparisonHtmlWriter
 {
 public:
-    ComparisonHtmlWriter(const lessons::ComparedChoices& compared, const common::theme::Theme& theme)
+    ComparisonHtmlWriter(const lessons::ComparedChoices& compared,
+                         const common::theme::Theme& theme)
         : m_compared(compared)
         , m_theme(theme)
     {
@@ -25,7 +26,8 @@ public:
 
     [[nodiscard]] QString html() const
     {
-        return (m_compared.isLessonsOwn ? bars() : table()) + notes(m_compared.notes, ColorRole::Muted)
+        return (m_compared.isLessonsOwn ? bars() : table())
+            + notes(m_compared.notes, ColorRole::Muted)
             + notes(m_compared.failures, ColorRole::Bad);
     }
 
@@ -38,7 +40,8 @@ private:
     {
         QString html;
         for (const auto& text : texts) {
-            html += QStringLiteral(R"(<p style="color:%1">%2</p>)").arg(colour(color), escaped(text));
+            html +=
+                QStringLiteral(R"(<p style="color:%1">%2</p>)").arg(colour(color), escaped(text));
         }
         return html;
     }
@@ -89,8 +92,8 @@ private:
                     .arg(escaped(figure.title));
             for (std::size_t side = 0; side < 2; ++side) {
                 const auto color = figure.better == side ? ColorRole::Good
-                    : figure.better                    ? ColorRole::Bad
-                                                       : ColorRole::Calm;
+                    : figure.better                      ? ColorRole::Bad
+                                                         : ColorRole::Calm;
                 html +=
                     QStringLiteral(
                         R"(<tr><td>%1</td><td align="right" style="color:%2"><b>%3</b></td></tr>)"
@@ -110,7 +113,7 @@ private:
 } // namespace
 
 QString comparisonHtml(const std::optional<lessons::ComparedChoices>& compared,
-                     const common::theme::Theme& theme)
+                       const common::theme::Theme& theme)
 {
     return compared ? ComparisonHtmlWriter(*compared, theme).html() : QString();
 }

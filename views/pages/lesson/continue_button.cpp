@@ -32,7 +32,8 @@ void ContinueButton::paintEvent(QPaintEvent* event)
     constexpr double margin = 8;
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(QPen(m_theme.colorOf(render::ColorRole::Background, 0.7), 2, Qt::SolidLine, Qt::RoundCap));
+    painter.setPen(
+        QPen(m_theme.colorOf(render::ColorRole::Background, 0.7), 2, Qt::SolidLine, Qt::RoundCap));
     const double y = height() - 5;
     painter.drawLine(QPointF(margin, y), QPointF(margin + (width() - 2 * margin) * m_share, y));
 }

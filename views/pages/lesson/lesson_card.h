@@ -16,7 +16,8 @@ struct LessonCard
     QString nextPath; ///< empty: this is the last lesson
     QStringList takeaways; ///< what the user has learned
     bool isAdvanced = false;
-    bool hasSimulatedTwin = false; ///< it is about a real system, and the simulator has the same story
+    bool hasSimulatedTwin =
+        false; ///< it is about a real system, and the simulator has the same story
 };
 
 } // namespace lightcone::pages::lesson

@@ -69,8 +69,8 @@ void leaveLesson(LessonPlayer& player, const common::run::RunView& run)
 
 } // namespace
 
-LessonColumn::LessonColumn(const common::theme::Theme& theme, common::run::RunView& run, LessonPlayer& player,
-             QWidget* parent)
+LessonColumn::LessonColumn(const common::theme::Theme& theme, common::run::RunView& run,
+                           LessonPlayer& player, QWidget* parent)
     : QFrame(parent)
     , m_theme(theme)
     , m_run(run)
@@ -100,8 +100,9 @@ LessonColumn::LessonColumn(const common::theme::Theme& theme, common::run::RunVi
     build();
     connect(m_continue, &QPushButton::clicked, this, &LessonColumn::handleContinue);
     connect(m_back, &QPushButton::clicked, &player, &LessonPlayer::goBack);
-    connect(m_next, &QPushButton::clicked, this,
-            [this] { m_player.phase() == LessonPlayer::Phase::Over ? goForward() : emit nextLessonRequested(); });
+    connect(m_next, &QPushButton::clicked, this, [this] {
+        m_player.phase() == LessonPlayer::Phase::Over ? goForward() : emit nextLessonRequested();
+    });
     connect(m_automatic, &QCheckBox::toggled, &player, &LessonPlayer::setAutomatic);
     connect(m_explore, &QPushButton::clicked, this, [this] { leaveLesson(m_player, m_run); });
     connect(m_choices, &AnswerButtons::answerChosen, this,
@@ -111,7 +112,8 @@ LessonColumn::LessonColumn(const common::theme::Theme& theme, common::run::RunVi
     connect(&player, &LessonPlayer::offersChanged, this, [this] { m_typos = m_player.typos(); });
     connect(&run, &common::run::RunView::stagingChanged, this, &LessonColumn::refresh,
             Qt::QueuedConnection);
-    connect(&player, &LessonPlayer::ticked, this, [this] { m_continue->setProgress(m_player.readingProgress()); });
+    connect(&player, &LessonPlayer::ticked, this,
+            [this] { m_continue->setProgress(m_player.readingProgress()); });
     connect(&theme, &common::theme::Theme::changed, this, &LessonColumn::refresh);
     refresh();
 }
@@ -132,8 +134,8 @@ void LessonColumn::build()
     m_more->setTextInteractionFlags(Qt::TextBrowserInteraction);
     m_more->setFocusPolicy(Qt::TabFocus);
     for (auto* each : std::initializer_list<QWidget*>{
-             m_earlier, m_userAnswer, m_correctAnswer, m_rule, m_text, m_choices, m_requests, m_more,
-             new LoadChart(m_theme, m_run, m_player, page)}) {
+             m_earlier, m_userAnswer, m_correctAnswer, m_rule, m_text, m_choices, m_requests,
+             m_more, new LoadChart(m_theme, m_run, m_player, page)}) {
         texts->addWidget(each);
     }
     texts->addStretch(1);
@@ -212,8 +214,8 @@ void LessonColumn::setPlaying(bool playing)
 
 void LessonColumn::goForward()
 {
-    const bool beyond =
-        m_player.phase() == LessonPlayer::Phase::Over || m_player.phase() == LessonPlayer::Phase::Trying;
+    const bool beyond = m_player.phase() == LessonPlayer::Phase::Over
+        || m_player.phase() == LessonPlayer::Phase::Trying;
     if (!beyond || m_player.isInTransition()) {
         m_player.goForward();
     } else if (m_playing) {
@@ -283,10 +285,11 @@ void LessonColumn::refreshButtons()
         m_continue->setToolTip({});
     } else {
         m_continue->setText(phase == LessonPlayer::Phase::Asking ? tr("Choose an answer")
-                                                           : tr("Continue  ⏎"));
+                                                                 : tr("Continue  ⏎"));
         m_continue->setToolTip(tr("Space or Enter. During an animation, skips to the next step."));
     }
-    m_back->setEnabled(over || tries || m_player.stopIndex() > 0 || phase == LessonPlayer::Phase::Moving);
+    m_back->setEnabled(over || tries || m_player.stopIndex() > 0
+                       || phase == LessonPlayer::Phase::Moving);
     m_back->setToolTip(tries ? tr("Back to the lesson") : QString());
     m_automatic->setChecked(m_player.isAutoplay());
     m_automatic->setVisible(!over && !tries);
@@ -318,8 +321,8 @@ void LessonColumn::showPage(const PageContent& page)
     showIfAny(*m_more, page.extraHtml + warnings());
     if (!page.past) {
         announceText(page.choices.isEmpty() ? page.text
-                                   : page.text + QLatin1Char(' ')
-                    + tr("Choose an answer with its key, or with Tab and Enter."));
+                                            : page.text + QLatin1Char(' ')
+                             + tr("Choose an answer with its key, or with Tab and Enter."));
     }
 }
 
@@ -370,7 +373,7 @@ void LessonColumn::arrange()
     m_offerScroll->setVisible(requested > 0);
     // A bar that is not needed would narrow the buttons until they wrap and need it.
     m_offerScroll->setVerticalScrollBarPolicy(requested > height() / 2 ? Qt::ScrollBarAsNeeded
-                                                                    : Qt::ScrollBarAlwaysOff);
+                                                                       : Qt::ScrollBarAlwaysOff);
     m_offerScroll->setFixedHeight(std::clamp(requested, 0, height() / 2));
     if (!std::exchange(m_scrolls, false)) {
         return;
@@ -380,8 +383,8 @@ void LessonColumn::arrange()
         QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
     }
     const QWidget* first = m_userAnswer->isVisible() && !m_requests->isVisible() ? m_userAnswer
-        : m_correctAnswer->isVisible()                                              ? m_correctAnswer
-                                                                            : m_text;
+        : m_correctAnswer->isVisible()                                           ? m_correctAnswer
+                                                                                 : m_text;
     const QWidget* last = m_choices->isVisible() ? static_cast<QWidget*>(m_choices) : m_text;
     const int hidden = last->geometry().bottom() + 1 - m_scroll->viewport()->height();
     m_scroll->verticalScrollBar()->setValue(hidden > 0 ? first->y() : 0);

@@ -2,9 +2,9 @@
 
 #include "views/pages/lesson/answer_buttons.h"
 #include "views/pages/lesson/continue_button.h"
-#include "views/pages/lesson/lesson_heading.h"
 #include "views/pages/lesson/lesson_card.h"
 #include "views/pages/lesson/lesson_controls.h"
+#include "views/pages/lesson/lesson_heading.h"
 #include "views/pages/lesson/lesson_player.h"
 
 #include <QCheckBox>
@@ -27,7 +27,7 @@ class LessonColumn final : public QFrame
 
 public:
     LessonColumn(const common::theme::Theme& theme, common::run::RunView& run, LessonPlayer& player,
-          QWidget* parent = nullptr);
+                 QWidget* parent = nullptr);
 
     void setLesson(const LessonCard& lesson);
 
@@ -89,7 +89,8 @@ private:
 
     // panel_pages.cpp
     [[nodiscard]] PageContent pageContent() const;
-    void appendEntry(const lessons::SidebarEntry&, const lessons::LessonSidebar&, PageContent&) const;
+    void appendEntry(const lessons::SidebarEntry&, const lessons::LessonSidebar&,
+                     PageContent&) const;
     [[nodiscard]] QString warnings() const;
     [[nodiscard]] QString actionHint() const;
 

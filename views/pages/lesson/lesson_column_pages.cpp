@@ -55,15 +55,16 @@ QString LessonColumn::actionHint() const
               "run then continues and shows the effects.");
 }
 
-void LessonColumn::appendEntry(const lessons::SidebarEntry& entry, const lessons::LessonSidebar& column, PageContent& page) const
+void LessonColumn::appendEntry(const lessons::SidebarEntry& entry,
+                               const lessons::LessonSidebar& column, PageContent& page) const
 {
     using Kind = lessons::SidebarEntry::Kind;
     using render::ColorRole;
     const auto text = q(entry.text);
     const auto add = [&](const char* form, ColorRole color = ColorRole::Text) {
         page.extraHtml += QString::fromUtf8(form)
-                         .replace(QStringLiteral("INK"), m_theme.colorOf(color).name())
-                         .arg(text.toHtmlEscaped());
+                              .replace(QStringLiteral("INK"), m_theme.colorOf(color).name())
+                              .arg(text.toHtmlEscaped());
     };
     switch (entry.kind) {
     case Kind::Earlier:
@@ -100,7 +101,8 @@ void LessonColumn::appendEntry(const lessons::SidebarEntry& entry, const lessons
     case Kind::Paper:
         return add(R"(<p style="color:INK"><small>%1</small></p>)", ColorRole::Muted);
     case Kind::Bar:
-        page.extraHtml += barHtml(m_player.machine().holdProgress().value_or(0), ColorRole::Calm, m_theme);
+        page.extraHtml +=
+            barHtml(m_player.machine().holdProgress().value_or(0), ColorRole::Calm, m_theme);
         break;
     case Kind::Metrics:
         page.extraHtml += comparisonHtml(column.compared, m_theme);
@@ -112,15 +114,15 @@ void LessonColumn::appendEntry(const lessons::SidebarEntry& entry, const lessons
 LessonColumn::PageContent LessonColumn::pageContent() const
 {
     lessons::SidebarContext host{.vocabulary = m_player.pictureVocabulary(),
-                             .howToAct = m_run.isRecorded() ? "" : actionHint().toStdString(),
-                             .plays = m_playing};
+                                 .howToAct = m_run.isRecorded() ? "" : actionHint().toStdString(),
+                                 .plays = m_playing};
     for (const auto& text : m_lesson.takeaways) {
         host.learned.push_back(text.toStdString());
     }
     const auto column = sidebarOf(m_player.machine(), host);
     const auto phase = m_player.phase();
     PageContent page{.text = m_lesson.title,
-              .past = column.entries.empty() || phase == LessonPlayer::Phase::Moving};
+                     .past = column.entries.empty() || phase == LessonPlayer::Phase::Moving};
     if (phase == LessonPlayer::Phase::Over && m_lesson.hasSimulatedTwin) {
         page.extraHtml = link(QStringLiteral("twin"), tr("Compare with the simulated version"));
     }
@@ -131,11 +133,12 @@ LessonColumn::PageContent LessonColumn::pageContent() const
     if (phase == LessonPlayer::Phase::Over) {
         page.extraHtml += link(QStringLiteral("start"), tr("Start again"));
     } else if (phase == LessonPlayer::Phase::Reading && stop != nullptr
-               && stop->kind == StopPoint::Kind::Verdict && !m_player.peekedEvent() && !m_run.staging()) {
+               && stop->kind == StopPoint::Kind::Verdict && !m_player.peekedEvent()
+               && !m_run.staging()) {
         // The timeline has words that a lesson with a stage may not have used yet.
         page.extraHtml += link(QStringLiteral("event"),
-                          tr("Show the deciding event: %1")
-                              .arg(EventFormatter::sentence(*m_run.trace(), stop->at, true)));
+                               tr("Show the deciding event: %1")
+                                   .arg(EventFormatter::sentence(*m_run.trace(), stop->at, true)));
     }
     return page;
 }

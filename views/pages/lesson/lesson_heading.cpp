@@ -76,7 +76,8 @@ double ProgressDots::dotSpacing() const
 
 QSize ProgressDots::sizeHint() const
 {
-    return {static_cast<int>(std::ceil(dotSpacing() * std::max(m_count - 1, 0) + nowWidth + 2)), 20};
+    return {static_cast<int>(std::ceil(dotSpacing() * std::max(m_count - 1, 0) + nowWidth + 2)),
+            20};
 }
 
 QRectF ProgressDots::dotAt(int index) const
@@ -104,7 +105,9 @@ void ProgressDots::paintEvent(QPaintEvent*)
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(Qt::NoPen);
     for (int i = 0; i < m_count; ++i) {
-        const auto color = i == m_current ? ColorRole::Cursor : i < m_reachedCount ? ColorRole::Good : ColorRole::Line;
+        const auto color = i == m_current ? ColorRole::Cursor
+            : i < m_reachedCount          ? ColorRole::Good
+                                          : ColorRole::Line;
         const auto dot = dotAt(i);
         painter.setBrush(m_theme.colorOf(color));
         painter.drawRoundedRect(dot, dot.height() / 2, dot.height() / 2);
@@ -121,7 +124,8 @@ bool ProgressDots::event(QEvent* event)
             && static_cast<std::size_t>(index) < texts.size()) {
             const auto line = texts[static_cast<std::size_t>(index)];
             QToolTip::showText(help->globalPos(),
-                               plainTooltip(m_player.translated(m_player.lines()[line].text)), this);
+                               plainTooltip(m_player.translated(m_player.lines()[line].text)),
+                               this);
         } else {
             QToolTip::hideText();
         }
@@ -145,7 +149,8 @@ void ProgressDots::mousePressEvent(QMouseEvent* event)
     }
 }
 
-LessonHeading::LessonHeading(const common::theme::Theme& theme, LessonPlayer& player, QWidget* parent)
+LessonHeading::LessonHeading(const common::theme::Theme& theme, LessonPlayer& player,
+                             QWidget* parent)
     : QWidget(parent)
     , m_player(player)
     , m_position(new QLabel(this))
@@ -189,9 +194,9 @@ void LessonHeading::refresh()
         return;
     }
     const int now = textOf(m_player);
-    m_timeLeft->setText(
-        timeText(timeLeft(m_player.outline(), m_player.lines(),
-                          static_cast<std::size_t>(std::max(now, 0)), m_player.translations().translate)));
+    m_timeLeft->setText(timeText(timeLeft(m_player.outline(), m_player.lines(),
+                                          static_cast<std::size_t>(std::max(now, 0)),
+                                          m_player.translations().translate)));
 }
 
 QString LessonHeading::timeText(Duration left)

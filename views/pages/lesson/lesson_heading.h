@@ -15,7 +15,8 @@ class ProgressDots final : public QWidget
     Q_OBJECT
 
 public:
-    ProgressDots(const common::theme::Theme& theme, LessonPlayer& player, QWidget* parent = nullptr);
+    ProgressDots(const common::theme::Theme& theme, LessonPlayer& player,
+                 QWidget* parent = nullptr);
 
     [[nodiscard]] QSize sizeHint() const override;
     [[nodiscard]] QSize minimumSizeHint() const override { return sizeHint(); }
@@ -44,7 +45,8 @@ class LessonHeading final : public QWidget
     Q_OBJECT
 
 public:
-    LessonHeading(const common::theme::Theme& theme, LessonPlayer& player, QWidget* parent = nullptr);
+    LessonHeading(const common::theme::Theme& theme, LessonPlayer& player,
+                  QWidget* parent = nullptr);
 
     void setLesson(const LessonCard& lesson);
 

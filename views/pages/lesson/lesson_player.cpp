@@ -1,8 +1,8 @@
 #include "views/pages/lesson/lesson_player.h"
 
 #include "engine/trace/index.h"
-#include "views/common/run/staged_run.h"
 #include "views/common/run/event_formatter.h"
+#include "views/common/run/staged_run.h"
 #include "views/common/theme/text.h"
 
 #include <QScopedValueRollback>
@@ -21,7 +21,7 @@ constexpr int readingInterval = 50;
 } // namespace
 
 LessonPlayer::LessonPlayer(const common::theme::Theme& theme, common::theme::Cursor& cursor,
-               common::run::RunView& run, QObject* parent)
+                           common::run::RunView& run, QObject* parent)
     : QObject(parent)
     , m_theme(theme)
     , m_sharedCursor(cursor)
@@ -40,12 +40,13 @@ LessonPlayer::LessonPlayer(const common::theme::Theme& theme, common::theme::Cur
     connect(&cursor, &common::theme::Cursor::changed, this, &LessonPlayer::syncWithRun);
     connect(&run, &common::run::RunView::stagingChanged, this,
             [this] { setShowsEverything(m_run.staged().showsEverything()); });
-    connect(&run, &common::run::RunView::actAccepted, this, [this] { sendInput(&Machine::handleUserAct); });
+    connect(&run, &common::run::RunView::actAccepted, this,
+            [this] { sendInput(&Machine::handleUserAct); });
     connect(&run, &common::run::RunView::changed, this, [this] {
         syncWithRun();
         if (!m_isExecuting && m_run.isOpen()) {
             sendInput(&Machine::engineReported,
-                  m_run.snapshot().commands >= m_run.session().commandsQueued());
+                      m_run.snapshot().commands >= m_run.session().commandsQueued());
         }
     });
     setTranslate([](const std::string& text) { return q(text); });
@@ -69,10 +70,10 @@ void LessonPlayer::setTranslate(const Translate& translate)
     };
     m_offers = nullptr;
     sendInput(&Machine::setTranslations,
-          lessons::LessonTranslations{
-              [translate](const std::string& text) { return translate(text).toStdString(); },
-              named(tr("explored")), named(tr("lesson")), named(tr("task %1")),
-              named(tr("solution %1")), named(tr("%1: %2"))});
+              lessons::LessonTranslations{
+                  [translate](const std::string& text) { return translate(text).toStdString(); },
+                  named(tr("explored")), named(tr("lesson")), named(tr("task %1")),
+                  named(tr("solution %1")), named(tr("%1: %2"))});
 }
 
 QString LessonPlayer::translated(const std::string& text) const
@@ -83,8 +84,8 @@ QString LessonPlayer::translated(const std::string& text) const
 render::Vocabulary LessonPlayer::pictureVocabulary() const
 {
     render::Vocabulary vocabulary;
-    common::run::EventFormatter::translateVocabulary(vocabulary,
-                                    m_run.trace() ? m_run.trace()->about().card.id : std::string());
+    common::run::EventFormatter::translateVocabulary(
+        vocabulary, m_run.trace() ? m_run.trace()->about().card.id : std::string());
     return vocabulary.withStaging(m_run.staging());
 }
 
@@ -122,7 +123,7 @@ void LessonPlayer::syncWithRun()
     }
     const auto& cursor = m_sharedCursor;
     sendInput(&Machine::updateSnapshot, m_run.snapshot(),
-          lessons::LessonCursor{cursor.event(), cursor.instant(), cursor.followsEnd()});
+              lessons::LessonCursor{cursor.event(), cursor.instant(), cursor.followsEnd()});
     if (std::exchange(m_selected, cursor.node()) != cursor.node()) {
         sendInput(&Machine::stopRepeating);
     }
@@ -149,7 +150,8 @@ void LessonPlayer::executeOutput()
             start(std::move(job));
         }
     }
-    const int interval = isInTransition() || isRepeating() ? m_run.frameInterval() : readingInterval;
+    const int interval =
+        isInTransition() || isRepeating() ? m_run.frameInterval() : readingInterval;
     if (!needsTime()) {
         m_timer.stop();
     } else if (!m_timer.isActive() || m_timer.interval() != interval) {
@@ -202,7 +204,9 @@ void LessonPlayer::start(LessonJob job)
         };
         QMetaObject::invokeMethod(
             this,
-            [this, job, outcome = job.run(progress)] { sendInput(&Machine::jobDone, job, outcome); },
+            [this, job, outcome = job.run(progress)] {
+                sendInput(&Machine::jobDone, job, outcome);
+            },
             Qt::QueuedConnection);
     });
 }

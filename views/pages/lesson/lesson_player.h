@@ -15,9 +15,9 @@
 
 namespace lightcone::pages::lesson {
 
+using lessons::LessonOutline;
 using lessons::roundedToTwoDigits;
 using lessons::StopPoint;
-using lessons::LessonOutline;
 
 /// Translates a text of the scenario, or returns it unchanged.
 using Translate = std::function<QString(const std::string&)>;
@@ -31,7 +31,7 @@ class LessonPlayer final : public QObject, private lessons::LessonMachine
 
 public:
     LessonPlayer(const common::theme::Theme& theme, common::theme::Cursor& cursor,
-           common::run::RunView& run, QObject* parent = nullptr);
+                 common::run::RunView& run, QObject* parent = nullptr);
     ~LessonPlayer() override;
 
     void setTranslate(const Translate& translate);
@@ -59,37 +59,37 @@ public:
     void startOver() { sendInput(&Machine::forgetResumePoint); }
     void setAutomatic(bool automatic) { sendInput(&Machine::setAutoplay, automatic); }
 
-    using Machine::isAwaitingAnswer;
+    using Machine::attempt;
     using Machine::bookmark;
     using Machine::coveredFields;
+    using Machine::currentLine;
+    using Machine::currentStop;
     using Machine::focus;
-    using Machine::latestAnswer;
     using Machine::hasEnded;
     using Machine::hasLeftScript;
     using Machine::hasTexts;
     using Machine::isAutoplay;
-    using Machine::isNarrating;
+    using Machine::isAwaitingAnswer;
     using Machine::isInTransition;
-    using Machine::isReturning;
+    using Machine::isNarrating;
     using Machine::isOnLessonPath;
-    using Machine::currentLine;
+    using Machine::isReturning;
+    using Machine::latestAnswer;
+    using Machine::lessonBranch;
     using Machine::lines;
     using Machine::offers;
+    using Machine::outline;
     using Machine::peekedEvent;
     using Machine::Phase;
     using Machine::phase;
-    using Machine::stopIndex;
     using Machine::readingProgress;
     using Machine::scenario;
     using Machine::score;
     using Machine::setRepeats;
     using Machine::skippedIdleTime;
-    using Machine::currentStop;
-    using Machine::outline;
-    using Machine::lessonBranch;
-    using Machine::attempt;
-    using Machine::typos;
+    using Machine::stopIndex;
     using Machine::translations;
+    using Machine::typos;
 
 signals:
     /// The stop, the text, the phase or the trial has changed.
@@ -122,7 +122,8 @@ private:
     const session::Session* m_session = nullptr; ///< only to tell it from the next one
     const scenario::parser::Exercises* m_offers = nullptr; ///< likewise
     NodeId m_selected{};
-    bool m_isExecuting = false; ///< what the run and the cursor signal now is the machine's own doing
+    bool m_isExecuting =
+        false; ///< what the run and the cursor signal now is the machine's own doing
     QTimer m_timer;
     QElapsedTimer m_sinceTick;
     std::array<std::atomic<std::uint64_t>, 2> m_requestedJobs{};

@@ -31,8 +31,8 @@ const analysis::metrics::PlotSeries* lineOf(const analysis::metrics::Plot& plot,
 
 } // namespace
 
-LoadChart::LoadChart(const common::theme::Theme& theme, common::run::RunView& run, LessonPlayer& player,
-                     QWidget* parent)
+LoadChart::LoadChart(const common::theme::Theme& theme, common::run::RunView& run,
+                     LessonPlayer& player, QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
     , m_run(run)
@@ -41,7 +41,8 @@ LoadChart::LoadChart(const common::theme::Theme& theme, common::run::RunView& ru
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     connect(&player, &LessonPlayer::changed, this, &LoadChart::refresh);
     connect(&player, &LessonPlayer::ticked, this, [this] {
-        if (m_player.phase() == LessonPlayer::Phase::Moving && m_drawn.elapsed() >= refreshInterval) {
+        if (m_player.phase() == LessonPlayer::Phase::Moving
+            && m_drawn.elapsed() >= refreshInterval) {
             refresh();
         }
     });
@@ -55,7 +56,8 @@ analysis::metrics::TimeWindow LoadChart::timeWindow() const
 {
     const auto& stops = m_player.outline().stops();
     const bool moves = m_player.phase() == LessonPlayer::Phase::Moving;
-    const auto now = m_player.stopIndex() < stops.size() ? m_player.stopIndex() + (moves ? 1 : 0) : 0;
+    const auto now =
+        m_player.stopIndex() < stops.size() ? m_player.stopIndex() + (moves ? 1 : 0) : 0;
     const auto from = now > 0 ? m_run.timeOf(stops[now - 1].at) : Instant{};
     const auto to = !moves && now < stops.size() ? m_run.timeOf(stops[now].at) : m_run.now();
     return {from, std::max(from, to)};
@@ -65,8 +67,8 @@ void LoadChart::refresh()
 {
     m_drawn.start();
     m_curves.clear();
-    if (!m_player.isOnLessonPath() || m_player.isReturning() || m_player.hasEnded() || !m_run.trace()
-        || m_run.eventCount() == 0) {
+    if (!m_player.isOnLessonPath() || m_player.isReturning() || m_player.hasEnded()
+        || !m_run.trace() || m_run.eventCount() == 0) {
         hide();
         return;
     }
@@ -85,13 +87,15 @@ void LoadChart::refresh()
     // One bucket of a curve holds too few requests for a number.
     const auto span = std::min(captionSpan, seen.to - seen.from);
     const auto answers = analysis::metrics::latencyIn(*m_meter, {end - span, end});
-    m_span = tr("Measured over the last %1").arg(EventFormatter::durationText(roundedToTwoDigits(span)));
+    m_span =
+        tr("Measured over the last %1").arg(EventFormatter::durationText(roundedToTwoDigits(span)));
     const auto cut = analysis::metrics::TimeBuckets::covering(seen, buckets);
     const auto latency =
         analysis::metrics::plotOf(*m_meter, analysis::metrics::Chart::Latency, cut);
     if (const auto* slowest = lineOf(latency, "p99"); slowest != nullptr && answers.count() > 0) {
         m_curves.push_back(
-            {tr("p99 latency: %1").arg(EventFormatter::durationText(roundedToTwoDigits(answers.quantile(0.99)))),
+            {tr("p99 latency: %1")
+                 .arg(EventFormatter::durationText(roundedToTwoDigits(answers.quantile(0.99)))),
              slowest->values, ColorRole::Cursor});
     }
     const auto throughput =
@@ -125,7 +129,7 @@ void LoadChart::paintEvent(QPaintEvent*)
         / static_cast<double>(std::max<std::size_t>(m_curves.size(), 1));
     for (std::size_t i = 0; i < m_curves.size(); ++i) {
         drawCurve(painter, m_curves[i],
-             QRectF(0, part * static_cast<double>(i), width(), part).adjusted(0, 0, 0, -6));
+                  QRectF(0, part * static_cast<double>(i), width(), part).adjusted(0, 0, 0, -6));
     }
 }
 

@@ -32,7 +32,7 @@ QToolButton* quietTool(const common::theme::Theme& theme, const QString& icon, c
 } // namespace
 
 NarrationBar::NarrationBar(const common::theme::Theme& theme, common::theme::Cursor& cursor,
-             common::run::RunView& run, LessonPlayer& player, QWidget* parent)
+                           common::run::RunView& run, LessonPlayer& player, QWidget* parent)
     : QFrame(parent)
     , m_cursor(cursor)
     , m_run(run)

@@ -17,7 +17,7 @@ class NarrationBar final : public QFrame
 
 public:
     NarrationBar(const common::theme::Theme& theme, common::theme::Cursor& cursor,
-          common::run::RunView& run, LessonPlayer& player, QWidget* parent = nullptr);
+                 common::run::RunView& run, LessonPlayer& player, QWidget* parent = nullptr);
 
 signals:
     /// The person wants to go on with the lesson.

@@ -44,7 +44,8 @@ ValueTreeView::ValueTreeView(const common::theme::Theme& theme, QWidget* parent)
     connect(&theme, &common::theme::Theme::changed, this, &ValueTreeView::layOut);
 }
 
-void ValueTreeView::setTree(const real::programs::ValueTree& tree, std::optional<std::size_t> chosen)
+void ValueTreeView::setTree(const real::programs::ValueTree& tree,
+                            std::optional<std::size_t> chosen)
 {
     m_tree = tree;
     m_chosen = chosen;
@@ -58,8 +59,8 @@ void ValueTreeView::layOut()
         static_cast<double>(room.width()), static_cast<double>(room.height()), m_chosen,
         [](const std::string& text) { return translatedText(text).toStdString(); }};
     m_drawing = m_tree.steps.empty() ? render::Drawing{look.width, look.height, {}}
-                                      : modules::loaded<real::programs::Module>().drawValueTree(
-                                          m_tree, look, common::theme::FontMeasure(m_theme));
+                                     : modules::loaded<real::programs::Module>().drawValueTree(
+                                         m_tree, look, common::theme::FontMeasure(m_theme));
     resize(static_cast<int>(m_drawing.width), static_cast<int>(m_drawing.height));
     update();
 }
@@ -83,7 +84,7 @@ std::optional<std::size_t> ValueTreeView::stepAt(QPointF at) const
 {
     const auto subject = m_drawing.hitTest({at.x(), at.y()});
     return subject.kind == render::HitTarget::Kind::Event ? std::optional(subject.count)
-                                                        : std::nullopt;
+                                                          : std::nullopt;
 }
 
 void ValueTreeView::mouseMoveEvent(QMouseEvent* event)
@@ -101,7 +102,7 @@ void ValueTreeView::mousePressEvent(QMouseEvent* event)
 }
 
 FollowValuePanel::FollowValuePanel(const common::theme::Theme& theme, common::theme::Cursor& cursor,
-                         common::run::RunView& run, QWidget* parent)
+                                   common::run::RunView& run, QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
     , m_cursor(cursor)
@@ -181,7 +182,8 @@ QLayout* FollowValuePanel::makeHead()
     const auto typed = [this] {
         bool isNumber = false;
         const auto value = m_values->currentText().trimmed().toLongLong(&isNumber);
-        submitJob(isNumber ? std::optional<std::int64_t>(value) : std::nullopt, FollowTrigger::Typed);
+        submitJob(isNumber ? std::optional<std::int64_t>(value) : std::nullopt,
+                  FollowTrigger::Typed);
     };
     connect(m_values, &QComboBox::activated, this, typed);
     connect(m_values->lineEdit(), &QLineEdit::returnPressed, this, typed);
@@ -232,14 +234,15 @@ void FollowValuePanel::submitJob(std::optional<std::int64_t> value, FollowTrigge
     }
 }
 
-void FollowValuePanel::receiveValueTree(const FollowJob& order, const Result<real::programs::ValueTree>& tree)
+void FollowValuePanel::receiveValueTree(const FollowJob& order,
+                                        const Result<real::programs::ValueTree>& tree)
 {
     if (order.number != m_jobCount
         || !m_valueTree.setIfCurrent(order.trace, tree ? std::optional(*tree) : std::nullopt)) {
         return;
     }
     m_headline->setText(tree ? translatedText(tree->headline)
-                              : common::run::errorMessage(tree.error(), "program"));
+                             : common::run::errorMessage(tree.error(), "program"));
     m_evidence->setText(tree ? translatedText(tree->evidence) : QString());
     m_view->setTree(m_valueTree->value_or(real::programs::ValueTree{}), std::nullopt);
     listSteps();
@@ -268,9 +271,9 @@ void FollowValuePanel::listValues()
     }
     const auto lost = static_cast<int>((*m_valueTree)->lost.size());
     m_what->setText((*m_valueTree)->ofCounter ? tr("Finding") : tr("Value"));
-    m_count->setText(lost == 0                   ? QString()
+    m_count->setText(lost == 0                       ? QString()
                          : (*m_valueTree)->ofCounter ? tr("of %1").arg(lost)
-                                                 : tr("%1 missing").arg(lost));
+                                                     : tr("%1 missing").arg(lost));
     if (m_values->hasFocus() && m_values->lineEdit()->isModified()) {
         return; // the person is typing
     }
@@ -303,11 +306,13 @@ void FollowValuePanel::listSteps()
         const auto& step = steps[place];
         auto* item = new QListWidgetItem(sentenceOf(step), m_steps);
         item->setData(stepRole, static_cast<qulonglong>(place));
-        const bool bad = step.isFailurePoint && step.status == real::programs::ValueStep::Status::Bad;
-        const bool behind = step.delivery == real::programs::ValueStep::Delivery::Never && !step.isFailurePoint;
+        const bool bad =
+            step.isFailurePoint && step.status == real::programs::ValueStep::Status::Bad;
+        const bool behind =
+            step.delivery == real::programs::ValueStep::Delivery::Never && !step.isFailurePoint;
         item->setForeground(m_theme.colorOf(bad          ? render::ColorRole::Bad
-                                               : behind ? render::ColorRole::Muted
-                                                        : render::ColorRole::Text));
+                                                : behind ? render::ColorRole::Muted
+                                                         : render::ColorRole::Text));
     }
 }
 
@@ -323,8 +328,8 @@ void FollowValuePanel::showInterval()
         if (step.message) {
             first = std::min(first, step.message);
             last = std::max(last,
-                            step.delivery == real::programs::ValueStep::Delivery::Delivered && step.isFailurePoint
-                                    && !(*m_valueTree)->ofCounter
+                            step.delivery == real::programs::ValueStep::Delivery::Delivered
+                                    && step.isFailurePoint && !(*m_valueTree)->ofCounter
                                 ? step.message
                                 : step.event);
         }

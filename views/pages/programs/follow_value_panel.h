@@ -2,8 +2,8 @@
 
 #include "engine/real/programs/module.h"
 #include "engine/render/drawing/highlight.h"
-#include "views/common/run/trace_scoped.h"
 #include "views/common/run/run_view.h"
+#include "views/common/run/trace_scoped.h"
 #include "views/common/run/worker.h"
 #include "views/common/theme/theme.h"
 
@@ -55,7 +55,7 @@ class FollowValuePanel final : public QWidget
 
 public:
     FollowValuePanel(const common::theme::Theme& theme, common::theme::Cursor& cursor,
-                common::run::RunView& run, QWidget* parent);
+                     common::run::RunView& run, QWidget* parent);
 
     /// Follows that value if a client has sent it, otherwise the first that went wrong. The cursor
     /// then goes to the cause.
@@ -64,7 +64,10 @@ public:
     /// Forgets the story of another run.
     void clear();
 
-    [[nodiscard]] const std::optional<real::programs::ValueTree>& valueTree() const { return *m_valueTree; }
+    [[nodiscard]] const std::optional<real::programs::ValueTree>& valueTree() const
+    {
+        return *m_valueTree;
+    }
 
 signals:
     /// A story that follow() has asked for is shown.

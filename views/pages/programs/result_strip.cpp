@@ -47,7 +47,8 @@ void ResultStrip::setContent(Content content)
     // Many targets fill their line.
     if (content.targets.size() > 2) {
         for (const auto& each : std::exchange(content.metrics, {})) {
-            content.statusText += QStringLiteral("  ·  ") + common::run::ProtocolTranslations::text("program", each);
+            content.statusText +=
+                QStringLiteral("  ·  ") + common::run::ProtocolTranslations::text("program", each);
         }
     }
     m_title->setText(content.title);
@@ -66,13 +67,14 @@ QWidget* ResultStrip::makeChip(const real::programs::TargetOutcome& target)
     using Is = real::programs::TargetOutcome::Status;
     using render::ColorRole;
     const auto color = target.status == Is::Met ? ColorRole::Good
-        : target.status == Is::Missed         ? ColorRole::Bad
-                                          : ColorRole::Muted;
+        : target.status == Is::Missed           ? ColorRole::Bad
+                                                : ColorRole::Muted;
     const auto mark = target.status == Is::Met ? QStringLiteral("✓ ")
         : target.status == Is::Missed          ? QStringLiteral("✗ ")
         : target.status == Is::Measured        ? QString()
-                                           : QStringLiteral("○ ");
-    auto text = common::run::ProtocolTranslations::text("program", real::programs::targetDisplayText(target.target));
+                                               : QStringLiteral("○ ");
+    auto text = common::run::ProtocolTranslations::text(
+        "program", real::programs::targetDisplayText(target.target));
     const auto measured = common::run::ProtocolTranslations::text("program", target.measured);
     if (!target.violatedRule.empty()) {
         text = measured;
@@ -87,7 +89,7 @@ QWidget* ResultStrip::makeChip(const real::programs::TargetOutcome& target)
     }
     chip->setAccessibleName(target.status == Is::Met          ? tr("Met: %1").arg(text)
                                 : target.status == Is::Missed ? tr("Missed: %1").arg(text)
-                                                          : text);
+                                                              : text);
     chip->setStyleSheet(
         QStringLiteral("QPushButton { color: %1; border: 1px solid %1; border-radius: 9px; "
                        "background: transparent; padding: 1px 9px; min-height: 16px; } "
@@ -123,10 +125,11 @@ void ResultStrip::showContent()
         label->setObjectName(QStringLiteral("figures"));
         label->setTextFormat(Qt::PlainText);
         label->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-        label->setToolTip(plainTooltip(figures.join(QLatin1Char('\n')) + QStringLiteral("\n\n")
-                                   + tr("Only messages between nodes are counted. A value's stable "
-                                        "latency is the time until every read includes it. "
-                                        "Availability is the share of requests that succeeded.")));
+        label->setToolTip(
+            plainTooltip(figures.join(QLatin1Char('\n')) + QStringLiteral("\n\n")
+                         + tr("Only messages between nodes are counted. A value's stable "
+                              "latency is the time until every read includes it. "
+                              "Availability is the share of requests that succeeded.")));
         m_targets->addWidget(label, 1);
     }
     m_targets->setAlignment(m_content.metrics.empty() ? Qt::AlignLeft : Qt::Alignment());

@@ -15,7 +15,8 @@
 
 namespace lightcone::pages::programs {
 
-SeedSearchDialog::SeedSearchDialog(scenario::parser::Scenario scenario, trace::TracePtr failed, QWidget* parent)
+SeedSearchDialog::SeedSearchDialog(scenario::parser::Scenario scenario, trace::TracePtr failed,
+                                   QWidget* parent)
     : QDialog(parent)
     , m_scenario(std::move(scenario))
     , m_failed(std::move(failed))
@@ -118,16 +119,18 @@ void SeedSearchDialog::startSearch()
         progress.describe = [this](const std::string& text) {
             QMetaObject::invokeMethod(
                 this,
-                [this, text] { m_status->setText(common::run::ProtocolTranslations::text("program", text)); },
+                [this, text] {
+                    m_status->setText(common::run::ProtocolTranslations::text("program", text));
+                },
                 Qt::QueuedConnection);
         };
         const auto plan = module.planPrograms(scenario);
         Result<real::programs::SeedSearchResult> result = plan ? fail({}) : plan.error();
         if (plan && m_failed) {
             const auto shrunk = module.shrinkFailure(*plan->settings, *m_failed, wishes, progress);
-            result = shrunk
-                ? Result<real::programs::SeedSearchResult>(real::programs::SeedSearchResult{0, 0, 0, *shrunk})
-                : shrunk.error();
+            result = shrunk ? Result<real::programs::SeedSearchResult>(
+                         real::programs::SeedSearchResult{0, 0, 0, *shrunk})
+                            : shrunk.error();
         } else if (plan) {
             result = module.searchSeeds(*plan->settings, wishes, progress);
         }
@@ -149,7 +152,8 @@ QString SeedSearchDialog::summaryOf(const real::programs::ShrinkResult& shrunk, 
             .arg(shrunk.repeats);
     }
     return tr("Shrunk from %1 to %2. %3")
-        .arg(message(shrunk.before.text()), message(shrunk.after.text()), message(shrunk.failureRateText()));
+        .arg(message(shrunk.before.text()), message(shrunk.after.text()),
+             message(shrunk.failureRateText()));
 }
 
 void SeedSearchDialog::finishSearch(const Result<real::programs::SeedSearchResult>& result)
@@ -166,7 +170,8 @@ void SeedSearchDialog::finishSearch(const Result<real::programs::SeedSearchResul
                         .arg(result->tried)
                         .arg(result->seed);
         }
-        news << common::run::ProtocolTranslations::text("program", m_found->text) << summaryOf(*m_found);
+        news << common::run::ProtocolTranslations::text("program", m_found->text)
+             << summaryOf(*m_found);
         if (!m_found->smallest) {
             news << tr("Shrinking was cut short, so a smaller run may exist.");
         }

@@ -30,7 +30,10 @@ public:
     void reject() override;
 
     [[nodiscard]] bool isWorking() const { return m_thread.joinable(); }
-    [[nodiscard]] const std::optional<real::programs::ShrinkResult>& shrunkRun() const { return m_found; }
+    [[nodiscard]] const std::optional<real::programs::ShrinkResult>& shrunkRun() const
+    {
+        return m_found;
+    }
 
     /// "Shrunk from … to …. It failed in 8 of 8 runs."
     static QString summaryOf(const real::programs::ShrinkResult& shrunk, bool wasRepeated = false);

@@ -12,8 +12,8 @@
 
 namespace lightcone::pages::start {
 
-using common::theme::Space;
 using common::theme::FontSize;
+using common::theme::Space;
 using render::ColorRole;
 using render::Typeface;
 
@@ -25,7 +25,8 @@ constexpr int messagesShown = 4; ///< there and back, twice
 
 } // namespace
 
-LessonPathCard::LessonPathCard(const common::theme::Theme& theme, LessonPathInfo path, QWidget* parent)
+LessonPathCard::LessonPathCard(const common::theme::Theme& theme, LessonPathInfo path,
+                               QWidget* parent)
     : QAbstractButton(parent)
     , m_theme(theme)
     , m_path(std::move(path))
@@ -41,7 +42,7 @@ LessonPathCard::LessonPathCard(const common::theme::Theme& theme, LessonPathInfo
     setAccessibleDescription(m_path.holdsExperiments
                                  ? m_path.summary
                                  : (m_path.holdsChallenges ? tr("%1 %2 of %3 challenges solved.")
-                                                        : tr("%1 %2 of %3 lessons finished."))
+                                                           : tr("%1 %2 of %3 lessons finished."))
                                        .arg(m_path.summary)
                                        .arg(m_path.finishedCount())
                                        .arg(m_path.coreLessons().size()));
@@ -100,8 +101,10 @@ void LessonPathCard::paintEvent(QPaintEvent* /*event*/)
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     const bool marked = isChecked() || hasFocus();
-    painter.setPen(QPen(m_theme.colorOf(marked ? ColorRole::Calm : ColorRole::Line), hasFocus() ? 2 : 1));
-    painter.setBrush(m_theme.colorOf(isChecked() || underMouse() ? ColorRole::Raised : ColorRole::Panel));
+    painter.setPen(
+        QPen(m_theme.colorOf(marked ? ColorRole::Calm : ColorRole::Line), hasFocus() ? 2 : 1));
+    painter.setBrush(
+        m_theme.colorOf(isChecked() || underMouse() ? ColorRole::Raised : ColorRole::Panel));
     painter.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 10, 10);
 
     const auto room = rect().adjusted(Space::medium, Space::medium, -Space::medium, -Space::medium);
@@ -114,8 +117,8 @@ void LessonPathCard::paintEvent(QPaintEvent* /*event*/)
                          painter.fontMetrics().elidedText(text, Qt::ElideRight, place.width()));
     };
     paintCluster(painter, clusterRect());
-    line(84, 22, Typeface::UiBold, titleSize().value_or(FontSize::small), ColorRole::Text, Qt::AlignLeft,
-         m_path.title);
+    line(84, 22, Typeface::UiBold, titleSize().value_or(FontSize::small), ColorRole::Text,
+         Qt::AlignLeft, m_path.title);
     painter.setFont(m_theme.font(Typeface::Ui, FontSize::small));
     painter.setPen(m_theme.colorOf(ColorRole::Muted));
     const int summaryHeight = m_path.holdsExperiments ? 46 : 34; // experiments have no progress bar
@@ -135,11 +138,12 @@ void LessonPathCard::paintEvent(QPaintEvent* /*event*/)
     if (m_path.finishedCount() > 0) {
         painter.setBrush(m_theme.colorOf(ColorRole::Good));
         painter.drawRoundedRect(
-            QRectF(bar.topLeft(), QSizeF(bar.width() * m_path.finishedCount() / count, bar.height())), 2,
-            2);
+            QRectF(bar.topLeft(),
+                   QSizeF(bar.width() * m_path.finishedCount() / count, bar.height())),
+            2, 2);
     }
     const auto progress = (m_path.holdsChallenges ? tr("%1 of %n challenges", nullptr, count)
-                                               : tr("%1 of %n lessons", nullptr, count))
+                                                  : tr("%1 of %n lessons", nullptr, count))
                               .arg(m_path.finishedCount());
     line(16, 18, Typeface::Ui, FontSize::small, ColorRole::Muted, Qt::AlignLeft, progress);
     const auto minutes = tr("%1 min").arg(m_path.minutes());

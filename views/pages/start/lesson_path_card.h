@@ -17,7 +17,8 @@ class LessonPathCard final : public QAbstractButton
     Q_OBJECT
 
 public:
-    LessonPathCard(const common::theme::Theme& theme, LessonPathInfo path, QWidget* parent = nullptr);
+    LessonPathCard(const common::theme::Theme& theme, LessonPathInfo path,
+                   QWidget* parent = nullptr);
 
     [[nodiscard]] QSize sizeHint() const override { return {142, 160}; }
 

@@ -14,7 +14,7 @@
 namespace lightcone::pages::start {
 
 ProtocolInfo protocolOfCard(const node::Card& card,
-                        std::string (*valuesText)(const node::ParameterCard&))
+                            std::string (*valuesText)(const node::ParameterCard&))
 {
     constexpr std::size_t leadingParameters = 4; // a card lists the essential ones first
     ProtocolInfo made{q(card.id), q(card.title), {}, {}};
@@ -23,7 +23,7 @@ ProtocolInfo protocolOfCard(const node::Card& card,
             continue;
         }
         ProtocolSetting setting{q(parameter.name), q(parameter.text),
-                        q(describe::toText(parameter.byDefault)), q(valuesText(parameter))};
+                                q(describe::toText(parameter.byDefault)), q(valuesText(parameter))};
         const auto& shape = *parameter.byDefault.shape();
         if (shape.kind == describe::ShapeKind::Bool) {
             setting.choices << QStringLiteral("true") << QStringLiteral("false");
@@ -68,8 +68,8 @@ void NewRunDialog::makeMainFields(const ProtocolInfo& protocol)
             auto* list = new QComboBox(this);
             for (const auto& choice : setting.choices) {
                 // The prefix keeps a value apart from the same word in a node's state.
-                auto label = common::run::ProtocolTranslations::text(protocol.id.toStdString(),
-                                                         "choice/" + choice.toStdString())
+                auto label = common::run::ProtocolTranslations::text(
+                                 protocol.id.toStdString(), "choice/" + choice.toStdString())
                                  .section(u'/', -1);
                 label.replace(QRegularExpression("(?<=[a-z])(?=[A-Z])"), QStringLiteral(" "));
                 list->addItem(label.toLower(), choice);
@@ -82,7 +82,8 @@ void NewRunDialog::makeMainFields(const ProtocolInfo& protocol)
         field->setToolTip(m_settings->item(row, 2)->toolTip());
         m_mainFields[row] = field;
         const auto firstClause = setting.meaning.section(QRegularExpression("[:,.：，。]"), 0, 0);
-        m_form->insertRow(static_cast<int>(m_mainFields.size()), escapeMnemonics(firstClause), field);
+        m_form->insertRow(static_cast<int>(m_mainFields.size()), escapeMnemonics(firstClause),
+                          field);
         setTabOrder(std::exchange(previous, field), field);
     }
 }

@@ -233,9 +233,9 @@ void NewRunDialog::makeAdvancedFields()
     m_clientDeadline->setObjectName(QStringLiteral("clientPatience"));
     form->addRow(tr("Req&uest deadline"), m_clientDeadline);
     QWidget* previous = m_protocol;
-    for (auto* next :
-         std::initializer_list<QWidget*>{m_regions, m_injectedBug, m_traffic, m_rate, m_unfold, m_seed,
-                                         m_latency, m_timeout, m_clientDeadline, m_settings}) {
+    for (auto* next : std::initializer_list<QWidget*>{m_regions, m_injectedBug, m_traffic, m_rate,
+                                                      m_unfold, m_seed, m_latency, m_timeout,
+                                                      m_clientDeadline, m_settings}) {
         setTabOrder(std::exchange(previous, next), next);
     }
 }
@@ -302,7 +302,8 @@ void NewRunDialog::showProtocol()
     const auto& protocol = m_protocols[static_cast<std::size_t>(index)];
     for (const auto& mistake : protocol.injectedBugs) {
         m_injectedBug->addItem(tr("%1: %2").arg(mistake.name, mistake.meaning), mistake.name);
-        m_injectedBug->setItemData(m_injectedBug->count() - 1, plainTooltip(mistake.meaning), Qt::ToolTipRole);
+        m_injectedBug->setItemData(m_injectedBug->count() - 1, plainTooltip(mistake.meaning),
+                                   Qt::ToolTipRole);
     }
     m_injectedBug->setEnabled(!protocol.injectedBugs.empty());
     m_settings->setRowCount(static_cast<int>(protocol.settings.size()));
@@ -404,14 +405,16 @@ void NewRunDialog::proposeDefaults()
     if (const QSignalBlocker quietRate(m_rate); !m_hasOwnRate) {
         m_rate->setValue(static_cast<int>(proposal.rate));
     }
-    m_workloadLabel->setText(common::run::ProtocolTranslations::text(protocol.id.toStdString(), proposal.description));
+    m_workloadLabel->setText(
+        common::run::ProtocolTranslations::text(protocol.id.toStdString(), proposal.description));
     m_workloadLabel->setEnabled(m_traffic->isChecked());
     const auto usual = scenario::parser::Plan().settings;
-    for (const auto& [field, time] :
-         {std::pair(m_timeout, usual.clientTimeout), std::pair(m_clientDeadline, usual.clientPatience)}) {
+    for (const auto& [field, time] : {std::pair(m_timeout, usual.clientTimeout),
+                                      std::pair(m_clientDeadline, usual.clientPatience)}) {
         const auto text = q(toScenarioText(time));
         field->setPlaceholderText(
-            m_traffic->isChecked() ? valueIn(proposal.simulationSettings, field->objectName(), text) : text);
+            m_traffic->isChecked() ? valueIn(proposal.simulationSettings, field->objectName(), text)
+                                   : text);
     }
     QStringList lines;
     if (!added.empty()) {

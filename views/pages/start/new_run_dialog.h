@@ -56,7 +56,7 @@ struct ProtocolInfo
 
 /// Without the settings that only bring back the steps of earlier releases.
 ProtocolInfo protocolOfCard(const node::Card& card,
-                        std::string (*valuesText)(const node::ParameterCard&));
+                            std::string (*valuesText)(const node::ParameterCard&));
 
 /// What a person chose for earlier runs.
 struct NewRunSettings

@@ -6,12 +6,13 @@
 
 namespace lightcone::pages::start {
 
-using common::theme::Space;
 using common::theme::FontSize;
+using common::theme::Space;
 using render::ColorRole;
 using render::Typeface;
 
-StartOptionButton::StartOptionButton(const common::theme::Theme& theme, StartOption option, QWidget* parent)
+StartOptionButton::StartOptionButton(const common::theme::Theme& theme, StartOption option,
+                                     QWidget* parent)
     : QAbstractButton(parent)
     , m_theme(theme)
     , m_option(std::move(option))
@@ -50,8 +51,9 @@ void StartOptionButton::paintEvent(QPaintEvent* /*event*/)
     painter.drawText(top, Qt::AlignLeft | Qt::AlignVCenter, m_option.title);
     painter.setFont(m_theme.font(Typeface::Ui, FontSize::small));
     painter.setPen(m_theme.colorOf(ColorRole::Muted));
-    painter.drawText(below, Qt::AlignLeft | Qt::AlignVCenter,
-                     painter.fontMetrics().elidedText(m_option.hint, Qt::ElideRight, below.width()));
+    painter.drawText(
+        below, Qt::AlignLeft | Qt::AlignVCenter,
+        painter.fontMetrics().elidedText(m_option.hint, Qt::ElideRight, below.width()));
 }
 
 } // namespace lightcone::pages::start

@@ -21,7 +21,8 @@ class StartOptionButton final : public QAbstractButton
     Q_OBJECT
 
 public:
-    StartOptionButton(const common::theme::Theme& theme, StartOption option, QWidget* parent = nullptr);
+    StartOptionButton(const common::theme::Theme& theme, StartOption option,
+                      QWidget* parent = nullptr);
 
     [[nodiscard]] QSize sizeHint() const override { return {200, 46}; }
 

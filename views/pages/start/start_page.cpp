@@ -21,8 +21,8 @@
 
 namespace lightcone::pages::start {
 
-using common::theme::Space;
 using common::theme::FontSize;
+using common::theme::Space;
 using render::ColorRole;
 using render::Typeface;
 
@@ -313,7 +313,8 @@ void StartPage::setMissingText(const QString& sentence)
 const LessonInfo* StartPage::nextLesson() const
 {
     const auto* path = nextPath();
-    return path != nullptr ? &path->lessons[static_cast<std::size_t>(path->nextLessonIndex())] : nullptr;
+    return path != nullptr ? &path->lessons[static_cast<std::size_t>(path->nextLessonIndex())]
+                           : nullptr;
 }
 
 const LessonPathInfo* StartPage::nextPath() const
@@ -399,7 +400,7 @@ void StartPage::showPath(const LessonPathInfo& path)
     m_heading->setText((path.holdsChallenges
                             ? tr("%1: choose a challenge, and solve it in any language")
                             : path.holdsExperiments ? tr("%1: each experiment compares many runs")
-                                                 : tr("%1: the lessons build on each other"))
+                                                    : tr("%1: the lessons build on each other"))
                            .arg(path.title));
     const auto core = static_cast<int>(path.coreLessons().size());
     int number = 0;
@@ -415,10 +416,10 @@ void StartPage::showPath(const LessonPathInfo& path)
             }
         }
         const bool isNext = number == path.nextLessonIndex();
-        const auto mark = isNext                      ? QStringLiteral("▶")
+        const auto mark = isNext                            ? QStringLiteral("▶")
             : path.holdsChallenges || path.holdsExperiments ? QString()
-            : number < core                           ? QString::number(number + 1)
-                                                      : QString();
+            : number < core                                 ? QString::number(number + 1)
+                                                            : QString();
         auto* item = addLesson(lesson, mark,
                                lesson.minutes > 0 ? tr("%1 min").arg(lesson.minutes) : QString());
         item->setData(0, pathRole, path.id);
@@ -446,7 +447,8 @@ void StartPage::showSearchResults()
     for (const auto& path : m_paths) {
         for (const auto& lesson : path.lessons) {
             if (const int rank = common::run::searchRank(
-                    typed, common::run::SearchableLesson::fromLesson(lesson, lesson.file), path.title);
+                    typed, common::run::SearchableLesson::fromLesson(lesson, lesson.file),
+                    path.title);
                 rank > 0 && !lesson.borrowed) {
                 hits.push_back({rank, &lesson, &path});
             }

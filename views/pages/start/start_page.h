@@ -1,8 +1,8 @@
 #pragma once
 
 #include "views/common/theme/theme.h"
-#include "views/pages/start/lesson_path_info.h"
 #include "views/pages/start/lesson_path_card.h"
+#include "views/pages/start/lesson_path_info.h"
 #include "views/pages/start/start_option_button.h"
 
 #include <QAction>

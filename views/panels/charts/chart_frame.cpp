@@ -15,8 +15,8 @@
 
 namespace lightcone::panels::charts {
 
-using common::theme::Space;
 using common::theme::FontSize;
+using common::theme::Space;
 using render::ColorRole;
 using render::Typeface;
 
@@ -106,7 +106,9 @@ void ChartFrame::refreshLabels()
         return;
     }
     const auto unit = m_plot->unit();
-    m_unit->setText(!m_plot->isLogScale() ? unit : unit.isEmpty() ? tr("log") : tr("%1, log").arg(unit));
+    m_unit->setText(!m_plot->isLogScale() ? unit
+                        : unit.isEmpty()  ? tr("log")
+                                          : tr("%1, log").arg(unit));
     const auto legend = m_plot->legend();
     m_legend->setText(legend);
     m_legend->setVisible(!legend.isEmpty());

@@ -1,9 +1,9 @@
 #pragma once
 
 #include "views/common/theme/theme.h"
+#include "views/panels/charts/node_share_bars.h"
 #include "views/panels/charts/plot_model.h"
 #include "views/panels/charts/plot_view.h"
-#include "views/panels/charts/node_share_bars.h"
 
 #include <QFrame>
 #include <QLabel>

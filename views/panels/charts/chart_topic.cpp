@@ -138,7 +138,8 @@ QString ChartFormatter::hint(const ChartTopic& topic)
     return {};
 }
 
-QString ChartFormatter::lineName(const ChartTopic& topic, const std::string& name, const std::string& protocol)
+QString ChartFormatter::lineName(const ChartTopic& topic, const std::string& name,
+                                 const std::string& protocol)
 {
     if (topic.kind != ChartTopic::Kind::Plot) {
         return q(name);
@@ -161,7 +162,8 @@ QString ChartFormatter::lineName(const ChartTopic& topic, const std::string& nam
     return byType && name == analysis::metrics::otherKinds ? tr("others") : q(name);
 }
 
-QString ChartFormatter::column(const ChartTopic& topic, const std::string& name, const std::string& protocol)
+QString ChartFormatter::column(const ChartTopic& topic, const std::string& name,
+                               const std::string& protocol)
 {
     if (topic.kind == ChartTopic::Kind::Plot) {
         if (topic.chart == Chart::Latency && name == "most") {
@@ -186,8 +188,8 @@ ValueUnit ChartFormatter::valueUnit(const ChartTopic& topic)
         return ValueUnit::Count;
     case ChartTopic::Kind::Gauge:
         return topic.gauge.kind == Gauge::Kind::Share ? ValueUnit::Fraction
-            : topic.gauge.isDuration                    ? ValueUnit::Time
-                                                  : ValueUnit::Count;
+            : topic.gauge.isDuration                  ? ValueUnit::Time
+                                                      : ValueUnit::Count;
     case ChartTopic::Kind::Plot:
         break;
     }
@@ -212,11 +214,11 @@ ChartFormatter::AxisUnit ChartFormatter::axisUnit(ValueUnit scale, double maximu
             : maximum < 1e3  ? AxisUnit{QStringLiteral("ns"), 1}
             : maximum < 1e6  ? AxisUnit{QStringLiteral("µs"), 1e3}
             : maximum < 1e10 ? AxisUnit{QStringLiteral("ms"), 1e6}
-                          : AxisUnit{QStringLiteral("s"), 1e9};
+                             : AxisUnit{QStringLiteral("s"), 1e9};
     case ValueUnit::BytesPerSecond:
         return maximum < 1e4 ? AxisUnit{tr("bytes per second"), 1}
             : maximum < 1e7  ? AxisUnit{tr("kB per second"), 1e3}
-                          : AxisUnit{tr("MB per second"), 1e6};
+                             : AxisUnit{tr("MB per second"), 1e6};
     case ValueUnit::PerSecond:
         return {tr("per second"), 1};
     case ValueUnit::Fraction:
@@ -265,7 +267,8 @@ std::vector<ChartTopic> topicsOf(const describe::ShapePtr& state, const std::str
     }
     for (auto& gauge : analysis::metrics::gaugesOf(state)) {
         auto field = common::run::ProtocolTranslations::fieldLabel(protocol, gauge.path);
-        topics.push_back({ChartTopic::Kind::Gauge, Chart::Latency, std::move(gauge), std::move(field)});
+        topics.push_back(
+            {ChartTopic::Kind::Gauge, Chart::Latency, std::move(gauge), std::move(field)});
     }
     return topics;
 }
@@ -273,13 +276,14 @@ std::vector<ChartTopic> topicsOf(const describe::ShapePtr& state, const std::str
 std::vector<ChartTopic> defaultTopics(const describe::ShapePtr& state, const std::string& protocol)
 {
     std::vector<ChartTopic> topics{{ChartTopic::Kind::Plot, Chart::Latency, {}},
-                              {ChartTopic::Kind::Plot, Chart::Throughput, {}},
-                              {ChartTopic::Kind::Plot, Chart::Messages, {}}};
+                                   {ChartTopic::Kind::Plot, Chart::Throughput, {}},
+                                   {ChartTopic::Kind::Plot, Chart::Messages, {}}};
     const auto all = topicsOf(state, protocol);
     std::size_t gauges = 0;
     const auto take = [&](auto requested) {
         for (const auto& topic : all) {
-            if (topic.kind == ChartTopic::Kind::Gauge && gauges < usualGauges && requested(topic.gauge)) {
+            if (topic.kind == ChartTopic::Kind::Gauge && gauges < usualGauges
+                && requested(topic.gauge)) {
                 topics.push_back(topic);
                 ++gauges;
             }

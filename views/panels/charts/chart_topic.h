@@ -45,10 +45,11 @@ public:
 
     /// The name of a line: translated if it is the engine's, unchanged if it is a protocol's.
     static QString lineName(const ChartTopic& topic, const std::string& name,
-                        const std::string& protocol = {});
+                            const std::string& protocol = {});
 
     /// The name of a line as a CSV column. Scripts depend on it, so it stays when line() changes.
-    static QString column(const ChartTopic& topic, const std::string& name, const std::string& protocol);
+    static QString column(const ChartTopic& topic, const std::string& name,
+                          const std::string& protocol);
 
     static ValueUnit valueUnit(const ChartTopic& topic);
 
@@ -68,7 +69,8 @@ public:
 std::vector<ChartTopic> topicsOf(const describe::ShapePtr& state, const std::string& protocol = {});
 
 /// The default charts: operations, messages, and the protocol's gauges.
-std::vector<ChartTopic> defaultTopics(const describe::ShapePtr& state, const std::string& protocol = {});
+std::vector<ChartTopic> defaultTopics(const describe::ShapePtr& state,
+                                      const std::string& protocol = {});
 
 /// The same for a run that has only polled states: epochs, how far members lag, and levels.
 std::vector<ChartTopic> polledTopics(const describe::ShapePtr& state, const std::string& protocol);

@@ -2,8 +2,8 @@
 
 #include "engine/core/output_file.h"
 #include "engine/trace/capabilities.h"
-#include "views/common/run/selection.h"
 #include "views/common/run/event_formatter.h"
+#include "views/common/run/selection.h"
 #include "views/common/theme/picture_file.h"
 #include "views/common/theme/text.h"
 
@@ -31,7 +31,7 @@ constexpr int panelHeight = 200;
 } // namespace
 
 ChartsView::ChartsView(const common::theme::Theme& theme, common::theme::Cursor& cursor,
-               common::run::RunView& run, QWidget* parent)
+                       common::run::RunView& run, QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
     , m_cursor(cursor)
@@ -190,8 +190,8 @@ void ChartsView::selectCharts(const QStringList& keys)
     const bool polled =
         m_run.trace() && !trace::capabilitiesOf(m_run.trace()->about()).seesRequests;
     for (const auto& key : keys) {
-        const auto found =
-            std::ranges::find_if(known, [&](const ChartTopic& topic) { return topic.key() == key; });
+        const auto found = std::ranges::find_if(
+            known, [&](const ChartTopic& topic) { return topic.key() == key; });
         if (found != known.end() && (!polled || found->kind == ChartTopic::Kind::Gauge)) {
             topics.push_back(*found);
         }
@@ -215,8 +215,8 @@ void ChartsView::showTopics(const std::vector<ChartTopic>& topics)
 {
     std::vector<ChartFrame*> kept;
     for (const auto& topic : topics) {
-        const auto found =
-            std::ranges::find_if(m_panels, [&](ChartFrame* panel) { return panel->topic() == topic; });
+        const auto found = std::ranges::find_if(
+            m_panels, [&](ChartFrame* panel) { return panel->topic() == topic; });
         if (found != m_panels.end()) {
             kept.push_back(*found);
             continue;
@@ -241,7 +241,8 @@ void ChartsView::showTopics(const std::vector<ChartTopic>& topics)
         });
         connect(panel, &ChartFrame::closed, this, [this, panel] { toggleChart(panel->topic()); });
         connect(panel, &ChartFrame::statusReported, this, &ChartsView::statusReported);
-        connect(panel, &ChartFrame::exportRequested, this, [this, panel] { emit exportRequested(panel); });
+        connect(panel, &ChartFrame::exportRequested, this,
+                [this, panel] { emit exportRequested(panel); });
         kept.push_back(panel);
     }
     for (auto* panel : m_panels) {
@@ -277,8 +278,8 @@ void ChartsView::fillMenu()
             m_menu->addSection(tr("Node state"));
             gauges = true;
         }
-        auto* action =
-            m_menu->addAction(ChartFormatter::title(topic), this, [this, topic] { toggleChart(topic); });
+        auto* action = m_menu->addAction(ChartFormatter::title(topic), this,
+                                         [this, topic] { toggleChart(topic); });
         action->setCheckable(true);
         action->setChecked(open.contains(topic.key()));
         action->setToolTip(plainTooltip(ChartFormatter::hint(topic)));
@@ -321,8 +322,9 @@ void ChartsView::requestMeasurements()
     for (const auto* panel : m_panels) {
         order.topics.push_back(panel->topic());
     }
-    if (std::ranges::any_of(order.topics,
-                            [](const ChartTopic& topic) { return topic.kind == ChartTopic::Kind::Gauge; })) {
+    if (std::ranges::any_of(order.topics, [](const ChartTopic& topic) {
+            return topic.kind == ChartTopic::Kind::Gauge;
+        })) {
         order.states = m_run.states();
     }
     if (m_window->isChecked()) {
@@ -354,7 +356,8 @@ void ChartsView::refreshCursor()
     const auto& selection = m_run.selection();
     auto band = m_window->isChecked() || selection.range() ? std::nullopt : m_timeline;
     if (selection.request() || selection.episode()) {
-        band = analysis::metrics::TimeWindow{selection.innerRange()->from, selection.innerRange()->to};
+        band =
+            analysis::metrics::TimeWindow{selection.innerRange()->from, selection.innerRange()->to};
     }
     for (auto* panel : m_panels) {
         panel->setMoment(m_cursor.instant());
@@ -392,7 +395,8 @@ void ChartsView::followTimeline(bool follow)
 bool ChartsView::isUpToDate() const
 {
     return !isVisible() || !m_run.isOpen()
-        || (m_measurements && m_measurements->complete && m_measurements->serial == m_serial && !m_throttleTimer.isActive());
+        || (m_measurements && m_measurements->complete && m_measurements->serial == m_serial
+            && !m_throttleTimer.isActive());
 }
 
 void ChartsView::showEvent(QShowEvent* event)
@@ -431,7 +435,8 @@ Result<void> ChartsView::write(const QString& path)
     }
     if (QFileInfo(path).suffix().toLower() != QStringLiteral("csv")) {
         const auto showMenus = [this](bool shown) {
-            std::ranges::for_each(m_panels, [shown](ChartFrame* panel) { panel->setMenuShown(shown); });
+            std::ranges::for_each(m_panels,
+                                  [shown](ChartFrame* panel) { panel->setMenuShown(shown); });
         };
         showMenus(false);
         auto done = common::theme::writePicture(path, m_canvas->size(), [this](QPainter& painter) {

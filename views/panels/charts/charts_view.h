@@ -3,8 +3,8 @@
 #include "views/common/run/run_view.h"
 #include "views/common/theme/cursor.h"
 #include "views/common/theme/theme.h"
-#include "views/panels/charts/measurer.h"
 #include "views/panels/charts/chart_frame.h"
+#include "views/panels/charts/measurer.h"
 
 #include <QAction>
 #include <QGridLayout>
@@ -29,7 +29,7 @@ class ChartsView final : public QWidget
 
 public:
     ChartsView(const common::theme::Theme& theme, common::theme::Cursor& cursor,
-           common::run::RunView& run, QWidget* parent = nullptr);
+               common::run::RunView& run, QWidget* parent = nullptr);
 
     /// Sets the range that the timeline shows.
     void setTimelineRange(Instant first, Instant last);

@@ -31,11 +31,13 @@ public:
     {
         if (!m_meter || m_version != order.version || m_meter->trace() != order.trace) {
             m_meter = std::make_unique<analysis::metrics::MetricsCollector>(order.trace);
-            m_readings = std::make_unique<analysis::metrics::GaugeSampler>(order.trace, order.states);
+            m_readings =
+                std::make_unique<analysis::metrics::GaugeSampler>(order.trace, order.states);
             m_version = order.version;
         }
         m_readings->setStates(order.states);
-        m_meter->readEvents(EventId(std::min(order.events, m_meter->size().value + eventsPerBatch)));
+        m_meter->readEvents(
+            EventId(std::min(order.events, m_meter->size().value + eventsPerBatch)));
         auto made = std::make_shared<Measurements>();
         made->trace = order.trace;
         made->protocol = order.trace->about().card.id;
@@ -44,7 +46,8 @@ public:
         made->events = m_meter->size().value;
         made->now = m_meter->now();
         made->begin = made->events > 0 ? (*order.trace)[EventId(1)].at : Instant{};
-        made->window = order.window.value_or(analysis::metrics::TimeWindow{made->begin, endOf(*made)});
+        made->window =
+            order.window.value_or(analysis::metrics::TimeWindow{made->begin, endOf(*made)});
         made->cut = analysis::metrics::TimeBuckets::covering(made->window, order.buckets);
         made->totals = analysis::metrics::totalsOf(*m_meter);
         for (const auto& mark : m_meter->markers()) {
@@ -70,8 +73,9 @@ private:
     template <class Stale>
     bool read(const MeasureRequest& order, const analysis::metrics::TimeBuckets& cut, Stale stale)
     {
-        const bool any = std::ranges::any_of(
-            order.topics, [](const ChartTopic& topic) { return topic.kind == ChartTopic::Kind::Gauge; });
+        const bool any = std::ranges::any_of(order.topics, [](const ChartTopic& topic) {
+            return topic.kind == ChartTopic::Kind::Gauge;
+        });
         int left = readingsAtOnce;
         return !any
             || m_readings->read(cut, m_meter->size(), [&] { return --left <= 0 || stale(); });

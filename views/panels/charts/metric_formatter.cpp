@@ -10,14 +10,18 @@ namespace lightcone::panels::charts {
 using analysis::metrics::Measure;
 using analysis::metrics::Unit;
 
-QString MetricFormatter::name(const analysis::metrics::Measurement& measurement, const std::string& protocol)
+QString MetricFormatter::name(const analysis::metrics::Measurement& measurement,
+                              const std::string& protocol)
 {
     const auto label = analysis::metrics::definitionOf(measurement.measure).label;
-    const auto of = measurement.measure == Measure::MessagesOfKind ? QString::fromStdString(measurement.qualifier)
-        : measurement.measure == Measure::Failed ? common::run::ProtocolTranslations::text(protocol, measurement.qualifier)
-                                             : common::run::ProtocolTranslations::fieldLabel(protocol, measurement.qualifier);
+    const auto of = measurement.measure == Measure::MessagesOfKind
+        ? QString::fromStdString(measurement.qualifier)
+        : measurement.measure == Measure::Failed
+        ? common::run::ProtocolTranslations::text(protocol, measurement.qualifier)
+        : common::run::ProtocolTranslations::fieldLabel(protocol, measurement.qualifier);
     return QString::fromStdString(analysis::metrics::labelOf(
-        common::run::ProtocolTranslations::text(protocol, std::string(label)).toStdString(), of.toStdString()));
+        common::run::ProtocolTranslations::text(protocol, std::string(label)).toStdString(),
+        of.toStdString()));
 }
 
 QString MetricFormatter::value(Unit unit, const std::optional<double>& value)
@@ -31,7 +35,7 @@ QString MetricFormatter::value(Unit unit, const std::optional<double>& value)
     case Unit::Bytes:
         return *value < 1e4 ? tr("%1 B").arg(ChartFormatter::value(ValueUnit::Count, *value))
             : *value < 1e7  ? tr("%1 kB").arg(ChartFormatter::value(ValueUnit::Count, *value / 1e3))
-                            : tr("%1 MB").arg(ChartFormatter::value(ValueUnit::Count, *value / 1e6));
+                           : tr("%1 MB").arg(ChartFormatter::value(ValueUnit::Count, *value / 1e6));
     case Unit::PerSecond:
         return ChartFormatter::value(ValueUnit::PerSecond, *value);
     case Unit::Share:

@@ -67,7 +67,7 @@ void NodeShareBars::readShares(const MeasurementsPtr& survey, std::optional<doub
 QString NodeShareBars::textOf(const ShareRow& row) const
 {
     return m_hasTwoRuns ? percent(row.left) + QStringLiteral(" → ") + percent(row.right)
-                 : percent(row.left);
+                        : percent(row.left);
 }
 
 QStringList NodeShareBars::texts() const
@@ -114,8 +114,8 @@ void NodeShareBars::paintEvent(QPaintEvent*)
         const double x = names + 12.0;
         const auto bar = [&](double share, double y, double opacity) {
             painter.setBrush(m_theme.colorOf(ColorRole::Calm, opacity));
-            painter.drawRoundedRect(QRectF(x, y, std::max(room * share / maximum, 1.0), barHeight), 2,
-                                    2);
+            painter.drawRoundedRect(QRectF(x, y, std::max(room * share / maximum, 1.0), barHeight),
+                                    2, 2);
         };
         const double middle = top + height / 2.0;
         if (row.left) {

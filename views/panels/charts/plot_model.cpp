@@ -29,7 +29,8 @@ QString quoted(const QString& text)
 
 } // namespace
 
-void PlotModel::setMeasurements(const ChartTopic& topic, const MeasurementsPtr& left, const MeasurementsPtr& right)
+void PlotModel::setMeasurements(const ChartTopic& topic, const MeasurementsPtr& left,
+                                const MeasurementsPtr& right)
 {
     beginResetModel();
     m_columns.clear();
@@ -67,7 +68,8 @@ void PlotModel::addLines(const ChartData& figure, const Measurements& survey, co
     }
     const auto look = m_scale == ValueUnit::Time ? CellFormat::Latency : CellFormat::Value;
     for (const auto& line : figure.lines) {
-        Column column{ChartFormatter::column(figure.topic, line.name, survey.protocol) + side, look};
+        Column column{ChartFormatter::column(figure.topic, line.name, survey.protocol) + side,
+                      look};
         std::ranges::transform(line.values, std::back_inserter(column.cells), numberOf);
         m_columns.push_back(std::move(column));
     }
@@ -169,7 +171,7 @@ QString PlotModel::unitOf(int column) const
     }
     return m_scale == ValueUnit::PerSecond     ? QStringLiteral(" [1/s]")
         : m_scale == ValueUnit::BytesPerSecond ? QStringLiteral(" [B/s]")
-                                           : QString();
+                                               : QString();
 }
 
 QString PlotModel::csv() const

@@ -19,7 +19,8 @@ public:
     using QAbstractTableModel::QAbstractTableModel;
 
     /// `right` may be nullptr.
-    void setMeasurements(const ChartTopic& topic, const MeasurementsPtr& left, const MeasurementsPtr& right);
+    void setMeasurements(const ChartTopic& topic, const MeasurementsPtr& left,
+                         const MeasurementsPtr& right);
 
     [[nodiscard]] int rowCount(const QModelIndex& parent = {}) const override;
     [[nodiscard]] int columnCount(const QModelIndex& parent = {}) const override;

@@ -175,7 +175,8 @@ void PlotView::paintFaultMarkers(QPainter& painter, const QRectF& area) const
     const double top = area.top() - faultLabelHeight;
     for (std::size_t i = 0; i < marks.size(); ++i) {
         const auto& mark = marks[i];
-        painter.setPen(QPen(m_theme.colorOf(ColorRole::Bad, mark.left ? 0.8 : 0.4), 1, Qt::DashLine));
+        painter.setPen(
+            QPen(m_theme.colorOf(ColorRole::Bad, mark.left ? 0.8 : 0.4), 1, Qt::DashLine));
         painter.drawLine(QPointF(mark.x, places[i] ? top : area.top()),
                          QPointF(mark.x, area.bottom()));
         if (const auto left = places[i]) {

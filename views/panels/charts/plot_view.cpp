@@ -157,12 +157,14 @@ render::ColorRole PlotView::colorRoleOf(const std::string& line)
         return ColorRole::Faint;
     }
     // A line keeps its colour when its rank changes. Red is reserved for faults.
-    static constexpr std::array colors{ColorRole::Calm,  ColorRole::Strong, ColorRole::Good, ColorRole::Owner3, ColorRole::Owner4,
-                                     ColorRole::Muted, ColorRole::Owner5, ColorRole::Busy, ColorRole::Owner6, ColorRole::Text};
+    static constexpr std::array colors{
+        ColorRole::Calm,  ColorRole::Strong, ColorRole::Good, ColorRole::Owner3, ColorRole::Owner4,
+        ColorRole::Muted, ColorRole::Owner5, ColorRole::Busy, ColorRole::Owner6, ColorRole::Text};
     const auto place = m_colorIndexes.emplace(line, m_colorIndexes.size()).first->second;
     if (m_topic.kind == ChartTopic::Kind::Plot
         && m_topic.chart == analysis::metrics::Chart::Throughput) {
-        return place % 2 == 0 ? ColorRole::Cursor : ColorRole::Calm; // a failure, as in the timeline
+        return place % 2 == 0 ? ColorRole::Cursor
+                              : ColorRole::Calm; // a failure, as in the timeline
     }
     return colors.at(place % colors.size());
 }
@@ -181,8 +183,8 @@ void PlotView::collectLines(const Measurements& survey, const ChartData& figure,
             > 0;
     for (std::size_t place = hasParts ? 1 : 0; place < figure.lines.size(); ++place) {
         const auto& line = figure.lines[place];
-        PlotLine stroke{ChartFormatter::lineName(m_topic, line.name, survey.protocol), colorRoleOf(line.name),
-                      dashed};
+        PlotLine stroke{ChartFormatter::lineName(m_topic, line.name, survey.protocol),
+                        colorRoleOf(line.name), dashed};
         QList<QPointF> part;
         const auto isDrawn = [&](std::size_t i) {
             return i < line.values.size() && std::isfinite(line.values[i])
@@ -262,8 +264,8 @@ void PlotView::rebuild()
             }
         }
     }
-    m_drawn =
-        std::ranges::any_of(m_plotLines, [](const PlotLine& stroke) { return !stroke.parts.empty(); });
+    m_drawn = std::ranges::any_of(m_plotLines,
+                                  [](const PlotLine& stroke) { return !stroke.parts.empty(); });
     layOutAxes(maximum, minimum, whole);
     updateSeries();
     viewport()->update();
@@ -417,7 +419,8 @@ QStringList PlotView::valuesAt(const Measurements& survey, std::size_t bucket,
         if (bucket < line.values.size() && std::isfinite(line.values[bucket])) {
             lines << QStringLiteral("%1%2  %3")
                          .arg(ChartFormatter::lineName(m_topic, line.name, survey.protocol), side,
-                              ChartFormatter::value(ChartFormatter::valueUnit(m_topic), line.values[bucket]));
+                              ChartFormatter::value(ChartFormatter::valueUnit(m_topic),
+                                                    line.values[bucket]));
         }
     }
     return lines;
@@ -452,7 +455,8 @@ QStringList PlotView::readout(double x) const
         if (!survey || survey->cut.count == 0) {
             continue;
         }
-        const auto bucket = (at.time_since_epoch().count() >> survey->cut.log2Width) - survey->cut.first;
+        const auto bucket =
+            (at.time_since_epoch().count() >> survey->cut.log2Width) - survey->cut.first;
         if (bucket >= 0) {
             const auto side = !m_right ? QString() : survey == m_left ? tr(" left") : tr(" right");
             lines += valuesAt(*survey, static_cast<std::size_t>(bucket), side);

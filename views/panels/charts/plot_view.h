@@ -115,7 +115,10 @@ private:
     void paintPercents(QPainter& painter, const QRectF& area) const;
     void paintReadout(QPainter& painter, const QRectF& area) const;
     [[nodiscard]] render::ColorRole colorRoleOf(const std::string& line);
-    [[nodiscard]] bool hasTimeAxis() const { return m_topic.kind != ChartTopic::Kind::Distribution; }
+    [[nodiscard]] bool hasTimeAxis() const
+    {
+        return m_topic.kind != ChartTopic::Kind::Distribution;
+    }
     [[nodiscard]] QStringList valuesAt(const Measurements& survey, std::size_t bucket,
                                        const QString& side) const;
 

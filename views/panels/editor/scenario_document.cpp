@@ -13,7 +13,8 @@ ScenarioDocument::ScenarioDocument(common::run::RunView& run, QObject* parent)
     m_pause.setSingleShot(true);
     m_pause.setInterval(std::chrono::milliseconds(300));
     connect(&m_pause, &QTimer::timeout, this, &ScenarioDocument::simulate);
-    connect(&run, &common::run::RunView::branchChanged, this, &ScenarioDocument::handleBranchChange);
+    connect(&run, &common::run::RunView::branchChanged, this,
+            &ScenarioDocument::handleBranchChange);
     connect(&run, &common::run::RunView::changed, this, &ScenarioDocument::readRunText);
 }
 
@@ -76,7 +77,7 @@ void ScenarioDocument::handleBranchChange()
     m_typed = {};
     m_readAt.reset();
     setState(m_run.trace() && session::isEditable(m_run.snapshot().branch()) ? State::Current
-                                                                           : State::ReadOnly);
+                                                                             : State::ReadOnly);
 }
 
 /// Only a command can change the text of a branch.
@@ -133,10 +134,11 @@ void ScenarioDocument::simulate()
         return;
     }
     startJob([this, branch = m_run.snapshot().branch(),
-           text = m_text.toStdString()](const Progress& progress) -> Job {
+              text = m_text.toStdString()](const Progress& progress) -> Job {
         auto errors = scenario::parser::allErrorsIn(text, {});
         if (errors.empty()) {
-            const auto run = session::runEditedText(session::RunPrefix::from(branch), text, progress);
+            const auto run =
+                session::runEditedText(session::RunPrefix::from(branch), text, progress);
             if (run) {
                 return [this, run] { applyEditedRun(*run); };
             }
@@ -148,10 +150,11 @@ void ScenarioDocument::simulate()
 
 void ScenarioDocument::applyEditedRun(const session::EditedRun& edited)
 {
-    if (!session::addEditAsBranch(m_run.session(), m_run.trace(), edited, tr("edited text").toStdString(),
-                           m_typed == m_run.snapshot().current)) {
+    if (!session::addEditAsBranch(m_run.session(), m_run.trace(), edited,
+                                  tr("edited text").toStdString(),
+                                  m_typed == m_run.snapshot().current)) {
         setState(State::Invalid,
-               {fail(tr("The scenario of this run cannot be edited.").toStdString())});
+                 {fail(tr("The scenario of this run cannot be edited.").toStdString())});
         return;
     }
     m_awaited = edited.text;

@@ -30,7 +30,7 @@ protected:
     {
         // By Token::Kind.
         constexpr std::array colors{ColorRole::Text, ColorRole::Strong, ColorRole::Bad,
-                                  ColorRole::Calm, ColorRole::Good,   ColorRole::Muted};
+                                    ColorRole::Calm, ColorRole::Good,   ColorRole::Muted};
         const auto line = text.toLatin1().toStdString(); // one byte for each of Qt's positions
         bool inText = previousBlockState() == 1;
         for (const auto& token : scenario::parser::tokensOf(line, inText)) {

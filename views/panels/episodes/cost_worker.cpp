@@ -7,7 +7,8 @@ CostWorker::CostWorker()
 {
 }
 
-void CostWorker::requestTable(const session::Branch& branch, const explain::incidents::Incident* incident)
+void CostWorker::requestTable(const session::Branch& branch,
+                              const explain::incidents::Incident* incident)
 {
     if (incident == nullptr ? !m_lastJob.table
                             : m_lastJob.table && branch.trace == m_lastJob.branch.trace

@@ -2,9 +2,9 @@
 
 #include "engine/explain/episodes/focus.h"
 #include "engine/trace/capabilities.h"
+#include "views/common/run/event_formatter.h"
 #include "views/common/run/local_time.h"
 #include "views/common/run/selection.h"
-#include "views/common/run/event_formatter.h"
 #include "views/common/theme/painter.h"
 #include "views/common/theme/text.h"
 #include "views/panels/episodes/cost_worker.h"
@@ -48,9 +48,10 @@ void presentEntry(EpisodeRow& row, const explain::incidents::RunOutline::Entry& 
                   const trace::Trace& trace, const render::Vocabulary& vocabulary)
 {
     if (const auto* episode = std::get_if<explain::episodes::Episode>(&entry)) {
-        auto [title, lines, tone] = explain::episodes::formatEpisode(*episode, trace.about(), vocabulary);
+        auto [title, lines, tone] =
+            explain::episodes::formatEpisode(*episode, trace.about(), vocabulary);
         return row.setContent({std::move(title), tone, std::move(lines)},
-                           timeOfRow(trace, episode->from));
+                              timeOfRow(trace, episode->from));
     }
     const auto& incident = std::get<explain::incidents::Incident>(entry);
     auto text = explain::incidents::textOf(incident, trace.about(), vocabulary);
@@ -272,8 +273,9 @@ const explain::episodes::Episode* EpisodeList::episodeOf(std::size_t row) const
 {
     const auto& all = m_shown->entries;
     if (const auto* incident = incidentOf(row)) {
-        return incident->episodes.empty() ? nullptr
-                                          : &m_shown->episodeLog->episodes[incident->episodes.front()];
+        return incident->episodes.empty()
+            ? nullptr
+            : &m_shown->episodeLog->episodes[incident->episodes.front()];
     }
     return row < all.size() ? &std::get<explain::episodes::Episode>(all[row]) : nullptr;
 }
@@ -285,8 +287,8 @@ EventId EpisodeList::undoableActOf(std::size_t row) const
     const auto* episode = incident == nullptr ? episodeOf(row)
         : incident->suspects.size() == 1 ? &incident->lines[incident->suspects.front().line].episode
                                          : nullptr;
-    const bool isFault = episode != nullptr && episode->kind == explain::episodes::EpisodeKind::Fault
-        && episode->count == 1;
+    const bool isFault = episode != nullptr
+        && episode->kind == explain::episodes::EpisodeKind::Fault && episode->count == 1;
     return isFault && episode->act && m_canUndo(episode->act) ? episode->act : EventId{};
 }
 
@@ -305,17 +307,18 @@ void EpisodeList::showTable(const render::Vocabulary& vocabulary)
         && (!incident->open
             || (!snapshot.running && m_shown->episodeLog->last.value == snapshot.branch().events));
     m_costs->requestTable(isMeasured ? snapshot.branch() : session::Branch{},
-                 isMeasured ? incident : nullptr);
+                          isMeasured ? incident : nullptr);
     if (isMeasured && !m_costs->idle()) {
         m_stale = true;
         m_throttleTimer.start();
     }
     for (std::size_t i = 0; i < m_rows.size(); ++i) {
         m_rows[i]->setMitigationsOffered(i == row && incident != nullptr && incident->isSimulated
-                                 && !snapshot.question);
-        m_rows[i]->setCostTable(isMeasured && i == row ? std::optional(explain::incidents::textOf(
-                                    *incident, m_costs->table(), m_run.trace()->about(), vocabulary))
-                                                       : std::nullopt);
+                                         && !snapshot.question);
+        m_rows[i]->setCostTable(
+            isMeasured && i == row ? std::optional(explain::incidents::textOf(
+                *incident, m_costs->table(), m_run.trace()->about(), vocabulary))
+                                   : std::nullopt);
     }
 }
 
@@ -325,7 +328,8 @@ void EpisodeList::refresh()
     const auto& trace = m_run.trace();
     const auto story = m_shown->episodeLog = m_run.episodeLog();
     render::Vocabulary vocabulary;
-    common::run::EventFormatter::translateVocabulary(vocabulary, trace ? trace->about().card.id : std::string());
+    common::run::EventFormatter::translateVocabulary(
+        vocabulary, trace ? trace->about().card.id : std::string());
     const auto before = std::exchange(m_shown->entries,
                                       story ? m_run.outline()->entries
                                             : std::vector<explain::incidents::RunOutline::Entry>());
@@ -345,22 +349,23 @@ void EpisodeList::refresh()
         }
     }
     showTable(vocabulary);
-    m_empty->setText(!trace                    ? tr("Start a new run, or drop a file here.")
+    m_empty->setText(!trace                        ? tr("Start a new run, or drop a file here.")
                          : m_run.eventCount() == 0 ? tr("Nothing has happened yet.")
-                         : story               ? tr("No incidents.")
-                                               : tr("Reading the run…"));
+                         : story                   ? tr("No incidents.")
+                                                   : tr("Reading the run…"));
     m_empty->setVisible(all.empty());
     markCurrent();
     showCurrentStatus(story.get(), vocabulary);
 }
 
-void EpisodeList::showCurrentStatus(const explain::episodes::EpisodeLog* episodeLog, const render::Vocabulary& vocabulary)
+void EpisodeList::showCurrentStatus(const explain::episodes::EpisodeLog* episodeLog,
+                                    const render::Vocabulary& vocabulary)
 {
     QStringList sentences;
     // The present could reveal the answer to an open question.
     if (episodeLog != nullptr && episodeLog->last && !m_run.snapshot().question) {
-        for (const auto& sentence :
-             explain::episodes::formatClusterStatus(*episodeLog, m_run.trace()->about(), vocabulary)) {
+        for (const auto& sentence : explain::episodes::formatClusterStatus(
+                 *episodeLog, m_run.trace()->about(), vocabulary)) {
             sentences << q(sentence);
         }
     }

@@ -67,7 +67,8 @@ private:
     [[nodiscard]] const explain::episodes::Episode* episodeOf(std::size_t row) const;
     [[nodiscard]] const explain::incidents::Incident* incidentOf(std::size_t row) const;
     [[nodiscard]] EventId undoableActOf(std::size_t row) const;
-    void showCurrentStatus(const explain::episodes::EpisodeLog* episodeLog, const render::Vocabulary& vocabulary);
+    void showCurrentStatus(const explain::episodes::EpisodeLog* episodeLog,
+                           const render::Vocabulary& vocabulary);
     void addRow();
     [[nodiscard]] std::size_t currentRow() const;
     void markCurrent();

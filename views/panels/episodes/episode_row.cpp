@@ -194,9 +194,10 @@ void EpisodeRow::showSteps()
     };
     QString rows;
     const auto add = [&](const QString& time, const QString& dot, const QString& html) {
-        rows += QStringLiteral("<tr>%1%2%3</tr>")
-                    .arg(cellOf(inked(time, ColorRole::Muted), "align='right' style='white-space:pre'"),
-                         cellOf(dot, "style='padding:1px 3px'"), cellOf(html, "width='100%'"));
+        rows +=
+            QStringLiteral("<tr>%1%2%3</tr>")
+                .arg(cellOf(inked(time, ColorRole::Muted), "align='right' style='white-space:pre'"),
+                     cellOf(dot, "style='padding:1px 3px'"), cellOf(html, "width='100%'"));
     };
     for (std::size_t i = 0; i < m_text.lines.size(); ++i) {
         const auto& line = m_text.lines[i];
@@ -242,9 +243,10 @@ void EpisodeRow::setCostTable(const std::optional<explain::incidents::CostTableT
     auto rows = rowOf({}, table->columns);
     for (const auto& row : table->rows) {
         const auto label = htmlOf(row.label);
-        rows += rowOf(row.act ? linkTo(QStringLiteral("a%1").arg(row.act.value), label, ColorRole::Calm)
-                              : label,
-                      row.cells);
+        rows +=
+            rowOf(row.act ? linkTo(QStringLiteral("a%1").arg(row.act.value), label, ColorRole::Calm)
+                          : label,
+                  row.cells);
     }
     m_costs->setText(QStringLiteral("<b>%1</b>%2<span style='color:%3'>%4</span>")
                          .arg(htmlOf(table->conclusion), tableOf(rows),
@@ -311,8 +313,7 @@ void EpisodeRow::paintEvent(QPaintEvent*)
     }
     painter.setBrush(m_theme.colorOf(dotColorRole(m_text.tone)));
     painter.drawEllipse(
-        QPointF(dotMargin / 2.0, m_title->y() + m_title->fontMetrics().height() / 2.0), 4.5,
-        4.5);
+        QPointF(dotMargin / 2.0, m_title->y() + m_title->fontMetrics().height() / 2.0), 4.5, 4.5);
 }
 
 void EpisodeRow::mouseReleaseEvent(QMouseEvent* event)

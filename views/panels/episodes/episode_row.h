@@ -57,7 +57,8 @@ protected:
 private:
     void showSteps();
     void followLink(const QString& link);
-    [[nodiscard]] QString linkTo(const QString& target, const QString& html, render::ColorRole) const;
+    [[nodiscard]] QString linkTo(const QString& target, const QString& html,
+                                 render::ColorRole) const;
 
     const common::theme::Theme& m_theme;
     explain::incidents::IncidentText m_text;

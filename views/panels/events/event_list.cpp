@@ -127,11 +127,11 @@ void EventList::announceCurrentRow()
         return m_model.index(m_current, column).data(role).toString();
     };
     const auto message = tr("Event %1 at %2: %3")
-                          .arg(text(EventModel::Number), text(EventModel::Time),
-                               QStringList{text(EventModel::Node), text(EventModel::Kind),
-                                           text(EventModel::Peer), text(EventModel::Content)}
-                                   .join(u' ')
-                                   .simplified());
+                             .arg(text(EventModel::Number), text(EventModel::Time),
+                                  QStringList{text(EventModel::Node), text(EventModel::Kind),
+                                              text(EventModel::Peer), text(EventModel::Content)}
+                                      .join(u' ')
+                                      .simplified());
     if (message != accessibleDescription()) {
         setAccessibleDescription(message);
         QAccessibleEvent alert(this, QAccessible::Alert);

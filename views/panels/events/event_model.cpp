@@ -5,9 +5,9 @@
 #include "engine/render/drawing/label.h"
 #include "engine/trace/guessed_causes.h"
 #include "engine/trace/late_record.h"
+#include "views/common/run/event_formatter.h"
 #include "views/common/run/event_provenance.h"
 #include "views/common/run/local_time.h"
-#include "views/common/run/event_formatter.h"
 #include "views/common/theme/text.h"
 
 #include <algorithm>
@@ -72,7 +72,8 @@ EventModel::EventModel(const common::theme::Theme& theme, common::run::RunView& 
 {
     m_rows->all = std::min(run.eventCount(), maxRows);
     connect(&run, &common::run::RunView::branchChanged, this, &EventModel::restart);
-    connect(&run, &common::run::RunView::eventsAppended, this, [this](quint64, quint64 to) { appendEvents(to); });
+    connect(&run, &common::run::RunView::eventsAppended, this,
+            [this](quint64, quint64 to) { appendEvents(to); });
     connect(&m_search, &EventSearch::progressed, this, &EventModel::fetchMatches);
 }
 
@@ -81,8 +82,8 @@ Result<void> EventModel::setFilter(const QString& question)
     const auto text = question.trimmed();
     std::optional<analysis::query::Query> parsed;
     if (!text.isEmpty() && m_run.trace()) {
-        const auto context =
-            analysis::query::QueryContext::forRun(m_run.trace()->about(), analysis::query::Scope::Events);
+        const auto context = analysis::query::QueryContext::forRun(m_run.trace()->about(),
+                                                                   analysis::query::Scope::Events);
         auto result = analysis::query::Query::parse(text.toStdString(), context);
         if (!result) {
             return result.error();
@@ -102,8 +103,8 @@ void EventModel::restart()
     m_search.stop();
     *m_rows = {.all = std::min(m_run.eventCount(), maxRows)};
     if (!m_filter.isEmpty() && m_run.trace()) {
-        const auto context =
-            analysis::query::QueryContext::forRun(m_run.trace()->about(), analysis::query::Scope::Events);
+        const auto context = analysis::query::QueryContext::forRun(m_run.trace()->about(),
+                                                                   analysis::query::Scope::Events);
         auto parsed = analysis::query::Query::parse(m_filter.toStdString(), context);
         if (parsed) {
             m_query = *parsed;
@@ -290,10 +291,11 @@ QVariant EventModel::data(const QModelIndex& index, int role) const
         if (index.column() == Content && event.payload) {
             const auto names = m_run.trace()->about().names();
             return plainTooltip(cellText(id, Content) + u'\n'
-                            + q(describe::toText(event.payload->describe(), names)));
+                                + q(describe::toText(event.payload->describe(), names)));
         }
-        return index.column() == Cause ? common::run::EventProvenance::guessedCauseText(*m_run.trace(), id)
-                                       : QString();
+        return index.column() == Cause
+            ? common::run::EventProvenance::guessedCauseText(*m_run.trace(), id)
+            : QString();
     case Qt::TextAlignmentRole:
         return static_cast<int>(
             Qt::AlignVCenter

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "engine/trace/trace.h"
-#include "views/common/run/trace_scoped.h"
 #include "views/common/run/run_view.h"
+#include "views/common/run/trace_scoped.h"
 #include "views/common/theme/theme.h"
 #include "views/panels/events/event_search.h"
 
@@ -38,7 +38,10 @@ public:
     [[nodiscard]] std::optional<double> progress() const;
 
     /// The error from evaluating the query for an event; empty if there is none.
-    [[nodiscard]] QString queryError() const { return QString::fromStdString(m_search.queryError()); }
+    [[nodiscard]] QString queryError() const
+    {
+        return QString::fromStdString(m_search.queryError());
+    }
 
     [[nodiscard]] EventId eventAt(int row) const;
 

@@ -22,7 +22,7 @@ EventSearch::~EventSearch()
 }
 
 void EventSearch::start(const analysis::query::Query& question, const trace::TracePtr& trace,
-                   std::uint64_t events)
+                        std::uint64_t events)
 {
     stop();
     m_targetCount = events;

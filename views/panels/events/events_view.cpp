@@ -15,7 +15,7 @@ using common::run::EventFormatter;
 using common::theme::Space;
 
 EventsView::EventsView(const common::theme::Theme& theme, common::theme::Cursor& cursor,
-               common::run::RunView& run, QWidget* parent)
+                       common::run::RunView& run, QWidget* parent)
     : QWidget(parent)
     , m_cursor(cursor)
     , m_run(run)

@@ -20,7 +20,7 @@ class EventsView final : public QWidget
 
 public:
     EventsView(const common::theme::Theme& theme, common::theme::Cursor& cursor,
-           common::run::RunView& run, QWidget* parent = nullptr);
+               common::run::RunView& run, QWidget* parent = nullptr);
 
     [[nodiscard]] EventModel& model() { return m_model; }
 

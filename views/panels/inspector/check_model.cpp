@@ -43,8 +43,8 @@ std::vector<CheckModel::CheckRow> CheckModel::collectRows() const
         if (!row.name.isEmpty()) {
             row.name[0] = row.name[0].toUpper();
         }
-        row.text =
-            EventFormatter::protocolText(about, check.card.text) + QStringLiteral("\n") + q(check.card.source);
+        row.text = EventFormatter::protocolText(about, check.card.text) + QStringLiteral("\n")
+            + q(check.card.source);
         row.state = stateOf(check);
         row.at = check.recorded;
         row.examined = check.verdict.examined();
@@ -69,9 +69,9 @@ std::vector<CheckModel::CheckRow> CheckModel::collectRows() const
         row.name = q(lesson.text);
         row.text = tr("Expected by line %1 of the scenario").arg(lesson.line);
         row.state = lesson.state == Lesson::State::Passed ? State::Holds
-            : lesson.state == Lesson::State::Failed     ? State::Violated
-            : lesson.state == Lesson::State::NotChecked  ? State::NotChecked
-                                                        : State::Pending;
+            : lesson.state == Lesson::State::Failed       ? State::Violated
+            : lesson.state == Lesson::State::NotChecked   ? State::NotChecked
+                                                          : State::Pending;
         row.at = lesson.at;
         row.how = q(lesson.failureReason);
         row.expectation = true;
@@ -94,7 +94,8 @@ void CheckModel::addFindings(std::vector<CheckRow>& rows, EventId first) const
 {
     const auto& trace = *m_run.trace();
     for (auto id = first;
-         id && id.value <= m_run.eventCount() && trace[id].kind == trace::Kind::Violation; ++id.value) {
+         id && id.value <= m_run.eventCount() && trace[id].kind == trace::Kind::Violation;
+         ++id.value) {
         const auto& event = trace[id];
         const bool earlier = event.cause && trace[event.cause].at < event.at;
         const bool anomaly = trace::explanationOf(id, event).has_value();
@@ -110,7 +111,8 @@ void CheckModel::addFindings(std::vector<CheckRow>& rows, EventId first) const
     }
 }
 
-CheckModel::CheckRow CheckModel::linearizabilityRow(const session::LinearizabilityResult& linearizability) const
+CheckModel::CheckRow
+CheckModel::linearizabilityRow(const session::LinearizabilityResult& linearizability) const
 {
     const auto& verdict = linearizability.verdict;
     CheckRow row;
@@ -121,11 +123,12 @@ CheckModel::CheckRow CheckModel::linearizabilityRow(const session::Linearizabili
     const bool gaveUp =
         verdict.status() == analysis::checkers::VerdictStatus::NotChecked && !verdict.isVacuous();
     row.state = !linearizability.applies ? State::NotApplicable
-        : gaveUp                         ? State::Inconclusive
-                                         : stateOf({{},
-                                                    verdict,
-                                                    {},
-                                                    linearizability.pending || (verdict.isVacuous() && m_run.abilities().grow)});
+        : gaveUp
+        ? State::Inconclusive
+        : stateOf({{},
+                   verdict,
+                   {},
+                   linearizability.pending || (verdict.isVacuous() && m_run.abilities().grow)});
     row.at = verdict.event;
     row.examined = verdict.examined();
     row.how = EventFormatter::protocolText(m_run.trace()->about(), verdict.text);
@@ -177,9 +180,9 @@ CheckModel::State CheckModel::stateOf(const analysis::checkers::Check& check)
     using analysis::checkers::VerdictStatus;
     const auto status = check.verdict.status();
     return status == VerdictStatus::Violated ? State::Violated
-        : status == VerdictStatus::Suspect ? State::Suspect
-        : status == VerdictStatus::Holds   ? State::Holds
-                                        : State::NotChecked;
+        : status == VerdictStatus::Suspect   ? State::Suspect
+        : status == VerdictStatus::Holds     ? State::Holds
+                                             : State::NotChecked;
 }
 
 QIcon CheckModel::icon(const common::theme::Theme& theme, State state)
@@ -205,8 +208,9 @@ QString CheckModel::outcomeText(const CheckRow& row) const
 {
     switch (row.state) {
     case State::Holds:
-        return row.expectation && row.at ? tr("held at event %1").arg(EventFormatter::countText(row.at.value))
-                                         : tr("holds");
+        return row.expectation && row.at
+            ? tr("held at event %1").arg(EventFormatter::countText(row.at.value))
+            : tr("holds");
     case State::Violated:
         return row.at ? tr("violated at event %1").arg(EventFormatter::countText(row.at.value))
                       : tr("violated");
@@ -217,7 +221,8 @@ QString CheckModel::outcomeText(const CheckRow& row) const
             ? tr("not checked")
             : tr("not checked from event %1").arg(EventFormatter::countText(row.at.value));
     case State::Suspect:
-        return row.at ? tr("suspect at event %1").arg(EventFormatter::countText(row.at.value)) : tr("suspect");
+        return row.at ? tr("suspect at event %1").arg(EventFormatter::countText(row.at.value))
+                      : tr("suspect");
     case State::Pending:
         return tr("not yet checked");
     case State::Finding:

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "views/common/run/trace_scoped.h"
 #include "views/common/run/run_view.h"
+#include "views/common/run/trace_scoped.h"
 #include "views/common/theme/theme.h"
 
 #include <QAbstractTableModel>
@@ -70,7 +70,8 @@ private:
     void refresh();
     [[nodiscard]] std::vector<CheckRow> collectRows() const;
     void addFindings(std::vector<CheckRow>& rows, EventId first) const;
-    [[nodiscard]] CheckRow linearizabilityRow(const session::LinearizabilityResult& linearizability) const;
+    [[nodiscard]] CheckRow
+    linearizabilityRow(const session::LinearizabilityResult& linearizability) const;
 
     [[nodiscard]] QString outcomeText(const CheckRow& row) const;
 

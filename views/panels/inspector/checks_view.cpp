@@ -8,7 +8,7 @@ namespace lightcone::panels::inspector {
 using common::theme::Space;
 
 ChecksView::ChecksView(const common::theme::Theme& theme, common::theme::Cursor& cursor,
-               common::run::RunView& run, QWidget* parent)
+                       common::run::RunView& run, QWidget* parent)
     : QWidget(parent)
     , m_cursor(cursor)
     , m_run(run)
@@ -36,7 +36,8 @@ ChecksView::ChecksView(const common::theme::Theme& theme, common::theme::Cursor&
     layout->addWidget(m_about);
     connect(m_list, &QTreeView::clicked, this, &ChecksView::goToCheck);
     connect(m_list, &QTreeView::activated, this, &ChecksView::goToCheck);
-    connect(m_list->selectionModel(), &QItemSelectionModel::currentChanged, this, &ChecksView::showExplanation);
+    connect(m_list->selectionModel(), &QItemSelectionModel::currentChanged, this,
+            &ChecksView::showExplanation);
     connect(&run, &common::run::RunView::changed, this, &ChecksView::refresh);
     connect(&run, &common::run::RunView::linearizabilityChanged, this, &ChecksView::refresh);
     refresh();

@@ -16,7 +16,7 @@ class ChecksView final : public QWidget
 
 public:
     ChecksView(const common::theme::Theme& theme, common::theme::Cursor& cursor,
-           common::run::RunView& run, QWidget* parent = nullptr);
+               common::run::RunView& run, QWidget* parent = nullptr);
 
     [[nodiscard]] const CheckModel& model() const { return m_model; }
 

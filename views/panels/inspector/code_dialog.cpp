@@ -29,11 +29,12 @@ protected:
         static const QRegularExpression parts(
             QStringLiteral("(//.*)|(\"(?:[^\"\\\\]|\\\\.)*\")|"
                            "\\b(if|else|for|while|switch|case|break|continue|return)\\b"));
-        constexpr std::array colors{ColorRole::Text, ColorRole::Muted, ColorRole::Good, ColorRole::Strong};
+        constexpr std::array colors{ColorRole::Text, ColorRole::Muted, ColorRole::Good,
+                                    ColorRole::Strong};
         for (const auto& match : parts.globalMatch(line)) {
-            setFormat(static_cast<int>(match.capturedStart()),
-                      static_cast<int>(match.capturedLength()),
-                      m_theme.colorOf(colors.at(static_cast<std::size_t>(match.lastCapturedIndex()))));
+            setFormat(
+                static_cast<int>(match.capturedStart()), static_cast<int>(match.capturedLength()),
+                m_theme.colorOf(colors.at(static_cast<std::size_t>(match.lastCapturedIndex()))));
         }
     }
 

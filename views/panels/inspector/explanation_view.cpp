@@ -1,8 +1,8 @@
 #include "views/panels/inspector/explanation_view.h"
 
 #include "engine/explain/episodes/step_root_cause.h"
-#include "views/common/run/local_time.h"
 #include "views/common/run/event_formatter.h"
+#include "views/common/run/local_time.h"
 #include "views/common/theme/text.h"
 
 namespace lightcone::panels::inspector {
@@ -14,13 +14,14 @@ namespace {
 /// Such parts are folded until the user asks for them.
 bool isRawPart(ExplanationText::Section part)
 {
-    return part == ExplanationText::Section::Content || part == ExplanationText::Section::Structures;
+    return part == ExplanationText::Section::Content
+        || part == ExplanationText::Section::Structures;
 }
 
 } // namespace
 
 ExplanationView::ExplanationView(const common::theme::Theme& theme, common::run::RunView& run,
-                         QWidget* parent)
+                                 QWidget* parent)
     : QLabel(parent)
     , m_theme(theme)
     , m_run(run)
@@ -79,7 +80,8 @@ void ExplanationView::submitJob()
 
 void ExplanationView::runJob(const ExplanationJob& order)
 {
-    render::ExplanationContext source{*order.trace, order.states.get(), order.last, order.vocabulary};
+    render::ExplanationContext source{*order.trace, order.states.get(), order.last,
+                                      order.vocabulary};
     if (m_analysed != order.trace) {
         m_analysis = std::make_shared<analysis::requests::RequestAnalysis>(*order.trace);
         m_analysed = order.trace;
@@ -150,8 +152,9 @@ QString ExplanationView::htmlOf(std::size_t index) const
             .arg(font.families().first(), QString::number(font.pointSizeF()), muted(head), text);
     }
     if (line.link != ExplanationText::LinkKind::None) {
-        head = QStringLiteral("<a href=\"%1\" style=\"text-decoration:none;color:%2\">%3</a>")
-                   .arg(QString::number(index), m_theme.colorOf(render::ColorRole::Calm).name(), head);
+        head =
+            QStringLiteral("<a href=\"%1\" style=\"text-decoration:none;color:%2\">%3</a>")
+                .arg(QString::number(index), m_theme.colorOf(render::ColorRole::Calm).name(), head);
     }
     if (line.link == ExplanationText::LinkKind::Event) {
         head += u' '

@@ -417,7 +417,8 @@ QVariant FieldModel::data(const QModelIndex& index, int role) const
         QString path;
         for (const auto* each = &row; each != nullptr && each->parent != nullptr;
              each = each->parent) {
-            path = path.isEmpty() ? each->pathSegment : each->pathSegment + QStringLiteral(".") + path;
+            path =
+                path.isEmpty() ? each->pathSegment : each->pathSegment + QStringLiteral(".") + path;
         }
         return path;
     }

@@ -14,8 +14,8 @@
 
 namespace lightcone::panels::inspector {
 
-using common::theme::Space;
 using common::theme::FontSize;
+using common::theme::Space;
 using render::ColorRole;
 using render::Typeface;
 
@@ -46,8 +46,8 @@ public:
             break;
         case FieldModel::Now:
             color = index.data(FieldModel::HiddenRole).toULongLong() > 0 ? ColorRole::Calm
-                : changed                                              ? ColorRole::Cursor
-                                                                       : ColorRole::Text;
+                : changed                                                ? ColorRole::Cursor
+                                                                         : ColorRole::Text;
             break;
         default:
             color = ColorRole::Muted;

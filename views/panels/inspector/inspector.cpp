@@ -8,8 +8,8 @@
 #include "engine/trace/guessed_causes.h"
 #include "engine/trace/logged.h"
 #include "engine/trace/marks.h"
-#include "views/common/run/local_time.h"
 #include "views/common/run/event_formatter.h"
+#include "views/common/run/local_time.h"
 #include "views/common/theme/text.h"
 #include "views/panels/inspector/explanation_view.h"
 #include "views/panels/inspector/message_reasons_label.h"
@@ -24,8 +24,8 @@
 namespace lightcone::panels::inspector {
 
 using common::run::EventFormatter;
-using common::theme::Space;
 using common::theme::FontSize;
+using common::theme::Space;
 using render::ColorRole;
 using render::Typeface;
 
@@ -58,8 +58,8 @@ EventId stoppedAt(const trace::Trace& trace, const trace::NodeState& node, Event
     const auto ends =
         !trace::capabilitiesOf(trace.about()).seesCrashes ? trace::Kind::Gap : trace::Kind::Crash;
     const auto kind = node.life == trace::Life::Crashed ? ends : trace::Kind::Pause;
-    for (auto index = lanes.firstIndexAfter(now); index > 0 && lanes[index - 1].event > node.lastStep;
-         --index) {
+    for (auto index = lanes.firstIndexAfter(now);
+         index > 0 && lanes[index - 1].event > node.lastStep; --index) {
         const auto event = lanes[index - 1].event;
         if (lanes[index - 1].node == node.id && trace[event].kind == kind) {
             return event;
@@ -182,12 +182,13 @@ void Inspector::build()
     body->addSpacing(Space::medium);
     m_tree = new FieldTree(m_theme, m_body);
     m_tree->setModel(&m_model);
-    connect(m_tree, &FieldTree::filterRequested, this, [this](const QString& path, const QString& now) {
-        if (const auto* node = shownState(); node != nullptr && m_run.trace()) {
-            const auto name = q(m_run.trace()->about().nameOf(node->id));
-            emit runUntilRequested(QStringLiteral("%1.%2 != %3").arg(name, path, now));
-        }
-    });
+    connect(m_tree, &FieldTree::filterRequested, this,
+            [this](const QString& path, const QString& now) {
+                if (const auto* node = shownState(); node != nullptr && m_run.trace()) {
+                    const auto name = q(m_run.trace()->about().nameOf(node->id));
+                    emit runUntilRequested(QStringLiteral("%1.%2 != %3").arg(name, path, now));
+                }
+            });
     body->addWidget(m_tree);
     m_moreFields = new QToolButton(m_body);
     m_moreFields->setProperty("link", true);
@@ -402,9 +403,10 @@ void Inspector::refreshHeader()
                              : tr("%1 before the cursor").arg(EventFormatter::durationText(since)));
         return;
     }
-    m_stale->setText(since == Duration{}
-                         ? tr("last step: at the cursor")
-                         : tr("last step: %1 before the cursor").arg(EventFormatter::durationText(since)));
+    m_stale->setText(
+        since == Duration{}
+            ? tr("last step: at the cursor")
+            : tr("last step: %1 before the cursor").arg(EventFormatter::durationText(since)));
 }
 
 void Inspector::refreshFields()
@@ -464,17 +466,19 @@ void Inspector::refreshNext()
             tr("%1 %2 → %3").arg(brief, q(about.nameOf(flight.from)), q(about.nameOf(flight.to)));
         const auto when = flight.held ? tr("held")
             : cut                     ? tr("cut")
-            : flight.due >= state.now ? tr("in %1").arg(EventFormatter::durationText(flight.due - state.now))
-                                      : tr("now");
+            : flight.due >= state.now
+            ? tr("in %1").arg(EventFormatter::durationText(flight.due - state.now))
+            : tr("now");
         const auto number = std::to_string(flight.message.value);
         const auto deed = [this](std::string line) {
             return [this, line = std::move(line)] { m_run.act(line, m_cursor.event()); };
         };
         const auto hint = atEnd ? QString() : tr("Starts a new branch at the cursor.");
-        m_next[used]->setContent(cut ? ColorRole::Bad : render::colorOf(EventFormatter::toneOf(flight.payload)), what,
-                           when,
-                           {{tr("Deliver"), hint, deed("deliver #" + number)},
-                            {tr("Drop"), hint, deed("drop #" + number)}});
+        m_next[used]->setContent(cut ? ColorRole::Bad
+                                     : render::colorOf(EventFormatter::toneOf(flight.payload)),
+                                 what, when,
+                                 {{tr("Deliver"), hint, deed("deliver #" + number)},
+                                  {tr("Drop"), hint, deed("drop #" + number)}});
         ++used;
     }
     for (auto i = used; i < m_next.size(); ++i) {
@@ -506,9 +510,11 @@ void Inspector::refreshTimers()
         const auto when = timer.due >= state.now
             ? tr("in %1").arg(EventFormatter::durationText(timer.due - state.now))
             : tr("due");
-        m_timers[used]->setContent(ColorRole::Cursor, EventFormatter::protocolText(m_run.trace()->about(), timer.name), when,
-                             {{tr("Fire now"), tr("Fires the timer at once."),
-                               [this, line] { m_run.act(line, m_cursor.event()); }}});
+        m_timers[used]->setContent(ColorRole::Cursor,
+                                   EventFormatter::protocolText(m_run.trace()->about(), timer.name),
+                                   when,
+                                   {{tr("Fire now"), tr("Fires the timer at once."),
+                                     [this, line] { m_run.act(line, m_cursor.event()); }}});
         ++used;
     }
     for (auto i = used; i < m_timers.size(); ++i) {
@@ -549,10 +555,12 @@ void Inspector::refreshSafety()
         }
         const auto at = check.recorded;
         const auto why = check.verdict.text;
-        const auto text =
-            EventFormatter::protocolText(about, check.card.text) + QStringLiteral("\n") + q(check.card.source);
+        const auto text = EventFormatter::protocolText(about, check.card.text)
+            + QStringLiteral("\n") + q(check.card.source);
         m_safety[i]->setContent(
-            name, why.empty() ? text : EventFormatter::protocolText(about, why) + QStringLiteral("\n\n") + text,
+            name,
+            why.empty() ? text
+                        : EventFormatter::protocolText(about, why) + QStringLiteral("\n\n") + text,
             CheckModel::stateOf(check),
             at ? tr("event %1").arg(EventFormatter::countText(at.value)) : QString());
     }

@@ -1,9 +1,9 @@
 #include "views/panels/inspector/message_reasons_label.h"
 
 #include "engine/render/drawing/label.h"
+#include "views/common/run/event_formatter.h"
 #include "views/common/run/event_provenance.h"
 #include "views/common/run/local_time.h"
-#include "views/common/run/event_formatter.h"
 #include "views/common/theme/text.h"
 
 #include <algorithm>
@@ -16,7 +16,8 @@ constexpr std::uint64_t eventsWithReasons = 5000; ///< before the cursor; older 
 
 } // namespace
 
-MessageReasonsLabel::MessageReasonsLabel(const common::theme::Theme& theme, common::run::RunView& run, QWidget* parent)
+MessageReasonsLabel::MessageReasonsLabel(const common::theme::Theme& theme,
+                                         common::run::RunView& run, QWidget* parent)
     : QLabel(parent)
     , m_theme(theme)
     , m_run(run)
@@ -49,7 +50,8 @@ QString MessageReasonsLabel::line(EventId id, render::ColorRole color) const
                           "<span style=\"color:%5\">%6</span>")
         .arg(QString::number(id.value), m_theme.colorOf(render::ColorRole::Muted).name(),
              common::run::runTimeText(trace, event.at), ends.join(QStringLiteral(" → ")),
-             m_theme.colorOf(color).name(), common::run::EventFormatter::messageLabel(trace, id).toHtmlEscaped());
+             m_theme.colorOf(color).name(),
+             common::run::EventFormatter::messageLabel(trace, id).toHtmlEscaped());
 }
 
 void MessageReasonsLabel::showEarlier(NodeId node)
@@ -57,8 +59,7 @@ void MessageReasonsLabel::showEarlier(NodeId node)
     const auto& trace = *m_run.trace();
     const auto now = std::min(m_run.cursor().event().value, m_run.eventCount());
     QStringList lines;
-    for (auto id = now; id > 0 && now - id < eventsWithReasons && lines.size() < maxReasons;
-         --id) {
+    for (auto id = now; id > 0 && now - id < eventsWithReasons && lines.size() < maxReasons; --id) {
         const auto& event = trace[EventId(id)];
         if (trace::isStep(event) && (event.node == node || event.peer == node)
             && render::reasonOf(trace, EventId(id))) {
@@ -85,7 +86,8 @@ void MessageReasonsLabel::showCurrent(NodeId node)
     if (here && !m_run.snapshot().running && trace[here].node == node) {
         for (const auto& known : common::run::EventProvenance::tooltipLines(trace, here)) {
             lines << QStringLiteral("<i style=\"color:%1\">%2</i>")
-                         .arg(m_theme.colorOf(render::ColorRole::Muted).name(), known.toHtmlEscaped());
+                         .arg(m_theme.colorOf(render::ColorRole::Muted).name(),
+                              known.toHtmlEscaped());
         }
     }
     showLines(lines);

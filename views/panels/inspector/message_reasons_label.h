@@ -13,7 +13,8 @@ class MessageReasonsLabel final : public QLabel
     Q_OBJECT
 
 public:
-    MessageReasonsLabel(const common::theme::Theme& theme, common::run::RunView& run, QWidget* parent);
+    MessageReasonsLabel(const common::theme::Theme& theme, common::run::RunView& run,
+                        QWidget* parent);
 
     /// The message at the cursor, and what is known about it. Both functions hide the label if
     /// there is nothing to say.

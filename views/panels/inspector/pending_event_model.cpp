@@ -12,7 +12,7 @@ using common::run::EventFormatter;
 using render::ColorRole;
 
 PendingEventModel::PendingEventModel(const common::theme::Theme& theme, common::run::RunView& run,
-                         QObject* parent)
+                                     QObject* parent)
     : QAbstractTableModel(parent)
     , m_theme(theme)
     , m_run(run)
@@ -69,8 +69,9 @@ void PendingEventModel::refresh()
     m_messages = static_cast<int>(
         std::ranges::count_if(rows, [](const PendingEvent& next) { return next.timer.empty(); }));
     const bool sameRows = rows.size() == m_rows->size()
-        && std::ranges::equal(rows, *m_rows,
-                              [](const PendingEvent& a, const PendingEvent& b) { return a.isSameEvent(b); });
+        && std::ranges::equal(rows, *m_rows, [](const PendingEvent& a, const PendingEvent& b) {
+                              return a.isSameEvent(b);
+                          });
     if (sameRows) {
         *m_rows = std::move(rows);
         if (!m_rows->empty()) {
@@ -82,8 +83,8 @@ void PendingEventModel::refresh()
     const auto persistent = persistentIndexList();
     QModelIndexList moved;
     for (const auto& old : persistent) {
-        const auto found =
-            std::ranges::find_if(rows, [&](const PendingEvent& next) { return next.isSameEvent(at(old.row())); });
+        const auto found = std::ranges::find_if(
+            rows, [&](const PendingEvent& next) { return next.isSameEvent(at(old.row())); });
         moved << (found == rows.end()
                       ? QModelIndex()
                       : createIndex(static_cast<int>(found - rows.begin()), old.column()));
@@ -127,7 +128,8 @@ QString PendingEventModel::whenText(const PendingEvent& next) const
     if (next.cut) {
         return tr("will be lost: the link is cut");
     }
-    return next.due > m_now ? tr("in %1").arg(EventFormatter::durationText(next.due - m_now)) : tr("now");
+    return next.due > m_now ? tr("in %1").arg(EventFormatter::durationText(next.due - m_now))
+                            : tr("now");
 }
 
 int PendingEventModel::rowCount(const QModelIndex& parent) const
@@ -151,7 +153,8 @@ QVariant PendingEventModel::data(const QModelIndex& index, int role) const
         switch (index.column()) {
         case What:
             if (!next.timer.empty()) {
-                return tr("%1 timer").arg(EventFormatter::protocolText(m_run.trace()->about(), next.timer));
+                return tr("%1 timer")
+                    .arg(EventFormatter::protocolText(m_run.trace()->about(), next.timer));
             }
             return next.payload ? QString::fromStdString(
                        describe::brief(next.payload->describe(), m_run.trace()->about().names()))
@@ -169,11 +172,14 @@ QVariant PendingEventModel::data(const QModelIndex& index, int role) const
                             : QString();
     case Qt::ForegroundRole:
         if (index.column() == When) {
-            return m_theme.colorOf(next.cut ? ColorRole::Bad : next.held ? ColorRole::Cursor : ColorRole::Muted);
+            return m_theme.colorOf(next.cut        ? ColorRole::Bad
+                                       : next.held ? ColorRole::Cursor
+                                                   : ColorRole::Muted);
         }
         if (index.column() == What) {
-            return m_theme.colorOf(next.timer.empty() ? render::colorOf(EventFormatter::toneOf(next.payload))
-                                                     : ColorRole::Cursor);
+            return m_theme.colorOf(next.timer.empty()
+                                       ? render::colorOf(EventFormatter::toneOf(next.payload))
+                                       : ColorRole::Cursor);
         }
         return {};
     default:

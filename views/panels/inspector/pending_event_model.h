@@ -1,8 +1,8 @@
 #pragma once
 
 #include "engine/trace/trace.h"
-#include "views/common/run/trace_scoped.h"
 #include "views/common/run/run_view.h"
+#include "views/common/run/trace_scoped.h"
 #include "views/common/theme/theme.h"
 
 #include <QAbstractTableModel>
@@ -42,13 +42,16 @@ public:
     };
 
     PendingEventModel(const common::theme::Theme& theme, common::run::RunView& run,
-                QObject* parent = nullptr);
+                      QObject* parent = nullptr);
 
     /// Reads the run view's current state.
     void refresh();
 
     /// row < rowCount()
-    [[nodiscard]] const PendingEvent& at(int row) const { return (*m_rows)[static_cast<std::size_t>(row)]; }
+    [[nodiscard]] const PendingEvent& at(int row) const
+    {
+        return (*m_rows)[static_cast<std::size_t>(row)];
+    }
     [[nodiscard]] int messageCount() const { return m_messages; }
 
     /// The scenario line that makes this the next event: "pick #12", "pick n3 election".

@@ -12,8 +12,9 @@ namespace lightcone::panels::inspector {
 
 using common::theme::Space;
 
-PendingEventsView::PendingEventsView(const common::theme::Theme& theme, common::theme::Cursor& cursor,
-                 common::run::RunView& run, QWidget* parent)
+PendingEventsView::PendingEventsView(const common::theme::Theme& theme,
+                                     common::theme::Cursor& cursor, common::run::RunView& run,
+                                     QWidget* parent)
     : QWidget(parent)
     , m_cursor(cursor)
     , m_run(run)
@@ -54,7 +55,8 @@ PendingEventsView::PendingEventsView(const common::theme::Theme& theme, common::
     m_hint->setWordWrap(true);
     layout->addWidget(m_hint);
 
-    connect(m_now, &QPushButton::clicked, this, [this] { act(m_model.executeNowLine(selectedRow())); });
+    connect(m_now, &QPushButton::clicked, this,
+            [this] { act(m_model.executeNowLine(selectedRow())); });
     connect(m_drop, &QPushButton::clicked, this, [this] { act(messageLine("drop")); });
     connect(m_duplicate, &QPushButton::clicked, this, [this] { act(messageLine("duplicate")); });
     connect(m_delay, &QPushButton::clicked, this, &PendingEventsView::askDelay);
@@ -112,7 +114,8 @@ void PendingEventsView::fillMenu(const QPoint& at)
     }
     const bool message = m_model.at(selectedRow()).timer.empty();
     QMenu menu;
-    menu.addAction(tr("Do this next"), this, &PendingEventsView::pickSelected)->setShortcut(Qt::Key_Return);
+    menu.addAction(tr("Do this next"), this, &PendingEventsView::pickSelected)
+        ->setShortcut(Qt::Key_Return);
     menu.addSeparator();
     menu.addAction(message ? tr("Deliver now") : tr("Fire now"), m_now, &QPushButton::click);
     if (message) {

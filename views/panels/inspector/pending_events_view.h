@@ -17,7 +17,7 @@ class PendingEventsView final : public QWidget
 
 public:
     PendingEventsView(const common::theme::Theme& theme, common::theme::Cursor& cursor,
-            common::run::RunView& run, QWidget* parent = nullptr);
+                      common::run::RunView& run, QWidget* parent = nullptr);
 
     [[nodiscard]] const PendingEventModel& model() const { return m_model; }
 

@@ -7,8 +7,8 @@
 
 namespace lightcone::panels::inspector {
 
-using common::theme::Space;
 using common::theme::FontSize;
+using common::theme::Space;
 using render::ColorRole;
 using render::Typeface;
 
@@ -54,7 +54,7 @@ UpcomingEventRow::UpcomingEventRow(const common::theme::Theme& theme, QWidget* p
 }
 
 void UpcomingEventRow::setContent(ColorRole color, const QString& what, const QString& when,
-                         const std::vector<RowAction>& interventions)
+                                  const std::vector<RowAction>& interventions)
 {
     if (m_color != color || m_dot->styleSheet().isEmpty()) {
         m_color = color;
@@ -118,12 +118,12 @@ CheckLine::CheckLine(const common::theme::Theme& theme, QWidget* parent)
 }
 
 void CheckLine::setContent(const QString& name, const QString& text, CheckModel::State state,
-                     const QString& where)
+                           const QString& where)
 {
     using State = CheckModel::State;
     m_name->setText(name);
     m_name->setProperty("kind",
-                        state == State::Violated      ? "bad"
+                        state == State::Violated    ? "bad"
                             : state == State::Holds ? ""
                                                     : "small");
     m_name->style()->unpolish(m_name);

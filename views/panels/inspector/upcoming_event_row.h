@@ -28,7 +28,7 @@ public:
     explicit UpcomingEventRow(const common::theme::Theme& theme, QWidget* parent = nullptr);
 
     void setContent(render::ColorRole color, const QString& what, const QString& when,
-              const std::vector<RowAction>& interventions);
+                    const std::vector<RowAction>& interventions);
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -54,7 +54,7 @@ public:
     explicit CheckLine(const common::theme::Theme& theme, QWidget* parent = nullptr);
 
     void setContent(const QString& name, const QString& text, CheckModel::State state,
-              const QString& where);
+                    const QString& where);
 
 signals:
     void clicked();

@@ -17,8 +17,8 @@
 
 namespace lightcone::panels::library {
 
-using common::theme::Space;
 using common::theme::FontSize;
+using common::theme::Space;
 using render::ColorRole;
 using render::Typeface;
 
@@ -84,7 +84,8 @@ public:
             }
         }
         painter->setFont(fontOf(level));
-        painter->setPen(m_theme.colorOf(level == Level::Family ? ColorRole::Muted : ColorRole::Text));
+        painter->setPen(
+            m_theme.colorOf(level == Level::Family ? ColorRole::Muted : ColorRole::Text));
         painter->drawText(textRectOf(row, level), textFlags, index.data().toString());
         painter->restore();
     }
@@ -135,7 +136,7 @@ LibraryModel::LibraryModel(QObject* parent)
 }
 
 LibraryModel::LibraryRow* LibraryModel::add(LibraryRow& parent, Level level, const QString& title,
-                                     const QString& summary, const QString& path)
+                                            const QString& summary, const QString& path)
 {
     auto row = std::make_unique<LibraryRow>();
     row->level = level;
@@ -154,8 +155,10 @@ void LibraryModel::setGroups(std::vector<LessonGroup> shelves, const QStringList
     m_root = std::make_unique<LibraryRow>();
     for (const auto& shelf : sortedByFamily(std::move(shelves))) {
         const auto title = familyText(shelf.family);
-        const auto family = std::ranges::find_if(
-            m_root->children, [&](const std::unique_ptr<LibraryRow>& row) { return row->title == title; });
+        const auto family =
+            std::ranges::find_if(m_root->children, [&](const std::unique_ptr<LibraryRow>& row) {
+                return row->title == title;
+            });
         auto* below = family != m_root->children.end() ? family->get()
                                                        : add(*m_root, Level::Family, title, {}, {});
         auto* protocol = add(*below, Level::Protocol, shelf.title, shelf.summary, {});

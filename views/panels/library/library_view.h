@@ -83,8 +83,8 @@ private:
     };
 
     [[nodiscard]] LibraryRow* rowOf(const QModelIndex& index) const;
-    static LibraryRow* add(LibraryRow& parent, Level level, const QString& title, const QString& summary,
-                    const QString& path);
+    static LibraryRow* add(LibraryRow& parent, Level level, const QString& title,
+                           const QString& summary, const QString& path);
 
     std::unique_ptr<LibraryRow> m_root;
 };

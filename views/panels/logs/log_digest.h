@@ -3,8 +3,8 @@
 #include "engine/analysis/checkers/checks.h"
 #include "engine/real/logs/module.h"
 #include "engine/trace/logged.h"
-#include "views/common/run/trace_scoped.h"
 #include "views/common/run/run_view.h"
+#include "views/common/run/trace_scoped.h"
 #include "views/common/run/worker.h"
 
 #include <QObject>

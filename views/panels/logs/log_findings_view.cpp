@@ -2,9 +2,9 @@
 
 #include "engine/describe/words.h"
 #include "engine/trace/capabilities.h"
+#include "views/common/run/event_formatter.h"
 #include "views/common/run/event_provenance.h"
 #include "views/common/run/local_time.h"
-#include "views/common/run/event_formatter.h"
 #include "views/common/theme/text.h"
 
 #include <QScrollBar>
@@ -26,9 +26,9 @@ constexpr std::size_t maxClocksListed = 30;
 ColorRole colorRoleOfStatus(VerdictStatus status)
 {
     return status == VerdictStatus::Violated ? ColorRole::Bad
-        : status == VerdictStatus::Suspect ? ColorRole::Cursor
-        : status == VerdictStatus::Holds   ? ColorRole::Good
-                                        : ColorRole::Muted;
+        : status == VerdictStatus::Suspect   ? ColorRole::Cursor
+        : status == VerdictStatus::Holds     ? ColorRole::Good
+                                             : ColorRole::Muted;
 }
 
 QString findingsParagraph(const QString& html, int above = 3, int indent = 0)
@@ -46,7 +46,7 @@ EventId subjectOfFinding(const trace::Trace& trace, EventId finding)
 } // namespace
 
 LogFindingsView::LogFindingsView(const common::theme::Theme& theme, common::run::RunView& run,
-                   const LogDigester& digester, QWidget* parent)
+                                 const LogDigester& digester, QWidget* parent)
     : QTextBrowser(parent)
     , m_theme(theme)
     , m_run(run)
@@ -90,9 +90,9 @@ void LogFindingsView::setOfferedLinks(bool mapping, std::size_t runs)
 QString LogFindingsView::nameOf(VerdictStatus status)
 {
     return status == VerdictStatus::Violated ? tr("violated")
-        : status == VerdictStatus::Suspect ? tr("suspect")
-        : status == VerdictStatus::Holds   ? tr("holds")
-                                        : tr("not checked");
+        : status == VerdictStatus::Suspect   ? tr("suspect")
+        : status == VerdictStatus::Holds     ? tr("holds")
+                                             : tr("not checked");
 }
 
 EventId LogFindingsView::initialEvent() const
@@ -141,7 +141,8 @@ QString LogFindingsView::linkTo(EventId event) const
     const auto& trace = *m_run.trace();
     const auto place = common::run::EventProvenance::sourceLocation(trace, event);
     return link(QStringLiteral("event:%1").arg(event.value),
-                place.isEmpty() ? tr("event %1").arg(EventFormatter::countText(event.value)) : place);
+                place.isEmpty() ? tr("event %1").arg(EventFormatter::countText(event.value))
+                                : place);
 }
 
 QString LogFindingsView::coloredHtml(ColorRole color, const QString& text) const
@@ -152,7 +153,8 @@ QString LogFindingsView::coloredHtml(ColorRole color, const QString& text) const
 
 QString LogFindingsView::sectionHtml(const QString& title) const
 {
-    return findingsParagraph(QStringLiteral("<small>%1</small>").arg(coloredHtml(ColorRole::Muted, title)), 12);
+    return findingsParagraph(
+        QStringLiteral("<small>%1</small>").arg(coloredHtml(ColorRole::Muted, title)), 12);
 }
 
 QString LogFindingsView::translatedText(const std::string& text) const
@@ -196,15 +198,17 @@ QString LogFindingsView::sourceHtml() const
 QString LogFindingsView::checkHtml(const analysis::checkers::Check& check) const
 {
     const auto status = check.verdict.status();
-    return findingsParagraph(
-               QStringLiteral("<b>%1</b> · %2")
-                   .arg(coloredHtml(colorRoleOfStatus(status),
-                              tr("%1: %2").arg(translatedText(check.card.name), nameOf(status))),
-                        linkTo(subjectOfFinding(*m_run.trace(), check.recorded))),
-               6)
+    return findingsParagraph(QStringLiteral("<b>%1</b> · %2")
+                                 .arg(coloredHtml(colorRoleOfStatus(status),
+                                                  tr("%1: %2").arg(translatedText(check.card.name),
+                                                                   nameOf(status))),
+                                      linkTo(subjectOfFinding(*m_run.trace(), check.recorded))),
+                             6)
         + findingsParagraph(coloredHtml(ColorRole::Text, translatedText(check.verdict.text)), 2, 12)
-        + findingsParagraph(coloredHtml(ColorRole::Muted, translatedText(check.card.text) + u' ' + q(check.card.source)),
-                            2, 12);
+        + findingsParagraph(
+               coloredHtml(ColorRole::Muted,
+                           translatedText(check.card.text) + u' ' + q(check.card.source)),
+               2, 12);
 }
 
 /// What is wrong comes first and in full. The rest takes a line for each standing.
@@ -213,14 +217,14 @@ QString LogFindingsView::verdictHtml() const
     const auto& checks = m_run.snapshot().checks;
     auto html = sectionHtml(tr("CHECKS"));
     if (analysis::checkers::worstStatusOf(checks) == VerdictStatus::NotChecked) {
-        html += findingsParagraph(
-            coloredHtml(ColorRole::Text,
-                  m_offersMapping ? tr("No invariants were checked. If this is a Raft log, mark "
-                                       "its terms, roles and votes in the mapping.")
-                                  : tr("No invariants were checked in these files.")));
+        html += findingsParagraph(coloredHtml(
+            ColorRole::Text,
+            m_offersMapping ? tr("No invariants were checked. If this is a Raft log, mark "
+                                 "its terms, roles and votes in the mapping.")
+                            : tr("No invariants were checked in these files.")));
     }
-    for (const auto status :
-         {VerdictStatus::Violated, VerdictStatus::Suspect, VerdictStatus::Holds, VerdictStatus::NotChecked}) {
+    for (const auto status : {VerdictStatus::Violated, VerdictStatus::Suspect, VerdictStatus::Holds,
+                              VerdictStatus::NotChecked}) {
         QStringList names;
         for (const auto& check : checks) {
             if (check.verdict.status() != status) {
@@ -231,7 +235,8 @@ QString LogFindingsView::verdictHtml() const
             } else if (status == VerdictStatus::Holds) {
                 names << translatedText(check.card.name);
             } else {
-                names << tr("%1 (%2)").arg(translatedText(check.card.name), translatedText(check.verdict.text));
+                names << tr("%1 (%2)").arg(translatedText(check.card.name),
+                                           translatedText(check.verdict.text));
             }
         }
         if (!names.isEmpty()) {
@@ -260,7 +265,8 @@ QString LogFindingsView::topicsHtml() const
         const auto& topic = m_topics[i];
         const auto entry = link(QStringLiteral("topic:%1").arg(i), q(topic))
             + coloredHtml(ColorRole::Muted,
-                    QChar::Nbsp + EventFormatter::countText(m_digester.digest()->topics.at(topic)));
+                          QChar::Nbsp
+                              + EventFormatter::countText(m_digester.digest()->topics.at(topic)));
         links << (std::ranges::count(m_chosen, topic) == 0
                       ? entry
                       : QStringLiteral("<b style=\"background:%1\">✓&nbsp;%2</b>")

@@ -18,8 +18,8 @@ class LogFindingsView final : public QTextBrowser
     Q_OBJECT
 
 public:
-    LogFindingsView(const common::theme::Theme& theme, common::run::RunView& run, const LogDigester& digester,
-             QWidget* parent = nullptr);
+    LogFindingsView(const common::theme::Theme& theme, common::run::RunView& run,
+                    const LogDigester& digester, QWidget* parent = nullptr);
 
     /// Which links the page offers. runs: how many the files hold.
     void setOfferedLinks(bool mapping, std::size_t runs);

@@ -1,7 +1,7 @@
 #include "views/panels/logs/log_lines_view.h"
 
-#include "views/common/run/event_provenance.h"
 #include "views/common/run/event_formatter.h"
+#include "views/common/run/event_provenance.h"
 #include "views/common/theme/text.h"
 
 #include <QFileInfo>
@@ -86,7 +86,7 @@ EventId eventWithLine(const trace::Trace& trace, EventId id)
 } // namespace
 
 LogLinesView::LogLinesView(const common::theme::Theme& theme, common::run::RunView& run,
-                   const LogDigester& digester, QWidget* parent)
+                           const LogDigester& digester, QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
     , m_run(run)
@@ -210,12 +210,13 @@ void LogLinesView::listUnparsed()
     const auto& report = digest->report;
     for (const auto& line : report.unread) {
         m_unparsed->addItem(QStringLiteral("%1:%2  %3")
-                              .arg(QFileInfo(q(line.file)).fileName(), QString::number(line.line),
-                                   oneShownLine(line.text).left(300)));
+                                .arg(QFileInfo(q(line.file)).fileName(), QString::number(line.line),
+                                     oneShownLine(line.text).left(300)));
     }
     if (report.notUnderstood > report.unread.size()) {
         auto* rest = new QListWidgetItem(
-            tr("and %1 more").arg(EventFormatter::countText(report.notUnderstood - report.unread.size())),
+            tr("and %1 more")
+                .arg(EventFormatter::countText(report.notUnderstood - report.unread.size())),
             m_unparsed);
         rest->setFlags(Qt::NoItemFlags);
     }
@@ -273,7 +274,9 @@ void LogLinesView::load(const LogFile& file, std::uint64_t line)
         const auto culprit = file.violatingLines.find(number);
         if (culprit != file.violatingLines.end()) {
             write(QString::number(number) + QStringLiteral("! ") + text,
-                  culprit->second == analysis::checkers::VerdictStatus::Violated ? ColorRole::Bad : ColorRole::Cursor);
+                  culprit->second == analysis::checkers::VerdictStatus::Violated
+                      ? ColorRole::Bad
+                      : ColorRole::Cursor);
             continue;
         }
         write(QString::number(number) + QLatin1String(unread ? "? " : "  "), ColorRole::Calm);

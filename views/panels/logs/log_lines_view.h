@@ -20,8 +20,8 @@ class LogLinesView final : public QWidget
     Q_OBJECT
 
 public:
-    LogLinesView(const common::theme::Theme& theme, common::run::RunView& run, const LogDigester& digester,
-             QWidget* parent = nullptr);
+    LogLinesView(const common::theme::Theme& theme, common::run::RunView& run,
+                 const LogDigester& digester, QWidget* parent = nullptr);
 
     void showUnparsed() { m_unparsedButton->setChecked(true); }
 

@@ -110,7 +110,8 @@ OperationModel::ResultTable OperationModel::buildTable(const TableJob& order)
     table.total = rows.size();
     if (requested.where) {
         analysis::query::EventFilter filter(*requested.where, requested.trace);
-        m_requests->keepMatching(rows, [&](EventId, const trace::Event&) { return filter.matchNext(); });
+        m_requests->keepMatching(rows,
+                                 [&](EventId, const trace::Event&) { return filter.matchNext(); });
         table.problem = filter.problem() ? filter.problem()->message : "";
     }
     if (requested.unanswered) {
@@ -130,7 +131,8 @@ int OperationModel::rowCount(const QModelIndex& parent) const
 
 int OperationModel::columnCount(const QModelIndex& parent) const
 {
-    return parent.isValid() ? 0 : FirstLatencyPart + int{analysis::metrics::breakdownColumns.size()};
+    return parent.isValid() ? 0
+                            : FirstLatencyPart + int{analysis::metrics::breakdownColumns.size()};
 }
 
 QString OperationModel::outcomeOf(const RequestRow& row) const
@@ -181,8 +183,9 @@ QString OperationModel::textOf(const RequestRow& row, int column) const
     case Begin:
         return EventFormatter::instantText(row.request.submittedAt);
     default:
-        return latencyPartOf(row, column) == Duration::zero() ? QString()
-                                                        : EventFormatter::durationText(latencyPartOf(row, column));
+        return latencyPartOf(row, column) == Duration::zero()
+            ? QString()
+            : EventFormatter::durationText(latencyPartOf(row, column));
     }
 }
 
@@ -207,8 +210,9 @@ QVariant OperationModel::data(const QModelIndex& index, int role) const
     }
     // A part that took most of the time stands out.
     if (role == Qt::ForegroundRole && column >= FirstLatencyPart) {
-        return m_theme.colorOf(latencyPartOf(row, column) > row.latency / 2 ? render::ColorRole::Cursor
-                                                                     : render::ColorRole::Muted);
+        return m_theme.colorOf(latencyPartOf(row, column) > row.latency / 2
+                                   ? render::ColorRole::Cursor
+                                   : render::ColorRole::Muted);
     }
     return {};
 }

@@ -1,8 +1,8 @@
 #include "views/panels/operations/operations_view.h"
 
 #include "views/common/run/error_text.h"
-#include "views/common/run/selection.h"
 #include "views/common/run/event_formatter.h"
+#include "views/common/run/selection.h"
 #include "views/common/theme/text.h"
 
 #include <QHBoxLayout>
@@ -23,7 +23,7 @@ constexpr int measuredRows = 50; ///< for the width of a column
 } // namespace
 
 OperationsView::OperationsView(const common::theme::Theme& theme, common::run::RunView& run,
-                       QWidget* parent)
+                               QWidget* parent)
     : QWidget(parent)
     , m_run(run)
     , m_model(theme)
@@ -70,7 +70,8 @@ OperationsView::OperationsView(const common::theme::Theme& theme, common::run::R
     connect(&run, &common::run::RunView::branchChanged, this, restart);
     connect(&run, &common::run::RunView::requestPicked, this, &OperationsView::markSelected);
     m_throttleTimer.setSingleShot(true);
-    connect(&m_throttleTimer, &QTimer::timeout, this, [this] { m_model.isUpToDate() ? requestRows() : update(); });
+    connect(&m_throttleTimer, &QTimer::timeout, this,
+            [this] { m_model.isUpToDate() ? requestRows() : update(); });
 }
 
 void OperationsView::makeTable()
@@ -128,16 +129,17 @@ void OperationsView::requestRows()
     const auto which = m_which->currentData().toDouble();
     const auto* header = m_table->horizontalHeader();
     OperationQuery selection{m_run.trace(),
-                        EventId(m_run.eventCount()),
-                        {},
-                        std::max(which, 0.0),
-                        which == unansweredChoice,
-                        header->sortIndicatorSection(),
-                        header->sortIndicatorOrder()};
+                             EventId(m_run.eventCount()),
+                             {},
+                             std::max(which, 0.0),
+                             which == unansweredChoice,
+                             header->sortIndicatorSection(),
+                             header->sortIndicatorOrder()};
     if (!m_query.isEmpty() && m_run.trace()) {
         auto where = analysis::query::Query::parse(
             m_query.toStdString(),
-            analysis::query::QueryContext::forRun(m_run.trace()->about(), analysis::query::Scope::Events));
+            analysis::query::QueryContext::forRun(m_run.trace()->about(),
+                                                  analysis::query::Scope::Events));
         if (!where) {
             showError(common::run::errorText(where.error()));
             return;
@@ -156,10 +158,11 @@ void OperationsView::showError(const QString& sentence)
 void OperationsView::showRows()
 {
     const auto& rows = m_model.rows();
-    m_count->setText(m_model.totalCount() == 0 ? tr("No requests yet")
-                                          : tr("%1 of %2")
-                                                .arg(common::run::EventFormatter::countText(rows.size()),
-                                                     common::run::EventFormatter::countText(m_model.totalCount())));
+    m_count->setText(m_model.totalCount() == 0
+                         ? tr("No requests yet")
+                         : tr("%1 of %2")
+                               .arg(common::run::EventFormatter::countText(rows.size()),
+                                    common::run::EventFormatter::countText(m_model.totalCount())));
     showError(common::run::errorMessage(fail(m_model.queryError())));
     fitColumns();
     markSelected();
@@ -202,7 +205,8 @@ void OperationsView::selectOperation(const QModelIndex& index)
     if (m_model.trace() == m_run.trace()) {
         const auto& row = m_model.rows().at(static_cast<std::size_t>(index.row()));
         const auto margin = row.latency / 10 + std::chrono::microseconds(10);
-        m_run.cursor().requestRange(row.request.submittedAt - margin, row.request.submittedAt + row.latency + margin);
+        m_run.cursor().requestRange(row.request.submittedAt - margin,
+                                    row.request.submittedAt + row.latency + margin);
         m_run.selection().selectRequest({row.request.begin});
     }
 }

@@ -18,7 +18,7 @@ class OperationsView final : public QWidget
 
 public:
     OperationsView(const common::theme::Theme& theme, common::run::RunView& run,
-               QWidget* parent = nullptr);
+                   QWidget* parent = nullptr);
 
     [[nodiscard]] OperationModel& model() { return m_model; }
 

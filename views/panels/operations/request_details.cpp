@@ -106,7 +106,8 @@ QWidget* RequestDetails::makePage()
         label->setTextInteractionFlags(label == m_title ? Qt::TextSelectableByMouse
                                                         : Qt::TextBrowserInteraction);
         // Queued, because a link may replace the text that it stands in.
-        connect(label, &QLabel::linkActivated, this, &RequestDetails::followLink, Qt::QueuedConnection);
+        connect(label, &QLabel::linkActivated, this, &RequestDetails::followLink,
+                Qt::QueuedConnection);
     }
     m_title->setProperty("kind", "episodeTitle");
     auto* rule = new QFrame;
@@ -167,7 +168,8 @@ QString RequestDetails::offersHtml() const
     if (m_request->nextSimilar) {
         lines << link(QStringLiteral("alike"), q(m_requestText.similar));
     }
-    if (const auto act = m_request->faults.empty() ? EventId{} : m_request->faults.front().second.act;
+    if (const auto act =
+            m_request->faults.empty() ? EventId{} : m_request->faults.front().second.act;
         act && m_canUndo(act)) {
         lines << link(QStringLiteral("whatIf:%1").arg(act.value),
                       m_request->faults.size() == 1
@@ -185,14 +187,16 @@ void RequestDetails::readSelection()
     m_request = m_run.selection().request();
     if (m_request) {
         render::Vocabulary vocabulary;
-        common::run::EventFormatter::translateVocabulary(vocabulary, m_run.trace()->about().card.id);
+        common::run::EventFormatter::translateVocabulary(vocabulary,
+                                                         m_run.trace()->about().card.id);
         m_requestText = explain::episodes::formatRequest(*m_request, *m_run.trace(), vocabulary);
         m_title->setText(q(m_requestText.title));
         m_head->setText(QStringLiteral("<div style=\"color:%1\"><big><b>%2</b></big></div>"
                                        "<div style=\"margin:3px 0\">%3</div>"
                                        "<div style=\"color:%4\">%5</div>")
                             .arg(m_theme.colorOf(m_requestText.color).name(),
-                                 q(m_requestText.outcome).toHtmlEscaped(), htmlOf(m_requestText.failure),
+                                 q(m_requestText.outcome).toHtmlEscaped(),
+                                 htmlOf(m_requestText.failure),
                                  m_theme.colorOf(ColorRole::Muted).name(),
                                  q(m_requestText.remarks).toHtmlEscaped()));
         m_offers->setText(offersHtml());
@@ -226,7 +230,8 @@ void RequestDetails::followLink(const QString& link)
         emit faultRequested(EventId(number));
     } else if (verb == u"passage" && number < story->segmentGroups.size()) {
         const auto from = story->segmentGroups[number].from;
-        cursor.setEvent(std::min(trace::eventAt(*m_run.trace(), from), story->diagramEvents.last), from);
+        cursor.setEvent(std::min(trace::eventAt(*m_run.trace(), from), story->diagramEvents.last),
+                        from);
         m_run.selection().setIsolated(true);
     } else if (verb == u"alike") {
         m_run.selection().selectRequest({story->nextSimilar});

@@ -1,8 +1,8 @@
 #include "views/panels/strip/fault_editor.h"
 
 #include "views/common/run/error_text.h"
-#include "views/common/run/selection.h"
 #include "views/common/run/event_formatter.h"
+#include "views/common/run/selection.h"
 #include "views/common/theme/text.h"
 
 #include <QElapsedTimer>
@@ -61,8 +61,8 @@ struct FaultEditor::EditContext
         std::string text;
         int count = 0;
         for (const auto column : explain::incidents::allImpactMetrics) {
-            const auto before =
-                explain::incidents::metricText(cost.impact, column, branch.trace->about(), vocabulary);
+            const auto before = explain::incidents::metricText(cost.impact, column,
+                                                               branch.trace->about(), vocabulary);
             const auto after =
                 explain::incidents::metricText(impact, column, branch.trace->about(), vocabulary);
             if (before != after && count++ < maxFigures) {
@@ -92,7 +92,7 @@ struct FaultEditor::EditContext
         }
         DraftResult result{draft, std::move(*edited)};
         result.cost = explain::incidents::runImpactOf(result.edited.run.trace(),
-                                                    result.edited.run.end, cost.slowAfter);
+                                                      result.edited.run.end, cost.slowAfter);
         result.costChange = changeTo(result.cost.impact);
         auto state = result.edited.states->at(trace::eventAt(result.edited.run.trace(), cursor));
         state.now = cursor;
@@ -124,7 +124,8 @@ FaultEditor::~FaultEditor()
 
 bool FaultEditor::canEdit() const
 {
-    return m_run.trace() && m_run.eventCount() > 0 && session::isEditable(m_run.snapshot().branch());
+    return m_run.trace() && m_run.eventCount() > 0
+        && session::isEditable(m_run.snapshot().branch());
 }
 
 bool FaultEditor::begin(const render::FaultActBar& bar)
@@ -140,7 +141,8 @@ bool FaultEditor::begin(const render::FaultActBar& bar)
     m_editContext->bar = m_bar;
     m_editContext->cursor = m_run.cursor().instant();
     m_editContext->followsEnd = m_run.cursor().followsEnd();
-    common::run::EventFormatter::translateVocabulary(m_editContext->vocabulary, m_run.trace()->about().card.id);
+    common::run::EventFormatter::translateVocabulary(m_editContext->vocabulary,
+                                                     m_run.trace()->about().card.id);
     m_draft = original();
     m_state = State::Editing;
     emit editStarted();
@@ -247,8 +249,8 @@ void FaultEditor::receiveResult(const DraftResultPtr& result, bool isFinal)
     m_percent.reset();
     if (isFinal) {
         m_awaitsBranch = result->error.empty()
-            && session::addEditAsBranch(m_run.session(), m_editContext->branch.trace, result->edited,
-                                 branchName().toStdString());
+            && session::addEditAsBranch(m_run.session(), m_editContext->branch.trace,
+                                        result->edited, branchName().toStdString());
         if (!m_awaitsBranch) {
             const auto why = result->error.empty()
                 ? tr("its branch no longer exists")

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "engine/explain/incidents/range_summary.h"
 #include "engine/explain/incidents/incident_text.h"
+#include "engine/explain/incidents/range_summary.h"
 #include "engine/session/editing/run_editor.h"
 #include "views/common/run/run_view.h"
 #include "views/common/run/worker.h"

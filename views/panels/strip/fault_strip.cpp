@@ -2,9 +2,9 @@
 
 #include "engine/explain/episodes/overview.h"
 #include "engine/render/drawing/fitting.h"
+#include "views/common/run/event_formatter.h"
 #include "views/common/run/selection.h"
 #include "views/common/run/time_axis.h"
-#include "views/common/run/event_formatter.h"
 #include "views/common/theme/text.h"
 
 #include <QGuiApplication>
@@ -30,9 +30,10 @@ RectItem outlineOf(const Rect& rect, const render::Stroke& stroke)
 render::TextItem labelIn(const Rect& rect, const std::string& text, ColorRole color,
                          const render::TextMeasure& measure)
 {
-    return fitText(measure,
-               {{rect.x + 7, rect.centre().y + 4}, text, color, labelSize, render::Typeface::UiBold},
-               rect.width - 12);
+    return fitText(
+        measure,
+        {{rect.x + 7, rect.centre().y + 4}, text, color, labelSize, render::Typeface::UiBold},
+        rect.width - 12);
 }
 
 void drawGrips(render::Drawing& drawing, const Rect& bar)
@@ -101,10 +102,11 @@ void FaultStrip::refresh()
     if (m_run.trace() && isVisible()) {
         const auto& about = m_run.trace()->about();
         common::run::EventFormatter::translateVocabulary(order.vocabulary, about.card.id);
-        const render::TimeScale room{.width = static_cast<double>(width()),
-                                 .gutter = m_run.trace() == m_input.trace
-                                     ? m_input.scale.gutter
-                                     : render::overviewGutterWidth(about, order.vocabulary, m_measure)};
+        const render::TimeScale room{
+            .width = static_cast<double>(width()),
+            .gutter = m_run.trace() == m_input.trace
+                ? m_input.scale.gutter
+                : render::overviewGutterWidth(about, order.vocabulary, m_measure)};
         order.input = {m_run.trace(),       EventId(m_run.eventCount()),
                        m_run.now(),         m_run.episodeLog(),
                        m_editor->preview(), common::run::wholeRunScale(m_run, room)};
@@ -151,7 +153,8 @@ bool FaultStrip::runJob(const LayoutJob& order)
     return false;
 }
 
-void FaultStrip::receiveLayout(const LayoutJob& order, const RunStripPtr& strip, const RunStripPtr& preview)
+void FaultStrip::receiveLayout(const LayoutJob& order, const RunStripPtr& strip,
+                               const RunStripPtr& preview)
 {
     m_received = order.serial;
     if (order.input.trace != m_run.trace()) {
@@ -187,7 +190,8 @@ render::Drawing FaultStrip::drawing() const
     if (m_viewed) {
         const double left = scale.x(std::clamp(m_viewed->from, Instant{}, m_run.now()));
         const double right = scale.x(std::clamp(m_viewed->to, Instant{}, m_run.now()));
-        drawing.add(RectItem{{left - 2, top - 2, right - left + 4, 3}, 1.5, {ColorRole::Cursor, 0.6}});
+        drawing.add(
+            RectItem{{left - 2, top - 2, right - left + 4, 3}, 1.5, {ColorRole::Cursor, 0.6}});
     }
     if (const auto range = m_run.selection().innerRange(); range && range->to >= Instant{}) {
         const double left = std::max(scale.x(range->from), scale.gutter);
@@ -195,8 +199,8 @@ render::Drawing FaultStrip::drawing() const
         drawing.add(RectItem{frame, 0, {ColorRole::Calm, 0.07}});
         drawing.add(outlineOf(frame, {ColorRole::Calm, 1.5}));
     }
-    drawing.add(
-        RectItem{{scale.x(m_run.cursor().instant()) - 0.75, top, 1.5, length}, 0, {ColorRole::Cursor}});
+    drawing.add(RectItem{
+        {scale.x(m_run.cursor().instant()) - 0.75, top, 1.5, length}, 0, {ColorRole::Cursor}});
     if (m_editor->state() != FaultEditor::State::Idle) {
         drawEdit(drawing);
     }
@@ -215,11 +219,11 @@ void FaultStrip::drawBars(render::Drawing& drawing) const
         const auto hint =
             tr("To add a fault, drag along a node's lane in the overview.").toStdString();
         drawing.add(fitText(m_measure,
-                        {{scale.gutter + 7, RunStrip::faultsTop + barHeight / 2 + 4},
-                         hint,
-                         ColorRole::Muted,
-                         labelSize},
-                        scale.plotWidth()));
+                            {{scale.gutter + 7, RunStrip::faultsTop + barHeight / 2 + 4},
+                             hint,
+                             ColorRole::Muted,
+                             labelSize},
+                            scale.plotWidth()));
     }
     for (const auto& bar : runStrip()->bars) {
         if (m_editor->isActive() && bar.act == m_editor->bar().act) {
@@ -251,8 +255,8 @@ Rect FaultStrip::editedRect() const
     const auto& own = m_editor->bar();
     const double left = runStrip()->scale.x(draft.from);
     const double right = runStrip()->scale.x(draft.to.value_or(m_run.now()));
-    const Rect requested{left, own.act ? own.rect.y : RunStrip::faultsTop, std::max(right - left, 3.0),
-                      barHeight};
+    const Rect requested{left, own.act ? own.rect.y : RunStrip::faultsTop,
+                         std::max(right - left, 3.0), barHeight};
     for (const double y :
          {requested.y, RunStrip::faultsTop, runStrip()->faults.height - barHeight - 1}) {
         const Rect rect{requested.x, y, requested.width, barHeight};
@@ -283,7 +287,8 @@ void FaultStrip::drawEdit(render::Drawing& drawing) const
     if (m_editor->isActive() && !m_editor->draft().isDeleted) {
         const double radius = std::min(4.0, rect.width / 2);
         drawing.add(RectItem{rect, radius, {ColorRole::Panel}});
-        drawing.add(RectItem{rect, radius, {ColorRole::Bad, 0.2}, true, {ColorRole::Bad, 1.5}, true});
+        drawing.add(
+            RectItem{rect, radius, {ColorRole::Bad, 0.2}, true, {ColorRole::Bad, 1.5}, true});
         drawGrips(drawing, rect);
         if (rect.width > 30) {
             drawing.add(labelIn(rect, m_shown->previewLabel, ColorRole::Bad, m_measure));
@@ -309,7 +314,8 @@ void FaultStrip::drawEditLabel(render::Drawing& drawing, const Rect& bar) const
         }
     }
     const auto& result = m_editor->result();
-    drawing.add(RectItem{box, 5, {result && !result->error.empty() ? ColorRole::Bad : ColorRole::Text}});
+    drawing.add(
+        RectItem{box, 5, {result && !result->error.empty() ? ColorRole::Bad : ColorRole::Text}});
     drawing.add(labelIn(box, text, ColorRole::Panel, m_measure));
 }
 
@@ -322,7 +328,8 @@ QString FaultStrip::editLabel() const
         // These are the times that the figures belong to.
         const auto& draft = result && !percent ? result->draft : m_editor->draft();
         const auto from = common::run::EventFormatter::instantText(draft.from);
-        parts << (draft.to ? from + QStringLiteral(" – ") + common::run::EventFormatter::instantText(*draft.to)
+        parts << (draft.to ? from + QStringLiteral(" – ")
+                          + common::run::EventFormatter::instantText(*draft.to)
                            : tr("from %1").arg(from));
     }
     if (percent) {

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "views/common/run/trace_scoped.h"
 #include "views/common/run/selection.h"
+#include "views/common/run/trace_scoped.h"
 #include "views/common/theme/painter.h"
 #include "views/panels/strip/fault_editor.h"
 

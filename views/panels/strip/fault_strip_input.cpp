@@ -108,7 +108,7 @@ void FaultStrip::mousePressEvent(QMouseEvent* event)
     m_shown->focused = bar != nullptr ? bar->act : EventId{};
     m_shown->press =
         MousePress{event->position(), runStrip()->scale.at(event->position().x()),
-              bar != nullptr && m_editor->canEdit() ? std::optional(*bar) : std::nullopt};
+                   bar != nullptr && m_editor->canEdit() ? std::optional(*bar) : std::nullopt};
     update();
 }
 
@@ -163,8 +163,8 @@ void FaultStrip::goTo(Instant at)
 {
     at = std::clamp(at, Instant{}, m_run.now());
     m_run.selection().clear();
-    m_run.cursor().setEvent(std::min(trace::eventAt(*m_run.trace(), at), EventId(m_run.eventCount())),
-                            at);
+    m_run.cursor().setEvent(
+        std::min(trace::eventAt(*m_run.trace(), at), EventId(m_run.eventCount())), at);
 }
 
 void FaultStrip::click(const MousePress& press)
@@ -192,7 +192,8 @@ void FaultStrip::contextMenuEvent(QContextMenuEvent* event)
     auto* menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     const auto offer = [&](const QString& text, const FaultDraft& draft) {
-        menu->addAction(text, this, common::run::guardedByTrace(m_run, [this, edited = *bar, draft] {
+        menu->addAction(text, this,
+                        common::run::guardedByTrace(m_run, [this, edited = *bar, draft] {
                             if (m_editor->begin(edited)) {
                                 m_editor->update(draft);
                                 m_editor->commit();
@@ -204,7 +205,8 @@ void FaultStrip::contextMenuEvent(QContextMenuEvent* event)
     for (const auto node : runStrip()->members) {
         FaultDraft draft{bar->from, bar->to};
         if (draft.assignToNode(node, *bar); draft.newNode) {
-            offer(tr("Move to %1").arg(escapeMnemonics(q(m_run.trace()->about().nameOf(node)))), draft);
+            offer(tr("Move to %1").arg(escapeMnemonics(q(m_run.trace()->about().nameOf(node)))),
+                  draft);
         }
     }
     menu->popup(event->globalPos());

@@ -38,7 +38,8 @@ RangeDetails::RangeDetails(const common::theme::Theme& theme, common::run::RunVi
     column->addWidget(m_scroll);
     column->addWidget(&others);
     connect(m_text, &QLabel::linkActivated, this, [this](const QString& link) {
-        if (const EventId request(link.toULongLong()); m_shown->summary && m_run.hasEvent(request)) {
+        if (const EventId request(link.toULongLong());
+            m_shown->summary && m_run.hasEvent(request)) {
             m_run.selection().selectRequest({request});
         }
     });
@@ -63,7 +64,8 @@ void RangeDetails::refresh()
     if (shows && isVisible() && range != m_shown->range) {
         *m_shown = {range, std::nullopt};
         SummaryJob order{m_run.trace(), EventId(m_run.eventCount()), m_run.now(), *range};
-        common::run::EventFormatter::translateVocabulary(order.vocabulary, m_run.trace()->about().card.id);
+        common::run::EventFormatter::translateVocabulary(order.vocabulary,
+                                                         m_run.trace()->about().card.id);
         m_worker.submit(std::move(order));
         // The text of a quick result replaces the old one without a flicker.
         QTimer::singleShot(100, this, [this, range] {
@@ -121,7 +123,8 @@ void RangeDetails::showText()
     for (const auto column : explain::incidents::allImpactMetrics) {
         const auto [label, value] =
             explain::incidents::metricText(summary->impact, column, about, vocabulary);
-        if (column == explain::incidents::ImpactMetric::Successes || (value != "0" && !value.empty())) {
+        if (column == explain::incidents::ImpactMetric::Successes
+            || (value != "0" && !value.empty())) {
             html += QStringLiteral("<tr><td>%1</td><td align='right'><b>%2</b></td></tr>")
                         .arg(q(label), q(value));
         }
@@ -138,7 +141,8 @@ QString RangeDetails::htmlOf(const explain::incidents::WaitGroup& group,
                              const render::Vocabulary& vocabulary) const
 {
     const auto& about = m_run.trace()->about();
-    const auto count = QStringLiteral("<b>%1</b>").arg(common::run::EventFormatter::countText(group.count));
+    const auto count =
+        QStringLiteral("<b>%1</b>").arg(common::run::EventFormatter::countText(group.count));
     const auto heading = group.label.empty()
         ? tr("%1 neither slow nor failed").arg(count)
         : tr("%1 like this: %2").arg(count, q(group.label).toHtmlEscaped());

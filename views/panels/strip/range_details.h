@@ -1,8 +1,8 @@
 #pragma once
 
 #include "engine/explain/incidents/range_summary.h"
-#include "views/common/run/trace_scoped.h"
 #include "views/common/run/selection.h"
+#include "views/common/run/trace_scoped.h"
 #include "views/common/run/worker.h"
 #include "views/common/theme/theme.h"
 
@@ -44,7 +44,8 @@ private:
     void refresh();
     bool runJob(const SummaryJob&);
     void showText();
-    [[nodiscard]] QString htmlOf(const explain::incidents::WaitGroup&, const render::Vocabulary&) const;
+    [[nodiscard]] QString htmlOf(const explain::incidents::WaitGroup&,
+                                 const render::Vocabulary&) const;
 
     const common::theme::Theme& m_theme;
     common::run::RunView& m_run;

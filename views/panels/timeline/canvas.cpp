@@ -51,8 +51,10 @@ Canvas::Canvas(const common::theme::Theme& theme, common::theme::Cursor& cursor,
 void Canvas::connectParts()
 {
     connect(&m_renderer, &TimelineRenderer::pictureReady, this, &Canvas::receivePicture);
-    connect(&m_stepViewport.slideAnimation(), &SlideAnimation::moved, this, qOverload<>(&QWidget::update));
-    connect(&m_stepViewport.slideAnimation(), &SlideAnimation::cooldownFinished, this, &Canvas::requestPicture);
+    connect(&m_stepViewport.slideAnimation(), &SlideAnimation::moved, this,
+            qOverload<>(&QWidget::update));
+    connect(&m_stepViewport.slideAnimation(), &SlideAnimation::cooldownFinished, this,
+            &Canvas::requestPicture);
     connect(&m_navigator, &Navigator::pictureNeeded, this, &Canvas::requestPicture);
     connect(&m_navigator, &Navigator::pictureNeededNow, this,
             [this] { requestPictureNow(Transition::Jump); });
@@ -105,7 +107,8 @@ void Canvas::handleCursorChange()
     m_follower.follow(interaction());
     requestPicture();
     // Otherwise the requested picture brings the cursor along.
-    if (!m_run.snapshot().running || !m_cursor.followsEnd() || m_stepViewport.slideAnimation().isCoolingDown()) {
+    if (!m_run.snapshot().running || !m_cursor.followsEnd()
+        || m_stepViewport.slideAnimation().isCoolingDown()) {
         update();
     }
 }
@@ -120,7 +123,8 @@ void Canvas::revealSelection()
 {
     const auto node = m_follower.takeSelectedNode(m_input.drag());
     if (node && renderedTimeline() && !showsOverview()) {
-        m_viewport.revealLane(m_content.shownOptions().laneOf(node), renderedTimeline()->lanes, height());
+        m_viewport.revealLane(m_content.shownOptions().laneOf(node), renderedTimeline()->lanes,
+                              height());
     }
 }
 
@@ -130,7 +134,8 @@ void Canvas::announceSelection()
 {
     const auto event = m_cursor.event();
     auto name = tr("Timeline");
-    if (m_run.trace() && m_run.hasEvent(event) && (m_selector.isSelecting() || !m_cursor.followsEnd())
+    if (m_run.trace() && m_run.hasEvent(event)
+        && (m_selector.isSelecting() || !m_cursor.followsEnd())
         && m_run.timeOf(event) == m_cursor.instant()) {
         name += QStringLiteral(": ") + m_describer.spokenText(event);
     }
@@ -142,7 +147,8 @@ void Canvas::announceSelection()
 /// While a glide rests, only the user's own selection gets a new picture of steps.
 void Canvas::requestPicture()
 {
-    if (!showsSteps() || !m_stepViewport.slideAnimation().isCoolingDown() || m_selector.isSelecting()) {
+    if (!showsSteps() || !m_stepViewport.slideAnimation().isCoolingDown()
+        || m_selector.isSelecting()) {
         requestPictureNow(Transition::Glide);
     }
 }
@@ -162,8 +168,8 @@ void Canvas::requestPictureNow(Transition transition)
     }
     m_navigator.updateWholeRun();
     auto request = m_content.renderRequest();
-    request.glides =
-        transition == Transition::Glide && m_input.drag() != DragMode::Pan && !m_theme.reducedMotion();
+    request.glides = transition == Transition::Glide && m_input.drag() != DragMode::Pan
+        && !m_theme.reducedMotion();
     request.pixelRatio = devicePixelRatioF();
     request.painter = m_painter;
     request.measure = m_measure;
@@ -194,7 +200,8 @@ void Canvas::receivePicture(const RenderedTimelinePtr& rendered)
 bool Canvas::isUpToDate() const
 {
     const auto& glide = m_stepViewport.slideAnimation();
-    return m_pictures.isUpToDate() && m_renderer.idle() && glide.offset() == 0 && !glide.isCoolingDown();
+    return m_pictures.isUpToDate() && m_renderer.idle() && glide.offset() == 0
+        && !glide.isCoolingDown();
 }
 
 void Canvas::setFilter(std::optional<analysis::query::Query> question)
@@ -323,7 +330,8 @@ void Canvas::paintEvent(QPaintEvent*)
 {
     QPainter painter(this);
     const bool isCovered = renderedTimeline() && m_run.trace()
-        && (showsSteps() || renderedTimeline()->scale == scale()) && renderedTimeline()->drawing.width >= width()
+        && (showsSteps() || renderedTimeline()->scale == scale())
+        && renderedTimeline()->drawing.width >= width()
         && renderedTimeline()->drawing.height >= height();
     if (!isCovered) {
         painter.fillRect(rect(), m_theme.colorOf(render::ColorRole::Background));
@@ -342,8 +350,9 @@ void Canvas::paintEvent(QPaintEvent*)
         painter.save();
         painter.setClipRect(QRectF(scale().gutter - 8, 0, width(), height()));
         painter.translate(m_stepViewport.slideAnimation().offset(), 0);
-        m_ownPainter->paint(painter,
-                            render::drawTimelineCursor(*m_run.trace(), m_run.eventCount(), scale(), shown));
+        m_ownPainter->paint(
+            painter,
+            render::drawTimelineCursor(*m_run.trace(), m_run.eventCount(), scale(), shown));
         painter.restore();
     }
     common::theme::paintFocusFrame(painter, *this, m_theme);

@@ -59,7 +59,8 @@ public:
     [[nodiscard]] bool isAboveStrip() const { return m_content.isAboveStrip(); }
 
     /// The overview draws this run in place of the current branch; nullptr ends that.
-    void showPreview(trace::TracePtr trace, std::shared_ptr<const explain::episodes::EpisodeLog> episodeLog);
+    void showPreview(trace::TracePtr trace,
+                     std::shared_ptr<const explain::episodes::EpisodeLog> episodeLog);
 
     /// The button that is down will neither click nor pan.
     void cancelPress() { m_input.cancelDrag(); }
@@ -89,12 +90,18 @@ public:
     void goToStart() { m_selector.goToStart(); }
     void goToEnd() { m_selector.goToEnd(); }
 
-    [[nodiscard]] const render::MessageTypes& hiddenTypes() const { return m_folding.hiddenTypes(); }
+    [[nodiscard]] const render::MessageTypes& hiddenTypes() const
+    {
+        return m_folding.hiddenTypes();
+    }
     void hideTypes(render::MessageTypes types);
 
     /// Gives these members one lane; they leave the groups that they were in.
     void foldNodes(std::vector<NodeId> members);
-    void foldTime(std::vector<render::FoldedInterval> folds) { m_navigator.foldTime(std::move(folds)); }
+    void foldTime(std::vector<render::FoldedInterval> folds)
+    {
+        m_navigator.foldTime(std::move(folds));
+    }
 
     /// Whether anything is hidden or folded.
     [[nodiscard]] bool hasHiddenParts() const;
@@ -108,7 +115,10 @@ public:
 
     /// What an exported picture takes over from this one.
     [[nodiscard]] render::SvgOptions pictureOptions() const { return m_content.svgOptions(); }
-    [[nodiscard]] render::HitTarget subjectAt(QPointF at) const { return m_hitTester.subjectAt(at); }
+    [[nodiscard]] render::HitTarget subjectAt(QPointF at) const
+    {
+        return m_hitTester.subjectAt(at);
+    }
 
     /// The event under a point; of a message, the nearer end. None if there is none.
     [[nodiscard]] EventId eventAt(QPointF at) const { return m_hitTester.eventAt(at); }

@@ -2,8 +2,8 @@
 
 #include "engine/explain/episodes/figure/figure.h"
 #include "engine/render/drawing/fitting.h"
-#include "views/common/run/selection.h"
 #include "views/common/run/event_formatter.h"
+#include "views/common/run/selection.h"
 #include "views/common/theme/painter.h"
 #include "views/common/theme/text.h"
 
@@ -16,8 +16,8 @@ namespace lightcone::panels::timeline {
 
 using render::HitTarget;
 
-SequenceDiagramView::SequenceDiagramView(const common::theme::Theme& theme, common::run::RunView& run,
-                       QWidget* parent)
+SequenceDiagramView::SequenceDiagramView(const common::theme::Theme& theme,
+                                         common::run::RunView& run, QWidget* parent)
     : QAbstractScrollArea(parent)
     , m_theme(theme)
     , m_run(run)
@@ -28,12 +28,14 @@ SequenceDiagramView::SequenceDiagramView(const common::theme::Theme& theme, comm
     horizontalScrollBar()->setSingleStep(common::theme::Space::section);
     verticalScrollBar()->setSingleStep(common::theme::Space::section);
     connect(&theme, &common::theme::Theme::changed, this, &SequenceDiagramView::layOut);
-    connect(&run, &common::run::RunView::selectionChanged, this, &SequenceDiagramView::readSelection);
+    connect(&run, &common::run::RunView::selectionChanged, this,
+            &SequenceDiagramView::readSelection);
     connect(&run, &common::run::RunView::requestPicked, this, [this] {
         horizontalScrollBar()->setValue(0);
         verticalScrollBar()->setValue(0);
     });
-    connect(&run.cursor(), &common::theme::Cursor::changed, this, &SequenceDiagramView::followCursor);
+    connect(&run.cursor(), &common::theme::Cursor::changed, this,
+            &SequenceDiagramView::followCursor);
     readSelection();
     run.selection().rebuildFigure(); // a window that replaces another one speaks another language
 }
@@ -54,8 +56,8 @@ void SequenceDiagramView::layOut()
     const QSizeF room = size() - QSize(bar, bar);
     *m_drawing = m_diagram->lanes.empty()
         ? render::Drawing{}
-        : render::drawSequenceDiagram(*m_diagram, {room.width(), room.height(), m_run.cursor().event()},
-                             m_measure);
+        : render::drawSequenceDiagram(
+            *m_diagram, {room.width(), room.height(), m_run.cursor().event()}, m_measure);
     horizontalScrollBar()->setRange(0, std::max(0, qRound(m_drawing->width - room.width())));
     horizontalScrollBar()->setPageStep(width());
     verticalScrollBar()->setRange(0, std::max(0, qRound(m_drawing->height - room.height())));
@@ -98,7 +100,8 @@ void SequenceDiagramView::paintEvent(QPaintEvent*)
         if (name != nullptr && item.hitTarget.kind == HitTarget::Kind::Lane && offset().x() > 0) {
             auto moved = *name;
             moved.at.x += offset().x();
-            shown.add(render::RectItem{textBounds(m_measure, moved).grown(4), 0, {render::ColorRole::Background}});
+            shown.add(render::RectItem{
+                textBounds(m_measure, moved).grown(4), 0, {render::ColorRole::Background}});
             shown.add(moved);
         }
     }
@@ -158,9 +161,9 @@ bool SequenceDiagramView::viewportEvent(QEvent* event)
     const auto* help = static_cast<QHelpEvent*>(event);
     const auto id = subjectAt(help->pos()).event;
     QToolTip::showText(help->globalPos(),
-                       m_run.hasEvent(id)
-                           ? plainTooltip(common::run::EventFormatter::sentence(*m_run.trace(), id, true))
-                           : QString(),
+                       m_run.hasEvent(id) ? plainTooltip(
+                           common::run::EventFormatter::sentence(*m_run.trace(), id, true))
+                                          : QString(),
                        this);
     return true;
 }

@@ -14,7 +14,8 @@ class SequenceDiagramView final : public QAbstractScrollArea
     Q_OBJECT
 
 public:
-    SequenceDiagramView(const common::theme::Theme& theme, common::run::RunView& run, QWidget* parent);
+    SequenceDiagramView(const common::theme::Theme& theme, common::run::RunView& run,
+                        QWidget* parent);
 
     [[nodiscard]] const render::Drawing& drawing() const { return *m_drawing; }
 

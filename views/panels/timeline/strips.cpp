@@ -90,7 +90,7 @@ void Minimap::wheelEvent(QWheelEvent* event)
 }
 
 BranchBar::BranchBar(const common::theme::Theme& theme, common::theme::Cursor& cursor,
-                   common::run::RunView& run, QWidget* parent)
+                     common::run::RunView& run, QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
     , m_cursor(cursor)
@@ -150,8 +150,8 @@ render::Drawing BranchBar::drawing() const
     while (lines.size() > maxBranchRows) {
         lines.erase(lines.begin() + (lines[1].current ? 2 : 1));
     }
-    return render::drawBranches(lines, width(), 78, m_cursor.instant(), tr("Branches").toStdString(),
-                            *m_measure);
+    return render::drawBranches(lines, width(), 78, m_cursor.instant(),
+                                tr("Branches").toStdString(), *m_measure);
 }
 
 void BranchBar::paintEvent(QPaintEvent*)

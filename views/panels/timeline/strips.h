@@ -43,7 +43,7 @@ class BranchBar final : public QWidget
 
 public:
     BranchBar(const common::theme::Theme& theme, common::theme::Cursor& cursor,
-             common::run::RunView& run, QWidget* parent = nullptr);
+              common::run::RunView& run, QWidget* parent = nullptr);
 
     [[nodiscard]] render::Drawing drawing() const;
     void setAllowed(bool requested);

@@ -6,10 +6,10 @@
 #include "engine/trace/capabilities.h"
 #include "engine/trace/logged.h"
 #include "views/common/run/error_text.h"
-#include "views/common/run/example_queries.h"
-#include "views/common/run/selection.h"
-#include "views/common/run/query_completer.h"
 #include "views/common/run/event_formatter.h"
+#include "views/common/run/example_queries.h"
+#include "views/common/run/query_completer.h"
+#include "views/common/run/selection.h"
 #include "views/common/theme/text.h"
 #include "views/panels/timeline/sequence_diagram_view.h"
 #include "views/panels/timeline/watch_row.h"
@@ -126,7 +126,8 @@ Timeline::Timeline(const common::theme::Theme& theme, common::theme::Cursor& cur
     const auto suggest = [this] {
         const auto& trace = m_run.trace();
         m_filter->setPlaceholderText(
-            (trace ? common::run::ExampleQueries(trace->about()) : common::run::ExampleQueries()).event);
+            (trace ? common::run::ExampleQueries(trace->about()) : common::run::ExampleQueries())
+                .event);
     };
     suggest();
     connect(&run, &common::run::RunView::opened, this, &Timeline::recreateWatches);
@@ -439,9 +440,10 @@ void Timeline::filterBy(const QString& question)
 Result<void> Timeline::addWatch(const std::string& condition)
 {
     constexpr qsizetype maximum = 8;
-    auto query = analysis::query::Query::parse(
-        condition,
-        analysis::query::QueryContext::forRun(m_run.trace()->about(), analysis::query::Scope::Both));
+    auto query =
+        analysis::query::Query::parse(condition,
+                                      analysis::query::QueryContext::forRun(
+                                          m_run.trace()->about(), analysis::query::Scope::Both));
     if (!query) {
         return query.error();
     }
@@ -492,7 +494,8 @@ void Timeline::applyFilter()
     } else {
         auto question = analysis::query::Query::parse(
             text.toStdString(),
-            analysis::query::QueryContext::forRun(m_run.trace()->about(), analysis::query::Scope::Events));
+            analysis::query::QueryContext::forRun(m_run.trace()->about(),
+                                                  analysis::query::Scope::Events));
         if (question) {
             m_canvas->setFilter(std::move(*question));
         } else {
@@ -548,7 +551,8 @@ void Timeline::showCounts()
     }
     render::Vocabulary vocabulary;
     common::run::EventFormatter::translateVocabulary(vocabulary);
-    if (const auto key = render::legendOfGuesses(shown->drawing, m_run.trace()->about(), vocabulary);
+    if (const auto key =
+            render::legendOfGuesses(shown->drawing, m_run.trace()->about(), vocabulary);
         !key.empty()) {
         text = shown->found ? text + QStringLiteral(" · ") + q(key) : q(key);
         m_counts->setToolTip(plainTooltip(text));

@@ -77,9 +77,9 @@ private:
             constexpr std::uint64_t recent = 3'000;
             constexpr std::size_t neverFolded = 9;
             const EventId since(std::max(options.selected.value, recent + 1) - recent);
-            made.foldedGroups = render::groupSimilarMembers(*m_overview, (*order.trace)[since].at, options.cursor,
-                                              {options.selectedNode},
-                                              std::max(options.readableLanes, neverFolded));
+            made.foldedGroups = render::groupSimilarMembers(
+                *m_overview, (*order.trace)[since].at, options.cursor, {options.selectedNode},
+                std::max(options.readableLanes, neverFolded));
             options.groups = made.foldedGroups;
         }
         options.lanes =
@@ -87,8 +87,8 @@ private:
         made.lanes = options.lanes;
         made.types = m_index->types();
         if (order.overview) {
-            scale.gutter =
-                render::overviewGutterWidth(order.trace->about(), options.vocabulary, *order.measure);
+            scale.gutter = render::overviewGutterWidth(order.trace->about(), options.vocabulary,
+                                                       *order.measure);
             return;
         }
         scale.gutter = render::gutterWidthFor(*m_index, options, *order.measure);
@@ -107,10 +107,10 @@ private:
                 ? render::drawLanesOnly(*m_overview, order.scale, *order.overview, *order.measure,
                                         &made.tips)
                 : render::drawOverview(*m_overview, order.scale, *order.overview, *order.measure,
-                                   &made.tips);
+                                       &made.tips);
         } else if (options.steps) {
-            auto steps =
-                render::drawStepTimeline(*m_index, order.scale, order.view, options, *order.measure);
+            auto steps = render::drawStepTimeline(*m_index, order.scale, order.view, options,
+                                                  *order.measure);
             made.scale = std::move(steps.scale);
             made.drawing = std::move(steps.drawing);
         } else {
@@ -125,8 +125,8 @@ private:
         made.minimapScale = {made.scale.width, order.minimapHeight, end};
         if (!options.lesson && !order.overview) {
             const auto minimap =
-                render::drawMinimap(*m_index, made.minimapScale, made.scale.first, made.scale.last(),
-                                options.cursor, options.matches);
+                render::drawMinimap(*m_index, made.minimapScale, made.scale.first,
+                                    made.scale.last(), options.cursor, options.matches);
             made.minimap = order.painter->renderImage(minimap, order.pixelRatio);
         }
     }

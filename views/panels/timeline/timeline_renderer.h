@@ -53,7 +53,8 @@ struct RenderedTimeline
     render::MinimapScale minimapScale{};
     QImage minimap{};
     std::vector<NodeId> lanes{};
-    std::vector<std::vector<NodeId>> foldedGroups{}; ///< the groups that were folded for lack of room
+    std::vector<std::vector<NodeId>>
+        foldedGroups{}; ///< the groups that were folded for lack of room
     bool isOverview = false;
     std::vector<std::string> tips{}; ///< of an overview, by Subject::count
     render::MessageTypes types{};

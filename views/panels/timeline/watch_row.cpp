@@ -69,7 +69,8 @@ void WatchRow::submitNextChunk()
     }
     m_isSubmitted = true;
     ChunkJob part{m_run.trace(), m_run.states(), m_found->checked,
-              EventId(std::min(m_run.eventCount(), m_found->checked.value + longest)), m_version};
+                  EventId(std::min(m_run.eventCount(), m_found->checked.value + longest)),
+                  m_version};
     if (!m_found->periods.empty()) {
         part.periods.push_back(m_found->periods.back());
     }
@@ -79,8 +80,8 @@ void WatchRow::submitNextChunk()
 /// Runs on the worker's thread.
 bool WatchRow::evaluateChunk(ChunkJob& part)
 {
-    const auto done =
-        extendMatchIntervals(m_query, {part.trace, part.states.get(), part.last}, part.after, part.periods);
+    const auto done = extendMatchIntervals(m_query, {part.trace, part.states.get(), part.last},
+                                           part.after, part.periods);
     part.problem = done ? std::string() : done.error().message;
     QMetaObject::invokeMethod(
         this, [this, part] { receiveChunk(part); }, Qt::QueuedConnection);
@@ -146,13 +147,13 @@ void WatchRow::paintEvent(QPaintEvent*)
     }
     const auto remark = !m_found->problem.empty()
         ? common::run::errorMessage(fail(m_found->problem))
-        : !m_found->periods.empty()             ? QString()
+        : !m_found->periods.empty()                ? QString()
         : isUpToDate() || m_run.snapshot().running ? tr("no match yet")
-                                                : tr("searching…");
+                                                   : tr("searching…");
     painter.setFont(m_theme.font(render::Typeface::Data, common::theme::FontSize::small));
     painter.setPen(m_theme.colorOf(!m_found->problem.empty() ? ColorRole::Bad
-                                      : hasFocus()          ? ColorRole::Cursor
-                                                            : ColorRole::Muted));
+                                       : hasFocus()          ? ColorRole::Cursor
+                                                             : ColorRole::Muted));
     const auto label = remark.isEmpty() ? q(text()) : q(text()) + QStringLiteral(" · ") + remark;
     painter.drawText(QRectF(scale.gutter, 0, scale.plotWidth(), watchTextHeight), Qt::AlignVCenter,
                      painter.fontMetrics().elidedText(label, Qt::ElideMiddle,
@@ -176,10 +177,9 @@ void WatchRow::mousePressEvent(QMouseEvent* event)
         deleteLater();
         return;
     }
-    const auto period =
-        std::ranges::partition_point(m_found->periods, [&](const analysis::query::MatchInterval& each) {
-            return xOf(each.end) < x - slack;
-        });
+    const auto period = std::ranges::partition_point(
+        m_found->periods,
+        [&](const analysis::query::MatchInterval& each) { return xOf(each.end) < x - slack; });
     if (period != m_found->periods.end()) {
         goTo(*period);
     }

@@ -78,10 +78,13 @@ void BoardView::refresh(render::TopologyOptions options)
     options.width = width();
     options.height = height();
     const bool sameSize = options.width == m_options.width && options.height == m_options.height;
-    const bool same = sameSize && *m_state == shownState() && options.highlight == m_options.highlight
-        && options.selected == m_options.selected && options.coveredFields == m_options.coveredFields
-        && options.silentNodes == m_options.silentNodes && options.vocabulary.phrases == m_options.vocabulary.phrases
-        && options.vocabulary.staging == m_options.vocabulary.staging && options.gauges == m_options.gauges
+    const bool same = sameSize && *m_state == shownState()
+        && options.highlight == m_options.highlight && options.selected == m_options.selected
+        && options.coveredFields == m_options.coveredFields
+        && options.silentNodes == m_options.silentNodes
+        && options.vocabulary.phrases == m_options.vocabulary.phrases
+        && options.vocabulary.staging == m_options.vocabulary.staging
+        && options.gauges == m_options.gauges
         && (!m_board->showsAges
             || (options.now == m_options.now && options.replay == m_options.replay));
     m_options = std::move(options);
@@ -107,7 +110,7 @@ void BoardView::layOut(bool animated)
     m_algorithm.last = EventId(showsPreview() ? shownTrace()->size() : m_run.eventCount());
     m_algorithm.controls.clear();
     auto board = *m_state ? render::drawBoard(m_run.trace()->about(), **m_state, shownTrace().get(),
-                                          m_options, *m_measure, m_boardIndex, &m_algorithm)
+                                              m_options, *m_measure, m_boardIndex, &m_algorithm)
                           : render::Board{};
     if (m_algorithm.showsFocus) {
         const render::Rect all{0, 0, m_options.width, m_options.height};
@@ -128,8 +131,9 @@ void BoardView::layOut(bool animated)
         }
         m_moving.start();
     }
-    update(wasMoving || isAnimating() ? rect()
-                                   : common::theme::damageBetween(m_board->drawing, board.drawing));
+    update(wasMoving || isAnimating()
+               ? rect()
+               : common::theme::damageBetween(m_board->drawing, board.drawing));
     *m_board = std::move(board);
 }
 
@@ -203,7 +207,8 @@ bool BoardView::handleKey(int key)
 {
     if (key == Qt::Key_B) {
         const auto count = render::boardTabsOf(m_run.trace()->about(), m_options.vocabulary).size();
-        handleClick({HitTarget::Kind::Tab, {}, {}, {}, m_boardIndex + 1 < count ? m_boardIndex + 1 : 0});
+        handleClick(
+            {HitTarget::Kind::Tab, {}, {}, {}, m_boardIndex + 1 < count ? m_boardIndex + 1 : 0});
         return true;
     }
     const bool moves = key == Qt::Key_Up || key == Qt::Key_Down;
@@ -269,7 +274,8 @@ void BoardView::handleClick(const HitTarget& target)
         layOut(false);
     } else if (target.kind == HitTarget::Kind::Node) {
         m_cursor.setNode(target.node);
-    } else if (target.kind == HitTarget::Kind::Cell && *m_state == m_run.state() && m_run.states()) {
+    } else if (target.kind == HitTarget::Kind::Cell && *m_state == m_run.state()
+               && m_run.states()) {
         m_searches.submit(
             {m_board->cells[target.count], m_run.trace(), m_run.states(), (*m_state)->event});
     }

@@ -2,8 +2,8 @@
 
 #include "engine/render/algorithm/algorithm_view.h"
 #include "engine/render/boards/board.h"
-#include "views/common/run/trace_scoped.h"
 #include "views/common/run/run_view.h"
+#include "views/common/run/trace_scoped.h"
 #include "views/common/run/worker.h"
 #include "views/common/theme/painter.h"
 
@@ -108,7 +108,8 @@ private:
     QElapsedTimer m_moving;
     QTimer m_frames;
     common::run::TraceScoped<Preview> m_preview{m_run};
-    common::run::Worker<CellWriterSearch> m_searches; ///< last, because its thread calls this object
+    common::run::Worker<CellWriterSearch>
+        m_searches; ///< last, because its thread calls this object
 };
 
 } // namespace lightcone::panels::topology

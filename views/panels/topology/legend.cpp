@@ -28,7 +28,7 @@ void Legend::applyTheme()
 }
 
 void Legend::setProtocol(const trace::RunInfo& about, double scale,
-                     std::shared_ptr<const render::Staging> staging)
+                         std::shared_ptr<const render::Staging> staging)
 {
     m_staging = std::move(staging);
     m_about = std::make_unique<trace::RunInfo>(about);

@@ -22,7 +22,7 @@ public:
     /// Explains the marks of that run's protocol. `scale` enlarges samples and type. What a
     /// lesson's staging hides is left out.
     void setProtocol(const trace::RunInfo& about, double scale = 1,
-                 std::shared_ptr<const render::Staging> staging = {});
+                     std::shared_ptr<const render::Staging> staging = {});
 
     [[nodiscard]] const render::Drawing& drawing() const { return m_drawing; }
 

@@ -2,11 +2,11 @@
 #include "engine/lessons/node_menu.h"
 #include "engine/render/drawing/label.h"
 #include "engine/render/drawing/staging.h"
+#include "views/common/run/event_formatter.h"
 #include "views/common/run/field_error.h"
 #include "views/common/run/protocol_translations.h"
 #include "views/common/run/selection.h"
 #include "views/common/run/system_formatter.h"
-#include "views/common/run/event_formatter.h"
 #include "views/common/theme/text.h"
 #include "views/panels/topology/board_view.h"
 #include "views/panels/topology/node_action_bar.h"
@@ -25,11 +25,12 @@ using render::HitTarget;
 using NodeGroup = lessons::MenuGroup::Kind;
 
 void Topology::addMenuActions(QMenu& menu, faults::actions::MenuSection group,
-                     const faults::actions::MenuTarget& target)
+                              const faults::actions::MenuTarget& target)
 {
     for (const auto& each :
          menuActions(group, target, faults::actions::Frontend::Window,
-                   common::run::ProtocolTranslations::forProtocol(m_run.trace()->about().card.id).get())) {
+                     common::run::ProtocolTranslations::forProtocol(m_run.trace()->about().card.id)
+                         .get())) {
         addMenuActions(menu, q(each.label), each.line);
     }
 }
@@ -40,7 +41,8 @@ void Topology::addMenuActions(QMenu& menu, const QString& text, const std::strin
     action->setData(QString::fromStdString(line));
     if (const auto reason = m_run.whyCannotAct(line, m_cursor.event())) {
         action->setEnabled(false);
-        action->setToolTip(plainTooltip(EventFormatter::protocolText(m_run.trace()->about(), *reason)));
+        action->setToolTip(
+            plainTooltip(EventFormatter::protocolText(m_run.trace()->about(), *reason)));
     } else {
         action->setToolTip(plainTooltip(q(line)));
     }
@@ -68,8 +70,8 @@ void Topology::positionNodeBar()
     std::vector<NodeActionBar::Entry> entries;
     // An open question hides the fields that decide it, and the offers would tell them.
     if (known != nullptr && m_hiddenFields.empty()) {
-        for (const auto& group :
-             lessons::nodeMenuOf(m_run.trace()->about(), *m_run.state(), node, options().vocabulary)) {
+        for (const auto& group : lessons::nodeMenuOf(m_run.trace()->about(), *m_run.state(), node,
+                                                     options().vocabulary)) {
             for (const auto& [line, label] : group.acts) {
                 if ((group.kind == NodeGroup::Bar || group.kind == NodeGroup::Protocol)
                     && !m_run.whyCannotAct(line, m_cursor.event())) {
@@ -115,8 +117,8 @@ QString Topology::regionTooltip(const trace::Region& region) const
     const auto& all = m_run.trace()->about().regions;
     for (std::size_t i = 0; i < std::min(all.size(), region.latencies.size()); ++i) {
         if (&all[i] != &region) {
-            lines
-                << tr("%1 to %2, one way").arg(EventFormatter::durationText(region.latencies[i]), q(all[i].name));
+            lines << tr("%1 to %2, one way")
+                         .arg(EventFormatter::durationText(region.latencies[i]), q(all[i].name));
         }
     }
     return plainTooltip(lines.join(u'\n'));
@@ -129,7 +131,8 @@ QMenu* Topology::nodeMenu(NodeId node)
     const auto called = name(node);
     if (isClient(node)) {
         auto* request = menu->addAction(tr("Send a request…"));
-        connect(request, &QAction::triggered, this, [this, node] { emit requestDialogRequested(node); });
+        connect(request, &QAction::triggered, this,
+                [this, node] { emit requestDialogRequested(node); });
         return menu;
     }
     const auto& state = m_run.state();
@@ -152,7 +155,8 @@ QMenu* Topology::nodeMenu(NodeId node)
         if (hasDialog) {
             connect(part->addAction(tr("Set…")), &QAction::triggered, this,
                     [this, node, kind = group.kind] {
-                        emit kind == NodeGroup::Clock ? clockDialogRequested(node) : diskDialogRequested(node);
+                        emit kind == NodeGroup::Clock ? clockDialogRequested(node)
+                                                      : diskDialogRequested(node);
                     });
         }
     }
@@ -165,7 +169,8 @@ QMenu* Topology::nodeMenu(NodeId node)
         const auto line = "request " + requests.front().sample + " to " + called;
         auto* other = menu->addAction(tr("Send a request…"));
         other->setEnabled(!m_run.whyCannotAct(line, m_cursor.event()));
-        connect(other, &QAction::triggered, this, [this, node] { emit requestDialogRequested(node); });
+        connect(other, &QAction::triggered, this,
+                [this, node] { emit requestDialogRequested(node); });
     }
     return menu;
 }
@@ -181,7 +186,8 @@ QMenu* Topology::linkMenu(NodeId from, NodeId to)
     };
     const bool there = isCut(from, to);
     const bool back = isCut(to, from);
-    if (const auto cut = common::run::SystemFormatter::cutDescription(m_run.trace()->about()); !cut.isEmpty()) {
+    if (const auto cut = common::run::SystemFormatter::cutDescription(m_run.trace()->about());
+        !cut.isEmpty()) {
         menu->addAction(cut)->setEnabled(false);
     }
     if (there || back) {
@@ -190,10 +196,12 @@ QMenu* Topology::linkMenu(NodeId from, NodeId to)
     if (!there || !back) {
         addMenuActions(*menu, tr("Cut both ways"), "cut " + a + " " + b);
     }
-    addMenuActions(*menu, (there ? tr("Heal %1") : tr("Cut %1")).arg(arrow(shownName(from), shownName(to))),
-          (there ? "heal " : "cut ") + a + " -> " + b);
-    addMenuActions(*menu, (back ? tr("Heal %1") : tr("Cut %1")).arg(arrow(shownName(to), shownName(from))),
-          (back ? "heal " : "cut ") + b + " -> " + a);
+    addMenuActions(
+        *menu, (there ? tr("Heal %1") : tr("Cut %1")).arg(arrow(shownName(from), shownName(to))),
+        (there ? "heal " : "cut ") + a + " -> " + b);
+    addMenuActions(*menu,
+                   (back ? tr("Heal %1") : tr("Cut %1")).arg(arrow(shownName(to), shownName(from))),
+                   (back ? "heal " : "cut ") + b + " -> " + a);
     menu->addSeparator();
     addMenuActions(*menu, faults::actions::MenuSection::Link, {a + " " + b});
     connect(menu->addAction(tr("Set…")), &QAction::triggered, this,
@@ -302,7 +310,8 @@ void Topology::announceSelection()
         return;
     }
     // Qt tells screen readers of a new name, and they read that of the widget with the focus.
-    setAccessibleName(node ? tr("Topology, selected: %1").arg(accessibleText(node)) : tr("Topology"));
+    setAccessibleName(node ? tr("Topology, selected: %1").arg(accessibleText(node))
+                           : tr("Topology"));
     if (node && hasFocus()) {
         QAccessibleEvent event(this, QAccessible::Focus);
         QAccessible::updateAccessibility(&event);
@@ -326,8 +335,8 @@ QString Topology::tooltipOf(const HitTarget& target) const
     if (m_run.staging() && isMessage && m_run.hasEvent(target.event)) {
         const auto label = render::labelOf(trace, target.event, m_shownOptions.vocabulary);
         return plainTooltip(QStringLiteral("%1 → %2\n%3")
-                            .arg(shownName(target.node), shownName(target.peer), q(label.text))
-                            .trimmed());
+                                .arg(shownName(target.node), shownName(target.peer), q(label.text))
+                                .trimmed());
     }
     switch (target.kind) {
     case HitTarget::Kind::Node: {
@@ -337,12 +346,14 @@ QString Topology::tooltipOf(const HitTarget& target) const
             return text;
         }
         if (!isClient(target.node)) {
-            text += QStringLiteral(" · ") + EventFormatter::lifeText(trace, *node, m_run.state()->event);
+            text += QStringLiteral(" · ")
+                + EventFormatter::lifeText(trace, *node, m_run.state()->event);
         }
         if (const auto age = common::run::SystemFormatter::polledStateAge(*node)) {
             text += QStringLiteral("<br>")
-                + (*age == Duration{} ? tr("polled just now")
-                                      : tr("polled %1 ago").arg(EventFormatter::durationText(*age)));
+                + (*age == Duration{}
+                       ? tr("polled just now")
+                       : tr("polled %1 ago").arg(EventFormatter::durationText(*age)));
         }
         for (const auto& timer : node->timers) {
             text += QStringLiteral("<br>")
@@ -352,7 +363,8 @@ QString Topology::tooltipOf(const HitTarget& target) const
         }
         if (!node->disk.empty()) {
             text += QStringLiteral("<br>")
-                + tr("disk: %1").arg(EventFormatter::protocolText(trace.about(), node->disk).toHtmlEscaped());
+                + tr("disk: %1")
+                      .arg(EventFormatter::protocolText(trace.about(), node->disk).toHtmlEscaped());
         }
         if (node->unsyncedWrites > 0) {
             text += QStringLiteral("<br>")

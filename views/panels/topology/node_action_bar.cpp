@@ -84,7 +84,8 @@ int NodeActionBar::arrange(int maxWidth)
 }
 
 void NodeActionBar::showBelow(NodeId node, const QString& name, const render::Drawing& drawing,
-                        const render::TopologyLayout& layout, const std::vector<Entry>& entries)
+                              const render::TopologyLayout& layout,
+                              const std::vector<Entry>& entries)
 {
     if (std::exchange(m_entries, entries) != entries) {
         m_name->setText(fontMetrics().elidedText(name, Qt::ElideMiddle, 110));

@@ -26,7 +26,8 @@ void Topology::positionPartitionButton()
         const render::Rect button{place.x(), place.y(), place.width(), place.height()};
         const auto covers = [&](const auto& card) { return card.second.overlaps(button); };
         return std::ranges::none_of(m_layout->nodes, covers)
-            && std::ranges::none_of(m_layout->clients, covers) && !m_layout->sharedClientCard.overlaps(button);
+            && std::ranges::none_of(m_layout->clients, covers)
+            && !m_layout->sharedClientCard.overlaps(button);
     };
     const int upper = above.y() + above.height() + 2;
     const int lower = static_cast<int>(m_area.height) - above.y() - above.height();
@@ -48,13 +49,13 @@ void Topology::paintPartitionHint(QPainter& painter) const
     using namespace render;
     const auto middle = m_area.centre();
     const auto words = fitText(*m_measure,
-                           {{middle.x, middle.y + 4.5},
-                            tr("Drag a line between the nodes").toStdString(),
-                            ColorRole::Panel,
-                            common::theme::FontSize::body,
-                            Typeface::UiBold,
-                            Align::Centre},
-                           m_area.width - 40);
+                               {{middle.x, middle.y + 4.5},
+                                tr("Drag a line between the nodes").toStdString(),
+                                ColorRole::Panel,
+                                common::theme::FontSize::body,
+                                Typeface::UiBold,
+                                Align::Centre},
+                               m_area.width - 40);
     Drawing hint{m_area.width, m_area.height, {}};
     hint.add(LineItem{{0.22 * m_area.width, 0.08 * m_area.height},
                       {0.62 * m_area.width, 0.9 * m_area.height},

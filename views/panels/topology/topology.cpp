@@ -3,11 +3,11 @@
 #include "engine/describe/text.h"
 #include "engine/render/drawing/staging.h"
 #include "engine/render/stage.h"
+#include "views/common/run/event_formatter.h"
 #include "views/common/run/event_provenance.h"
 #include "views/common/run/selection.h"
-#include "views/common/run/staged_run.h"
 #include "views/common/run/silent_nodes.h"
-#include "views/common/run/event_formatter.h"
+#include "views/common/run/staged_run.h"
 #include "views/common/theme/damage.h"
 #include "views/panels/topology/board_view.h"
 #include "views/panels/topology/legend.h"
@@ -130,7 +130,10 @@ void Topology::applyTheme()
     scissors.fill(Qt::transparent);
     QPainter painter(&scissors);
     m_painter->paint(
-        painter, {18, 18, {{render::IconItem{render::IconKind::Cut, {9, 9}, 16, render::ColorRole::Muted}}}});
+        painter,
+        {18,
+         18,
+         {{render::IconItem{render::IconKind::Cut, {9, 9}, 16, render::ColorRole::Muted}}}});
     painter.end();
     m_partitionButton->setIcon(QPixmap::fromImage(scissors));
     m_shownState->reset();
@@ -154,8 +157,8 @@ render::TopologyOptions Topology::options() const
     options.silentNodes = common::run::silentNodes(m_run);
     options.scale = m_scale;
     options.zoom = m_zoom;
-    EventFormatter::translateVocabulary(options.vocabulary,
-                       m_run.trace() ? m_run.trace()->about().card.id : std::string());
+    EventFormatter::translateVocabulary(
+        options.vocabulary, m_run.trace() ? m_run.trace()->about().card.id : std::string());
     options.vocabulary = options.vocabulary.withStaging(m_run.staging());
     options.gauges = m_run.staged().gauges();
     // The state may belong to an older event, so time is limited to the cursor's instant.
@@ -191,10 +194,13 @@ bool Topology::isDrawingCurrent(const render::TopologyOptions& requested) const
     return *m_shownState == m_board->shownState() && requested.width == shown.width
         && requested.height == shown.height && requested.selected == shown.selected
         && requested.hovered == shown.hovered && requested.highlight == shown.highlight
-        && requested.coveredFields == shown.coveredFields && requested.silentNodes == shown.silentNodes
-        && requested.scale == shown.scale && requested.zoom == shown.zoom && requested.replay == shown.replay
-        && requested.lostMessageLifetime == shown.lostMessageLifetime && requested.vocabulary.phrases == shown.vocabulary.phrases
-        && requested.vocabulary.staging == shown.vocabulary.staging && requested.gauges == shown.gauges
+        && requested.coveredFields == shown.coveredFields
+        && requested.silentNodes == shown.silentNodes && requested.scale == shown.scale
+        && requested.zoom == shown.zoom && requested.replay == shown.replay
+        && requested.lostMessageLifetime == shown.lostMessageLifetime
+        && requested.vocabulary.phrases == shown.vocabulary.phrases
+        && requested.vocabulary.staging == shown.vocabulary.staging
+        && requested.gauges == shown.gauges
         && std::ranges::equal(requested.positions, shown.positions, same)
         && (requested.now == shown.now
             || (requested.now > shown.now && std::ranges::none_of(m_drawing->items, moves)));
@@ -262,15 +268,16 @@ void Topology::paintEvent(QPaintEvent* event)
         painter.setPen(m_theme.colorOf(render::ColorRole::Faint));
         painter.setFont(m_theme.font(render::Typeface::Ui, common::theme::FontSize::body));
         painter.drawText(rect(), Qt::AlignCenter,
-                         !m_run.isOpen()           ? tr("Open a run from the library")
+                         !m_run.isOpen()               ? tr("Open a run from the library")
                              : m_run.eventCount() == 0 ? tr("Nothing has happened yet")
-                                                   : tr("Loading…"));
+                                                       : tr("Loading…"));
         return;
     }
     m_painter->paint(painter, *m_drawing, event->region());
     if (m_drag == DragMode::Line) {
         painter.setRenderHint(QPainter::Antialiasing);
-        painter.setPen(QPen(m_theme.colorOf(render::ColorRole::Bad), 4, Qt::DashLine, Qt::RoundCap));
+        painter.setPen(
+            QPen(m_theme.colorOf(render::ColorRole::Bad), 4, Qt::DashLine, Qt::RoundCap));
         painter.drawLine(m_pressed, m_lineEnd);
     } else if (m_partitionButton->isChecked()) {
         paintPartitionHint(painter);
@@ -566,7 +573,8 @@ void Topology::keyPressEvent(QKeyEvent* event)
             const auto line = "crash " + name(node);
             if (const auto reason = m_run.whyCannotAct(line, m_cursor.event())) {
                 QToolTip::showText(mapToGlobal(rect().center()),
-                                   EventFormatter::protocolText(m_run.trace()->about(), *reason), this);
+                                   EventFormatter::protocolText(m_run.trace()->about(), *reason),
+                                   this);
             } else {
                 act(line);
             }
@@ -653,7 +661,8 @@ void Topology::setZoom(const render::Zoom& zoom)
 void Topology::zoomAround(QPointF at, double by)
 {
     if (by > 0) {
-        setZoom(m_zoom.zoomedAround({at.x(), at.y()}, m_zoom.factor * by, m_area.width, m_area.height));
+        setZoom(
+            m_zoom.zoomedAround({at.x(), at.y()}, m_zoom.factor * by, m_area.width, m_area.height));
     }
 }
 

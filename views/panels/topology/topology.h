@@ -2,8 +2,8 @@
 
 #include "engine/faults/actions/menus.h"
 #include "engine/render/topology/topology.h"
-#include "views/common/run/trace_scoped.h"
 #include "views/common/run/run_view.h"
+#include "views/common/run/trace_scoped.h"
 #include "views/common/theme/cursor.h"
 #include "views/common/theme/painter.h"
 #include "views/common/theme/theme.h"
@@ -124,7 +124,8 @@ private:
     [[nodiscard]] QPointF unzoomedPoint(QPointF seen) const;
     void toggleLink(NodeId from, NodeId to, bool oneWay);
     void partitionAlong(QPointF from, QPointF to);
-    void addMenuActions(QMenu& menu, faults::actions::MenuSection group, const faults::actions::MenuTarget& target);
+    void addMenuActions(QMenu& menu, faults::actions::MenuSection group,
+                        const faults::actions::MenuTarget& target);
     void addMenuActions(QMenu& menu, const QString& text, const std::string& line);
     QMenu* regionMenu(const trace::Region& region, QWidget* parent);
     void openRegionMenu(const render::HitTarget& region, QPoint at);

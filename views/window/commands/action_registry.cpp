@@ -28,8 +28,9 @@ void ActionRegistry::beginGroup(const QString& title)
     }
 }
 
-QAction* ActionRegistry::add(const QString& id, const QString& text, const QList<QKeySequence>& keys,
-                      std::function<void()> command, const QString& icon, render::ColorRole color)
+QAction* ActionRegistry::add(const QString& id, const QString& text,
+                             const QList<QKeySequence>& keys, std::function<void()> command,
+                             const QString& icon, render::ColorRole color)
 {
     auto* action = new QAction(text, this);
     action->setObjectName(id);

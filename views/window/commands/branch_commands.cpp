@@ -10,8 +10,8 @@
 
 namespace lightcone::window {
 
-BranchCommands::BranchCommands(const WindowContext& shared, ActionRegistry& actions, FileCommands& files,
-                               const FaultCommands& faults, QWidget& window)
+BranchCommands::BranchCommands(const WindowContext& shared, ActionRegistry& actions,
+                               FileCommands& files, const FaultCommands& faults, QWidget& window)
     : QObject(&window)
     , m_shared(shared)
     , m_actions(actions)
@@ -34,7 +34,7 @@ void BranchCommands::refresh()
     m_actions["renameBranch"]->setEnabled(open);
     // A recording that cannot continue cannot be forked.
     m_actions.setEnabled(QStringLiteral("fork"), open && !run.showsRealNodes(),
-                    run.acceptsActs() ? QString() : m_faults.whyCannotInject());
+                         run.acceptsActs() ? QString() : m_faults.whyCannotInject());
     m_actions["removeBranch"]->setEnabled(open && run.snapshot().branches.size() > 1);
 }
 
@@ -43,10 +43,11 @@ void BranchCommands::fork()
     const auto at = m_shared.cursor.event();
     bool accepted = false;
     const auto suggested = tr("what if %1").arg(m_shared.run.snapshot().branches.size());
-    const auto name = QInputDialog::getText(
-        &m_window, tr("Fork here"),
-        tr("Name of the new branch after event %1:").arg(common::run::EventFormatter::countText(at.value)),
-        QLineEdit::Normal, suggested, &accepted);
+    const auto name =
+        QInputDialog::getText(&m_window, tr("Fork here"),
+                              tr("Name of the new branch after event %1:")
+                                  .arg(common::run::EventFormatter::countText(at.value)),
+                              QLineEdit::Normal, suggested, &accepted);
     if (accepted) {
         if (name != suggested) {
             m_files.markWorthKeeping();

@@ -12,7 +12,8 @@
 
 namespace lightcone::window {
 
-ClipboardCommands::ClipboardCommands(const WindowContext& shared, ActionRegistry& actions, FileCommands& files)
+ClipboardCommands::ClipboardCommands(const WindowContext& shared, ActionRegistry& actions,
+                                     FileCommands& files)
     : QObject(&files)
     , m_shared(shared)
     , m_files(files)
@@ -35,13 +36,14 @@ void ClipboardCommands::copy()
     const auto here = m_shared.cursor.event();
     if (!scenario || here > session::lastMarkedEvent) {
         emit run.actFailed(scenario ? tr("Copy as text works only within the first two million "
-                                      "events. Save the trace instead.")
-                                 : common::run::errorMessage(scenario.error()));
+                                         "events. Save the trace instead.")
+                                    : common::run::errorMessage(scenario.error()));
         return;
     }
-    QGuiApplication::clipboard()->setText(q(session::withOpeningEvent(*scenario, *run.trace(), here)));
+    QGuiApplication::clipboard()->setText(
+        q(session::withOpeningEvent(*scenario, *run.trace(), here)));
     emit m_files.statusReported(tr("Copied. Edit ▸ Open from clipboard opens this run at event %1.")
-                          .arg(common::run::EventFormatter::countText(here.value)));
+                                    .arg(common::run::EventFormatter::countText(here.value)));
 }
 
 void ClipboardCommands::paste()

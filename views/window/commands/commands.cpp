@@ -5,6 +5,7 @@
 #include "views/common/theme/text.h"
 #include "views/panels/timeline/timeline.h"
 #include "views/window/commands/branch_commands.h"
+#include "views/window/commands/clipboard_commands.h"
 #include "views/window/commands/compare_commands.h"
 #include "views/window/commands/experiment_commands.h"
 #include "views/window/commands/export_commands.h"
@@ -17,7 +18,6 @@
 #include "views/window/commands/opening/program_commands.h"
 #include "views/window/commands/opening/start_commands.h"
 #include "views/window/commands/run_commands.h"
-#include "views/window/commands/clipboard_commands.h"
 #include "views/window/commands/timeline_commands.h"
 #include "views/window/lesson/lesson_stage.h"
 #include "views/window/panels/panel_set.h"
@@ -33,8 +33,8 @@
 namespace lightcone::window {
 
 /// The order of construction is the order of the palette and of the keyboard help.
-WindowCommands::WindowCommands(const WindowContext& shared, ActionRegistry& actions, PanelSet& panels,
-                               QMainWindow& window)
+WindowCommands::WindowCommands(const WindowContext& shared, ActionRegistry& actions,
+                               PanelSet& panels, QMainWindow& window)
     : QObject(&window)
     , m_shared(shared)
     , m_actions(actions)
@@ -109,9 +109,11 @@ void WindowCommands::addRunCommands()
 void WindowCommands::showNoticeUntilChange(const QString& sentence)
 {
     m_panels.notice().showInfo(sentence);
-    for (const auto signal : {&common::run::RunView::actAccepted, &common::run::RunView::branchChanged}) {
+    for (const auto signal :
+         {&common::run::RunView::actAccepted, &common::run::RunView::branchChanged}) {
         connect(
-            &m_shared.run, signal, this, [this, sentence] { m_panels.notice().hideMessage(sentence); },
+            &m_shared.run, signal, this,
+            [this, sentence] { m_panels.notice().hideMessage(sentence); },
             Qt::SingleShotConnection);
     }
 }
@@ -188,13 +190,14 @@ std::vector<PaletteCommand> WindowCommands::paletteEntries()
             if (item.borrowed) {
                 continue;
             }
-            commands.push_back(
-                {item.title,
-                 shelf.title,
-                 {},
-                 [this, path = item.path] { m_files->open(path); },
-                 [item = common::run::SearchableLesson::fromLesson(item, item.path), path = shelf.title](
-                     const QString& typed) { return common::run::searchRank(typed, item, path); }});
+            commands.push_back({item.title,
+                                shelf.title,
+                                {},
+                                [this, path = item.path] { m_files->open(path); },
+                                [item = common::run::SearchableLesson::fromLesson(item, item.path),
+                                 path = shelf.title](const QString& typed) {
+                                    return common::run::searchRank(typed, item, path);
+                                }});
         }
     }
     return commands;

@@ -6,8 +6,8 @@
 #include "views/common/run/event_formatter.h"
 #include "views/common/theme/text.h"
 #include "views/dialogs/general/progress_task.h"
-#include "views/pages/compare/compare_page.h"
 #include "views/pages/compare/compare_formatter.h"
+#include "views/pages/compare/compare_page.h"
 
 #include <QCursor>
 #include <QLocale>
@@ -55,8 +55,8 @@ Result<session::Recording> recordingOf(const std::string& path,
 }
 
 /// A scenario without any mistake, and with this one.
-Result<std::array<RunPrefix, 2>> runsWithMistake(const std::string& text, const std::string& mistake,
-                                                const Progress& progress)
+Result<std::array<RunPrefix, 2>>
+runsWithMistake(const std::string& text, const std::string& mistake, const Progress& progress)
 {
     auto parsed = scenario::parser::parseScenario(text);
     if (!parsed) {
@@ -110,11 +110,12 @@ void CompareCommands::refresh()
 {
     const auto& run = m_shared.run;
     // A scenario that has not started is compared as a whole.
-    const bool hasRun = run.eventCount() > 0 || m_files.path().endsWith(QStringLiteral(".scenario"));
+    const bool hasRun =
+        run.eventCount() > 0 || m_files.path().endsWith(QStringLiteral(".scenario"));
     m_actions["compare"]->setEnabled(run.isOpen() && run.trace() && hasRun);
     m_actions.setEnabled(QStringLiteral("breakIt"), true,
-                    m_injectedBugs.isEmpty() ? tr("No injected bug is available for this run.")
-                                         : QString());
+                         m_injectedBugs.isEmpty() ? tr("No injected bug is available for this run.")
+                                                  : QString());
 }
 
 void CompareCommands::findInjectedBugs(const QString& path)
@@ -148,8 +149,8 @@ QString CompareCommands::chooseInjectedBug(const QStringList& mistakes)
 pages::compare::ComparePage* CompareCommands::compareWithBug(const QString& mistake)
 {
     const auto title = m_files.titleOf(m_files.path());
-    return showInjectedBug(mistake, title,
-                       runsFor({{}, m_files.path(), title, QStringLiteral("mistake=") + mistake}));
+    return showInjectedBug(
+        mistake, title, runsFor({{}, m_files.path(), title, QStringLiteral("mistake=") + mistake}));
 }
 
 pages::compare::ComparePage* CompareCommands::compareWithRuleBug(const node::RuleCard& rule)
@@ -174,7 +175,8 @@ pages::compare::ComparePage* CompareCommands::compareWithRuleBug(const node::Rul
                                        : session::scenarioTextOf(lesson.toStdString());
     return showInjectedBug(
         mistake,
-        lesson.isEmpty() ? EventFormatter::protocolText(trace->about(), rule.text) : m_files.titleOf(lesson),
+        lesson.isEmpty() ? EventFormatter::protocolText(trace->about(), rule.text)
+                         : m_files.titleOf(lesson),
         [&](const Progress& progress) {
             return text ? runsWithMistake(*text, mistake.toStdString(), progress) : text.error();
         });
@@ -240,26 +242,27 @@ pages::compare::ComparePage* CompareCommands::compareWithoutAct(EventId act)
     const auto whatIf = compared.whatIf;
     compared.heading = pages::compare::CompareFormatter::whatIfQuestion(whatIf->omitted);
     auto* page = open(std::move(compared));
-    connect(
-        page, &pages::compare::ComparePage::keepBranchRequested, this,
-        [this, page, whatIf, parent = branch.trace] {
-            const auto name = tr("without %1").arg(q(toText(whatIf->omitted)));
-            if (!session::addWhatIfAsBranch(m_shared.run.session(), parent, *whatIf, name.toStdString())) {
-                QMessageBox::warning(&m_window, tr("Rerun without this fault"),
-                                     tr("The parent branch has been undone or removed."));
-                return;
-            }
-            m_shared.cursor.setFollowsEnd(true);
-            m_shared.run.pollSoon();
-            page->close();
-        });
+    connect(page, &pages::compare::ComparePage::keepBranchRequested, this,
+            [this, page, whatIf, parent = branch.trace] {
+                const auto name = tr("without %1").arg(q(toText(whatIf->omitted)));
+                if (!session::addWhatIfAsBranch(m_shared.run.session(), parent, *whatIf,
+                                                name.toStdString())) {
+                    QMessageBox::warning(&m_window, tr("Rerun without this fault"),
+                                         tr("The parent branch has been undone or removed."));
+                    return;
+                }
+                m_shared.cursor.setFollowsEnd(true);
+                m_shared.run.pollSoon();
+                page->close();
+            });
     return page;
 }
 
 void CompareCommands::askCompare()
 {
     pages::compare::CompareDialog dialog(m_shared.theme, m_shared.run, m_files.path(),
-                                         m_shared.services.lessonGroups(QLocale().name()), &m_window);
+                                         m_shared.services.lessonGroups(QLocale().name()),
+                                         &m_window);
     if (dialog.exec() == QDialog::Accepted) {
         compareWith(dialog.selectedTarget());
     }
@@ -345,8 +348,8 @@ bool CompareCommands::compare(const QString& doing, const RunMaker& make,
     dialogs::general::ProgressTask work(&m_window, tr("Running %1…").arg(doing));
     work.run([&](const Progress& progress) {
         auto runs = make(progress);
-        done =
-            runs ? into.analyse(std::move((*runs)[0]), std::move((*runs)[1]), progress) : runs.error();
+        done = runs ? into.analyse(std::move((*runs)[0]), std::move((*runs)[1]), progress)
+                    : runs.error();
     });
     if (!done && !work.cancelled()) {
         QMessageBox::warning(&m_window, tr("Compare with"), common::run::errorText(done.error()));

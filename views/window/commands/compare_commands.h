@@ -33,7 +33,8 @@ public:
     CompareCommands(const WindowContext& shared, ActionRegistry& actions, const FileCommands& files,
                     QWidget& window);
 
-    pages::compare::ComparePage* compareWith(const pages::compare::CompareDialog::CompareTarget& choice);
+    pages::compare::ComparePage*
+    compareWith(const pages::compare::CompareDialog::CompareTarget& choice);
 
     /// Compares the current branch with a simulation of it that lacks this Act event.
     pages::compare::ComparePage* compareWithoutAct(EventId act);
@@ -69,9 +70,10 @@ private:
     /// Empty if the user chooses none.
     QString chooseInjectedBug(const QStringList& mistakes);
     pages::compare::ComparePage* showInjectedBug(const QString& mistake, const QString& title,
-                                             const RunMaker& make);
+                                                 const RunMaker& make);
     void findInjectedBugs(const QString& path);
-    [[nodiscard]] RunMaker runsFor(const pages::compare::CompareDialog::CompareTarget& choice) const;
+    [[nodiscard]] RunMaker
+    runsFor(const pages::compare::CompareDialog::CompareTarget& choice) const;
     bool compare(const QString& doing, const RunMaker& make, pages::compare::ComparedRuns& into);
     pages::compare::ComparePage* open(pages::compare::ComparedRuns compared);
 

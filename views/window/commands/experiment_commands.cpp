@@ -3,8 +3,8 @@
 #include "engine/modules/modules.h"
 #include "engine/session/saving/session_metadata.h"
 #include "views/common/run/error_text.h"
-#include "views/common/run/selection.h"
 #include "views/common/run/event_formatter.h"
+#include "views/common/run/selection.h"
 #include "views/dialogs/exports/ask_save_path.h"
 #include "views/dialogs/general/progress_task.h"
 #include "views/pages/experiment/experiment_page.h"
@@ -31,7 +31,7 @@ language::Phrases phrasesOfExperiments(const Services& services)
 }
 
 pages::experiment::ExperimentContext experimentContext(const WindowContext& shared,
-                                             const std::string& protocol)
+                                                       const std::string& protocol)
 {
     pages::experiment::ExperimentContext context{
         shared.theme,
@@ -73,9 +73,9 @@ ExperimentCommands::ExperimentCommands(const WindowContext& shared, ActionRegist
             return;
         }
         showError(startExperiment(m_shared.run.session().toScenarioText(),
-                       [](const auto& engine, const auto& text, const auto& progress) {
-                           return engine.designOfRun(text, progress);
-                       }));
+                                  [](const auto& engine, const auto& text, const auto& progress) {
+                                      return engine.designOfRun(text, progress);
+                                  }));
     });
     actions.add("experiment", tr("Back to the experiment"), {Qt::SHIFT | Qt::Key_F4},
                 [this] { resume(); });
@@ -98,10 +98,11 @@ bool ExperimentCommands::isExperiment(const QString& path)
 pages::start::LessonPathInfo ExperimentCommands::shippedExperiments(const Services& services)
 {
     pages::start::LessonPathInfo path{.title = tr("Experiments"),
-                            .summary = tr("Which setting is best, and with what confidence?"),
-                            .lessons = {},
-                            .cluster = {false, {1, 2, 3, 4}},
-                            .holdsExperiments = true};
+                                      .summary =
+                                          tr("Which setting is best, and with what confidence?"),
+                                      .lessons = {},
+                                      .cluster = {false, {1, 2, 3, 4}},
+                                      .holdsExperiments = true};
     const auto folder = services.resources + QStringLiteral("/experiments/");
     const auto text = phrasesOfExperiments(services);
     for (const auto& name :
@@ -123,9 +124,9 @@ void ExperimentCommands::refresh()
 {
     const auto& run = m_shared.run;
     m_actions.setEnabled(QStringLiteral("whatIf"), true,
-                    run.isOpen() && run.trace() && run.abilities().repeat
-                        ? QString()
-                        : tr("Only a simulation can be rerun with other settings."));
+                         run.isOpen() && run.trace() && run.abilities().repeat
+                             ? QString()
+                             : tr("Only a simulation can be rerun with other settings."));
     m_actions["experiment"]->setEnabled(m_results || m_mitigations);
 }
 
@@ -133,7 +134,8 @@ bool ExperimentCommands::isUpToDate() const
 {
     const auto* study = qobject_cast<ExperimentPage*>(m_page);
     const auto* mitigations = qobject_cast<MitigationPage*>(m_page);
-    return (study == nullptr || study->isUpToDate()) && (mitigations == nullptr || mitigations->isUpToDate());
+    return (study == nullptr || study->isUpToDate())
+        && (mitigations == nullptr || mitigations->isUpToDate());
 }
 
 void ExperimentCommands::restoreFrom(const ExperimentCommands& old)
@@ -150,25 +152,27 @@ void ExperimentCommands::restoreFrom(const ExperimentCommands& old)
 Result<void> ExperimentCommands::open(const QString& path)
 {
     const auto file = path.toStdString();
-    return startExperiment(session::scenarioTextOf(file),
-                 [&](const auto& engine, const auto& text,
-                     const auto& progress) -> Result<search::experiment::ExperimentDesign> {
-                     const auto design = engine.readDesign(text, file, progress);
-                     const auto prepared = design ? engine.prepare(*design) : design.error();
-                     return prepared ? Result<search::experiment::ExperimentDesign>(prepared->design)
-                                     : prepared.error();
-                 });
+    return startExperiment(
+        session::scenarioTextOf(file),
+        [&](const auto& engine, const auto& text,
+            const auto& progress) -> Result<search::experiment::ExperimentDesign> {
+            const auto design = engine.readDesign(text, file, progress);
+            const auto prepared = design ? engine.prepare(*design) : design.error();
+            return prepared ? Result<search::experiment::ExperimentDesign>(prepared->design)
+                            : prepared.error();
+        });
 }
 
 void ExperimentCommands::repeatOverSeeds(const session::WhatIfRun& whatIf)
 {
     showError(startExperiment(m_shared.run.session().toScenarioText(),
-                   [&](const auto& engine, const auto& text, const auto& progress) {
-                       return engine.designOfFork(text, whatIf, progress);
-                   }));
+                              [&](const auto& engine, const auto& text, const auto& progress) {
+                                  return engine.designOfFork(text, whatIf, progress);
+                              }));
 }
 
-Result<void> ExperimentCommands::startExperiment(const Result<std::string>& text, const DesignFactory& designer)
+Result<void> ExperimentCommands::startExperiment(const Result<std::string>& text,
+                                                 const DesignFactory& designer)
 {
     if (const auto why = ModuleWatch::whyUnavailable(search::experiment::Module::name);
         !why.isEmpty() || !text) {
@@ -202,7 +206,8 @@ void ExperimentCommands::showExperiment(const search::experiment::ExperimentDesi
 {
     auto* page =
         new ExperimentPage(experimentContext(m_shared, design.cluster.protocol), design, m_results);
-    connect(page, &ExperimentPage::resultsChanged, this, [this](const auto& study) { m_results = study; });
+    connect(page, &ExperimentPage::resultsChanged, this,
+            [this](const auto& study) { m_results = study; });
     // Queued, because the page may be gone afterwards.
     connect(page, &ExperimentPage::runRequested, this, &ExperimentCommands::openRun,
             Qt::QueuedConnection);
@@ -213,7 +218,8 @@ void ExperimentCommands::showExperiment(const search::experiment::ExperimentDesi
 
 void ExperimentCommands::findMitigations(const explain::incidents::Incident& incident)
 {
-    if (const auto why = ModuleWatch::whyUnavailable(search::experiment::Module::name); !why.isEmpty()) {
+    if (const auto why = ModuleWatch::whyUnavailable(search::experiment::Module::name);
+        !why.isEmpty()) {
         return showError(fail(why.toStdString()));
     }
     const auto& branch = m_shared.run.snapshot().branch();

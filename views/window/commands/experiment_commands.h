@@ -74,7 +74,8 @@ private:
     FileCommands& m_files;
     QWidget& m_window;
     QPointer<QWidget> m_page;
-    std::shared_ptr<const search::experiment::ExperimentResults> m_results; ///< the newest; it outlives its page
+    std::shared_ptr<const search::experiment::ExperimentResults>
+        m_results; ///< the newest; it outlives its page
     std::shared_ptr<pages::experiment::MitigationSearch> m_mitigations; ///< in the place of m_study
     bool m_isOfOpenRun = false;
 };

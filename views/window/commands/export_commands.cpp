@@ -17,8 +17,8 @@
 
 namespace lightcone::window {
 
-ExportCommands::ExportCommands(const WindowContext& shared, ActionRegistry& actions, FileCommands& files,
-                               PanelSet& panels, QWidget& window)
+ExportCommands::ExportCommands(const WindowContext& shared, ActionRegistry& actions,
+                               FileCommands& files, PanelSet& panels, QWidget& window)
     : QObject(&window)
     , m_shared(shared)
     , m_actions(actions)
@@ -54,7 +54,8 @@ dialogs::exports::ExportDialog& ExportCommands::askExport()
     std::ranges::move(make.webPageOffers(m_shared.services.resources, m_files.path()),
                       std::back_inserter(offers));
     offers.push_back(make.recordingOffer([this](const QString& path) -> Result<void> {
-        const auto done = m_files.writeRecording(session::Branch(m_shared.run.snapshot().branch()), path);
+        const auto done =
+            m_files.writeRecording(session::Branch(m_shared.run.snapshot().branch()), path);
         if (done && !*done) {
             return fail(dialogs::exports::ExportDialog::tr("Cancelled; nothing was written.")
                             .toStdString());

@@ -6,9 +6,9 @@
 #include "engine/trace/capabilities.h"
 #include "engine/trace/event_text.h"
 #include "views/common/run/error_text.h"
+#include "views/common/run/event_formatter.h"
 #include "views/common/run/field_error.h"
 #include "views/common/run/system_formatter.h"
-#include "views/common/run/event_formatter.h"
 #include "views/common/theme/text.h"
 #include "views/dialogs/general/fault_dialogs.h"
 #include "views/dialogs/general/message_rule_dialog.h"
@@ -106,7 +106,8 @@ void FaultCommands::heal()
     const bool isCut = std::ranges::any_of(links, &trace::LinkState::cut);
     act(isChanged && !isCut ? QStringLiteral("network reset") : QStringLiteral("heal"));
     if (isChanged && isCut) {
-        emit statusReported(tr("Some links are still slow or lossy. Heal again to restore them too."));
+        emit statusReported(
+            tr("Some links are still slow or lossy. Heal again to restore them too."));
     }
 }
 
@@ -117,12 +118,12 @@ void FaultCommands::repair()
     const bool atEnd = at.value >= run.eventCount();
     // RunView::state() can lag behind the cursor, and miss the newest fault.
     run.fetchState(run.snapshot().current, at,
-              [self = QPointer(this), &run, at, atEnd,
-               trace = std::weak_ptr(run.trace())](const session::StatePtr& state) {
-                  if (self && trace.lock() == run.trace()) {
-                      self->repairAt(*state, atEnd ? EventId(run.eventCount()) : at);
-                  }
-              });
+                   [self = QPointer(this), &run, at, atEnd,
+                    trace = std::weak_ptr(run.trace())](const session::StatePtr& state) {
+                       if (self && trace.lock() == run.trace()) {
+                           self->repairAt(*state, atEnd ? EventId(run.eventCount()) : at);
+                       }
+                   });
 }
 
 void FaultCommands::repairAt(const trace::ClusterState& state, EventId at)
@@ -223,7 +224,8 @@ void FaultCommands::refresh()
     const auto& trace = m_shared.run.trace();
     const auto refused = acts ? m_shared.run.session().whyNot("load stop") : std::nullopt;
     const bool loads = acts && !trace->about().card.requests.empty() && !refused;
-    m_actions.setEnabled(QStringLiteral("traffic"), loads, refused ? translated(*refused) : QString());
+    m_actions.setEnabled(QStringLiteral("traffic"), loads,
+                         refused ? translated(*refused) : QString());
     m_actions["traffic"]->setChecked(loads && hasTraffic());
     m_actions["line"]->setEnabled(acts);
     m_actions["undo"]->setEnabled(acts && m_shared.run.session().canUndo());
@@ -255,8 +257,8 @@ void FaultCommands::refreshCrashAndPause(bool acts, const QString& why)
         action->setEnabled(!refused);
         const bool kills = verb == Verb::Crash && m_shared.run.abilities().endProcesses;
         action->setToolTip(plainTooltip(refused     ? translated(*refused)
-                                        : kills ? tr("Crash %1 (kills its process)").arg(name)
-                                                : sentenceOf(verb, name)));
+                                            : kills ? tr("Crash %1 (kills its process)").arg(name)
+                                                    : sentenceOf(verb, name)));
     };
     offer("crash", m_crashes);
     offer("pauseNode", m_pauses);
@@ -329,7 +331,8 @@ void FaultCommands::askLinkBetween(NodeId from, NodeId to)
     const auto trace = m_shared.run.trace();
     dialogs::general::LinkDialog dialog(trace->about(), from, to, &m_window);
     if (trace::capabilitiesOf(trace->about()).proxiesLinks) {
-        dialog.disableImpossibleFaults([this](const auto& line) { return !m_shared.run.session().whyNot(line); });
+        dialog.disableImpossibleFaults(
+            [this](const auto& line) { return !m_shared.run.session().whyNot(line); });
     }
     if (dialog.exec() == QDialog::Accepted) {
         act(q(dialog.scenarioLine()));
@@ -426,7 +429,8 @@ QStringList FaultCommands::faultLinesFor(NodeId node) const
     const auto life = lifeOf(node);
     const auto name = q(m_shared.run.trace()->about().nameOf(node));
     for (const auto each : {Verb::Crash, Verb::Pause, Verb::Isolate}) {
-        const auto line = q(faults::actions::lineOf(applicableVerb(life, each), name.toStdString()));
+        const auto line =
+            q(faults::actions::lineOf(applicableVerb(life, each), name.toStdString()));
         if (!m_shared.run.whyCannotAct(line.toStdString(), m_shared.cursor.event())) {
             lines << line;
         }

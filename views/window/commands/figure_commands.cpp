@@ -11,16 +11,17 @@
 
 namespace lightcone::window {
 
-FigureCommands::FigureCommands(const WindowContext& shared, ActionRegistry& actions, QWidget& window,
-                               const QWidget& requests)
+FigureCommands::FigureCommands(const WindowContext& shared, ActionRegistry& actions,
+                               QWidget& window, const QWidget& requests)
     : QObject(&window)
     , m_shared(shared)
     , m_requests(requests)
 {
     auto* picture = actions.add("copyFigure", tr("Copy as a picture"), {Qt::CTRL | Qt::Key_C},
                                 [this] { copy({}); });
-    auto* mermaid = actions.add("copyMermaid", tr("Copy as Mermaid"), {},
-                                [this] { copy(dialogs::exports::ExportOfferFactory::mermaidFormat()); });
+    auto* mermaid = actions.add("copyMermaid", tr("Copy as Mermaid"), {}, [this] {
+        copy(dialogs::exports::ExportOfferFactory::mermaidFormat());
+    });
     const auto refresh = [this, picture, mermaid] {
         const auto& selection = m_shared.run.selection();
         for (auto* action : {picture, mermaid}) {
@@ -57,7 +58,8 @@ bool FigureCommands::eventFilter(QObject* watched, QEvent* event)
 
 void FigureCommands::copy(const dialogs::exports::FileFormat& format)
 {
-    const auto offer = dialogs::exports::ExportOfferFactory(m_shared.theme, m_shared.run).selectionOffer();
+    const auto offer =
+        dialogs::exports::ExportOfferFactory(m_shared.theme, m_shared.run).selectionOffer();
     if (!offer) {
         return;
     }

@@ -30,8 +30,9 @@ NavigationCommands::NavigationCommands(const WindowContext& shared, ActionRegist
                   [&transport] { transport.goToNextOfNode(); });
     m_actions.add("previousOfNode", tr("Previous event of the selected node"),
                   {Qt::CTRL | Qt::Key_Left}, [&transport] { transport.goToPreviousOfNode(); });
-    auto* cone = m_actions.add("cone", tr("Causal c&one"), {Qt::CTRL | Qt::Key_J},
-                               [this] { m_shared.cursor.setShowsCone(m_actions["cone"]->isChecked()); });
+    auto* cone = m_actions.add("cone", tr("Causal c&one"), {Qt::CTRL | Qt::Key_J}, [this] {
+        m_shared.cursor.setShowsCone(m_actions["cone"]->isChecked());
+    });
     cone->setCheckable(true);
     panels.addCommands(PanelCommand::Kind::Navigate);
     m_actions.add("filter", tr("&Filter events"), {QKeySequence::Find}, [this] {

@@ -38,8 +38,9 @@ void RunCommands::addPlayback()
 {
     auto& transport = m_shared.playback;
     auto* play = m_actions.add(
-        "play", tr("Play"), {Qt::Key_Space, Qt::Key_F5}, [this] { m_panels.lesson().handleSpaceKey(); },
-        QStringLiteral("play"), render::ColorRole::Cursor);
+        "play", tr("Play"), {Qt::Key_Space, Qt::Key_F5},
+        [this] { m_panels.lesson().handleSpaceKey(); }, QStringLiteral("play"),
+        render::ColorRole::Cursor);
     play->setAutoRepeat(false);
     m_actions.add(
         "step", tr("Step"), {Qt::Key_F8, Qt::CTRL | Qt::Key_Period},
@@ -61,8 +62,9 @@ void RunCommands::addPlayback()
                   [&transport] { transport.setPace(transport.pace() + 1); });
     m_actions.add("slower", tr("Slower"), {Qt::CTRL | Qt::Key_BracketLeft},
                   [&transport] { transport.setPace(transport.pace() - 1); });
-    m_actions.add("fastest", tr("As fast as possible"), {Qt::CTRL | Qt::Key_Backslash},
-                  [&transport] { transport.setPace(common::run::PlaybackController::paceCount - 1); });
+    m_actions.add(
+        "fastest", tr("As fast as possible"), {Qt::CTRL | Qt::Key_Backslash},
+        [&transport] { transport.setPace(common::run::PlaybackController::paceCount - 1); });
     auto* byHand = m_actions.add("byHand", tr("&Manual stepping"), {Qt::CTRL | Qt::Key_H}, [this] {
         const bool on = m_actions["byHand"]->isChecked();
         m_shared.playback.setManual(on);
@@ -104,7 +106,8 @@ void RunCommands::refresh()
         m_actions[QString::fromLatin1(id)]->setEnabled(open);
     }
     m_actions["runFor"]->setEnabled(acts);
-    m_actions["find"]->setEnabled((acts && run.abilities().repeat) || (open && run.abilities().checkAtEnd));
+    m_actions["find"]->setEnabled((acts && run.abilities().repeat)
+                                  || (open && run.abilities().checkAtEnd));
     m_actions["shrink"]->setEnabled(open && (run.abilities().simulate || m_programs.hasFailed()));
     for (const auto* id : {"request", "send"}) {
         m_actions.setEnabled(QString::fromLatin1(id), true, m_shared.playback.whyCannotRequest());
@@ -118,19 +121,20 @@ void RunCommands::refresh()
 
 void RunCommands::askUntil(const QString& question)
 {
-    auto* dialog =
-        new dialogs::general::RunUntilDialog(m_shared.theme, m_shared.cursor, m_shared.run,
-                                          m_shared.settings.recentQueries(), question, &m_window);
+    auto* dialog = new dialogs::general::RunUntilDialog(
+        m_shared.theme, m_shared.cursor, m_shared.run, m_shared.settings.recentQueries(), question,
+        &m_window);
     connect(dialog, &dialogs::general::RunUntilDialog::eventChosen, this,
             [this](const QString& asked, EventId event) {
                 m_shared.settings.addRecentQuery(asked);
                 m_shared.playback.goTo(event);
             });
-    connect(dialog, &dialogs::general::RunUntilDialog::watchRequested, this, [this](const QString& asked) {
-        m_shared.settings.addRecentQuery(asked);
-        (void)m_panels.timeline().addWatch(asked.toStdString());
-        m_panels.stage().reveal(PanelId::Timeline);
-    });
+    connect(dialog, &dialogs::general::RunUntilDialog::watchRequested, this,
+            [this](const QString& asked) {
+                m_shared.settings.addRecentQuery(asked);
+                (void)m_panels.timeline().addWatch(asked.toStdString());
+                m_panels.stage().reveal(PanelId::Timeline);
+            });
     connect(dialog, &dialogs::general::RunUntilDialog::started, this, [this](const QString& asked) {
         m_shared.settings.addRecentQuery(asked);
         m_shared.playback.goToEnd();
@@ -160,7 +164,7 @@ void RunCommands::askFind()
     }
     m_shared.playback.pause();
     auto* dialog = new dialogs::general::FindRunDialog(m_shared.theme, m_shared.run,
-                                                    m_shared.cursor.instant(), &m_window);
+                                                       m_shared.cursor.instant(), &m_window);
     connect(dialog, &dialogs::general::FindRunDialog::runRequested, this,
             [this, dialog](const QString& scenario) {
                 const auto open = [&](const Progress&) {

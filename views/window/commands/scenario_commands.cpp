@@ -13,7 +13,8 @@ namespace lightcone::window {
 using panels::editor::ScenarioDocument;
 
 ScenarioCommands::ScenarioCommands(const WindowContext& shared, ActionRegistry& actions,
-                                   FileCommands& files, Stage& stage, const LessonAuthoring& lessons)
+                                   FileCommands& files, Stage& stage,
+                                   const LessonAuthoring& lessons)
     : QObject(&files)
     , m_shared(shared)
     , m_files(files)
@@ -68,7 +69,8 @@ ScenarioCommands::ScenarioCommands(const WindowContext& shared, ActionRegistry& 
     };
     connect(&files, &FileCommands::pathChanged, this, watch);
     connect(&files, &FileCommands::saved, this, watch);
-    connect(&document.file(), &common::run::FileWatch::fileChanged, this, &ScenarioCommands::reload);
+    connect(&document.file(), &common::run::FileWatch::fileChanged, this,
+            &ScenarioCommands::reload);
     connect(&document, &ScenarioDocument::applied, this, [this, &document] {
         if (std::exchange(m_reloaded, {}) == document.text() && !m_hadWork) {
             m_files.markSaved();

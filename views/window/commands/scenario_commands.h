@@ -14,7 +14,8 @@ class ScenarioCommands final : public QObject
     Q_OBJECT
 
 public:
-    ScenarioCommands(const WindowContext&, ActionRegistry&, FileCommands&, Stage&, const LessonAuthoring&);
+    ScenarioCommands(const WindowContext&, ActionRegistry&, FileCommands&, Stage&,
+                     const LessonAuthoring&);
 
     /// Continues with the pane and the unfinished text of a replaced window.
     void restoreFrom(const ScenarioCommands& old);

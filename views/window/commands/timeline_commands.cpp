@@ -97,9 +97,11 @@ TimelineCommands::TimelineCommands(const WindowContext& shared, ActionRegistry& 
             menu.exec(m_canvas.mapToGlobal(at));
         }
     });
-    connect(&canvas, &panels::timeline::Canvas::eventPicked, this,
-            [this](EventId to) { askAnnotationText(*m_arrowFrom, to == *m_arrowFrom ? EventId{} : to); });
-    connect(&canvas, &panels::timeline::Canvas::annotationOpened, this, &TimelineCommands::askAnnotationText);
+    connect(&canvas, &panels::timeline::Canvas::eventPicked, this, [this](EventId to) {
+        askAnnotationText(*m_arrowFrom, to == *m_arrowFrom ? EventId{} : to);
+    });
+    connect(&canvas, &panels::timeline::Canvas::annotationOpened, this,
+            &TimelineCommands::askAnnotationText);
     connect(&canvas, &panels::timeline::Canvas::viewChanged, this, &TimelineCommands::refresh);
     connect(&shared.cursor, &common::theme::Cursor::changed, this, &TimelineCommands::refresh);
     refresh();
@@ -127,7 +129,8 @@ void TimelineCommands::fillContextMenu(QMenu& menu, QPoint at)
     const auto& checks = m_shared.run.snapshot().checks;
     const auto& linearizability = m_shared.run.linearizability();
     if ((linearizability && linearizability->verdict.isViolated())
-        || std::ranges::any_of(checks, [](const auto& each) { return each.verdict.isViolated(); })) {
+        || std::ranges::any_of(checks,
+                               [](const auto& each) { return each.verdict.isViolated(); })) {
         menu.addAction(m_actions["shrink"]);
         menu.addSeparator();
     }
@@ -141,9 +144,9 @@ void TimelineCommands::fillContextMenu(QMenu& menu, QPoint at)
             m_canvas.redraw();
         });
     } else if (event) {
-        menu.addAction(
-            m_actions["note"]->text(), this,
-            common::run::guardedByTrace(m_shared.run, [this, event] { askAnnotationText(event, {}); }));
+        menu.addAction(m_actions["note"]->text(), this,
+                       common::run::guardedByTrace(
+                           m_shared.run, [this, event] { askAnnotationText(event, {}); }));
         menu.addAction(
             m_actions["arrow"]->text(), this,
             common::run::guardedByTrace(m_shared.run, [this, event] { beginArrow(event); }));
@@ -169,8 +172,8 @@ void TimelineCommands::fillContextMenu(QMenu& menu, QPoint at)
 void TimelineCommands::askHiddenTypes()
 {
     const auto chosen =
-        askSome(m_canvas, tr("Hide these message types:"), typeNames(m_canvas.renderedTimeline()->types),
-                typeNames(m_canvas.hiddenTypes()));
+        askSome(m_canvas, tr("Hide these message types:"),
+                typeNames(m_canvas.renderedTimeline()->types), typeNames(m_canvas.hiddenTypes()));
     if (chosen) {
         render::MessageTypes hidden;
         for (const auto& name : *chosen) {
@@ -210,13 +213,15 @@ void TimelineCommands::foldIdleTime(std::optional<Instant> around)
         return !around || (fold.from <= *around && *around <= fold.to);
     };
     if (std::ranges::none_of(folds, isWanted)) {
-        emit statusReported(tr("Nothing to fold: a quiet interval needs 60 ms without a request, fault, note "
-                     "or role change."));
+        emit statusReported(
+            tr("Nothing to fold: a quiet interval needs 60 ms without a request, fault, note "
+               "or role change."));
         return;
     }
     std::erase_if(folds, [&](const render::FoldedInterval& fold) {
         return !isWanted(fold)
-            && std::ranges::count(m_canvas.scale().folds, fold.from, &render::FoldedInterval::from) == 0;
+            && std::ranges::count(m_canvas.scale().folds, fold.from, &render::FoldedInterval::from)
+            == 0;
     });
     m_canvas.foldTime(std::move(folds));
 }
@@ -225,7 +230,8 @@ void TimelineCommands::beginArrow(EventId from)
 {
     *m_arrowFrom = from;
     m_canvas.startPicking();
-    emit statusReported(tr("Click the arrow's target event, or go to it and press Enter. Esc cancels."));
+    emit statusReported(
+        tr("Click the arrow's target event, or go to it and press Enter. Esc cancels."));
 }
 
 void TimelineCommands::askAnnotationText(EventId event, EventId to)

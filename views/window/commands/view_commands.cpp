@@ -68,7 +68,8 @@ void ViewCommands::addAppearance()
                   [this] { emit textSizeChosen(-1); });
     m_actions.add("systemText", tr("Text size: system default"), {Qt::CTRL | Qt::Key_0},
                   [this] { emit textSizeChosen(0); });
-    const auto look = [this](const QString& id, const QString& text, common::theme::ThemeMode mode) {
+    const auto look = [this](const QString& id, const QString& text,
+                             common::theme::ThemeMode mode) {
         auto* action = m_actions.add(id, text, {}, [this, mode] {
             m_shared.theme.setMode(mode);
             m_shared.settings.setMode(mode);
@@ -78,7 +79,8 @@ void ViewCommands::addAppearance()
         return action;
     };
     auto* looks = new QActionGroup(&m_window);
-    looks->addAction(look("lookSystem", tr("Theme: system default"), common::theme::ThemeMode::System));
+    looks->addAction(
+        look("lookSystem", tr("Theme: system default"), common::theme::ThemeMode::System));
     looks->addAction(look("lookDark", tr("Theme: dark"), common::theme::ThemeMode::Dark));
     looks->addAction(look("lookLight", tr("Theme: light"), common::theme::ThemeMode::Light));
     const auto speak = [this](const QString& id, const QString& text, const QString& code) {

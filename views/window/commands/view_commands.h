@@ -16,7 +16,8 @@ class ViewCommands final : public QObject
     Q_OBJECT
 
 public:
-    ViewCommands(const WindowContext& shared, ActionRegistry& actions, PanelSet& panels, QWidget& window);
+    ViewCommands(const WindowContext& shared, ActionRegistry& actions, PanelSet& panels,
+                 QWidget& window);
 
 signals:
     void paletteRequested();

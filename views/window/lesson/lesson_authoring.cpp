@@ -37,8 +37,9 @@ say "The old leader is back, and clients are served."
 
 } // namespace
 
-LessonAuthoring::LessonAuthoring(const WindowContext& shared, ActionRegistry& actions, FileCommands& files,
-                           NoticeBar& notice, pages::lesson::LessonPlayer& player, QWidget& window)
+LessonAuthoring::LessonAuthoring(const WindowContext& shared, ActionRegistry& actions,
+                                 FileCommands& files, NoticeBar& notice,
+                                 pages::lesson::LessonPlayer& player, QWidget& window)
     : QObject(&window)
     , m_shared(shared)
     , m_files(files)
@@ -74,8 +75,9 @@ void LessonAuthoring::askNew()
         return;
     }
     if (!QDesktopServices::openUrl(QUrl::fromLocalFile(path()))) {
-        m_notice.showInfo(tr("Open %1 in a text editor. Lightcone reloads the file when you save it.")
-                          .arg(path()));
+        m_notice.showInfo(
+            tr("Open %1 in a text editor. Lightcone reloads the file when you save it.")
+                .arg(path()));
     }
 }
 

@@ -18,8 +18,8 @@ class LessonAuthoring final : public QObject
     Q_OBJECT
 
 public:
-    LessonAuthoring(const WindowContext& shared, ActionRegistry& actions, FileCommands& files, NoticeBar& notice,
-                 pages::lesson::LessonPlayer& player, QWidget& window);
+    LessonAuthoring(const WindowContext& shared, ActionRegistry& actions, FileCommands& files,
+                    NoticeBar& notice, pages::lesson::LessonPlayer& player, QWidget& window);
 
     /// Writes a template if there is no such file, and runs the file now and after each change.
     bool watchFile(const QString& path);

@@ -1,7 +1,7 @@
 #include "views/window/lesson/lesson_stage.h"
 
-#include "views/common/run/staged_run.h"
 #include "views/common/run/event_formatter.h"
+#include "views/common/run/staged_run.h"
 #include "views/pages/lesson/style_property.h"
 #include "views/window/lesson/lesson_shelf.h"
 #include "views/window/lesson/stage_footer.h"
@@ -40,7 +40,8 @@ LessonStage::LessonStage(const WindowContext& shared, panels::topology::Topology
     , m_player(shared.theme, shared.cursor, shared.run)
     , m_notice(notice)
     , m_stage(stage)
-    , m_strip(new pages::lesson::NarrationBar(shared.theme, shared.cursor, shared.run, m_player, this))
+    , m_strip(
+          new pages::lesson::NarrationBar(shared.theme, shared.cursor, shared.run, m_player, this))
     , m_panel(new pages::lesson::LessonColumn(shared.theme, shared.run, m_player, this))
 
     , m_legend(new panels::topology::Legend(shared.theme, this))
@@ -71,21 +72,27 @@ LessonStage::LessonStage(const WindowContext& shared, panels::topology::Topology
 void LessonStage::connectLesson()
 {
     auto& transport = m_shared.playback;
-    connect(m_strip, &pages::lesson::NarrationBar::answered, this, [this] { m_topology.setFocus(); });
-    connect(m_strip, &pages::lesson::NarrationBar::returnRequested, this, [this] { setNarrating(); });
-    connect(m_panel, &pages::lesson::LessonColumn::eventRequested, this, &LessonStage::eventRequested);
+    connect(m_strip, &pages::lesson::NarrationBar::answered, this,
+            [this] { m_topology.setFocus(); });
+    connect(m_strip, &pages::lesson::NarrationBar::returnRequested, this,
+            [this] { setNarrating(); });
+    connect(m_panel, &pages::lesson::LessonColumn::eventRequested, this,
+            &LessonStage::eventRequested);
     connect(m_panel, &pages::lesson::LessonColumn::nextLessonRequested, this,
             [this] { emit lessonRequested(m_lesson.nextPath); });
     connect(m_panel, &pages::lesson::LessonColumn::restartRequested, this,
             [this] { emit lessonRequested(m_path); });
-    connect(m_panel, &pages::lesson::LessonColumn::twinRequested, this, &LessonStage::twinRequested);
+    connect(m_panel, &pages::lesson::LessonColumn::twinRequested, this,
+            &LessonStage::twinRequested);
     const auto pause = [this] {
         m_player.setPlaying(false);
         m_shared.playback.pause();
     };
     connect(m_panel, &pages::lesson::LessonColumn::pauseRequested, this, pause);
-    connect(&m_player, &LessonPlayer::playRequested, &transport, &common::run::PlaybackController::play);
-    connect(&m_player, &LessonPlayer::pauseRequested, &transport, &common::run::PlaybackController::pause);
+    connect(&m_player, &LessonPlayer::playRequested, &transport,
+            &common::run::PlaybackController::play);
+    connect(&m_player, &LessonPlayer::pauseRequested, &transport,
+            &common::run::PlaybackController::pause);
     connect(&transport, &common::run::PlaybackController::changed, this,
             [this] { m_panel->setPlaying(m_shared.playback.isPlaying()); });
     // Free playback leaves the story.
@@ -113,8 +120,7 @@ void LessonStage::addPageKeys()
     };
     add(Qt::Key_PageDown,
         [this] { m_narrating ? m_panel->goForward() : m_shared.playback.stepForward(); });
-    add(Qt::Key_PageUp,
-        [this] { m_narrating ? m_player.goBack() : m_shared.playback.stepBack(); });
+    add(Qt::Key_PageUp, [this] { m_narrating ? m_player.goBack() : m_shared.playback.stepBack(); });
     updateColumnWidth();
 }
 
@@ -177,7 +183,8 @@ void LessonStage::startIfLesson()
     }
     // A scenario that has opened as a recording is a lesson on a real system.
     if (run.isOpen()
-        && (run.abilities().grow ? run.abilities().repeat : m_path.endsWith(QStringLiteral(".scenario")))) {
+        && (run.abilities().grow ? run.abilities().repeat
+                                 : m_path.endsWith(QStringLiteral(".scenario")))) {
         setNarrating();
     }
 }
@@ -251,9 +258,9 @@ void LessonStage::updateColumnWidth()
     m_panel->setFixedWidth(width);
     m_panel->setVisible(m_narrating);
     pages::lesson::setStyleProperty(*m_panel, "type",
-                             QString::fromLatin1(m_large                    ? "huge"
-                                                     : width >= largeColumn ? "large"
-                                                                            : ""));
+                                    QString::fromLatin1(m_large                    ? "huge"
+                                                            : width >= largeColumn ? "large"
+                                                                                   : ""));
     for (auto* key : m_pageKeys) {
         key->setEnabled(m_narrating || m_large);
     }
@@ -261,9 +268,11 @@ void LessonStage::updateColumnWidth()
 
 void LessonStage::updateHighlight()
 {
-    m_shared.run.staged().setNarrating(
-        m_player.isNarrating(), m_player.phase() == LessonPlayer::Phase::Over || !m_player.isOnLessonPath());
-    const auto highlighted = m_player.isOnLessonPath() ? highlightOf(m_player.focus()) : render::Highlight{};
+    m_shared.run.staged().setNarrating(m_player.isNarrating(),
+                                       m_player.phase() == LessonPlayer::Phase::Over
+                                           || !m_player.isOnLessonPath());
+    const auto highlighted =
+        m_player.isOnLessonPath() ? highlightOf(m_player.focus()) : render::Highlight{};
     m_topology.setHighlight(highlighted);
     emit highlightChanged(highlighted);
     const auto covered = m_player.coveredFields();
@@ -278,8 +287,9 @@ void LessonStage::positionSkipLabel()
     if (!skipped) {
         return;
     }
-    m_skipped->setText(
-        tr("%1 later").arg(common::run::EventFormatter::durationText(pages::lesson::roundedToTwoDigits(*skipped))));
+    m_skipped->setText(tr("%1 later")
+                           .arg(common::run::EventFormatter::durationText(
+                               pages::lesson::roundedToTwoDigits(*skipped))));
     m_skipped->adjustSize();
     const auto picture = m_topology.geometry();
     m_skipped->move(picture.center().x() - m_skipped->width() / 2, picture.top() + Space::small);

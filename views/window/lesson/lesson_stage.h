@@ -21,8 +21,8 @@ class LessonStage final : public QWidget
     Q_OBJECT
 
 public:
-    LessonStage(const WindowContext& shared, panels::topology::Topology& topology, NoticeBar& notice,
-                Stage& stage);
+    LessonStage(const WindowContext& shared, panels::topology::Topology& topology,
+                NoticeBar& notice, Stage& stage);
 
     [[nodiscard]] pages::lesson::LessonPlayer& player() { return m_player; }
     [[nodiscard]] const pages::lesson::LessonPlayer& player() const { return m_player; }

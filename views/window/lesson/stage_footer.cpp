@@ -142,7 +142,8 @@ void StageFooter::paintEvent(QPaintEvent* /*event*/)
         QPainter painter(this);
         painter.translate(left, 0);
         m_painter->paint(
-            painter, render::drawGaugeBand(m_gauges, *staging, m_everything->x() - left, *m_measure));
+            painter,
+            render::drawGaugeBand(m_gauges, *staging, m_everything->x() - left, *m_measure));
     }
 }
 

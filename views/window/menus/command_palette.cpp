@@ -15,8 +15,8 @@
 
 namespace lightcone::window {
 
-using common::theme::Space;
 using common::theme::FontSize;
+using common::theme::Space;
 using render::ColorRole;
 using render::Typeface;
 
@@ -77,12 +77,13 @@ private:
 enum class MatchRank : std::uint8_t { WholeName, Topic, PartOfName, Lesson, Letters, Mention };
 
 /// Smaller is better.
-std::optional<std::pair<MatchRank, int>> matchOf(const QString& typed, const PaletteCommand& command)
+std::optional<std::pair<MatchRank, int>> matchOf(const QString& typed,
+                                                 const PaletteCommand& command)
 {
     if (const int rank = command.rank ? command.rank(typed) : 0; rank > 0) {
-        return std::pair(rank >= lessons::exactRank       ? MatchRank::Topic
+        return std::pair(rank >= lessons::exactRank          ? MatchRank::Topic
                              : rank >= lessons::relevantRank ? MatchRank::Lesson
-                                                          : MatchRank::Mention,
+                                                             : MatchRank::Mention,
                          -rank);
     }
     auto score = fuzzyScore(typed, command.text);
@@ -190,8 +191,8 @@ QVariant CommandModel::data(const QModelIndex& index, int role) const
     }
 }
 
-CommandPalette::CommandPalette(const common::theme::Theme& theme, std::vector<PaletteCommand> commands,
-                               QWidget* parent)
+CommandPalette::CommandPalette(const common::theme::Theme& theme,
+                               std::vector<PaletteCommand> commands, QWidget* parent)
     : QWidget(parent)
     , m_previousFocus(parent->focusWidget())
     , m_panel(new QFrame(this))

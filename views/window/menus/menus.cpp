@@ -8,7 +8,8 @@
 
 namespace lightcone::window {
 
-Menus::Menus(ActionRegistry& actions, FileCommands& files, const PanelSet& panels, QMainWindow& window)
+Menus::Menus(ActionRegistry& actions, FileCommands& files, const PanelSet& panels,
+             QMainWindow& window)
     : QObject(&window)
     , m_actions(actions)
     , m_window(window)

@@ -19,7 +19,8 @@ class Menus final : public QObject
 
 public:
     /// Needs all actions.
-    Menus(ActionRegistry& actions, FileCommands& files, const PanelSet& panels, QMainWindow& window);
+    Menus(ActionRegistry& actions, FileCommands& files, const PanelSet& panels,
+          QMainWindow& window);
 
     /// Removes the commands that act on the open run from the menus and the palette, with their
     /// shortcuts, and disables the menus that become empty.

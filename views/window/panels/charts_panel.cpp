@@ -15,7 +15,8 @@ namespace lightcone::window {
 ChartsPanel::ChartsPanel(PanelSet& panels, RequestsPanel& requests)
     : WindowPanel(panels)
     , m_requests(requests)
-    , m_view(new panels::charts::ChartsView(m_shared.theme, m_shared.cursor, m_shared.run, &m_window))
+    , m_view(
+          new panels::charts::ChartsView(m_shared.theme, m_shared.cursor, m_shared.run, &m_window))
 {
     m_view->selectCharts(m_shared.settings.charts());
     setTab({.id = PanelId::Charts,
@@ -38,7 +39,8 @@ void ChartsPanel::connectTo(WindowCommands& commands)
 {
     using panels::charts::ChartsView;
     connect(m_view, &ChartsView::statusReported, &m_panels.notice(), &NoticeBar::showInfo);
-    connect(m_view, &ChartsView::exportRequested, &commands.exports(), &ExportCommands::askExportOfChart);
+    connect(m_view, &ChartsView::exportRequested, &commands.exports(),
+            &ExportCommands::askExportOfChart);
     connect(m_view, &ChartsView::selectedChartsChanged, this,
             [this] { m_shared.settings.setCharts(m_view->selectedCharts()); });
     connect(m_view, &ChartsView::percentileChosen, &m_requests, &RequestsPanel::showSlowest);
@@ -57,7 +59,8 @@ std::vector<dialogs::exports::ExportOffer> ChartsPanel::exportOffers() const
             : QImage();
     };
     const auto write = [this](const QString& path) { return m_view->write(path); };
-    return {dialogs::exports::ExportOfferFactory::chartOffer(ExportCommands::allChartsTitle(), grab, write)};
+    return {dialogs::exports::ExportOfferFactory::chartOffer(ExportCommands::allChartsTitle(), grab,
+                                                             write)};
 }
 
 } // namespace lightcone::window

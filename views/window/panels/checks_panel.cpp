@@ -9,8 +9,8 @@ namespace lightcone::window {
 ChecksPanel::ChecksPanel(PanelSet& panels, EpisodesPanel& happened)
     : WindowPanel(panels)
     , m_episodes(happened)
-    , m_view(
-          new panels::inspector::ChecksView(m_shared.theme, m_shared.cursor, m_shared.run, &m_window))
+    , m_view(new panels::inspector::ChecksView(m_shared.theme, m_shared.cursor, m_shared.run,
+                                               &m_window))
 {
     setTab({.id = PanelId::Checks,
             .area = PanelArea::Column,
@@ -23,14 +23,16 @@ void ChecksPanel::connectTo(WindowCommands& commands)
 {
     connect(m_view, &panels::inspector::ChecksView::findingChosen, &commands.programPanels(),
             &ProgramPanels::followFinding);
-    connect(m_view, &panels::inspector::ChecksView::countsChanged, this, &WindowPanel::countsChanged);
+    connect(m_view, &panels::inspector::ChecksView::countsChanged, this,
+            &WindowPanel::countsChanged);
 }
 
 /// The title has counts only if some check has not passed.
 void ChecksPanel::refreshTab()
 {
     const auto& checks = m_view->model();
-    m_episodes.view().showChecks(checks.holdingCount(), checks.decidedCount() - checks.holdingCount(),
+    m_episodes.view().showChecks(checks.holdingCount(),
+                                 checks.decidedCount() - checks.holdingCount(),
                                  checks.count(panels::inspector::CheckModel::State::Suspect));
     const auto counted = tr("Checks %1/%2").arg(checks.holdingCount()).arg(checks.decidedCount());
     m_stage.setTitle(PanelId::Checks,

@@ -13,8 +13,8 @@
 #include "views/window/lesson/lesson_stage.h"
 #include "views/window/panels/panel_set.h"
 #include "views/window/parts/notice_bar.h"
-#include "views/window/stage/run_controls.h"
 #include "views/window/stage/maximize_buttons.h"
+#include "views/window/stage/run_controls.h"
 
 #include <filesystem>
 
@@ -65,7 +65,8 @@ void ClusterPanel::connectBoard(WindowCommands& commands)
             [this, view] { view->setPlaying(m_shared.playback.isPlaying()); });
     connect(m_actions["step"], &QAction::triggered, this,
             [this] { m_shared.cursor.setMessage({}); });
-    connect(view, &BoardView::injectedBugRequested, &commands.compare(), &CompareCommands::compareWithRuleBug);
+    connect(view, &BoardView::injectedBugRequested, &commands.compare(),
+            &CompareCommands::compareWithRuleBug);
     connect(view, &BoardView::codeRequested, this, &ClusterPanel::showCode);
 }
 
@@ -158,7 +159,8 @@ void ClusterPanel::showCode(const node::RuleCard& rule)
         m_panels.notice().showInfo(tr("The source code of this rule is not on this machine."));
         return;
     }
-    (new panels::inspector::CodeDialog(m_shared.theme, common::run::EventFormatter::protocolText(about, rule.text),
+    (new panels::inspector::CodeDialog(m_shared.theme,
+                                       common::run::EventFormatter::protocolText(about, rule.text),
                                        std::move(places), &m_window))
         ->show();
 }

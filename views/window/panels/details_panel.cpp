@@ -8,8 +8,8 @@
 #include "views/window/lesson/lesson_stage.h"
 #include "views/window/panels/cluster_panel.h"
 #include "views/window/panels/panel_set.h"
-#include "views/window/stage/filter_bar.h"
 #include "views/window/stage/details_revealer.h"
+#include "views/window/stage/filter_bar.h"
 
 #include <chrono>
 #include <utility>
@@ -62,12 +62,14 @@ void DetailsPanel::connectInspector(WindowCommands& commands)
 {
     using panels::inspector::ExplanationView;
     using panels::inspector::Inspector;
-    connect(&m_panels.lesson(), &LessonStage::statesHiddenChanged, &m_inspector, &Inspector::setStatesHidden);
+    connect(&m_panels.lesson(), &LessonStage::statesHiddenChanged, &m_inspector,
+            &Inspector::setStatesHidden);
     connect(&m_shared.playback, &common::run::PlaybackController::changed, this,
             [this] { m_inspector.setPlaying(m_shared.playback.isPlaying()); });
     connect(m_inspector.findChild<ExplanationView*>(), &ExplanationView::ruleRequested, &m_cluster,
             &ClusterPanel::showAlgorithm);
-    connect(&m_inspector, &Inspector::runUntilRequested, &commands.runCommands(), &RunCommands::askUntil);
+    connect(&m_inspector, &Inspector::runUntilRequested, &commands.runCommands(),
+            &RunCommands::askUntil);
     connect(&m_inspector, &Inspector::allFieldsChanged, this,
             [this](bool all) { m_shared.settings.setAllFields(all); });
 }

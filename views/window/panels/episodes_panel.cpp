@@ -34,13 +34,15 @@ void EpisodesPanel::connectTo(WindowCommands& commands)
     });
     connect(
         m_view, &EpisodeList::whatIfRequested, this,
-        [&commands](EventId act) { commands.compare().compareWithoutAct(act); }, Qt::QueuedConnection);
+        [&commands](EventId act) { commands.compare().compareWithoutAct(act); },
+        Qt::QueuedConnection);
     connect(m_view, &EpisodeList::mitigationsRequested, this,
             [&commands](const explain::incidents::Incident& incident) {
                 commands.experiments().findMitigations(incident);
             });
     connect(m_view, &EpisodeList::copyRequested, m_actions["copyFigure"], &QAction::trigger);
-    connect(m_view, &EpisodeList::checksRequested, this, [this] { m_stage.reveal(PanelId::Checks); });
+    connect(m_view, &EpisodeList::checksRequested, this,
+            [this] { m_stage.reveal(PanelId::Checks); });
 }
 
 } // namespace lightcone::window

@@ -7,7 +7,8 @@ namespace lightcone::window {
 
 EventsPanel::EventsPanel(PanelSet& panels)
     : WindowPanel(panels)
-    , m_view(new panels::events::EventsView(m_shared.theme, m_shared.cursor, m_shared.run, &m_window))
+    , m_view(
+          new panels::events::EventsView(m_shared.theme, m_shared.cursor, m_shared.run, &m_window))
 {
     setTab({.id = PanelId::Events,
             .area = PanelArea::LowerOrSide,
@@ -20,7 +21,8 @@ void EventsPanel::connectTo(WindowCommands& /*commands*/)
 {
     connect(&m_panels.filter(), &FilterBar::queryChanged, this,
             [this](const QString& query) { m_view->filterBy(query); });
-    connect(m_view, &panels::events::EventsView::filterRequested, &m_panels, &PanelSet::adoptFilter);
+    connect(m_view, &panels::events::EventsView::filterRequested, &m_panels,
+            &PanelSet::adoptFilter);
 }
 
 } // namespace lightcone::window

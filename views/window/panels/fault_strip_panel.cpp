@@ -14,7 +14,8 @@ FaultStripPanel::FaultStripPanel(PanelSet& panels, panels::topology::Topology& t
         new FaultStripPane(m_shared.theme, m_shared.run, m_stage, panels.timeline().canvas());
     m_view = pane->findChild<panels::strip::FaultStrip*>();
     auto& editor = pane->editor();
-    connect(&editor, &panels::strip::FaultEditor::failed, &panels.notice(), &NoticeBar::showWarning);
+    connect(&editor, &panels::strip::FaultEditor::failed, &panels.notice(),
+            &NoticeBar::showWarning);
     connect(&editor, &panels::strip::FaultEditor::previewChanged, &topology, [&topology, &editor] {
         const auto preview = editor.preview();
         topology.showPreview(preview ? preview->edited.run.recording.trace : nullptr,

@@ -6,8 +6,8 @@ namespace lightcone::window {
 
 InFlightPanel::InFlightPanel(PanelSet& panels)
     : WindowPanel(panels)
-    , m_view(
-          new panels::inspector::PendingEventsView(m_shared.theme, m_shared.cursor, m_shared.run, &m_window))
+    , m_view(new panels::inspector::PendingEventsView(m_shared.theme, m_shared.cursor, m_shared.run,
+                                                      &m_window))
 {
     setTab({.id = PanelId::InFlight,
             .area = PanelArea::LowerOrSide,
@@ -28,7 +28,8 @@ void InFlightPanel::connectTo(WindowCommands& /*commands*/)
 {
     connect(&m_stage, &Stage::arranged, this,
             [this] { m_actions["flights"]->setChecked(m_stage.panel(PanelId::InFlight).offered); });
-    connect(m_view, &panels::inspector::PendingEventsView::messageCountChanged, this, &WindowPanel::countsChanged);
+    connect(m_view, &panels::inspector::PendingEventsView::messageCountChanged, this,
+            &WindowPanel::countsChanged);
 }
 
 /// During playback, the count would change too fast to be read.
@@ -36,8 +37,9 @@ void InFlightPanel::refreshTab()
 {
     const int messages = m_shared.playback.isPlaying() ? 0 : m_view->model().messageCount();
     m_stage.setTitle(PanelId::InFlight,
-                     messages > 0 ? tr("In flight %1").arg(common::run::EventFormatter::countText(messages))
-                                  : tr("In flight"));
+                     messages > 0
+                         ? tr("In flight %1").arg(common::run::EventFormatter::countText(messages))
+                         : tr("In flight"));
 }
 
 } // namespace lightcone::window

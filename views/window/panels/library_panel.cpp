@@ -35,7 +35,8 @@ void LibraryPanel::connectTo(WindowCommands& commands)
         Qt::QueuedConnection);
     connect(m_view, &panels::library::LibraryView::groupChosen, this,
             [this](const QString& id) { m_shared.settings.followedPath = id; });
-    connect(m_view, &panels::library::LibraryView::fileChosen, &commands.files(), &FileCommands::open);
+    connect(m_view, &panels::library::LibraryView::fileChosen, &commands.files(),
+            &FileCommands::open);
 }
 
 void LibraryPanel::refreshLibrary()

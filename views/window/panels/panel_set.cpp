@@ -3,8 +3,8 @@
 #include "views/window/commands/commands.h"
 #include "views/window/commands/compare_commands.h"
 #include "views/window/parts/log_panels.h"
-#include "views/window/stage/run_controls.h"
 #include "views/window/stage/filter_bar.h"
+#include "views/window/stage/run_controls.h"
 #include "views/window/stage/run_heading.h"
 #include "views/window/stage/selection_breadcrumb.h"
 
@@ -75,7 +75,8 @@ void PanelSet::buildColumn()
     m_controls = new RunControls(m_shared, m_actions, window);
     m_stage.setColumnWidgets(
         *new RunHeading(m_shared.run, ofBranches, window),
-        *new SelectionBreadcrumb(m_shared.theme, m_shared.run, *m_actions["back"], window), *m_controls);
+        *new SelectionBreadcrumb(m_shared.theme, m_shared.run, *m_actions["back"], window),
+        *m_controls);
 }
 
 void PanelSet::connectTo(WindowCommands& commands)
@@ -85,7 +86,8 @@ void PanelSet::connectTo(WindowCommands& commands)
         panel->connectTo(commands);
         connect(panel, &WindowPanel::countsChanged, this, &PanelSet::refreshTabs);
     }
-    connect(&m_shared.playback, &common::run::PlaybackController::changed, this, &PanelSet::refreshTabs);
+    connect(&m_shared.playback, &common::run::PlaybackController::changed, this,
+            &PanelSet::refreshTabs);
     connect(&m_shared.run, &common::run::RunView::changed, this, &PanelSet::refreshTabs);
 }
 

@@ -27,10 +27,12 @@ void TimelinePanel::connectTo(WindowCommands& commands)
 {
     const auto* programs = &commands.programPanels();
     const auto* lesson = &m_panels.lesson();
-    connect(programs, &ProgramPanels::highlightChanged, m_view, &panels::timeline::Timeline::setHighlight);
-    connect(lesson, &LessonStage::highlightChanged, this, [this, programs](const render::Highlight& highlight) {
-        m_view->setHighlight(highlight.empty() ? programs->highlight() : highlight);
-    });
+    connect(programs, &ProgramPanels::highlightChanged, m_view,
+            &panels::timeline::Timeline::setHighlight);
+    connect(lesson, &LessonStage::highlightChanged, this,
+            [this, programs](const render::Highlight& highlight) {
+                m_view->setHighlight(highlight.empty() ? programs->highlight() : highlight);
+            });
     connect(lesson, &LessonStage::eventRequested, this, [this](EventId event) {
         m_stage.reveal(PanelId::Timeline);
         m_shared.playback.goTo(event);

@@ -63,10 +63,16 @@ public:
     [[nodiscard]] virtual bool isUpToDate() const { return true; }
 
     /// The drawings that the export dialog offers.
-    [[nodiscard]] virtual std::vector<dialogs::exports::ExportableView> exportViews() const { return {}; }
+    [[nodiscard]] virtual std::vector<dialogs::exports::ExportableView> exportViews() const
+    {
+        return {};
+    }
 
     /// Other exports, which the dialog lists last.
-    [[nodiscard]] virtual std::vector<dialogs::exports::ExportOffer> exportOffers() const { return {}; }
+    [[nodiscard]] virtual std::vector<dialogs::exports::ExportOffer> exportOffers() const
+    {
+        return {};
+    }
 
 signals:
     void countsChanged();

@@ -11,8 +11,8 @@
 
 namespace lightcone::window {
 
-using common::theme::Space;
 using common::theme::FontSize;
+using common::theme::Space;
 using render::Typeface;
 
 namespace {
@@ -135,7 +135,8 @@ std::vector<ShortcutsDialog::ShortcutGroup> ShortcutsDialog::focusShortcuts()
         {tr("In the manual"), {row("Alt+←", tr("Go back"))}}};
 }
 
-ShortcutsDialog::ShortcutsDialog(const common::theme::Theme& theme, const ActionRegistry& interventions, QWidget* parent)
+ShortcutsDialog::ShortcutsDialog(const common::theme::Theme& theme,
+                                 const ActionRegistry& interventions, QWidget* parent)
     : QDialog(parent)
 {
     setWindowTitle(tr("Keyboard shortcuts"));
@@ -155,7 +156,8 @@ ShortcutsDialog::ShortcutsDialog(const common::theme::Theme& theme, const Action
             for (const auto& key : action->shortcuts()) {
                 keys << key.toString(QKeySequence::NativeText);
             }
-            addPair(theme, grid, keys.join(QStringLiteral("  ")), ActionRegistry::plainText(*action));
+            addPair(theme, grid, keys.join(QStringLiteral("  ")),
+                    ActionRegistry::plainText(*action));
         }
     }
     for (const auto& place : focusShortcuts()) {
@@ -169,7 +171,7 @@ ShortcutsDialog::ShortcutsDialog(const common::theme::Theme& theme, const Action
 }
 
 QueryHelpDialog::QueryHelpDialog(const common::theme::Theme& theme, const common::run::RunView& run,
-                             QWidget* parent)
+                                 QWidget* parent)
     : QDialog(parent)
 {
     setWindowTitle(tr("Query language"));
@@ -180,8 +182,8 @@ QueryHelpDialog::QueryHelpDialog(const common::theme::Theme& theme, const common
     intro->setWordWrap(true);
     column->addWidget(intro);
     auto* grid = gridIn(column);
-    const auto examples =
-        run.trace() ? common::run::ExampleQueries(run.trace()->about()) : common::run::ExampleQueries();
+    const auto examples = run.trace() ? common::run::ExampleQueries(run.trace()->about())
+                                      : common::run::ExampleQueries();
     addPair(theme, grid, examples.event, tr("A message was lost"));
     addPair(theme, grid, examples.either, tr("All events that involve a node"));
     addPair(theme, grid, QStringLiteral("note ~ \"time\""), tr("A note that contains the word"));
@@ -192,8 +194,8 @@ QueryHelpDialog::QueryHelpDialog(const common::theme::Theme& theme, const common
     if (run.trace()) {
         heading(theme, tr("Names in this run"), column);
         QStringList words;
-        const auto context =
-            analysis::query::QueryContext::forRun(run.trace()->about(), analysis::query::Scope::Both);
+        const auto context = analysis::query::QueryContext::forRun(run.trace()->about(),
+                                                                   analysis::query::Scope::Both);
         for (const auto& word : analysis::query::vocabulary(context)) {
             words << QString::fromStdString(word);
         }

@@ -17,7 +17,8 @@ class ShortcutsDialog final : public QDialog
     Q_OBJECT
 
 public:
-    ShortcutsDialog(const common::theme::Theme& theme, const ActionRegistry& interventions, QWidget* parent);
+    ShortcutsDialog(const common::theme::Theme& theme, const ActionRegistry& interventions,
+                    QWidget* parent);
 
 private:
     /// The keys that only work where the focus is, each with what it does.
@@ -36,7 +37,7 @@ class QueryHelpDialog final : public QDialog
 
 public:
     QueryHelpDialog(const common::theme::Theme& theme, const common::run::RunView& run,
-                  QWidget* parent);
+                    QWidget* parent);
 };
 
 } // namespace lightcone::window

@@ -37,7 +37,8 @@ LogPanels::LogPanels(const WindowContext& shared, Stage& stage,
                .area = PanelArea::LowerOrSide,
                .title = tr("Lines"),
                .content = m_lines});
-    connect(m_findings, &panels::logs::LogFindingsView::eventRequested, this, &LogPanels::showEventInTimeline);
+    connect(m_findings, &panels::logs::LogFindingsView::eventRequested, this,
+            &LogPanels::showEventInTimeline);
     connect(m_findings, &panels::logs::LogFindingsView::filterRequested, &timeline,
             &panels::timeline::Timeline::filterBy);
     connect(&timeline, &panels::timeline::Timeline::filterChanged, m_findings,
@@ -57,12 +58,13 @@ LogPanels::LogPanels(const WindowContext& shared, Stage& stage,
     });
 }
 
-void LogPanels::connectTo(const LogCommands& commands, FileCommands& files, const ActionRegistry& actions)
+void LogPanels::connectTo(const LogCommands& commands, FileCommands& files,
+                          const ActionRegistry& actions)
 {
     connect(m_findings, &panels::logs::LogFindingsView::mappingRequested, actions["mapping"],
             &QAction::trigger, Qt::QueuedConnection);
-    connect(m_findings, &panels::logs::LogFindingsView::runChoiceRequested, actions["chooseRun"], &QAction::trigger,
-            Qt::QueuedConnection);
+    connect(m_findings, &panels::logs::LogFindingsView::runChoiceRequested, actions["chooseRun"],
+            &QAction::trigger, Qt::QueuedConnection);
     const auto offer = [this, &commands] {
         m_findings->setOfferedLinks(commands.hasMapping(), commands.runCount());
     };

@@ -21,7 +21,9 @@ QToolButton* quietButton(const common::theme::Theme& theme, const QString& icon,
     button->setIconSize(QSize(12, 12));
     button->setToolTip(hint);
     button->setAccessibleName(hint);
-    const auto paint = [&theme, button, icon] { button->setIcon(theme.icon(icon, ColorRole::Muted)); };
+    const auto paint = [&theme, button, icon] {
+        button->setIcon(theme.icon(icon, ColorRole::Muted));
+    };
     QObject::connect(&theme, &common::theme::Theme::changed, button, paint);
     paint();
     return button;

@@ -21,7 +21,8 @@ ProgramPanels::ProgramPanels(const WindowContext& shared, ActionRegistry& action
     , m_commands(commands)
     , m_window(window)
     , m_stage(stage)
-    , m_follow(new pages::programs::FollowValuePanel(shared.theme, shared.cursor, shared.run, &window))
+    , m_follow(
+          new pages::programs::FollowValuePanel(shared.theme, shared.cursor, shared.run, &window))
 
     , m_strip(new pages::programs::ResultStrip(shared.theme, &window))
 {
@@ -34,7 +35,8 @@ ProgramPanels::ProgramPanels(const WindowContext& shared, ActionRegistry& action
     actions.beginGroup(tr("Run"));
     actions.add("follow", tr("Follow a &value"), {}, [this] { followSelected(); });
     actions.requireModule(real::programs::Module::name, {"follow"});
-    connect(m_follow, &pages::programs::FollowValuePanel::valueTreeShown, this, &ProgramPanels::showValueTree);
+    connect(m_follow, &pages::programs::FollowValuePanel::valueTreeShown, this,
+            &ProgramPanels::showValueTree);
     connect(m_follow, &pages::programs::FollowValuePanel::highlightChanged, this,
             [this](const render::Highlight& highlight) {
                 *m_highlight = highlight;
@@ -63,7 +65,8 @@ ProgramPanels::ProgramPanels(const WindowContext& shared, ActionRegistry& action
 
 bool ProgramPanels::canFollow() const
 {
-    return m_shared.run.trace() && real::programs::canFollowValues(m_shared.run.trace()->about().card.id);
+    return m_shared.run.trace()
+        && real::programs::canFollowValues(m_shared.run.trace()->about().card.id);
 }
 
 bool ProgramPanels::hasViolation() const
@@ -98,8 +101,9 @@ void ProgramPanels::resetForRun()
     m_challenge = nullptr;
     m_follow->clear();
     m_stage.setOffered(PanelId::Follow, false);
-    if (const auto text =
-            run.isOpen() && run.abilities().checkAtEnd ? run.session().toScenarioText() : fail({})) {
+    if (const auto text = run.isOpen() && run.abilities().checkAtEnd
+            ? run.session().toScenarioText()
+            : fail({})) {
         if (auto read = scenario::parser::parseScenario(*text)) {
             m_scenario = std::move(*read);
             for (const auto& setting : m_scenario->cluster.settings) {
@@ -118,7 +122,7 @@ void ProgramPanels::resetForRun()
 }
 
 QString ProgramPanels::challengeStatusText(const pages::programs::ResultStrip::Content& content,
-                                       bool otherSettings) const
+                                           bool otherSettings) const
 {
     if (m_challenge != nullptr && !m_shared.run.snapshot().finished) {
         std::string time;
@@ -172,15 +176,16 @@ pages::programs::ResultStrip::Content ProgramPanels::content() const
         challenge != nullptr && run.trace()) {
         content.title =
             tr("Challenge %1: %2")
-                .arg(q(challenge->id), common::run::ProtocolTranslations::text("program", challenge->title));
+                .arg(q(challenge->id),
+                     common::run::ProtocolTranslations::text("program", challenge->title));
         content.targets = modules::loaded<real::programs::Module>().targetOutcomesOf(
             *challenge, *run.trace(), EventId(run.eventCount()));
         content.statusText = challengeStatusText(content, ended.otherSettings);
     } else if (m_scenario && shrunk) {
         content.metrics.clear();
         content.title = shrunkRunTitle();
-        content.statusText =
-            pages::programs::SeedSearchDialog::summaryOf(*shrunk, m_shared.settings.repeated.has_value());
+        content.statusText = pages::programs::SeedSearchDialog::summaryOf(
+            *shrunk, m_shared.settings.repeated.has_value());
         content.actions.emplace_back(tr("Save…"), m_actions["saveScenarioAs"]);
     } else if (over && m_shared.settings.repeated) {
         content.title = shrunkRunTitle();
@@ -188,7 +193,8 @@ pages::programs::ResultStrip::Content ProgramPanels::content() const
         content.title = hasViolation() ? tr("A check failed") : tr("Metrics of this run");
     }
     if (over && !shrunk && m_shared.settings.programWatch) {
-        content.statusText = tr("%1 The run restarts when the program changes.").arg(content.statusText);
+        content.statusText =
+            tr("%1 The run restarts when the program changes.").arg(content.statusText);
     }
     if (!m_scenario && !content.title.isEmpty() && canFollow()) {
         content.actions.emplace_back(tr("Follow a value"), m_actions["follow"]);
@@ -280,8 +286,8 @@ void ProgramPanels::openSeedSearch(trace::TracePtr failed)
     // What the person has done by hand belongs to the runs that are tried.
     const auto text = failed ? fail({}) : m_shared.run.session().toScenarioText();
     const auto acted = text ? scenario::parser::parseScenario(*text) : text.error();
-    auto* dialog =
-        new pages::programs::SeedSearchDialog(acted ? *acted : *m_scenario, std::move(failed), &m_window);
+    auto* dialog = new pages::programs::SeedSearchDialog(acted ? *acted : *m_scenario,
+                                                         std::move(failed), &m_window);
     connect(dialog, &QDialog::finished, this, [this, dialog](int result) {
         if (const auto& found = dialog->shrunkRun();
             found && result == QDialog::Accepted && !m_commands.startShrunk(*found)) {

@@ -32,7 +32,10 @@ public:
     void followFinding(EventId violation);
 
     /// The messages of the story, while it is in front.
-    [[nodiscard]] render::Highlight highlight() const { return m_treeInFront ? *m_highlight : render::Highlight{}; }
+    [[nodiscard]] render::Highlight highlight() const
+    {
+        return m_treeInFront ? *m_highlight : render::Highlight{};
+    }
 
 signals:
     void highlightChanged(const render::Highlight& highlight);
@@ -49,7 +52,7 @@ private:
     [[nodiscard]] bool hasViolation() const;
     [[nodiscard]] real::programs::RecordedResult result() const;
     [[nodiscard]] QString challengeStatusText(const pages::programs::ResultStrip::Content& content,
-                                          bool otherSettings) const;
+                                              bool otherSettings) const;
     [[nodiscard]] QString shrunkRunTitle() const;
     [[nodiscard]] pages::programs::ResultStrip::Content content() const;
 

@@ -8,8 +8,8 @@
 
 namespace lightcone::window {
 
-RequestOutcomeLabel::RequestOutcomeLabel(const common::theme::Theme& theme, common::run::RunView& run,
-                             QWidget* parent)
+RequestOutcomeLabel::RequestOutcomeLabel(const common::theme::Theme& theme,
+                                         common::run::RunView& run, QWidget* parent)
     : QLabel(parent)
     , m_theme(theme)
     , m_run(run)
@@ -57,11 +57,13 @@ void RequestOutcomeLabel::readNewEvents()
     while (!m_tracked->reply && m_tracked->read.value < m_run.eventCount()) {
         m_tracked->read = EventId(m_tracked->read.value + 1);
         const auto& event = trace[m_tracked->read];
-        if (!m_tracked->act && model.actAt(m_tracked->read).verb == faults::actions::Verb::Request) {
+        if (!m_tracked->act
+            && model.actAt(m_tracked->read).verb == faults::actions::Verb::Request) {
             m_tracked->act = m_tracked->read;
         } else if (m_tracked->act && event.kind == Kind::Request && event.cause == m_tracked->act) {
             m_tracked->request = m_tracked->read;
-        } else if (m_tracked->request && event.kind == Kind::Reply && event.cause == m_tracked->request) {
+        } else if (m_tracked->request && event.kind == Kind::Reply
+                   && event.cause == m_tracked->request) {
             m_tracked->reply = m_tracked->read;
         }
     }
@@ -69,12 +71,13 @@ void RequestOutcomeLabel::readNewEvents()
         const auto ended = model.endedAfter(EventId(m_tracked->reply.value - 1));
         const bool done =
             !ended.empty() && ended.front().outcome == analysis::requests::Outcome::Succeeded;
-        showOutcome(tr("Response: %1").arg(common::run::EventFormatter::messageLabel(trace, m_tracked->reply)),
-            done ? ColorRole::Good : ColorRole::Bad);
+        showOutcome(tr("Response: %1")
+                        .arg(common::run::EventFormatter::messageLabel(trace, m_tracked->reply)),
+                    done ? ColorRole::Good : ColorRole::Bad);
     } else if (m_tracked->act) {
         showOutcome(m_run.snapshot().running ? tr("Waiting for the response…")
-                                     : tr("Play to get the response"),
-            ColorRole::Muted);
+                                             : tr("Play to get the response"),
+                    ColorRole::Muted);
     } else {
         showOutcome({}, ColorRole::Muted);
     }

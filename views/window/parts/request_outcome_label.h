@@ -1,7 +1,7 @@
 #pragma once
 
-#include "views/common/run/trace_scoped.h"
 #include "views/common/run/run_view.h"
+#include "views/common/run/trace_scoped.h"
 #include "views/common/theme/theme.h"
 
 #include <QLabel>
@@ -14,7 +14,8 @@ class RequestOutcomeLabel final : public QLabel
     Q_OBJECT
 
 public:
-    RequestOutcomeLabel(const common::theme::Theme& theme, common::run::RunView& run, QWidget* parent);
+    RequestOutcomeLabel(const common::theme::Theme& theme, common::run::RunView& run,
+                        QWidget* parent);
 
     /// A request is about to be sent after this event.
     void trackRequest(const QString& request, EventId after);

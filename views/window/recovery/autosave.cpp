@@ -75,7 +75,8 @@ Autosave::SaveJob Autosave::currentJob() const
     const auto can = m_run.abilities();
     SaveJob order;
     order.content.simulated = m_run.acceptsActs()
-        && std::ranges::all_of(snapshot.branches, [](const auto& each) { return each.abilities.repeat; });
+        && std::ranges::all_of(snapshot.branches,
+                               [](const auto& each) { return each.abilities.repeat; });
     order.content.recorded = !order.content.simulated && !can.grow;
     order.mayHaveWork = order.content.recorded
         ? std::ranges::count(m_files->unsaved().unsavedBranches(m_run), snapshot.current,
@@ -92,8 +93,8 @@ Autosave::SaveJob Autosave::currentJob() const
         order.revision = snapshot.revision;
         order.selection = m_run.selection().saved();
         order.running = snapshot.running;
-        order.shown = m_run.cursor().followsEnd() ? EventId(trace::Trace::maxEvents)
-                                                  : m_run.cursor().event();
+        order.shown =
+            m_run.cursor().followsEnd() ? EventId(trace::Trace::maxEvents) : m_run.cursor().event();
     }
     for (const auto& branch : snapshot.branches) {
         order.notes.push_back(UnsavedWork::notesOf(branch));

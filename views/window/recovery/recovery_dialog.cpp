@@ -213,9 +213,9 @@ void RecoveryDialog::saveAs()
     const auto name = suggestedFile(content.path) + "-recovered";
     const auto path = content.recorded
         ? dialogs::exports::askSavePath(this, tr("Save trace"), name + ".lightcone",
-                                     tr("Traces (*.lightcone)"))
+                                        tr("Traces (*.lightcone)"))
         : dialogs::exports::askSavePath(this, tr("Save session"), name + ".scenario",
-                                     tr("Scenarios (*.scenario)"));
+                                        tr("Scenarios (*.scenario)"));
     if (path.isEmpty()) {
         return;
     }

@@ -44,7 +44,8 @@ bool DetailsRevealer::eventFilter(QObject* watched, QEvent* event)
             // A click on the selected node selects it anew.
             node = hit.kind == render::HitTarget::Kind::Node ? NodeId() : node;
         }
-        QTimer::singleShot(0, this, [this, node, at = m_cursor.event()] { revealIfChanged(node, at); });
+        QTimer::singleShot(0, this,
+                           [this, node, at = m_cursor.event()] { revealIfChanged(node, at); });
     }
     return false;
 }

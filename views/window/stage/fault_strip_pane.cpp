@@ -14,8 +14,8 @@ constexpr double laneDropReach = 24;
 
 } // namespace
 
-FaultStripPane::FaultStripPane(const common::theme::Theme& theme, common::run::RunView& run, Stage& stage,
-                     panels::timeline::Canvas& canvas)
+FaultStripPane::FaultStripPane(const common::theme::Theme& theme, common::run::RunView& run,
+                               Stage& stage, panels::timeline::Canvas& canvas)
     : QWidget(&stage)
     , m_run(run)
     , m_canvas(canvas)
@@ -97,10 +97,12 @@ std::optional<FaultStripPane::DragTarget> FaultStripPane::targetAt(QPointF at) c
     }
     const auto subject = m_canvas.subjectAt(at);
     for (const auto& bar : m_strip->runStrip()->bars) {
-        if (subject.kind == render::HitTarget::Kind::Fault && subject.event == bar.hitTarget.event) {
+        if (subject.kind == render::HitTarget::Kind::Fault
+            && subject.event == bar.hitTarget.event) {
             const double left = scale.x(bar.from);
             const double right = scale.x(bar.to.value_or(m_run.now()));
-            return DragTarget{at, bar, panels::strip::dragHandleAt({left, 0, right - left, 0}, at.x())};
+            return DragTarget{at, bar,
+                              panels::strip::dragHandleAt({left, 0, right - left, 0}, at.x())};
         }
     }
     return DragTarget{at, {.node = node}};

@@ -14,7 +14,7 @@ class FaultStripPane final : public QWidget
 
 public:
     FaultStripPane(const common::theme::Theme& theme, common::run::RunView& run, Stage& stage,
-              panels::timeline::Canvas& canvas);
+                   panels::timeline::Canvas& canvas);
 
     [[nodiscard]] panels::strip::FaultEditor& editor() const { return m_strip->editor(); }
 

@@ -79,8 +79,8 @@ FilterBar::FilterBar(const common::theme::Theme& theme, common::run::RunView& ru
 /// A filter that makes no sense in the new run stays in the field, with the reason.
 void FilterBar::resetForRun()
 {
-    const auto examples =
-        m_run.trace() ? common::run::ExampleQueries(m_run.trace()->about()) : common::run::ExampleQueries();
+    const auto examples = m_run.trace() ? common::run::ExampleQueries(m_run.trace()->about())
+                                        : common::run::ExampleQueries();
     m_field->setPlaceholderText(tr("Filter, such as %1").arg(examples.event));
     const auto text = m_field->text();
     applyQuery();
@@ -121,8 +121,8 @@ void FilterBar::applyQuery()
 {
     const auto text = m_field->text().trimmed();
     if (!text.isEmpty() && m_run.trace()) {
-        const auto context =
-            analysis::query::QueryContext::forRun(m_run.trace()->about(), analysis::query::Scope::Events);
+        const auto context = analysis::query::QueryContext::forRun(m_run.trace()->about(),
+                                                                   analysis::query::Scope::Events);
         if (const auto parsed =
                 analysis::query::Query::parse(m_field->text().toStdString(), context);
             !parsed) {

@@ -23,8 +23,9 @@ bool mayEndFaults(const session::Snapshot& snapshot)
 
 QString textOfInjected(const session::InjectedFault& fault)
 {
-    return fault.by.empty() ? q(fault.line)
-                            : InjectedFaultsButton::tr("%1 (by %2)").arg(q(fault.line), q(fault.by));
+    return fault.by.empty()
+        ? q(fault.line)
+        : InjectedFaultsButton::tr("%1 (by %2)").arg(q(fault.line), q(fault.by));
 }
 
 } // namespace
@@ -56,7 +57,8 @@ void InjectedFaultsButton::fillMenu()
     const auto& snapshot = m_run.snapshot();
     const auto offer = [&](const QString& text, const std::vector<session::InjectedFault>& faults) {
         menu()
-            ->addAction(escapeMnemonics(text), this, [this, faults] { endFaults(m_run, faults, *window()); })
+            ->addAction(escapeMnemonics(text), this,
+                        [this, faults] { endFaults(m_run, faults, *window()); })
             ->setEnabled(mayEndFaults(snapshot));
     };
     menu()->clear();
@@ -69,7 +71,8 @@ void InjectedFaultsButton::fillMenu()
 }
 
 bool InjectedFaultsButton::endFaults(common::run::RunView& run,
-                         const std::vector<session::InjectedFault>& faults, QWidget& window)
+                                     const std::vector<session::InjectedFault>& faults,
+                                     QWidget& window)
 {
     auto* watch = run.isOpen() ? run.session().liveWatch() : nullptr;
     if (watch == nullptr) {
@@ -114,7 +117,8 @@ bool InjectedFaultsButton::confirmLeave(common::run::RunView& run, QWidget& wind
     box.button(QMessageBox::Cancel)->setText(tr("Cancel"));
     box.setDefaultButton(QMessageBox::Yes);
     const auto answer = box.exec();
-    return answer == QMessageBox::No || (answer == QMessageBox::Yes && endFaults(run, faults, window));
+    return answer == QMessageBox::No
+        || (answer == QMessageBox::Yes && endFaults(run, faults, window));
 }
 
 } // namespace lightcone::window

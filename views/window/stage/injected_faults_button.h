@@ -23,7 +23,7 @@ private:
 
     /// Says why if it fails.
     static bool endFaults(common::run::RunView& run, const std::vector<session::InjectedFault>&,
-                    QWidget& window);
+                          QWidget& window);
 
     common::run::RunView& m_run;
 };

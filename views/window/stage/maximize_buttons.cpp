@@ -9,7 +9,8 @@ namespace lightcone::window {
 
 using panels::topology::Topology;
 
-MaximizeButtons::MaximizeButtons(const common::theme::Theme& theme, Stage& stage, Topology& topology)
+MaximizeButtons::MaximizeButtons(const common::theme::Theme& theme, Stage& stage,
+                                 Topology& topology)
     : QObject(&topology)
     , m_topology(topology)
     , m_nodes(makeMaximizeButton(theme, &topology))
@@ -18,7 +19,8 @@ MaximizeButtons::MaximizeButtons(const common::theme::Theme& theme, Stage& stage
     m_nodes->setObjectName(QStringLiteral("fillWithNodes"));
     m_board->setObjectName(QStringLiteral("fillWithBoard"));
     for (auto* button : {m_nodes, m_board}) {
-        const auto part = button == m_nodes ? Topology::VisibleParts::Nodes : Topology::VisibleParts::Board;
+        const auto part =
+            button == m_nodes ? Topology::VisibleParts::Nodes : Topology::VisibleParts::Board;
         connect(button, &QToolButton::clicked, this, [this, &stage, part](bool fills) {
             m_topology.showParts(fills ? part : Topology::VisibleParts::Both);
             stage.maximizePanel(fills ? std::optional(PanelId::Cluster) : std::nullopt);

@@ -10,7 +10,7 @@ class MaximizeButtons final : public QObject
 {
 public:
     MaximizeButtons(const common::theme::Theme& theme, Stage& stage,
-                   panels::topology::Topology& topology);
+                    panels::topology::Topology& topology);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;

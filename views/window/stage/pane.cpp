@@ -94,7 +94,8 @@ void Pane::setPanels(const std::vector<const StagePanel*>& panels, const StagePa
     const auto place = [this](const StagePanel& panel, bool shown) {
         moveIntoLayout(*this, *m_column, *panel.content, shown);
         if (panel.tools != nullptr) {
-            moveIntoLayout(*m_tools, *static_cast<QBoxLayout*>(m_tools->layout()), *panel.tools, shown);
+            moveIntoLayout(*m_tools, *static_cast<QBoxLayout*>(m_tools->layout()), *panel.tools,
+                           shown);
         }
     };
     // The front comes last. Two panels at once could enlarge a small window.

@@ -37,7 +37,8 @@ void shareRow(QWidget& control)
 
 } // namespace
 
-RunControls::RunControls(const WindowContext& shared, const ActionRegistry& actions, QWidget* parent)
+RunControls::RunControls(const WindowContext& shared, const ActionRegistry& actions,
+                         QWidget* parent)
     : QWidget(parent)
     , m_shared(shared)
     , m_actions(actions)
@@ -64,7 +65,8 @@ RunControls::RunControls(const WindowContext& shared, const ActionRegistry& acti
     m_status = new RunStatus(shared, this);
     rows->addWidget(m_status);
 
-    connect(&shared.playback, &common::run::PlaybackController::changed, this, &RunControls::refresh);
+    connect(&shared.playback, &common::run::PlaybackController::changed, this,
+            &RunControls::refresh);
     connect(&shared.cursor, &common::theme::Cursor::changed, this, &RunControls::refresh);
     connect(&shared.run, &common::run::RunView::opened, this, &RunControls::loadRequestSamples);
     connect(&shared.theme, &common::theme::Theme::changed, this, [this] {
@@ -153,11 +155,11 @@ void RunControls::fillSpeeds(QMenu& menu)
     auto& transport = m_shared.playback;
     menu.clear();
     for (int place = common::run::PlaybackController::paceCount - 1; place >= 0; --place) {
-        auto* action =
-            menu.addAction(common::run::PlaybackController::paceText(place), this, [&transport, place] {
-                transport.setManual(false);
-                transport.setPace(place);
-            });
+        auto* action = menu.addAction(common::run::PlaybackController::paceText(place), this,
+                                      [&transport, place] {
+                                          transport.setManual(false);
+                                          transport.setPace(place);
+                                      });
         action->setCheckable(true);
         action->setChecked(place == transport.pace() && !transport.isManual());
     }
@@ -223,7 +225,8 @@ void RunControls::refresh()
             : transport.isManual() ? tr("manual stepping")
                                    : common::run::PlaybackController::paceText(transport.pace()));
 
-    m_acting->setVisible(common::run::EventProvenance::readOnlyReason(m_shared.run.trace()).isEmpty());
+    m_acting->setVisible(
+        common::run::EventProvenance::readOnlyReason(m_shared.run.trace()).isEmpty());
     const auto whyNot = transport.whyCannotRequest();
     for (QWidget* each : {static_cast<QWidget*>(m_request), static_cast<QWidget*>(m_send)}) {
         each->setEnabled(whyNot.isEmpty());

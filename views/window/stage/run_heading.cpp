@@ -51,11 +51,11 @@ QString RunHeading::title() const
     const auto sees = trace::capabilitiesOf(about);
     const bool hasSeed = !about.scenario.empty() && !sees.proxiesLinks;
     const auto live = sees.seesRequests ? tr("live") : tr("live, read-only");
-    const auto origin = m_run.showsRealNodes()           ? live
-        : sees.readsLines                                ? tr("from logs")
+    const auto origin = m_run.showsRealNodes()                       ? live
+        : sees.readsLines                                            ? tr("from logs")
         : m_run.abilities().grow && !m_run.abilities().writeScenario ? tr("simulated")
-        : m_run.isRecorded() && !hasSeed                 ? tr("trace")
-                                                         : tr("seed %1").arg(about.seed);
+        : m_run.isRecorded() && !hasSeed                             ? tr("trace")
+                                         : tr("seed %1").arg(about.seed);
     return tr("%1 · %n nodes · %2", nullptr, static_cast<int>(about.members.size()))
         .arg(EventFormatter::protocolText(about, about.card.title), origin);
 }

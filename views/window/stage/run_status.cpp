@@ -2,8 +2,8 @@
 
 #include "engine/modules/modules.h"
 #include "engine/trace/capabilities.h"
-#include "views/common/run/local_time.h"
 #include "views/common/run/event_formatter.h"
+#include "views/common/run/local_time.h"
 #include "views/common/theme/text.h"
 #include "views/pages/lesson/style_property.h"
 #include "views/window/parts/module_watch.h"
@@ -86,7 +86,8 @@ RunStatus::RunStatus(const WindowContext& shared, QWidget* parent)
     }
     rows->addWidget(new InjectedFaultsButton(shared.run, this), 0, Qt::AlignLeft);
 
-    connect(m_toEnd, &QToolButton::clicked, &shared.playback, &common::run::PlaybackController::goToEnd);
+    connect(m_toEnd, &QToolButton::clicked, &shared.playback,
+            &common::run::PlaybackController::goToEnd);
     connect(&shared.playback, &common::run::PlaybackController::changed, this, &RunStatus::refresh);
     connect(&shared.cursor, &common::theme::Cursor::changed, this, &RunStatus::refresh);
     refresh();
@@ -116,14 +117,16 @@ void RunStatus::refresh()
     m_toEnd->setVisible(open && !m_shared.cursor.followsEnd() && !m_shared.playback.atEnd());
     // A simulation's heading says enough. Real nodes need the warning, and their what-ifs the
     // reassurance.
-    m_origin->setVisible(open && (run.showsRealNodes() || (run.abilities().grow && !run.abilities().repeat)));
+    m_origin->setVisible(
+        open && (run.showsRealNodes() || (run.abilities().grow && !run.abilities().repeat)));
     if (!open) {
         return;
     }
-    m_position->setText(
-        common::run::runAndLocalTimeText(*run.trace(), m_shared.cursor.instant()) + QStringLiteral(" · ")
-        + tr("event %1 of %2")
-              .arg(EventFormatter::countText(m_shared.cursor.event().value), EventFormatter::countText(run.eventCount())));
+    m_position->setText(common::run::runAndLocalTimeText(*run.trace(), m_shared.cursor.instant())
+                        + QStringLiteral(" · ")
+                        + tr("event %1 of %2")
+                              .arg(EventFormatter::countText(m_shared.cursor.event().value),
+                                   EventFormatter::countText(run.eventCount())));
     m_origin->setText(originText());
     m_position->setToolTip(m_position->text() + u'\n' + m_origin->text());
 }
@@ -144,13 +147,14 @@ void RunStatus::showActivity()
             > 0;
     const auto alarms =
         std::ranges::count(snapshot.symptoms, trace::Symptom::Level::Alarm, &trace::Symptom::level);
-    m_activity->setText(m_opening                           ? tr("Opening…")
-                            : !run.isOpen() || !run.trace() ? tr("No run is open")
-                            : playing && !snapshot.running  ? tr("Replaying recorded events")
-                            : snapshot.question             ? tr("Waiting for your answer")
-                            : alarms > 0
-                            ? tr("%1 · alarms: %2").arg(EventFormatter::statusText(snapshot)).arg(alarms)
-                            : EventFormatter::statusText(snapshot));
+    m_activity->setText(
+        m_opening                           ? tr("Opening…")
+            : !run.isOpen() || !run.trace() ? tr("No run is open")
+            : playing && !snapshot.running  ? tr("Replaying recorded events")
+            : snapshot.question             ? tr("Waiting for your answer")
+            : alarms > 0
+            ? tr("%1 · alarms: %2").arg(EventFormatter::statusText(snapshot)).arg(alarms)
+            : EventFormatter::statusText(snapshot));
     pages::lesson::setStyleProperty(
         *m_activity, "tone",
         QString::fromLatin1(alarms > 0 || (playing && reachesNone) ? "bad"
@@ -189,7 +193,7 @@ QString RunStatus::originText() const
         return tr("Trace: nothing is running");
     }
     return !run.abilities().repeat ? tr("Simulation: the real nodes are not affected")
-                             : tr("Every run replays exactly from seed %1").arg(about.seed);
+                                   : tr("Every run replays exactly from seed %1").arg(about.seed);
 }
 
 } // namespace lightcone::window

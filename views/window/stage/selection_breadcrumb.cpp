@@ -3,9 +3,9 @@
 #include "engine/analysis/requests/requests.h"
 #include "engine/explain/episodes/episode_text.h"
 #include "engine/explain/incidents/incident_text.h"
+#include "views/common/run/event_formatter.h"
 #include "views/common/run/local_time.h"
 #include "views/common/run/run_view.h"
-#include "views/common/run/event_formatter.h"
 #include "views/common/theme/text.h"
 
 #include <QAction>
@@ -15,8 +15,8 @@
 
 namespace lightcone::window {
 
-SelectionBreadcrumb::SelectionBreadcrumb(const common::theme::Theme& theme, common::run::RunView& run,
-                             QAction& back, QWidget* parent)
+SelectionBreadcrumb::SelectionBreadcrumb(const common::theme::Theme& theme,
+                                         common::run::RunView& run, QAction& back, QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
     , m_run(run)
@@ -73,8 +73,9 @@ QString SelectionBreadcrumb::labelOf(common::run::Selection::Level level) const
         constexpr int maxWidth = 220;
         render::Vocabulary vocabulary;
         common::run::EventFormatter::translateVocabulary(vocabulary, about.card.id);
-        return fontMetrics().elidedText(q(formatEpisode(*selection.episode(), about, vocabulary).title),
-                                        Qt::ElideRight, maxWidth);
+        return fontMetrics().elidedText(
+            q(formatEpisode(*selection.episode(), about, vocabulary).title), Qt::ElideRight,
+            maxWidth);
     }
     case Level::Request:
         return q(analysis::requests::nameOf(selection.request()->request.id, about));
@@ -91,7 +92,8 @@ void SelectionBreadcrumb::refresh()
     auto label = !m_run.trace() ? QString() : levels.empty() ? tr("Whole run") : tr("Run");
     for (std::size_t depth = 0; depth < levels.size(); ++depth) {
         html += QStringLiteral("<a href=\"%1\" style=\"color:%2; text-decoration:none\">%3</a> › ")
-                    .arg(QString::number(depth), m_theme.colorOf(render::ColorRole::Calm).name(), label);
+                    .arg(QString::number(depth), m_theme.colorOf(render::ColorRole::Calm).name(),
+                         label);
         label = labelOf(levels[depth]).toHtmlEscaped().replace(u' ', QChar(QChar::Nbsp));
     }
     m_path->setText(html + QStringLiteral("<b>%1</b>").arg(label));

@@ -17,7 +17,7 @@ class SelectionBreadcrumb final : public QWidget
 public:
     /// back: leaves the innermost level.
     SelectionBreadcrumb(const common::theme::Theme& theme, common::run::RunView& run, QAction& back,
-                  QWidget* parent);
+                        QWidget* parent);
 
 private:
     void refresh();

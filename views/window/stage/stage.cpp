@@ -75,7 +75,8 @@ void Stage::build()
     m_column = new QFrame(m_columns);
     m_column->setProperty("kind", "column");
     m_column->setMinimumWidth(narrowestColumn);
-    fillWithRows(*m_column)->addWidget(makePane(PaneSlot::Column, Pane::PaneStyle::Plain, m_column), 1);
+    fillWithRows(*m_column)->addWidget(makePane(PaneSlot::Column, Pane::PaneStyle::Plain, m_column),
+                                       1);
 
     // The nodes and the board bring their own margins.
     m_middle = new QWidget(m_columns);
@@ -104,9 +105,10 @@ void Stage::connectPanes()
 {
     for (const auto place : paneSlots) {
         connect(&pane(place), &Pane::tabChosen, this, &Stage::bringForward);
-        connect(&pane(place).maximizeButton(), &QToolButton::clicked, this, [this, place](bool fills) {
-            maximizePane(fills ? std::optional(place) : std::nullopt);
-        });
+        connect(&pane(place).maximizeButton(), &QToolButton::clicked, this,
+                [this, place](bool fills) {
+                    maximizePane(fills ? std::optional(place) : std::nullopt);
+                });
     }
     for (const auto* splitter : {m_columns, m_rows, m_halves}) {
         connect(splitter, &QSplitter::splitterMoved, this,

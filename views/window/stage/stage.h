@@ -110,8 +110,8 @@ protected:
 
 private:
     enum class PaneSlot : std::uint8_t { Column, Upper, Lower, Side, Aside };
-    static constexpr std::array paneSlots{PaneSlot::Column, PaneSlot::Upper, PaneSlot::Lower, PaneSlot::Side,
-                                       PaneSlot::Aside};
+    static constexpr std::array paneSlots{PaneSlot::Column, PaneSlot::Upper, PaneSlot::Lower,
+                                          PaneSlot::Side, PaneSlot::Aside};
 
     /// Where the user has dragged the splitters; zero: nowhere.
     struct SplitterSizes

@@ -25,7 +25,8 @@ struct HistoryPartition
 class ObjectChecker
 {
 public:
-    ObjectChecker(const History& history, const HistoryPartition& part, ObjectHistory& objectHistory, Instant end)
+    ObjectChecker(const History& history, const HistoryPartition& part,
+                  ObjectHistory& objectHistory, Instant end)
         : m_history(history)
         , m_part(part)
         , m_object(objectHistory)
@@ -33,8 +34,10 @@ public:
     {
         m_result.key = part.key;
         m_result.operations = part.indices.size();
-        m_result.completed = static_cast<std::size_t>(std::ranges::count_if(
-            part.indices, [&](std::uint32_t place) { return of(place).ending == OperationStatus::Ok; }));
+        m_result.completed =
+            static_cast<std::size_t>(std::ranges::count_if(part.indices, [&](std::uint32_t place) {
+                return of(place).ending == OperationStatus::Ok;
+            }));
     }
 
     KeyResult run()
@@ -75,8 +78,9 @@ private:
     void narrow()
     {
         std::vector<std::uint32_t> ends;
-        std::ranges::copy_if(m_part.indices, std::back_inserter(ends),
-                             [&](std::uint32_t place) { return of(place).ending == OperationStatus::Ok; });
+        std::ranges::copy_if(m_part.indices, std::back_inserter(ends), [&](std::uint32_t place) {
+            return of(place).ending == OperationStatus::Ok;
+        });
         std::ranges::sort(ends, {}, [&](std::uint32_t place) { return of(place).closed; });
         std::size_t possible = 0; // the number of endings
         std::size_t impossible = ends.size();
@@ -127,7 +131,7 @@ private:
 };
 
 Result<std::unique_ptr<ObjectHistory>> subjectOf(const History& history, ObjectModel model,
-                                           const HistoryPartition& part, SearchBudget& meter)
+                                                 const HistoryPartition& part, SearchBudget& meter)
 {
     switch (model) {
     case ObjectModel::Append:
@@ -197,7 +201,8 @@ std::string hiddenDifference(const Operation& culprit, const std::vector<Datum>&
         : culprit.action == Action::Cas ? culprit.expected
                                         : culprit.value;
     for (const auto& value : couldHold) {
-        if (!seen || !value || value == seen || history::displayText(value) != history::displayText(seen)) {
+        if (!seen || !value || value == seen
+            || history::displayText(value) != history::displayText(seen)) {
             continue;
         }
         const auto one = seen->view();
@@ -217,8 +222,8 @@ std::string hiddenDifference(const Operation& culprit, const std::vector<Datum>&
 
 void LinearizabilityResult::mergeStatus(VerdictStatus other)
 {
-    constexpr std::array order{VerdictStatus::Holds, VerdictStatus::Suspect, VerdictStatus::NotChecked,
-                               VerdictStatus::Violated};
+    constexpr std::array order{VerdictStatus::Holds, VerdictStatus::Suspect,
+                               VerdictStatus::NotChecked, VerdictStatus::Violated};
     status = *std::max(std::ranges::find(order, status), std::ranges::find(order, other));
 }
 
@@ -246,7 +251,8 @@ Verdict verdictOf(const History& history, const LinearizabilityResult& result)
     }
     const auto* key = result.worstKey(history);
     if (key == nullptr) {
-        const auto answered = std::ranges::count(operations, OperationStatus::Ok, &Operation::ending);
+        const auto answered =
+            std::ranges::count(operations, OperationStatus::Ok, &Operation::ending);
         if (answered > 0 && !observesAnyValue(history)) {
             return Verdict::holds(0, std::string(nothingWasRead));
         }
@@ -286,7 +292,7 @@ bool observesAnyValue(const History& history)
 }
 
 Result<LinearizabilityResult> checkLinearizability(const History& history, ObjectModel model,
-                                       const SearchLimits& limits)
+                                                   const SearchLimits& limits)
 {
     const auto parts = partsOf(history, model);
     if (!parts) {
@@ -321,7 +327,7 @@ Result<LinearizabilityResult> checkLinearizability(const History& history, Objec
 }
 
 void findInitialValues(const History& history, ObjectModel model, const SearchLimits& limits,
-                LinearizabilityResult& result)
+                       LinearizabilityResult& result)
 {
     const auto parts = partsOf(history, model);
     SearchBudget meter(limits.steps, limits.memory, limits.stop);

@@ -117,7 +117,8 @@ inline constexpr std::string_view nothingWasRead =
 
 /// Wing and Gong's search (1993) with Lowe's memoisation (2017), for each key alone. The error
 /// names the operation that the model does not know, with its line.
-Result<LinearizabilityResult> checkLinearizability(const History&, ObjectModel, const SearchLimits& = {});
+Result<LinearizabilityResult> checkLinearizability(const History&, ObjectModel,
+                                                   const SearchLimits& = {});
 
 /// Searches KeyJudgement::couldStart for the impossible keys.
 void findInitialValues(const History&, ObjectModel, const SearchLimits&, LinearizabilityResult&);

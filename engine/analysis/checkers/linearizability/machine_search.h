@@ -45,7 +45,8 @@ private:
     void undo();
     bool performPureOperations();
     void collectChoices();
-    [[nodiscard]] bool canAffectNext(std::uint32_t open, const std::vector<std::uint32_t>& next) const;
+    [[nodiscard]] bool canAffectNext(std::uint32_t open,
+                                     const std::vector<std::uint32_t>& next) const;
     bool markVisited();
 
     SequentialMachine& m_machine;

@@ -1,7 +1,7 @@
 #include "engine/analysis/checkers/linearizability/linearizability.h"
 #include "engine/analysis/checkers/linearizability/machine_search.h"
-#include "engine/analysis/checkers/linearizability/registers_machine.h"
 #include "engine/analysis/checkers/linearizability/object_history.h"
+#include "engine/analysis/checkers/linearizability/registers_machine.h"
 #include "engine/analysis/history/jepsen/edn.h"
 
 #include <algorithm>
@@ -57,7 +57,8 @@ Result<std::vector<RegisterAccess>> accessesOf(const Operation& operation)
 class MultiRegisterHistory final : public ObjectHistory
 {
 public:
-    MultiRegisterHistory(const History& history, const OperationIndices& places, SearchBudget& meter)
+    MultiRegisterHistory(const History& history, const OperationIndices& places,
+                         SearchBudget& meter)
         : m_budget(meter)
     {
         for (const auto place : places) {
@@ -73,7 +74,7 @@ public:
         m_initial.resize(m_registers.size());
         for (const auto& [name, reg] : m_registers) {
             m_initial[reg] = history.hasUnknownStart() ? RegistersMachine::anything
-                                                   : factOf(name, history.initialOf(name));
+                                                       : factOf(name, history.initialOf(name));
         }
     }
 
@@ -189,8 +190,8 @@ private:
 
 } // namespace
 
-Result<std::vector<std::pair<std::string, OperationIndices>>> independentGroupsOf(const History& history,
-                                                             const OperationIndices& places)
+Result<std::vector<std::pair<std::string, OperationIndices>>>
+independentGroupsOf(const History& history, const OperationIndices& places)
 {
     constexpr std::size_t maxNamed = 4;
     UnionFind groups;
@@ -215,7 +216,7 @@ Result<std::vector<std::pair<std::string, OperationIndices>>> independentGroupsO
         auto& text = found[groups.of(number)].first;
         const auto count = ++named[groups.of(number)];
         text += count > maxNamed + 1 ? ""
-                                      : (count == 1 ? "" : " ")
+                                     : (count == 1 ? "" : " ")
                 + (count > maxNamed ? std::string("…") : history::plainTextOf(name));
     }
     for (std::size_t i = 0; i < places.size(); ++i) {
@@ -250,8 +251,9 @@ std::set<std::string> keysOf(const History& history)
     return keys;
 }
 
-std::unique_ptr<ObjectHistory> makeMultiRegisterHistory(const History& history, const OperationIndices& places,
-                                          SearchBudget& meter)
+std::unique_ptr<ObjectHistory> makeMultiRegisterHistory(const History& history,
+                                                        const OperationIndices& places,
+                                                        SearchBudget& meter)
 {
     return std::make_unique<MultiRegisterHistory>(history, places, meter);
 }

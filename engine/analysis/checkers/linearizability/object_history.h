@@ -1,7 +1,7 @@
 #pragma once
 
-#include "engine/analysis/checkers/linearizability/search_budget.h"
 #include "engine/analysis/checkers/linearizability/operations.h"
+#include "engine/analysis/checkers/linearizability/search_budget.h"
 #include "engine/core/error.h"
 
 #include <cstddef>
@@ -58,16 +58,20 @@ private:
 using OperationIndices = std::vector<std::uint32_t>;
 
 /// A register: read, write, compare-and-set, delete. A mutex is a register that is locked or empty.
-std::unique_ptr<ObjectHistory> makeRegisterHistory(const History&, const OperationIndices&, SearchBudget&);
+std::unique_ptr<ObjectHistory> makeRegisterHistory(const History&, const OperationIndices&,
+                                                   SearchBudget&);
 
 /// A text or a list with append. The error names the operation whose value is neither.
-Result<std::unique_ptr<ObjectHistory>> makeTextHistory(const History&, const OperationIndices&, SearchBudget&);
+Result<std::unique_ptr<ObjectHistory>> makeTextHistory(const History&, const OperationIndices&,
+                                                       SearchBudget&);
 
 /// Transactions on registers.
-std::unique_ptr<ObjectHistory> makeMultiRegisterHistory(const History&, const OperationIndices&, SearchBudget&);
+std::unique_ptr<ObjectHistory> makeMultiRegisterHistory(const History&, const OperationIndices&,
+                                                        SearchBudget&);
 
 /// Splits transactions into groups without common registers. Each group comes with the names of its
 /// registers. The error names the invalid transaction.
-Result<std::vector<std::pair<std::string, OperationIndices>>> independentGroupsOf(const History&, const OperationIndices&);
+Result<std::vector<std::pair<std::string, OperationIndices>>>
+independentGroupsOf(const History&, const OperationIndices&);
 
 } // namespace lightcone::analysis::checkers

@@ -7,9 +7,9 @@ namespace lightcone::analysis::checkers {
 
 using history::Action;
 using history::Datum;
-using history::OperationStatus;
 using history::History;
 using history::Operation;
+using history::OperationStatus;
 using history::SmallText;
 
 } // namespace lightcone::analysis::checkers

@@ -94,13 +94,14 @@ struct OtherWriters
             const auto found = wroteAfter.find(tag);
             return found != wroteAfter.end() && found->second < answered.reply;
         };
-        return precedes(tagOfAnyKey) || precedes(tagOfKey(history::plainTextOf(answered.key.view())));
+        return precedes(tagOfAnyKey)
+            || precedes(tagOfKey(history::plainTextOf(answered.key.view())));
     }
 };
 
 /// An answer from before the first missing step stays impossible.
-void weighMissingSteps(LinearizabilityResult& result, const History& history, const trace::Trace& trace,
-                       EventId last)
+void weighMissingSteps(LinearizabilityResult& result, const History& history,
+                       const trace::Trace& trace, EventId last)
 {
     trace::StepCoverage coverage(trace.about());
     EventId complete{};
@@ -150,8 +151,8 @@ bool hasOutsideWrite(const trace::Trace& trace, EventId after, EventId last)
     return found;
 }
 
-void adjustForOutsideWrites(LinearizabilityResult& result, const History& history, const trace::Trace& trace,
-                        EventId last)
+void adjustForOutsideWrites(LinearizabilityResult& result, const History& history,
+                            const trace::Trace& trace, EventId last)
 {
     if (history.incomplete()) {
         return weighMissingSteps(result, history, trace, last);
@@ -176,7 +177,8 @@ void adjustForOutsideWrites(LinearizabilityResult& result, const History& histor
                 || operations[answer->second].closed <= operations[*key.culprit].closed)) {
             // A breach stays one where the other writers are only requests of another kind.
             const bool stays = key.culprit && !can.othersMayWrite;
-            key.status = others.mayExist && !stays ? VerdictStatus::Suspect : VerdictStatus::Violated;
+            key.status =
+                others.mayExist && !stays ? VerdictStatus::Suspect : VerdictStatus::Violated;
             if (!stays) {
                 key.culprit = answer->second;
                 key.outside = OutsideWrite::OfTheValue;

@@ -20,6 +20,7 @@ bool hasOutsideWrite(const trace::Trace&, EventId after, EventId last);
 /// - A value that no known client wrote is suspect where others may write, and broken where all
 ///   writers are known. It is accepted if the run may have begun with it.
 /// - An incomplete history never holds. An impossible answer after its first gap is suspect.
-void adjustForOutsideWrites(LinearizabilityResult&, const History&, const trace::Trace&, EventId last);
+void adjustForOutsideWrites(LinearizabilityResult&, const History&, const trace::Trace&,
+                            EventId last);
 
 } // namespace lightcone::analysis::checkers

@@ -1,5 +1,5 @@
-#include "engine/analysis/checkers/linearizability/search.h"
 #include "engine/analysis/checkers/linearizability/object_history.h"
+#include "engine/analysis/checkers/linearizability/search.h"
 
 #include <algorithm>
 #include <map>
@@ -29,7 +29,8 @@ public:
 
     [[nodiscard]] Datum text(int number) const
     {
-        return number == RegisterMove::nothing ? Datum() : m_texts[static_cast<std::size_t>(number)];
+        return number == RegisterMove::nothing ? Datum()
+                                               : m_texts[static_cast<std::size_t>(number)];
     }
 
 private:
@@ -55,7 +56,10 @@ public:
         }
     }
 
-    SearchOutcome findOrder(std::uint64_t place) override { return search(movesUpTo(place), m_initial); }
+    SearchOutcome findOrder(std::uint64_t place) override
+    {
+        return search(movesUpTo(place), m_initial);
+    }
 
     /// Tries the values that were written recently.
     std::vector<Datum> possibleValuesAt(std::size_t operation) override
@@ -86,7 +90,8 @@ public:
     std::vector<InitialValue> findPossibleStarts() override
     {
         RegisterSearch search(movesUpTo(everything), RegisterSearch::anything, m_budget);
-        if (search.run() != SearchOutcome::Order || search.requiredInitialValue() == RegisterMove::nothing) {
+        if (search.run() != SearchOutcome::Order
+            || search.requiredInitialValue() == RegisterMove::nothing) {
             return {};
         }
         const auto& key = m_history.operations()[m_indices.front()].key;
@@ -151,7 +156,8 @@ private:
             move.sets = m_values.of(operation.value);
             return move;
         case Action::Delete:
-            move.guard = operation.deleted ? RegisterMove::Guard::IsSomething : RegisterMove::Guard::Any;
+            move.guard =
+                operation.deleted ? RegisterMove::Guard::IsSomething : RegisterMove::Guard::Any;
             move.sets = RegisterMove::nothing;
             return move;
         case Action::Acquire:
@@ -180,11 +186,13 @@ private:
             if (values.size() == maximum) {
                 return values;
             }
-            if (move.sets != RegisterMove::keeps && std::ranges::find(values, move.sets) == values.end()) {
+            if (move.sets != RegisterMove::keeps
+                && std::ranges::find(values, move.sets) == values.end()) {
                 values.push_back(move.sets);
             }
         }
-        if (values.size() < maximum && std::ranges::find(values, RegisterMove::nothing) == values.end()) {
+        if (values.size() < maximum
+            && std::ranges::find(values, RegisterMove::nothing) == values.end()) {
             values.push_back(RegisterMove::nothing);
         }
         return values;
@@ -200,7 +208,8 @@ private:
 
 } // namespace
 
-std::unique_ptr<ObjectHistory> makeRegisterHistory(const History& history, const OperationIndices& places, SearchBudget& meter)
+std::unique_ptr<ObjectHistory>
+makeRegisterHistory(const History& history, const OperationIndices& places, SearchBudget& meter)
 {
     return std::make_unique<RegisterHistory>(history, places, meter);
 }

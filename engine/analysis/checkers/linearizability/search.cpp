@@ -21,15 +21,17 @@ RegisterSearch::RegisterSearch(std::vector<RegisterMove> moves, int initial, Sea
     , m_budget(meter)
 {
     classifyMoves(std::move(moves));
-    m_calls =
-        CallList(m_closed, [](const RegisterMove& move) { return CallList::Times(move.invoked, move.ended); });
+    m_calls = CallList(m_closed, [](const RegisterMove& move) {
+        return CallList::Times(move.invoked, move.ended);
+    });
     m_left = m_closed.size();
 }
 
 void RegisterSearch::classifyMoves(std::vector<RegisterMove> moves)
 {
-    std::ranges::sort(moves, {},
-                      [](const RegisterMove& move) { return std::tuple(move.invoked, move.operation); });
+    std::ranges::sort(moves, {}, [](const RegisterMove& move) {
+        return std::tuple(move.invoked, move.operation);
+    });
     int maximum = std::max(0, m_held);
     for (const auto& move : moves) {
         maximum = std::max({maximum, move.needs, move.sets});
@@ -38,8 +40,8 @@ void RegisterSearch::classifyMoves(std::vector<RegisterMove> moves)
     m_readers.resize(values);
     m_setters.resize(values);
     m_neededByOpen.resize(values);
-    m_closed.reserve(static_cast<std::size_t>(
-        std::ranges::count_if(moves, [](const RegisterMove& move) { return move.ended != RegisterMove::never; })));
+    m_closed.reserve(static_cast<std::size_t>(std::ranges::count_if(
+        moves, [](const RegisterMove& move) { return move.ended != RegisterMove::never; })));
     std::map<std::tuple<RegisterMove::Guard, int, int>, std::int32_t> known;
     for (const auto& move : moves) {
         if (move.sets != RegisterMove::keeps) {
@@ -149,7 +151,8 @@ bool RegisterSearch::applyChoice(Choice choice)
     const auto& move = moveOf(choice);
     const auto before = m_held;
     const auto made = m_made.size();
-    if (move.guard != RegisterMove::Guard::Any || move.sets == RegisterMove::keeps || m_owed != none) {
+    if (move.guard != RegisterMove::Guard::Any || move.sets == RegisterMove::keeps
+        || m_owed != none) {
         return applyMove(choice);
     }
     if (!applyUnreadWrites(choice) || !applyMove(choice)) {
@@ -282,7 +285,8 @@ void RegisterSearch::collectChoices()
 }
 
 /// The moves without end that lead to a value which a candidate needs, directly or through others.
-void RegisterSearch::collectOpenChoices(const RegisterMove& first, const std::vector<std::uint32_t>& candidates)
+void RegisterSearch::collectOpenChoices(const RegisterMove& first,
+                                        const std::vector<std::uint32_t>& candidates)
 {
     if (m_classes.empty() || m_held == anything) {
         return;
@@ -305,7 +309,8 @@ void RegisterSearch::collectOpenChoices(const RegisterMove& first, const std::ve
         const auto& move = m_closed[each];
         if (move.guard == RegisterMove::Guard::Is) {
             need(move.needs);
-        } else if (move.guard == RegisterMove::Guard::IsSomething && m_held == RegisterMove::nothing) {
+        } else if (move.guard == RegisterMove::Guard::IsSomething
+                   && m_held == RegisterMove::nothing) {
             for (const auto& known : m_classes) {
                 need(known.move.sets);
             }

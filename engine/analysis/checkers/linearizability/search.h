@@ -101,7 +101,8 @@ private:
     void undoTo(std::size_t made);
     bool applyPureMoves();
     void collectChoices();
-    void collectOpenChoices(const RegisterMove& first, const std::vector<std::uint32_t>& candidates);
+    void collectOpenChoices(const RegisterMove& first,
+                            const std::vector<std::uint32_t>& candidates);
     bool markVisited();
 
     CallList m_calls; ///< of closed moves
@@ -120,7 +121,8 @@ private:
     Fingerprint m_configuration; ///< of the closed moves in the order, and of m_minded
     std::vector<UndoRecord> m_made;
     std::vector<std::uint32_t> m_used; ///< by class: how many are in the order
-    std::vector<std::uint32_t> m_fingerprinted; ///< by class: the same, but 0 if it makes no difference
+    std::vector<std::uint32_t>
+        m_fingerprinted; ///< by class: the same, but 0 if it makes no difference
     std::vector<SearchFrame> m_frames;
     std::vector<Choice> m_choices;
     VisitedSet m_visited;

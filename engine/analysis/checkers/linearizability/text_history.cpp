@@ -39,13 +39,15 @@ std::string contentOf(const Datum& value)
 class TextHistory final : public ObjectHistory
 {
 public:
-    TextHistory(const History& history, const OperationIndices& places, bool isList, SearchBudget& meter)
+    TextHistory(const History& history, const OperationIndices& places, bool isList,
+                SearchBudget& meter)
         : m_history(history)
         , m_budget(meter)
     {
         for (const auto place : places) {
             const auto& operation = history.operations()[place];
-            const bool says = operation.ending == OperationStatus::Ok || operation.action != Action::Read;
+            const bool says =
+                operation.ending == OperationStatus::Ok || operation.action != Action::Read;
             if (operation.ending == OperationStatus::Failed || !says) {
                 continue;
             }
@@ -108,8 +110,8 @@ private:
 
 } // namespace
 
-Result<std::unique_ptr<ObjectHistory>> makeTextHistory(const History& history, const OperationIndices& places,
-                                             SearchBudget& meter)
+Result<std::unique_ptr<ObjectHistory>>
+makeTextHistory(const History& history, const OperationIndices& places, SearchBudget& meter)
 {
     // The values that were written and read show whether it is a text or a list. A list may contain
     // texts.
@@ -133,7 +135,8 @@ Result<std::unique_ptr<ObjectHistory>> makeTextHistory(const History& history, c
         }
     }
     const bool isList = kind != nullptr && isListDatum(kind->value);
-    return std::unique_ptr<ObjectHistory>(std::make_unique<TextHistory>(history, places, isList, meter));
+    return std::unique_ptr<ObjectHistory>(
+        std::make_unique<TextHistory>(history, places, isList, meter));
 }
 
 } // namespace lightcone::analysis::checkers

@@ -33,8 +33,7 @@ void accuse(RuleTally& tally, NodeId node, std::uint64_t place, std::uint64_t ea
 {
     const auto status = doubt.empty() ? VerdictStatus::Violated : VerdictStatus::Suspect;
     auto& verdict = tally.worst;
-    if (status < verdict.status()
-        || (status == verdict.status() && place >= verdict.event.value)) {
+    if (status < verdict.status() || (status == verdict.status() && place >= verdict.event.value)) {
         return;
     }
     verdict = doubt.empty() ? Verdict::violated(how, EventId(place))
@@ -159,7 +158,8 @@ void RaftRuleChecker::addTerm(const NodeFact& fact, MemberState& member)
     }
 }
 
-void RaftRuleChecker::addRole(const NodeFact& fact, MemberState& member, std::optional<std::uint64_t> termBefore)
+void RaftRuleChecker::addRole(const NodeFact& fact, MemberState& member,
+                              std::optional<std::uint64_t> termBefore)
 {
     const auto roleBefore = member.role;
     if (fact.role) {
@@ -177,8 +177,8 @@ void RaftRuleChecker::addRole(const NodeFact& fact, MemberState& member, std::op
     const bool deposed = roleBefore == Role::Leader && member.showsOtherRoles && !fact.sent;
     auto& claims = m_leaders[member.term->value];
     const ElectionRecord record{.node = fact.node,
-                      .position = fact.position,
-                      .isCertain = fact.term && !(deposed && termBefore != fact.term)};
+                                .position = fact.position,
+                                .isCertain = fact.term && !(deposed && termBefore != fact.term)};
     const bool known = std::ranges::any_of(claims, [&](const ElectionRecord& other) {
         return other.node == record.node && (other.isCertain || !record.isCertain || deposed);
     });
@@ -243,7 +243,8 @@ void RaftRuleChecker::addVotes(const NodeFact& fact, MemberState& member)
                })) {
             return;
         }
-        const ElectionRecord record{fact.node, choice, fact.position, member.life, certain, fact.sent};
+        const ElectionRecord record{fact.node,   choice,  fact.position,
+                                    member.life, certain, fact.sent};
         if (addVote(term, record) && choice != fact.node) {
             // The log may have changed since an earlier line, or since an earlier vote.
             const bool stated = fact.log.term.has_value();

@@ -292,7 +292,9 @@ private:
 
 CycleForm formOf(const std::vector<DependencyEdge>& cycle)
 {
-    const auto count = [&](Dependency why) { return std::ranges::count(cycle, why, &DependencyEdge::why); };
+    const auto count = [&](Dependency why) {
+        return std::ranges::count(cycle, why, &DependencyEdge::why);
+    };
     bool adjacent = false;
     for (std::size_t i = 0; i < cycle.size(); ++i) {
         adjacent |= cycle[i].why == ReadWrite && cycle[(i + 1) % cycle.size()].why == ReadWrite;
@@ -404,7 +406,8 @@ void addCyclesOf(const Component& component, std::span<const CycleForm> forms,
             edge.from = component.nodes[edge.from];
             edge.to = component.nodes[edge.to];
         }
-        std::rotate(edges.begin(), std::ranges::min_element(edges, {}, &DependencyEdge::from), edges.end());
+        std::rotate(edges.begin(), std::ranges::min_element(edges, {}, &DependencyEdge::from),
+                    edges.end());
         cycles.push_back({std::string(cycleNames[static_cast<std::size_t>(form.kind)])
                               + std::string(cycleEndings[static_cast<std::size_t>(form.order)]),
                           std::move(edges)});
@@ -427,8 +430,9 @@ void DependencyGraph::add(const DependencyEdge& edge)
     }
 }
 
-void DependencyGraph::addAntiDependencies(std::uint32_t version, std::span<const std::uint32_t> readers,
-                                std::span<const Writer> writers)
+void DependencyGraph::addAntiDependencies(std::uint32_t version,
+                                          std::span<const std::uint32_t> readers,
+                                          std::span<const Writer> writers)
 {
     if (readers.size() * writers.size() <= 4 * (readers.size() + writers.size())) {
         for (const auto reader : readers) {

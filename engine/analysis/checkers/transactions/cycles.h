@@ -54,7 +54,7 @@ public:
     /// Each reader of the version missed each of the writes, except its own. The writers are
     /// ordered by transaction, and none comes twice.
     void addAntiDependencies(std::uint32_t version, std::span<const std::uint32_t> readers,
-                   std::span<const Writer> writers);
+                             std::span<const Writer> writers);
 
     /// Orders the transactions that ended well before those that began later.
     void addRealTime(std::span<const OperationInterval>);

@@ -60,7 +60,8 @@ private:
     {
         std::uint32_t transaction = TransactionHistory::nobody;
         const Access* read = nullptr;
-        std::uint32_t alsoReadBy = TransactionHistory::nobody; ///< a writer that read the same version
+        std::uint32_t alsoReadBy =
+            TransactionHistory::nobody; ///< a writer that read the same version
     };
 
     const Access* missedWriteOf(std::uint32_t writer, std::uint32_t reader)

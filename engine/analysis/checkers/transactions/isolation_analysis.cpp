@@ -8,8 +8,8 @@ namespace lightcone::analysis::checkers {
 
 namespace {
 
-std::string sentenceOf(const IsolationAnalysis& analysis, const DependencyEdge& edge, const std::string& from,
-                       const std::string& to)
+std::string sentenceOf(const IsolationAnalysis& analysis, const DependencyEdge& edge,
+                       const std::string& from, const std::string& to)
 {
     const bool lists = analysis.history.objects() == ObjectKind::Lists;
     const auto key = analysis.keyText(edge.earlier);
@@ -125,7 +125,8 @@ bool IsolationAnalysis::countAnomaly(std::string_view name)
 }
 
 void IsolationAnalysis::report(std::string_view name, std::string text,
-                      const std::vector<std::uint32_t>& involved, std::vector<AnomalyStep> steps)
+                               const std::vector<std::uint32_t>& involved,
+                               std::vector<AnomalyStep> steps)
 {
     Anomaly anomaly{std::string(name), std::move(text), {}, std::move(steps)};
     for (const auto each : involved) {
@@ -137,7 +138,8 @@ void IsolationAnalysis::report(std::string_view name, std::string text,
 
 bool IsolationAnalysis::endedAs(std::uint32_t transaction, history::OperationStatus ending) const
 {
-    return transaction != TransactionHistory::nobody && history.intervals()[transaction].ending == ending;
+    return transaction != TransactionHistory::nobody
+        && history.intervals()[transaction].ending == ending;
 }
 
 std::string IsolationAnalysis::keyText(std::uint32_t version) const
@@ -154,11 +156,12 @@ std::string IsolationAnalysis::valueText(std::uint32_t version) const
 std::string IsolationAnalysis::describeWrite(std::string_view who, std::uint32_t version) const
 {
     return fmt::format("{} {} {} to key {}", who,
-                       history.objects() == ObjectKind::Lists ? "appended" : "wrote", valueText(version),
-                       keyText(version));
+                       history.objects() == ObjectKind::Lists ? "appended" : "wrote",
+                       valueText(version), keyText(version));
 }
 
-std::string IsolationAnalysis::describeRead(std::string_view who, const TransactionHistory::Access& access) const
+std::string IsolationAnalysis::describeRead(std::string_view who,
+                                            const TransactionHistory::Access& access) const
 {
     return fmt::format("{} read {} from key {}", who, history.textOf(history.valuesOf(access)),
                        keyText(access.version));

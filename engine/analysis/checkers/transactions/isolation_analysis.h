@@ -41,7 +41,8 @@ struct IsolationAnalysis
     [[nodiscard]] std::string describeWrite(std::string_view who, std::uint32_t version) const;
 
     /// "T1 read [1 2] from key 1"
-    [[nodiscard]] std::string describeRead(std::string_view who, const TransactionHistory::Access&) const;
+    [[nodiscard]] std::string describeRead(std::string_view who,
+                                           const TransactionHistory::Access&) const;
 };
 
 /// What single reads show: G1a, G1b, internal, future-read, lost-update and others.

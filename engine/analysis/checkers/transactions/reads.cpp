@@ -68,7 +68,8 @@ public:
             remarks.push_back(fmt::format(
                 "reads of a transaction's own later write, which Elle does not judge in registers: "
                 "{}, first {} from key {}",
-                m_early.count, m_analysis.valueText(m_early.first), m_analysis.keyText(m_early.first)));
+                m_early.count, m_analysis.valueText(m_early.first),
+                m_analysis.keyText(m_early.first)));
         }
     }
 
@@ -114,7 +115,8 @@ private:
             other = {m_transaction, access.version};
         } else if (!std::exchange(other.counted, true) && m_analysis.countAnomaly("lost-update")) {
             const auto reported = [&](std::string_view who, std::uint32_t written) {
-                return fmt::format("{}, and then {} {}", m_analysis.describeRead(who, *own.firstRead),
+                return fmt::format("{}, and then {} {}",
+                                   m_analysis.describeRead(who, *own.firstRead),
                                    m_lists ? "appended" : "wrote", m_analysis.valueText(written));
             };
             m_analysis.report(
@@ -150,19 +152,22 @@ private:
                 }
             } else if (writer == TransactionHistory::nobody) {
                 if (m_lists) {
-                    reportRead("garbage-read", read, reported("key {} has {}, which nobody appended"));
+                    reportRead("garbage-read", read,
+                               reported("key {} has {}, which nobody appended"));
                 } else {
                     m_unwritten.add(version);
                 }
             } else if (writer == m_transaction && !m_writtenYet[version]) {
                 if (m_lists) {
-                    reportRead("future-read", read, reported("key {} has {} before it is appended"));
+                    reportRead("future-read", read,
+                               reported("key {} has {} before it is appended"));
                 } else {
                     m_early.add(version);
                 }
             } else if (m_analysis.endedAs(writer, history::OperationStatus::Failed)
                        && m_analysis.countAnomaly("G1a")) {
-                m_analysis.report("G1a", reported("key {} shows {}, which a failed transaction wrote"),
+                m_analysis.report("G1a",
+                                  reported("key {} shows {}, which a failed transaction wrote"),
                                   {writer, m_transaction},
                                   {{0, 0, m_analysis.describeWrite("T1", version) + ", and failed"},
                                    {0, 1, m_analysis.describeRead("T2", read)}});
@@ -173,21 +178,23 @@ private:
     void examineLast(const Access& read)
     {
         const auto& version = m_history.versions()[read.version];
-        if (!version.intermediate || version.writer == m_transaction || !m_analysis.countAnomaly("G1b")) {
+        if (!version.intermediate || version.writer == m_transaction
+            || !m_analysis.countAnomaly("G1b")) {
             return;
         }
         auto last = read.version;
         for (const auto& access : m_history.accessesOf(version.writer)) {
             last = access.writes && access.key == read.key ? access.version : last;
         }
-        m_analysis.report("G1b",
-                          fmt::format("key {} was read in the middle of another transaction",
-                                      m_analysis.keyText(last)),
-                          {version.writer, m_transaction},
-                          {{0, 0,
-                            fmt::format("{}, and then {}", m_analysis.describeWrite("T1", read.version),
-                                        m_analysis.valueText(last))},
-                           {0, 1, m_analysis.describeRead("T2", read)}});
+        m_analysis.report(
+            "G1b",
+            fmt::format("key {} was read in the middle of another transaction",
+                        m_analysis.keyText(last)),
+            {version.writer, m_transaction},
+            {{0, 0,
+              fmt::format("{}, and then {}", m_analysis.describeWrite("T1", read.version),
+                          m_analysis.valueText(last))},
+             {0, 1, m_analysis.describeRead("T2", read)}});
     }
 
     void compareWithOwn(const Access& read, OwnAccesses& own)

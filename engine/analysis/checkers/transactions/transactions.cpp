@@ -67,7 +67,8 @@ std::uint32_t TransactionHistory::write(std::string_view key, std::string_view v
     return nobody;
 }
 
-std::span<const TransactionHistory::Access> TransactionHistory::accessesOf(std::uint32_t transaction) const
+std::span<const TransactionHistory::Access>
+TransactionHistory::accessesOf(std::uint32_t transaction) const
 {
     const auto end = transaction + 1 < size() ? m_starts[transaction + 1] : m_accesses.size();
     return std::span(m_accesses).subspan(m_starts[transaction], end - m_starts[transaction]);
@@ -101,7 +102,7 @@ std::string TransactionHistory::describe(std::uint32_t transaction) const
             break;
         }
         const auto* const verb = !access.writes ? "r"
-            : m_objects == ObjectKind::Lists       ? "append"
+            : m_objects == ObjectKind::Lists    ? "append"
                                                 : "w";
         parts.push_back(fmt::format("{} {} {}", verb, truncatedText(m_keys[access.key].text),
                                     access.writes ? truncatedText(m_versions[access.version].text)

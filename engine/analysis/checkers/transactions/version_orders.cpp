@@ -127,14 +127,14 @@ void compareLists(IsolationAnalysis& analysis, const std::vector<ListRead>& long
             }
             const bool same = other.transaction == i;
             const std::size_t second = same ? 0 : 1;
-            analysis.report("incompatible-order",
-                            fmt::format("at place {} of key {}, one read has {} and another has {}",
-                                        differs.in1 - values.begin() + 1,
-                                        analysis.keyText(access.version), analysis.valueText(*differs.in1),
-                                        analysis.valueText(*differs.in2)),
-                            same ? std::vector{i} : std::vector{i, other.transaction},
-                            {{0, 0, analysis.describeRead("T1", access)},
-                             {second, second, analysis.describeRead(same ? "T1" : "T2", *other.access)}});
+            analysis.report(
+                "incompatible-order",
+                fmt::format("at place {} of key {}, one read has {} and another has {}",
+                            differs.in1 - values.begin() + 1, analysis.keyText(access.version),
+                            analysis.valueText(*differs.in1), analysis.valueText(*differs.in2)),
+                same ? std::vector{i} : std::vector{i, other.transaction},
+                {{0, 0, analysis.describeRead("T1", access)},
+                 {second, second, analysis.describeRead(same ? "T1" : "T2", *other.access)}});
         }
     }
 }
@@ -187,10 +187,11 @@ bool findCyclicVersions(IsolationAnalysis& analysis, const std::vector<std::uint
         for (std::size_t i = 0; i < circle.size(); ++i) {
             const auto next = (i + 1) % circle.size();
             involved.push_back(analysis.writerOf(circle[i]));
-            steps.push_back({i, next,
-                             fmt::format("T{} wrote {} to key {}, and T{} replaced it with {}",
-                                         i + 1, analysis.valueText(circle[i]), analysis.keyText(version),
-                                         next + 1, analysis.valueText(circle[next]))});
+            steps.push_back(
+                {i, next,
+                 fmt::format("T{} wrote {} to key {}, and T{} replaced it with {}", i + 1,
+                             analysis.valueText(circle[i]), analysis.keyText(version), next + 1,
+                             analysis.valueText(circle[next]))});
         }
         analysis.report("cyclic-versions",
                         fmt::format("the values of key {} replace each other in a circle",
@@ -243,7 +244,8 @@ void orderLists(IsolationAnalysis& analysis)
     compareLists(analysis, longest, places, order);
     const auto mayHaveHappened = [&](std::uint32_t version) {
         const auto writer = analysis.writerOf(version);
-        return writer != TransactionHistory::nobody && !analysis.endedAs(writer, history::OperationStatus::Failed);
+        return writer != TransactionHistory::nobody
+            && !analysis.endedAs(writer, history::OperationStatus::Failed);
     };
     for (std::uint32_t i = 0; i < history.size(); ++i) {
         for (const auto& access : history.accessesOf(i)) {

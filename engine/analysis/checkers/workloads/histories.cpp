@@ -62,10 +62,11 @@ void showInOrder(WorkloadChecker& checker, const std::vector<WorkloadOperation>&
 }
 
 Result<CheckedHistory> checkOperations(const WorkloadDefinition& workload,
-                                      std::vector<WorkloadOperation>& operations, ProgramNames names,
-                                      std::optional<Isolation> isolation)
+                                       std::vector<WorkloadOperation>& operations,
+                                       ProgramNames names, std::optional<Isolation> isolation)
 {
-    const auto answered = std::ranges::count(operations, OperationStatus::Ok, &WorkloadOperation::ending);
+    const auto answered =
+        std::ranges::count(operations, OperationStatus::Ok, &WorkloadOperation::ending);
     if (answered == 0) {
         return fail(operations.empty()
                         ? "expected a history with operations, found none"
@@ -156,8 +157,9 @@ Isolation isolationOfRun(const trace::RunInfo& about)
     };
     auto models = Isolation::ReadUncommitted;
     for (const auto model : allIsolations()) {
-        const auto checker =
-            findWorkloadDefinition(about.card.id).value()->makeChecker({.consistencyModels = {nameOf(model)}});
+        const auto checker = findWorkloadDefinition(about.card.id)
+                                 .value()
+                                 ->makeChecker({.consistencyModels = {nameOf(model)}});
         models = std::ranges::all_of(checker->rules(), had) ? models | model : models;
     }
     return models;
@@ -233,7 +235,7 @@ Result<CheckedHistory> checkHistoryText(std::string_view text, const HistoryOpti
     }
     auto file = readHistoryFile(text, *name);
     auto checked = file ? checkOperations(**known, file->operations, file->names, options.isolation)
-                       : file.error();
+                        : file.error();
     if (!checked) {
         return checked;
     }

@@ -1,7 +1,7 @@
 #include "engine/analysis/checkers/transactions/transactions.h"
 #include "engine/analysis/checkers/workloads/exact_json.h"
-#include "engine/analysis/checkers/workloads/workload_checker.h"
 #include "engine/analysis/checkers/workloads/kafka.h"
+#include "engine/analysis/checkers/workloads/workload_checker.h"
 #include "engine/language/plural.h"
 
 #include <algorithm>
@@ -95,7 +95,7 @@ private:
     [[nodiscard]] Verdict violationOf(const Anomaly& anomaly) const
     {
         auto violation = Verdict::violated(anomaly.name + ": " + anomaly.text)
-                          .forRule(kindOf(m_kinds, anomaly.name).rule);
+                             .forRule(kindOf(m_kinds, anomaly.name).rule);
         violation.explanation = {violation.text, anomaly.name};
         for (const auto& witness : anomaly.witnesses) {
             const auto [request, reply] = m_events[witness.operation];
@@ -163,10 +163,11 @@ public:
             steps = memberOf(operation.responseBody, "txn").if_array();
             if (steps == nullptr || !answers(*steps, asked)) {
                 reportMalformed(operation,
-                          fmt::format("\"txn\": {}, with {} for each read",
-                                      truncatedText(jsonText(json::value(asked))),
-                                      m_history.objects() == ObjectKind::Lists ? "a list or null"
-                                                                            : "a value or null"));
+                                fmt::format("\"txn\": {}, with {} for each read",
+                                            truncatedText(jsonText(json::value(asked))),
+                                            m_history.objects() == ObjectKind::Lists
+                                                ? "a list or null"
+                                                : "a value or null"));
                 steps = &asked;
                 ending = OperationStatus::Unknown;
             }
@@ -265,7 +266,8 @@ public:
             taken.kind = LogOperation::Kind::Poll;
             if (answered && !takePoll(operation, taken)) {
                 fits = false;
-                reportMalformed(operation, "\"msgs\" with a list of [offset, message] for each key");
+                reportMalformed(operation,
+                                "\"msgs\" with a list of [offset, message] for each key");
             }
         } else if (type == "list_committed_offsets") {
             taken.kind = LogOperation::Kind::Assign;
@@ -296,7 +298,8 @@ private:
     {
         const auto* keys = memberOf(operation.responseBody, "msgs").if_object();
         if (keys == nullptr) {
-            return operation.responseBody.contains("msgs") && operation.responseBody.at("msgs").is_null();
+            return operation.responseBody.contains("msgs")
+                && operation.responseBody.at("msgs").is_null();
         }
         const auto* asked = memberOf(operation.requestBody, "offsets").if_object();
         for (const auto& each : *keys) {

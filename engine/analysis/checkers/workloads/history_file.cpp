@@ -2,8 +2,8 @@
 
 #include "engine/analysis/checkers/workloads/exact_json.h"
 #include "engine/analysis/checkers/workloads/histories.h"
-#include "engine/analysis/history/jepsen/jepsen_pairing.h"
 #include "engine/analysis/history/jepsen/action_names.h"
+#include "engine/analysis/history/jepsen/jepsen_pairing.h"
 #include "engine/trace/parsed_number.h"
 
 #include <algorithm>
@@ -215,12 +215,14 @@ private:
         const auto* value = entry.map.find("value");
         auto asked = requestOf(m_workload, entry.fieldText("f"), jsonOfEdn(value));
         if (!asked) {
-            return entry.errorHere(fmt::format(
-                "expected an operation of the workload {}, found :{} {}", m_workload,
-                truncatedText(entry.fieldText("f")), value != nullptr ? truncatedText(edn::toText(*value)) : "nil"));
+            return entry.errorHere(
+                fmt::format("expected an operation of the workload {}, found :{} {}", m_workload,
+                            truncatedText(entry.fieldText("f")),
+                            value != nullptr ? truncatedText(edn::toText(*value)) : "nil"));
         }
         if (paired.process == file.names.custom.size()) {
-            file.names.custom.push_back("process " + truncatedText(history::plainTextOf(entry.process)));
+            file.names.custom.push_back("process "
+                                        + truncatedText(history::plainTextOf(entry.process)));
         }
         auto& operation = file.operations.emplace_back();
         operation.process = paired.process + 1;

@@ -115,7 +115,8 @@ private:
         return m_history[operation].interval.ending == history::OperationStatus::Ok;
     }
 
-    [[nodiscard]] std::string describeSighting(const std::string& who, std::string_view key, Sighting at) const
+    [[nodiscard]] std::string describeSighting(const std::string& who, std::string_view key,
+                                               Sighting at) const
     {
         const auto& operation = m_history[at.operation];
         const auto message = truncatedText(at.entry->message);
@@ -127,9 +128,9 @@ private:
             return fmt::format("{} sent {} to key {}, and got offset {}", who, message,
                                truncatedText(key), at.entry->offset);
         }
-        return fmt::format("{} sent {} to key {}{}", who, message, truncatedText(key),
-                           operation.interval.ending == history::OperationStatus::Failed ? ", and failed"
-                                                                                : "");
+        return fmt::format(
+            "{} sent {} to key {}{}", who, message, truncatedText(key),
+            operation.interval.ending == history::OperationStatus::Failed ? ", and failed" : "");
     }
 
     [[nodiscard]] std::string describe(std::size_t place, std::string_view key) const
@@ -137,7 +138,8 @@ private:
         constexpr std::size_t maximum = 8;
         const auto& operation = m_history[place];
         if (operation.kind == LogKind::Send) {
-            return fmt::format("send {} {}", truncatedText(key), truncatedText(operation.sent.message));
+            return fmt::format("send {} {}", truncatedText(key),
+                               truncatedText(operation.sent.message));
         }
         std::vector<std::string> offsets;
         for (const auto& entry :
@@ -205,7 +207,8 @@ private:
     {
         const auto text = [&](std::string_view form) {
             return [&, form] {
-                return fmt::format(fmt::runtime(form), truncatedText(key), truncatedText(poll.entry->message));
+                return fmt::format(fmt::runtime(form), truncatedText(key),
+                                   truncatedText(poll.entry->message));
             };
         };
         ++m_counts.polled;

@@ -20,7 +20,7 @@ struct ProgramNames
     [[nodiscard]] std::string nameOf(NodeId node) const
     {
         return node.value - 1 < custom.size() ? custom[node.value - 1]
-                                             : "n" + std::to_string(node.value - 1 + first);
+                                              : "n" + std::to_string(node.value - 1 + first);
     }
 
     /// The node of that name among so many.

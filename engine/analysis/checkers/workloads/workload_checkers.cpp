@@ -56,8 +56,8 @@ public:
         if (operation.ending != OperationStatus::Ok) {
             if (!operation.excused) {
                 addViolation("the answer is the question", operation.reply,
-                       fmt::format("{} was sent {} and did not answer with echo_ok",
-                                   nameOf(operation.node), jsonText(sent)));
+                             fmt::format("{} was sent {} and did not answer with echo_ok",
+                                         nameOf(operation.node), jsonText(sent)));
             }
             return;
         }
@@ -65,8 +65,8 @@ public:
         const auto& came = memberOf(operation.responseBody, "echo");
         if (sent != came) {
             addViolation("the answer is the question", operation.reply,
-                   fmt::format("{} was sent {} and answered {}", nameOf(operation.node),
-                               jsonText(sent), truncatedText(jsonText(came))));
+                         fmt::format("{} was sent {} and answered {}", nameOf(operation.node),
+                                     jsonText(sent), truncatedText(jsonText(came))));
         }
     }
 
@@ -105,9 +105,9 @@ public:
         const auto [first, isNew] = m_ids.try_emplace(id, operation.reply, operation.node);
         if (!isNew) {
             addViolation("no id comes twice", operation.reply,
-                   fmt::format("{} made the id {}, which {} had made at #{}",
-                               nameOf(operation.node), truncatedText(id), nameOf(first->second.second),
-                               first->second.first.value));
+                         fmt::format("{} made the id {}, which {} had made at #{}",
+                                     nameOf(operation.node), truncatedText(id),
+                                     nameOf(first->second.second), first->second.first.value));
         }
     }
 
@@ -127,7 +127,7 @@ class SetChecker final : public WorkloadChecker
 {
 public:
     SetChecker(const WorkloadSettings& given, std::string_view add, std::string_view element,
-             std::string_view elements)
+               std::string_view elements)
         : WorkloadChecker(given)
         , m_add(add)
         , m_element(element)
@@ -147,7 +147,8 @@ public:
     void onInvoked(const WorkloadOperation& operation) override
     {
         if (asks(operation, m_add)) {
-            m_values[jsonText(memberOf(operation.requestBody, m_element))].request = operation.request;
+            m_values[jsonText(memberOf(operation.requestBody, m_element))].request =
+                operation.request;
         }
     }
 
@@ -190,16 +191,16 @@ public:
             }
             const auto how = value.by ? fmt::format("{} acknowledged it", nameOf(value.by))
                                       : "a client has read it";
-            auto violation =
-                Verdict::violated(fmt::format("{} is missing in the last read of {}, although {}",
-                                            text, namesOf(missing, workloadSettings().names), how),
-                                value.request)
-                    .forRule(lostValueRule);
+            auto violation = Verdict::violated(
+                                 fmt::format("{} is missing in the last read of {}, although {}",
+                                             text, namesOf(missing, workloadSettings().names), how),
+                                 value.request)
+                                 .forRule(lostValueRule);
             violation.nodes = std::move(missing);
             verdict.violations.push_back(std::move(violation));
         }
-        std::ranges::stable_sort(verdict.violations.begin() + firstLoss, verdict.violations.end(), {},
-                                 &Verdict::event);
+        std::ranges::stable_sort(verdict.violations.begin() + firstLoss, verdict.violations.end(),
+                                 {}, &Verdict::event);
         verdict.summary = fmt::format("{} checked against the final read of {}",
                                       language::counted(count, "value was", "values were"),
                                       language::counted(m_last.size(), "node"));
@@ -236,8 +237,8 @@ private:
             auto text = jsonText(element);
             if (const auto known = m_values.find(text); known == m_values.end()) {
                 addViolation(invented, operation.reply,
-                       fmt::format("{} returned {}, which no client has sent",
-                                   nameOf(operation.node), truncatedText(text)));
+                             fmt::format("{} returned {}, which no client has sent",
+                                         nameOf(operation.node), truncatedText(text)));
             } else {
                 auto& value = known->second;
                 value.known = value.known.value_or(operation.until);
@@ -426,7 +427,8 @@ public:
         const auto checked =
             checkers::checkLinearizability(m_history, checkers::ObjectModel::CasRegister, limits);
         if (!checked) {
-            verdict.violations.push_back(Verdict::violated(checked.error().text()).forRule(linearizable));
+            verdict.violations.push_back(
+                Verdict::violated(checked.error().text()).forRule(linearizable));
             return verdict;
         }
         for (const auto& key : checked->keys) {
@@ -515,8 +517,8 @@ void WorkloadChecker::addViolation(std::string_view rule, EventId event, std::st
 void WorkloadChecker::reportMalformed(const WorkloadOperation& operation, std::string_view expected)
 {
     addViolation(formRule, operation.reply,
-           fmt::format("{} answered {}; expected {}", nameOf(operation.node),
-                       quoteLine(jsonText(operation.responseBody)), expected));
+                 fmt::format("{} answered {}; expected {}", nameOf(operation.node),
+                             quoteLine(jsonText(operation.responseBody)), expected));
 }
 
 Result<const WorkloadDefinition*> findWorkloadDefinition(std::string_view name)

@@ -233,7 +233,8 @@ Result<std::optional<Value>> Reader::readNext()
         return std::optional<Value>();
     }
     if (m_position.ended) {
-        return errorHere(fmt::format("expected nothing after the end of the history, {}", describeNext()));
+        return errorHere(
+            fmt::format("expected nothing after the end of the history, {}", describeNext()));
     }
     auto value = read(0);
     if (!value) {
@@ -320,7 +321,7 @@ Result<Value> Reader::readNamespaced(int depth)
     const std::string space(word());
     if (space.empty() || space[0] == ':' || !isName(space) || peek() != '{') {
         return errorHere(fmt::format("expected a map after the namespace '#:{}', {}",
-                                 describe::asUtf8(space), describeNext()));
+                                     describe::asUtf8(space), describeNext()));
     }
     auto map = readSequence(Kind::Map, '}', depth);
     for (std::size_t i = 0; map && i < map->children.size(); i += 2) {
@@ -342,9 +343,10 @@ Result<Value> Reader::readSequence(Kind kind, char close, int depth)
             return more.error();
         }
         if (!*more) {
-            return errorHere(fmt::format("expected '{}' to close the bracket at line {}, column {}, "
-                                     "found the end of the text",
-                                     close, value.line, value.column));
+            return errorHere(
+                fmt::format("expected '{}' to close the bracket at line {}, column {}, "
+                            "found the end of the text",
+                            close, value.line, value.column));
         }
         if (peek() == close) {
             break;

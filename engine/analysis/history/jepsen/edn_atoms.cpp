@@ -127,7 +127,8 @@ Result<void> Reader::readEscape(std::string& out)
             : std::nullopt;
     }
     if (!point || (*point >= 0xD800U && *point < 0xE000U)) {
-        return errorHere(fmt::format("expected four hexadecimal digits after '\\u', {}", describeNext()));
+        return errorHere(
+            fmt::format("expected four hexadecimal digits after '\\u', {}", describeNext()));
     }
     describe::appendUtf8(out, *point);
     return {};
@@ -220,10 +221,10 @@ Result<Value> Reader::readWord()
     auto value = startValue(Kind::Symbol);
     const auto text = word();
     const auto expected = [&] {
-        return fail(
-            fmt::format("expected a value, {}",
-                        text.empty() ? describeNext() : fmt::format("found '{}'", describe::asUtf8(text))),
-            value.line, value.column);
+        return fail(fmt::format("expected a value, {}",
+                                text.empty() ? describeNext()
+                                             : fmt::format("found '{}'", describe::asUtf8(text))),
+                    value.line, value.column);
     };
     if (text.empty() || !isName(text)) {
         return expected();

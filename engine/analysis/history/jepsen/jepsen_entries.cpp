@@ -64,7 +64,9 @@ std::string_view JepsenEntry::fieldText(std::string_view key) const
 
 OperationStatus JepsenEntry::ending() const
 {
-    return type == Type::Ok ? OperationStatus::Ok : type == Type::Fail ? OperationStatus::Failed : OperationStatus::Unknown;
+    return type == Type::Ok  ? OperationStatus::Ok
+        : type == Type::Fail ? OperationStatus::Failed
+                             : OperationStatus::Unknown;
 }
 
 std::optional<JepsenEntry> firstEntryOf(std::string_view text)

@@ -60,7 +60,10 @@ private:
 
     [[nodiscard]] static ValueForm formOf(Action, const edn::Value*);
     [[nodiscard]] bool haveKeys(const History&) const;
-    [[nodiscard]] static bool isPair(ValueForm form) { return form >= ValueForm::Key && form <= ValueForm::Pair; }
+    [[nodiscard]] static bool isPair(ValueForm form)
+    {
+        return form >= ValueForm::Key && form <= ValueForm::Pair;
+    }
     [[nodiscard]] static bool isKeyIrrelevant(const Operation&);
     [[nodiscard]] static bool takeKey(Operation&, ValueForms);
     static void join(Operation&, ValueForms);

@@ -1,7 +1,7 @@
 #include "engine/analysis/history/jepsen/jepsen_log.h"
 
-#include "engine/analysis/history/jepsen/edn_characters.h"
 #include "engine/analysis/history/jepsen/action_names.h"
+#include "engine/analysis/history/jepsen/edn_characters.h"
 
 #include <algorithm>
 #include <array>

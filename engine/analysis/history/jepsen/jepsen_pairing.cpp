@@ -1,7 +1,7 @@
 #include "engine/analysis/history/jepsen/jepsen_pairing.h"
 
-#include "engine/analysis/history/jepsen/jepsen_keys.h"
 #include "engine/analysis/history/jepsen/action_names.h"
+#include "engine/analysis/history/jepsen/jepsen_keys.h"
 #include "engine/describe/utf8.h"
 
 #include <algorithm>
@@ -119,8 +119,9 @@ const Value& valueOf(const JepsenEntry& entry)
 Error misfit(const JepsenEntry& invocation, const JepsenEntry& completion,
              std::string_view expected, std::string_view found)
 {
-    return completion.errorHere(fmt::format("expected {}, which process {} began at line {}, found {}",
-                                        expected, completion.process, invocation.map.line, found));
+    return completion.errorHere(
+        fmt::format("expected {}, which process {} began at line {}, found {}", expected,
+                    completion.process, invocation.map.line, found));
 }
 
 } // namespace
@@ -166,7 +167,8 @@ JepsenPairing::Paired JepsenPairing::addEntry(JepsenEntry& entry)
     }
     if (entry.type == Ok || entry.type == Fail) {
         if (!process.open) {
-            return wrong("expected an :invoke of process {} before its :{}", entry.fieldText("type"));
+            return wrong("expected an :invoke of process {} before its :{}",
+                         entry.fieldText("type"));
         }
         const auto& invocation = process.open->invocation;
         const auto asked = invocation.fieldText("f");

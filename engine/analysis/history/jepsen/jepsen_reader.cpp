@@ -1,7 +1,7 @@
+#include "engine/analysis/history/jepsen/action_names.h"
 #include "engine/analysis/history/jepsen/jepsen.h"
 #include "engine/analysis/history/jepsen/jepsen_keys.h"
 #include "engine/analysis/history/jepsen/jepsen_pairing.h"
-#include "engine/analysis/history/jepsen/action_names.h"
 #include "engine/trace/parsed_number.h"
 
 #include <charconv>
@@ -148,14 +148,16 @@ private:
         const bool missed = entry.type == Type::Fail && error != nullptr
             && (operation.action == Action::Cas || operation.action == Action::Delete)
             && (error->isKeyword("mismatch") || error->isKeyword("not-found"));
-        if (auto fits = answered || missed ? paired.checkCompletion(entry) : Result<void>(); !fits) {
+        if (auto fits = answered || missed ? paired.checkCompletion(entry) : Result<void>();
+            !fits) {
             return fits.error();
         }
         if (missed && (found != nullptr || error->isKeyword("not-found"))) {
             m_history.endMismatched(place, instantOf(entry), datumOf(found));
         } else {
             m_history.end(place, entry.ending(), instantOf(entry),
-                          answered ? m_keys.readResult(operation, place, map.find("value")) : Datum());
+                          answered ? m_keys.readResult(operation, place, map.find("value"))
+                                   : Datum());
         }
         return true;
     }

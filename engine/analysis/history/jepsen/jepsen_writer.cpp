@@ -1,5 +1,5 @@
-#include "engine/analysis/history/jepsen/jepsen.h"
 #include "engine/analysis/history/jepsen/action_names.h"
+#include "engine/analysis/history/jepsen/jepsen.h"
 
 #include <algorithm>
 #include <string>
@@ -30,7 +30,7 @@ public:
     {
         const auto* type = operation.ending == OperationStatus::Unknown       ? "info"
             : operation.ending == OperationStatus::Failed || operation.missed ? "fail"
-                                                                     : "ok";
+                                                                              : "ok";
         begin(operation, type, operation.until);
         m_out << value(operation, operation.value);
         if (operation.missed) {

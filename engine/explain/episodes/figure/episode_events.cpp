@@ -13,8 +13,8 @@ namespace {
 class FigureEventSelector
 {
 public:
-    FigureEventSelector(const trace::Trace& trace, const Episode& episode, const RequestExplanation* witness,
-                 EventId last)
+    FigureEventSelector(const trace::Trace& trace, const Episode& episode,
+                        const RequestExplanation* witness, EventId last)
         : m_trace(trace)
         , m_episode(episode)
         , m_witness(witness)
@@ -44,7 +44,8 @@ public:
         diagram.events.assign(m_events.begin(), m_events.end());
         diagram.last = m_last;
         if (m_episode.nodes.size() <= maxPeers) {
-            diagram.nodes.insert(diagram.nodes.end(), m_episode.nodes.begin(), m_episode.nodes.end());
+            diagram.nodes.insert(diagram.nodes.end(), m_episode.nodes.begin(),
+                                 m_episode.nodes.end());
         }
         if (m_witness != nullptr && !diagram.waits.empty()) {
             addGapsAround(*m_witness, diagram);
@@ -85,7 +86,8 @@ private:
     {
         const auto& begin = m_trace[m_episode.event];
         auto changes = after(m_episode.id(), [&](const trace::Event& event) {
-            return (event.kind <= EventKind::Resume || (event.kind >= EventKind::Cut && event.kind <= EventKind::Disk))
+            return (event.kind <= EventKind::Resume
+                    || (event.kind >= EventKind::Cut && event.kind <= EventKind::Disk))
                 && (event.cause == m_episode.id()
                     || (event.at == begin.at && event.kind == begin.kind
                         && event.cause == begin.cause));
@@ -115,7 +117,8 @@ private:
         }
         const auto& own = m_witness->diagramEvents.events;
         return result.count > 1 || result.impact.failed > 0 || event.request
-            || std::ranges::binary_search(own, event.kind == EventKind::Note ? event.cause : result.event);
+            || std::ranges::binary_search(
+                   own, event.kind == EventKind::Note ? event.cause : result.event);
     }
 
     void addResult(const Episode& result)
@@ -207,7 +210,8 @@ private:
         }
         m_events.insert(sends.begin(), sends.end());
         const auto answers = [&](const trace::Event& event) {
-            if (event.kind != EventKind::Deliver || event.node != m_trace[step].node || !event.cause) {
+            if (event.kind != EventKind::Deliver || event.node != m_trace[step].node
+                || !event.cause) {
                 return false;
             }
             const auto asked = m_trace[event.cause].cause;
@@ -283,7 +287,8 @@ private:
                 instants.insert(m_trace[id].at);
             }
         }
-        const auto minimum = std::max<Duration>(witness.latency / 12, std::chrono::milliseconds(20));
+        const auto minimum =
+            std::max<Duration>(witness.latency / 12, std::chrono::milliseconds(20));
         for (auto from = instants.begin(), to = std::next(from); to != instants.end();
              from = to++) {
             if (*to - *from >= minimum && (*to <= begin || *from >= begin + witness.latency)) {
@@ -304,7 +309,7 @@ private:
 } // namespace
 
 render::SequenceEvents sequenceEventsOf(const Episode& episode, const RequestExplanation* witness,
-                                    const trace::Trace& trace, EventId last)
+                                        const trace::Trace& trace, EventId last)
 {
     if (episode.dropped || !episode.event || episode.event > last) {
         return {};

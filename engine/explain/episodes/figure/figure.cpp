@@ -1,8 +1,8 @@
 #include "engine/explain/episodes/figure/figure.h"
 
 #include "engine/analysis/requests/requests.h"
-#include "engine/explain/episodes/overview.h"
 #include "engine/explain/episodes/episode_text.h"
+#include "engine/explain/episodes/overview.h"
 
 #include <boost/algorithm/string/replace.hpp>
 
@@ -16,7 +16,8 @@ namespace {
 Figure withKeyOfGuesses(Figure figure, const render::Vocabulary& vocabulary)
 {
     if (std::ranges::any_of(figure.diagram.rows, &render::SequenceDiagram::Row::isGuess)) {
-        figure.legend += (figure.legend.empty() ? "" : " ") + vocabulary.translate("Dotted arrows are inferred.");
+        figure.legend += (figure.legend.empty() ? "" : " ")
+            + vocabulary.translate("Dotted arrows are inferred.");
     }
     return figure;
 }
@@ -35,9 +36,10 @@ void addFaultsOfProtocol(render::SequenceDiagram& diagram, const RequestExplanat
     for (const auto& [node, span, text] : reported.faults) {
         if (span.to > request.request.submittedAt
             && std::ranges::count(diagram.lanes, node, &render::SequenceDiagram::Lane::node) > 0
-            && std::ranges::count(diagram.bars, node, &render::SequenceDiagram::StateBar::node) == 0) {
+            && std::ranges::count(diagram.bars, node, &render::SequenceDiagram::StateBar::node)
+                == 0) {
             diagram.bars.push_back({node, text, render::ColorRole::Bad, span.event,
-                                   span.isOpen() ? EventId{} : trace::eventAt(trace, span.to)});
+                                    span.isOpen() ? EventId{} : trace::eventAt(trace, span.to)});
         }
     }
 }
@@ -71,7 +73,8 @@ std::optional<RequestSelector> witnessOf(const Episode& episode, const trace::Tr
 
 } // namespace
 
-Figure figureOf(const RequestExplanation& story, const trace::Trace& trace, const render::Vocabulary& vocabulary)
+Figure figureOf(const RequestExplanation& story, const trace::Trace& trace,
+                const render::Vocabulary& vocabulary)
 {
     const auto formatter = formatRequest(story, trace, vocabulary);
     Figure figure{formatter.title,
@@ -101,23 +104,26 @@ Figure figureOf(const Episode& episode, const EpisodeFinder& finder, const trace
     const auto witness = pick ? finder.explainRequest(*pick, now) : nullptr;
     const auto formatter = formatEpisode(episode, about, vocabulary);
     const auto when = boost::replace_all_copy(instantText(episode.from, about), " ", "\u00A0");
-    Figure figure{formatter.title + (when.empty() ? "" : " · " + when),
-                  {},
-                  render::sequenceDiagramOf(
-                      trace, sequenceEventsOf(episode, witness.get(), trace, finder.size()), vocabulary)};
+    Figure figure{
+        formatter.title + (when.empty() ? "" : " · " + when),
+        {},
+        render::sequenceDiagramOf(
+            trace, sequenceEventsOf(episode, witness.get(), trace, finder.size()), vocabulary)};
     for (const auto& line : formatter.lines) {
         figure.lines.push_back({line});
     }
     if (witness) {
         addFaultsOfProtocol(figure.diagram, *witness, trace, vocabulary);
-        figure.legend = render::fillPlaceholders(vocabulary.translate("Only request {} is drawn."),
-                                  {analysis::requests::nameOf(witness->request.id, about)});
+        figure.legend =
+            render::fillPlaceholders(vocabulary.translate("Only request {} is drawn."),
+                                     {analysis::requests::nameOf(witness->request.id, about)});
     }
     return withKeyOfGuesses(std::move(figure), vocabulary);
 }
 
-FigureBuilder::FigureBuilder(trace::TracePtr trace, std::shared_ptr<const trace::StateSource> states,
-                 EventId last, Instant now, render::Vocabulary vocabulary, const Progress& progress)
+FigureBuilder::FigureBuilder(trace::TracePtr trace,
+                             std::shared_ptr<const trace::StateSource> states, EventId last,
+                             Instant now, render::Vocabulary vocabulary, const Progress& progress)
     : m_trace(std::move(trace))
     , m_vocabulary(std::move(vocabulary))
     , m_finder(m_trace, std::move(states))
@@ -146,12 +152,13 @@ Figure FigureBuilder::figureFor(const Episode& episode) const
 }
 
 Result<std::vector<Figure>> FigureBuilder::figuresByName(const std::string& request,
-                                           const std::string& episode) const
+                                                         const std::string& episode) const
 {
     if (!request.empty()) {
         const auto found = m_finder.explainRequest({.name = request}, m_episodeLog.now);
-        const auto story = found ? Result<RequestExplanation>(*found)
-                                 : explainRequest(m_trace, request, m_episodeLog.last, m_episodeLog.now);
+        const auto story = found
+            ? Result<RequestExplanation>(*found)
+            : explainRequest(m_trace, request, m_episodeLog.last, m_episodeLog.now);
         if (!story) {
             return story.error();
         }

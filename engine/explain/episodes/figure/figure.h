@@ -37,8 +37,8 @@ class FigureBuilder
 {
 public:
     /// If the work is cancelled, it knows only the beginning of the run.
-    FigureBuilder(trace::TracePtr, std::shared_ptr<const trace::StateSource>, EventId last, Instant now,
-            render::Vocabulary, const Progress& = {});
+    FigureBuilder(trace::TracePtr, std::shared_ptr<const trace::StateSource>, EventId last,
+                  Instant now, render::Vocabulary, const Progress& = {});
 
     [[nodiscard]] const EpisodeLog& episodeLog() const { return m_episodeLog; }
     [[nodiscard]] const EpisodeFinder& finder() const { return m_finder; }
@@ -51,7 +51,7 @@ public:
     /// `request` is "c2#4". If it is empty, `episode` is a place in the list from 1, the time at
     /// which episodes begin, or "all".
     [[nodiscard]] Result<std::vector<Figure>> figuresByName(const std::string& request,
-                                                    const std::string& episode) const;
+                                                            const std::string& episode) const;
 
 private:
     trace::TracePtr m_trace;
@@ -63,7 +63,7 @@ private:
 /// The few events that show an episode: what was done, the messages that led to each result, and
 /// those of one request that suffered. `witness` may be nullptr.
 render::SequenceEvents sequenceEventsOf(const Episode&, const RequestExplanation* witness,
-                                    const trace::Trace&, EventId last);
+                                        const trace::Trace&, EventId last);
 
 /// Where figures come from.
 struct FigureProvenance
@@ -74,12 +74,13 @@ struct FigureProvenance
 
 /// A strand in that width. One that needs more goes on in further bands, as a text does in lines.
 std::vector<render::Drawing> drawWrappedDiagram(const render::SequenceDiagram&, double width,
-                                     const render::TextMeasure&);
+                                                const render::TextMeasure&);
 
 constexpr double figureWidth = 900; ///< about the column of a page
 
 /// Below each other.
-render::Drawing drawFigures(std::span<const Figure>, const FigureProvenance&, const render::TextMeasure&);
+render::Drawing drawFigures(std::span<const Figure>, const FigureProvenance&,
+                            const render::TextMeasure&);
 
 /// One sequence diagram. A scenario of a usual length follows in comments.
 std::string mermaidOf(std::span<const Figure>, const FigureProvenance&);

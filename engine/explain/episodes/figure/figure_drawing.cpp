@@ -8,9 +8,11 @@ namespace lightcone::explain::episodes {
 namespace {
 
 /// The rows from `begin` to before `end`, with the bars that reach into them.
-render::SequenceDiagram sliceOfDiagram(const render::SequenceDiagram& whole, std::ptrdiff_t begin, std::ptrdiff_t end)
+render::SequenceDiagram sliceOfDiagram(const render::SequenceDiagram& whole, std::ptrdiff_t begin,
+                                       std::ptrdiff_t end)
 {
-    render::SequenceDiagram part{whole.lanes, {whole.rows.begin() + begin, whole.rows.begin() + end}};
+    render::SequenceDiagram part{whole.lanes,
+                                 {whole.rows.begin() + begin, whole.rows.begin() + end}};
     const auto first = std::ranges::min(part.rows, {}, &render::SequenceDiagram::Row::event).event;
     const auto last = std::ranges::max(part.rows, {}, &render::SequenceDiagram::Row::event).event;
     const bool goesOn = end < std::ssize(whole.rows);
@@ -46,8 +48,8 @@ std::ptrdiff_t bestSplitRow(const render::SequenceDiagram& diagram)
 
 } // namespace
 
-std::vector<render::Drawing> drawWrappedDiagram(const render::SequenceDiagram& diagram, double width,
-                                     const render::TextMeasure& measure)
+std::vector<render::Drawing> drawWrappedDiagram(const render::SequenceDiagram& diagram,
+                                                double width, const render::TextMeasure& measure)
 {
     constexpr double maxShrunk = 0.9;
     if (diagram.rows.empty() || diagram.lanes.empty()) {
@@ -62,9 +64,9 @@ std::vector<render::Drawing> drawWrappedDiagram(const render::SequenceDiagram& d
     }
     const auto middle = bestSplitRow(diagram);
     auto bands = drawWrappedDiagram(sliceOfDiagram(diagram, 0, middle), width, measure);
-    std::ranges::move(
-        drawWrappedDiagram(sliceOfDiagram(diagram, middle, std::ssize(diagram.rows)), width, measure),
-        std::back_inserter(bands));
+    std::ranges::move(drawWrappedDiagram(sliceOfDiagram(diagram, middle, std::ssize(diagram.rows)),
+                                         width, measure),
+                      std::back_inserter(bands));
     return bands;
 }
 
@@ -81,8 +83,8 @@ render::Drawing drawFigures(std::span<const Figure> figures, const FigureProvena
         // Other people's fonts may be wider.
         for (auto& line : render::wrapText(measure, text, face, size, 0.94 * room - indent)) {
             all.height += std::round(1.45 * size);
-            all.add(
-                render::TextItem{{margin + indent, all.height}, std::move(line), color, size, face});
+            all.add(render::TextItem{
+                {margin + indent, all.height}, std::move(line), color, size, face});
         }
     };
     for (const auto& figure : figures) {

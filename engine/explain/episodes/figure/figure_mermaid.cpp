@@ -73,8 +73,9 @@ public:
         for (auto row = rows.begin(); row != rows.end(); ++row) {
             const auto wait = std::ranges::find(row, rows.end(), Row::Kind::Wait, &Row::kind);
             if (!isShaded && wait != rows.end() && (wait == row || row->event > wait->event)) {
-                m_out += wait->color == render::ColorRole::Bad ? "    rect rgba(220, 60, 60, 0.1)\n"
-                                                       : "    rect rgba(128, 128, 128, 0.1)\n";
+                m_out += wait->color == render::ColorRole::Bad
+                    ? "    rect rgba(220, 60, 60, 0.1)\n"
+                    : "    rect rgba(128, 128, 128, 0.1)\n";
                 isShaded = true;
             }
             add(*row);
@@ -141,7 +142,7 @@ private:
             const auto to = laneIndexOf(row.peer);
             const auto* head = row.outcome == Row::DeliveryOutcome::Lost ? "x"
                 : row.outcome == Row::DeliveryOutcome::InFlight          ? ")"
-                                                           : ">>";
+                                                                         : ">>";
             m_out += fmt::format("    p{}{}{}p{}: {}\n", from, row.isGuess ? "--" : "-", head, to,
                                  within(std::abs(to - from), {text}));
         } else if (row.node) {

@@ -8,13 +8,15 @@
 namespace lightcone::explain::episodes {
 
 FigureProvenance provenanceOf(const trace::RunInfo& about, const std::string& scenario,
-                  const std::string& version, const render::Vocabulary& vocabulary)
+                              const std::string& version, const render::Vocabulary& vocabulary)
 {
     const auto parsed = scenario::parser::parseScenario(scenario);
     const bool repeats = parsed && !scenario.empty();
     std::vector<std::string> parts{
         repeats ? vocabulary.translate(parsed->title) : "", vocabulary.translate(about.card.title),
-        repeats ? render::fillPlaceholders(vocabulary.translate("seed {}"), {std::to_string(about.seed)}) : "",
+        repeats ? render::fillPlaceholders(vocabulary.translate("seed {}"),
+                                           {std::to_string(about.seed)})
+                : "",
         "Lightcone " + version};
     std::erase(parts, "");
     return {fmt::to_string(fmt::join(parts, " · ")),

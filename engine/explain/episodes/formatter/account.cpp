@@ -26,7 +26,8 @@ void mergeFailures(std::vector<Episode>& effects)
 {
     for (auto& failed : effects) {
         for (auto& row : effects) {
-            if (failed.is(EpisodeType::Failed) && row.is(EpisodeType::Labelled) && row.label == failed.label) {
+            if (failed.is(EpisodeType::Failed) && row.is(EpisodeType::Labelled)
+                && row.label == failed.label) {
                 row.impact = failed.impact;
                 row.reasons = failed.reasons;
                 row.faults = failed.faults;
@@ -42,9 +43,10 @@ std::vector<Episode> effectsOf(const Episode& episode)
 {
     std::vector<Episode> effects;
     for (const auto& each : episode.consequences) {
-        const bool isShared = !episode.shared.empty() && isClientImpact(each) && !each.parts.empty();
-        if ((!isFaultOrRecovery(each) || !episode.is(EpisodeType::Earlier)) && each.kind != EpisodeKind::Start
-            && !isShared) {
+        const bool isShared =
+            !episode.shared.empty() && isClientImpact(each) && !each.parts.empty();
+        if ((!isFaultOrRecovery(each) || !episode.is(EpisodeType::Earlier))
+            && each.kind != EpisodeKind::Start && !isShared) {
             addToEffects(effects, each);
         }
     }
@@ -68,7 +70,8 @@ std::vector<Episode> effectsOf(const Episode& episode)
 
 } // namespace
 
-EpisodeText formatEpisode(const Episode& episode, const trace::RunInfo& about, const render::Vocabulary& vocabulary)
+EpisodeText formatEpisode(const Episode& episode, const trace::RunInfo& about,
+                          const render::Vocabulary& vocabulary)
 {
     auto formatter = EpisodeFormatter(episode, about, vocabulary).formatWithCauses();
     std::string cause; // of the gravest cost that has one
@@ -76,10 +79,13 @@ EpisodeText formatEpisode(const Episode& episode, const trace::RunInfo& about, c
     for (const auto& effect : effectsOf(episode)) {
         const EpisodeFormatter narrator(effect, about, vocabulary);
         const auto lines = narrator.nestedLines(episode);
-        std::ranges::copy(
-            lines,
-            std::back_inserter(isFaultOrRecovery(effect) || isClientImpact(effect) ? formatter.lines : reactions));
-        cause = cause.empty() && isClientImpact(effect) && !lines.empty() ? narrator.reasonSentence() : cause;
+        std::ranges::copy(lines,
+                          std::back_inserter(isFaultOrRecovery(effect) || isClientImpact(effect)
+                                                 ? formatter.lines
+                                                 : reactions));
+        cause = cause.empty() && isClientImpact(effect) && !lines.empty()
+            ? narrator.reasonSentence()
+            : cause;
     }
     if (!cause.empty() && episode.reasons.empty()) {
         formatter.lines.push_back(std::move(cause));

@@ -45,18 +45,18 @@ std::string EpisodeFormatter::causeClause(const analysis::requests::Wait& wait) 
     auto peers = wait.peers;
     std::ranges::sort(peers);
     Placeholders places{{"node", m_about.nameOf(wait.node)},
-                  {"peers", joinNodeNames(peers)},
-                  {"subject", std::to_string(wait.subject)},
-                  {"other", std::to_string(wait.other)}};
+                        {"peers", joinNodeNames(peers)},
+                        {"subject", std::to_string(wait.subject)},
+                        {"other", std::to_string(wait.other)}};
     if (wait.row > 0 && wait.row <= rows.size()) {
         places.emplace_back("name", rows[wait.row - 1].name);
         return formatPattern(rows[wait.row - 1].words, places);
     }
-    return peers.empty()
-        ? ""
-        : formatPattern(wait.kind == node::MarkKind::Misses ? "{node} waited for a message from {peers}"
-                                                  : "{node} waited for {peers}",
-              places);
+    return peers.empty() ? ""
+                         : formatPattern(wait.kind == node::MarkKind::Misses
+                                             ? "{node} waited for a message from {peers}"
+                                             : "{node} waited for {peers}",
+                                         places);
 }
 
 /// All are of one kind.
@@ -77,7 +77,9 @@ std::string EpisodeFormatter::clauseOfLinks(std::span<const RootCause> all) cons
         addNode(receivers, each.peer);
     }
     const bool isDirected = senders.size() == 1 || receivers.size() == 1;
-    Placeholders places{{"from", joinNodeNames(senders)}, {"to", joinNodeNames(receivers)}, {"hub", m_about.nameOf(hub)}};
+    Placeholders places{{"from", joinNodeNames(senders)},
+                        {"to", joinNodeNames(receivers)},
+                        {"hub", m_about.nameOf(hub)}};
     places = {{"where",
                isDirected ? formatPattern("from {from} to {to}", places)
                    : hub  ? formatPattern("to and from {hub}", places)
@@ -86,11 +88,11 @@ std::string EpisodeFormatter::clauseOfLinks(std::span<const RootCause> all) cons
     if (first.kind == RootCause::Kind::Lost && !trace::capabilitiesOf(m_about).seesStart) {
         return formatPattern("messages {where} did not arrive", places);
     }
-    return formatPattern(first.kind == RootCause::Kind::Lost           ? "messages {where} were lost"
-                   : first.kind == RootCause::Kind::Late     ? "messages {where} were delayed"
-                   : senders.size() + receivers.size() == 2 ? "the link {where} was cut"
-                                                            : "links {where} were cut",
-               places);
+    return formatPattern(first.kind == RootCause::Kind::Lost       ? "messages {where} were lost"
+                             : first.kind == RootCause::Kind::Late ? "messages {where} were delayed"
+                             : senders.size() + receivers.size() == 2 ? "the link {where} was cut"
+                                                                      : "links {where} were cut",
+                         places);
 }
 
 std::string EpisodeFormatter::causeClause(std::span<const RootCause> rootCauses) const
@@ -126,8 +128,9 @@ std::string EpisodeFormatter::causeClause(std::span<const RootCause> rootCauses)
         const auto part = patterns.at(index).first == nullptr
             ? clauseOfLinks(all)
             : formatPattern(nodes.size() == 1 ? patterns[index].first : patterns[index].second,
-                  {{"who", joinNodeNames(nodes)}});
-        text = text.empty() ? part : formatPattern("{one}, and {other}", {{"one", text}, {"other", part}});
+                            {{"who", joinNodeNames(nodes)}});
+        text = text.empty() ? part
+                            : formatPattern("{one}, and {other}", {{"one", text}, {"other", part}});
     }
     return text;
 }
@@ -161,9 +164,10 @@ std::string EpisodeFormatter::causeClause(const analysis::requests::CauseChain& 
         }
     }
     extend(beliefs, "{one}, and {other}", lastBelief);
-    const auto aside =
-        std::stable_partition(rootCauses.begin(), rootCauses.end(), std::not_fn(&RootCause::isIncidental));
-    extend(why, "{one}, and {other}", causeClause(std::span<const RootCause>(rootCauses.begin(), aside)));
+    const auto aside = std::stable_partition(rootCauses.begin(), rootCauses.end(),
+                                             std::not_fn(&RootCause::isIncidental));
+    extend(why, "{one}, and {other}",
+           causeClause(std::span<const RootCause>(rootCauses.begin(), aside)));
     extend(why, "{one}; in addition, {other}",
            causeClause(std::span<const RootCause>(aside, rootCauses.end())));
     if (!beliefs.empty() && !text.empty()) {
@@ -175,11 +179,11 @@ std::string EpisodeFormatter::causeClause(const analysis::requests::CauseChain& 
     if (text.empty() || why.empty()) {
         return text + why;
     }
-    return formatPattern(!waits.empty()
-                       && (waits.back().kind == node::MarkKind::Waits || waits.back().row == 0)
-                   ? "{what}, but {why}"
-                   : "{what}, because {why}",
-               {{"what", text}, {"why", why}});
+    return formatPattern(
+        !waits.empty() && (waits.back().kind == node::MarkKind::Waits || waits.back().row == 0)
+            ? "{what}, but {why}"
+            : "{what}, because {why}",
+        {{"what", text}, {"why", why}});
 }
 
 std::string EpisodeFormatter::reasonSentence() const
@@ -188,9 +192,9 @@ std::string EpisodeFormatter::reasonSentence() const
     const auto text = all.empty() ? "" : causeClause(all.front().cause);
     // One request stands for many, which may have met the same faults in other ways.
     const bool isExample = all.size() > 1 || m_episode.count > 1;
-    return text.empty()
-        ? text
-        : formatPattern(isExample ? "For example, {text}." : "The cause: {text}.", {{"text", text}});
+    return text.empty() ? text
+                        : formatPattern(isExample ? "For example, {text}." : "The cause: {text}.",
+                                        {{"text", text}});
 }
 
 std::string EpisodeFormatter::waitClause(const analysis::requests::CauseChain& cause) const
@@ -201,16 +205,18 @@ std::string EpisodeFormatter::waitClause(const analysis::requests::CauseChain& c
 
 std::string EpisodeFormatter::timeByNodeText() const
 {
-    std::vector<std::pair<NodeId, Duration>> all(m_episode.timeByNode.begin(), m_episode.timeByNode.end());
+    std::vector<std::pair<NodeId, Duration>> all(m_episode.timeByNode.begin(),
+                                                 m_episode.timeByNode.end());
     std::ranges::stable_sort(all, {}, [](const auto& each) { return -each.second; });
     std::vector<std::string> shares;
     shares.reserve(all.size());
     for (const auto& [node, length] : all) {
-        shares.push_back(formatPattern(node ? "{who} ({time})" : "network ({time})",
-                             {{"who", m_about.nameOf(node)}, {"time", formatDuration(length)}}));
+        shares.push_back(
+            formatPattern(node ? "{who} ({time})" : "network ({time})",
+                          {{"who", m_about.nameOf(node)}, {"time", formatDuration(length)}}));
     }
     return formatPattern(m_episode.count == 1 ? "Time spent: {list}." : "Total time spent: {list}.",
-               {{"list", joinAsList(shares)}});
+                         {{"list", joinAsList(shares)}});
 }
 
 std::string causeText(const analysis::requests::CauseChain& cause, const trace::RunInfo& about,

@@ -16,14 +16,15 @@ EpisodeText EpisodeFormatter::formatStart() const
         return {formatPattern("{node} is elected"), {}, Tone::Strong};
     }
     if (!m_episode.nodes.empty()) {
-        return {formatPattern(hasOneNode() ? "{node} is the initial leader" : "{node} are the initial leaders"),
+        return {formatPattern(hasOneNode() ? "{node} is the initial leader"
+                                           : "{node} are the initial leaders"),
                 {},
                 Tone::Strong};
     }
     return {formatPattern(source.readsLines           ? "The trace begins"
-                    : !source.seesStart     ? "Monitoring begins"
-                    : m_episode.amount == 1 ? "The node starts"
-                                            : "{amount} nodes start")};
+                              : !source.seesStart     ? "Monitoring begins"
+                              : m_episode.amount == 1 ? "The node starts"
+                                                      : "{amount} nodes start")};
 }
 
 /// The sentence with the evidence; empty if there is none, or if the title has it.
@@ -43,9 +44,10 @@ std::string EpisodeFormatter::triggerText() const
                   {"receiver", m_about.nameOf(cause.receiver)},
                   {"sender", m_about.nameOf(cause.sender)},
                   {"time", formatDuration(cause.to - cause.from)}};
-        const auto line =
-            formatPattern("{receiver} received nothing from {sender} for {time}, because {why}.", places);
-        return m_episode.count > 1 && m_episode.kind == EpisodeKind::Election && !is(EpisodeType::Unwon)
+        const auto line = formatPattern(
+            "{receiver} received nothing from {sender} for {time}, because {why}.", places);
+        return m_episode.count > 1 && m_episode.kind == EpisodeKind::Election
+                && !is(EpisodeType::Unwon)
             ? formatPattern("The first time: {sentence}", {{"sentence", line}})
             : line;
     }
@@ -68,15 +70,15 @@ std::string EpisodeFormatter::winTitle(bool isNested) const
     const bool hasEpoch = m_episode.epoch != 0;
     if (m_episode.count > 1) {
         return formatPattern(hasDuration() ? "{count} leader changes in {duration}"
-                                 : "{count} leader changes");
+                                           : "{count} leader changes");
     }
     if (!isNested) {
         return formatPattern(is(EpisodeType::Failover) ? "{node} takes over" : "{node} is elected");
     }
     if (!m_episode.formerLeader || m_episode.nodes == std::vector{m_episode.formerLeader}) {
-        return formatPattern(!hasEpoch                ? "{node} became the leader"
-                       : is(EpisodeType::Failover) ? "{node} leads in {epoch}"
-                                            : "{node} won {epoch}");
+        return formatPattern(!hasEpoch                       ? "{node} became the leader"
+                                 : is(EpisodeType::Failover) ? "{node} leads in {epoch}"
+                                                             : "{node} won {epoch}");
     }
     return formatPattern(hasEpoch ? "{node} took over in {epoch}" : "{node} took over");
 }
@@ -89,23 +91,24 @@ EpisodeText EpisodeFormatter::formatElection(bool isNested) const
         return {formatPattern("{node} leads in {epoch}, and so does {former}"), {}, Tone::Bad};
     }
     if (is(EpisodeType::StepDown)) {
-        text.title =
-            formatPattern(episode.count > 1 ? "{node} stepped down {count} times" : "{node} stepped down");
+        text.title = formatPattern(episode.count > 1 ? "{node} stepped down {count} times"
+                                                     : "{node} stepped down");
     } else if (is(EpisodeType::Unwon)) {
         // Only a source that sees timers sees a repeated pre-vote.
         const auto source = trace::capabilitiesOf(m_about);
         const bool isCounted = episode.amount > 1 && source.seesEachState && source.seesCauses;
-        text.title = formatPattern(isCounted && episode.isAggregate ? "{node} lost {amount} elections"
-                                : isCounted && hasDuration()
-                                ? "{node} campaigned {amount} times in {duration}, and never won"
-                                : episode.open && hasDuration()
-                                ? "{node} campaigned for {duration} without winning"
-                                : "{node} campaigned without winning");
+        text.title = formatPattern(
+            isCounted && episode.isAggregate ? "{node} lost {amount} elections"
+                : isCounted && hasDuration()
+                ? "{node} campaigned {amount} times in {duration}, and never won"
+                : episode.open && hasDuration() ? "{node} campaigned for {duration} without winning"
+                                                : "{node} campaigned without winning");
     } else {
         text = {winTitle(isNested), {}, Tone::Strong};
         if (episode.count > 1) {
             text.lines.push_back(formatPattern("The winners: {node}."));
-        } else if (!isNested && episode.formerLeader && episode.nodes != std::vector{episode.formerLeader}) {
+        } else if (!isNested && episode.formerLeader
+                   && episode.nodes != std::vector{episode.formerLeader}) {
             text.lines.push_back(formatPattern(
                 episode.epoch != 0 ? "{node} leads in {epoch}. The previous leader was {former}."
                                    : "The previous leader was {former}."));
@@ -130,15 +133,17 @@ EpisodeText EpisodeFormatter::formatOutage() const
             : episode.open ? "No responses were seen for {time} so far"
                            : "No responses were seen for {time}";
     }
-    EpisodeText text{formatPattern(pattern, {{"time", formatDuration(episode.impact.outage)}}), {}, Tone::Bad};
+    EpisodeText text{
+        formatPattern(pattern, {{"time", formatDuration(episode.impact.outage)}}), {}, Tone::Bad};
     const auto why = episode.trigger.kind;
     if (why == Why::NoQuorum || why == Why::NoLeader) {
         text.title =
             formatPattern("{what}: {why}",
-                {{"what", text.title},
-                 {"why",
-                  formatPattern(why == Why::NoQuorum ? "too few nodes were up and connected for a quorum"
-                                           : "there was no leader")}});
+                          {{"what", text.title},
+                           {"why",
+                            formatPattern(why == Why::NoQuorum
+                                              ? "too few nodes were up and connected for a quorum"
+                                              : "there was no leader")}});
     }
     return text;
 }
@@ -148,7 +153,7 @@ EpisodeText EpisodeFormatter::formatRequests() const
     const auto& episode = m_episode;
     const bool isSingle = episode.count == 1;
     const Placeholders times{{"time", formatDuration(episode.impact.latency)},
-                       {"failure", m_vocabulary.translate(episode.label)}};
+                             {"failure", m_vocabulary.translate(episode.label)}};
     const auto* pattern = is(EpisodeType::Stale)
         ? (isSingle ? "A client read a stale value from {node}"
                     : "{count} reads from {node} returned a stale value")
@@ -156,24 +161,26 @@ EpisodeText EpisodeFormatter::formatRequests() const
         ? (isSingle ? "A request was {failure}" : "{count} requests were {failure}")
         : is(EpisodeType::Slow)
         ? (isSingle ? "A request took {time}" : "{count} requests were slow, up to {time}")
-        : is(EpisodeType::Refused) ? (isSingle ? "A request was refused" : "{count} requests were refused")
-        : is(EpisodeType::Unanswered) ? (isSingle ? "A request timed out" : "{count} requests timed out")
+        : is(EpisodeType::Refused)
+        ? (isSingle ? "A request was refused" : "{count} requests were refused")
+        : is(EpisodeType::Unanswered)
+        ? (isSingle ? "A request timed out" : "{count} requests timed out")
         : is(EpisodeType::Hanging)
         ? (episode.amount == 1 ? "A request has waited for {duration}"
                                : "{amount} requests are pending, the oldest for {duration}")
-        : is(EpisodeType::Overload)  ? "Requests arrive faster than they are served"
-        : episode.amount == 1 ? "A request was queued for {time}"
-                              : "Up to {amount} requests were queued, for up to {time}";
+        : is(EpisodeType::Overload) ? "Requests arrive faster than they are served"
+        : episode.amount == 1       ? "A request was queued for {time}"
+                                    : "Up to {amount} requests were queued, for up to {time}";
     EpisodeText text{formatPattern(pattern, times), {}, Tone::Bad};
     if (is(EpisodeType::Overload)) {
-        text.lines.push_back(formatPattern(episode.amount == 1
-                                        ? "A request was queued for {time}"
-                                        : "Up to {amount} requests were queued, for up to {time}",
-                                    times));
+        text.lines.push_back(formatPattern(
+            episode.amount == 1 ? "A request was queued for {time}"
+                                : "Up to {amount} requests were queued, for up to {time}",
+            times));
         text.lines.back() = asSentence(text.lines.back());
     } else if (is(EpisodeType::Refused) && !episode.text.empty()) {
-        text.lines.push_back(
-            asSentence(formatPattern(isSingle ? "The reason: {text}" : "The first reason: {text}")));
+        text.lines.push_back(asSentence(
+            formatPattern(isSingle ? "The reason: {text}" : "The first reason: {text}")));
     }
     return text;
 }
@@ -185,30 +192,33 @@ EpisodeText EpisodeFormatter::formatReplica(bool isNested) const
     const auto entries = formatPattern(language::plural(amount, "1 entry", "{amount} entries"));
     // Of several nodes, the number is that of the one that lacked most.
     const Placeholders places{
-        {"entries", episode.isAggregate ? formatPattern("up to {entries}", {{"entries", entries}}) : entries}};
+        {"entries",
+         episode.isAggregate ? formatPattern("up to {entries}", {{"entries", entries}}) : entries}};
     if (is(EpisodeType::Divergence)) {
         const auto* pattern = episode.open ? "The new leader is missing {entries} from {node}"
                                            : "The new leader replaced {entries} on {node}";
         return {formatPattern(pattern, places), {}, Tone::Busy};
     }
     if (is(EpisodeType::Lag) && !episode.open) {
-        return {formatPattern(amount > 0 ? "{node} fell {entries} behind" : "{node} fell behind", places),
+        return {formatPattern(amount > 0 ? "{node} fell {entries} behind" : "{node} fell behind",
+                              places),
                 {},
                 Tone::Busy};
     }
     if (episode.open) {
-        return {formatPattern(amount > 0
-                        ? (hasOneNode() ? "{node} is {entries} behind" : "{node} are {entries} behind")
-                        : hasOneNode() ? "{node} has not caught up yet"
-                                  : "{node} have not caught up yet",
-                    places),
+        return {formatPattern(amount > 0         ? (hasOneNode() ? "{node} is {entries} behind"
+                                                                 : "{node} are {entries} behind")
+                                  : hasOneNode() ? "{node} has not caught up yet"
+                                                 : "{node} have not caught up yet",
+                              places),
                 {},
                 Tone::Busy};
     }
     // States are sampled, so the time is a bound. Folded ones have only their whole span.
     const bool isTimed = isNested && hasDuration() && episode.count <= episode.nodes.size()
         && episode.to - episode.from >= episode.timeResolution;
-    return {formatPattern(amount == 0 ? (isTimed ? "{node} caught up within {duration}" : "{node} caught up")
+    return {formatPattern(
+                amount == 0 ? (isTimed ? "{node} caught up within {duration}" : "{node} caught up")
                     : isTimed ? "{node} caught up {entries} within {duration}"
                               : "{node} caught up {entries}",
                 places),
@@ -219,13 +229,14 @@ EpisodeText EpisodeFormatter::formatReplica(bool isNested) const
 EpisodeText EpisodeFormatter::formatLostWrite() const
 {
     const Placeholders first{{"text", m_episode.text}};
-    EpisodeText text{formatPattern(m_episode.text.empty() ? "Acknowledged writes are lost"
-                            : m_episode.amount == 1
-                            ? "An acknowledged write is lost: {text}"
-                            : "{amount} acknowledged writes are lost, starting with {text}",
-                        first),
-                    {},
-                    Tone::Bad};
+    EpisodeText text{
+        formatPattern(m_episode.text.empty() ? "Acknowledged writes are lost"
+                          : m_episode.amount == 1
+                          ? "An acknowledged write is lost: {text}"
+                          : "{amount} acknowledged writes are lost, starting with {text}",
+                      first),
+        {},
+        Tone::Bad};
     if ((m_episode.text.empty() || m_episode.reasons.empty()) && !valueOf("remark").empty()) {
         text.lines.push_back(asSentence(formatPattern("The check reports: {remark}")));
     }
@@ -242,14 +253,17 @@ EpisodeText EpisodeFormatter::formatProtocolEpisode() const
                 Tone::Bad};
     }
     if (is(EpisodeType::MissedWrite)) {
-        return {formatPattern(episode.count == 1 ? "A read from {node} missed an acknowledged write"
-                                       : "{count} reads from {node} missed an acknowledged write"),
-                {formatPattern("This is a stale read, unless the key was overwritten while a node was not "
-                     "observed.")},
+        return {formatPattern(episode.count == 1
+                                  ? "A read from {node} missed an acknowledged write"
+                                  : "{count} reads from {node} missed an acknowledged write"),
+                {formatPattern(
+                    "This is a stale read, unless the key was overwritten while a node was not "
+                    "observed.")},
                 Tone::Busy};
     }
     if (is(EpisodeType::Silence)) {
-        return {formatPattern("Lightcone loses contact with {node}"), {asSentence(formatPattern("{text}"))}};
+        return {formatPattern("Lightcone loses contact with {node}"),
+                {asSentence(formatPattern("{text}"))}};
     }
     if (is(EpisodeType::HeardLate)) {
         return {formatPattern("Lightcone had no contact with {node} for {duration}"),
@@ -265,17 +279,17 @@ EpisodeText EpisodeFormatter::formatProtocolEpisode() const
     const auto many = fieldPathOf(*row, "many");
     const bool isMany = episode.count > 1 && !many.empty();
     EpisodeText text{formatPattern(isMany ? many : fieldPathOf(*row, "title")),
-                    {},
-                    episode.kind == EpisodeKind::Recovery || tone == "good"   ? Tone::Good
-                        : episode.kind == EpisodeKind::Fault || tone == "bad" ? Tone::Bad
-                                                                       : Tone::Busy};
+                     {},
+                     episode.kind == EpisodeKind::Recovery || tone == "good"   ? Tone::Good
+                         : episode.kind == EpisodeKind::Fault || tone == "bad" ? Tone::Bad
+                                                                               : Tone::Busy};
     if (const auto line = formatPattern(fieldPathOf(*row, "reason")); !line.empty()) {
-        text.lines.push_back(asSentence(
-            formatPattern(isMany ? "The first reason: {text}" : "The reason: {text}", {{"text", line}})));
+        text.lines.push_back(asSentence(formatPattern(
+            isMany ? "The first reason: {text}" : "The reason: {text}", {{"text", line}})));
     }
     if (!episode.keys.empty() && !fieldPathOf(*row, "locks").empty()) {
-        text.lines.push_back(
-            formatPattern("Meanwhile, {keys} stayed locked.", {{"keys", joinAsList(episode.keys)}}));
+        text.lines.push_back(formatPattern("Meanwhile, {keys} stayed locked.",
+                                           {{"keys", joinAsList(episode.keys)}}));
     }
     return text;
 }
@@ -289,7 +303,8 @@ std::string EpisodeFormatter::overviewLabel() const
     auto words = row != nullptr ? formatPattern(fieldPathOf(*row, "band")) : "";
     return words.empty() || m_episode.keys.empty()
         ? words
-        : formatPattern("{what}, locks {keys}", {{"what", words}, {"keys", joinAsList(m_episode.keys)}});
+        : formatPattern("{what}, locks {keys}",
+                        {{"what", words}, {"keys", joinAsList(m_episode.keys)}});
 }
 
 } // namespace lightcone::explain::episodes

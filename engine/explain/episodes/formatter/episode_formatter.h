@@ -38,7 +38,8 @@ public:
 
     /// Fills `places`, and {node}, {former}, {count}, {amount}, {duration}, {epoch} and {text} from
     /// the episode.
-    [[nodiscard]] std::string formatPattern(std::string_view pattern, const Placeholders& places = {}) const;
+    [[nodiscard]] std::string formatPattern(std::string_view pattern,
+                                            const Placeholders& places = {}) const;
     [[nodiscard]] std::string asSentence(const std::string& title) const;
     [[nodiscard]] std::string joinNodeNames(std::span<const NodeId>) const;
     [[nodiscard]] std::string joinAsList(const std::vector<std::string>&) const;

@@ -23,14 +23,16 @@ std::string shortened(std::string_view text)
 
 } // namespace
 
-EpisodeFormatter::EpisodeFormatter(const Episode& episode, const trace::RunInfo& about, const render::Vocabulary& vocabulary)
+EpisodeFormatter::EpisodeFormatter(const Episode& episode, const trace::RunInfo& about,
+                                   const render::Vocabulary& vocabulary)
     : m_episode(episode)
     , m_about(about)
     , m_vocabulary(vocabulary)
 {
 }
 
-std::string EpisodeFormatter::formatPattern(std::string_view pattern, const Placeholders& places) const
+std::string EpisodeFormatter::formatPattern(std::string_view pattern,
+                                            const Placeholders& places) const
 {
     const auto translated = m_vocabulary.translate(pattern);
     std::string_view rest = translated;
@@ -53,7 +55,8 @@ std::string_view EpisodeFormatter::valueOf(std::string_view name) const
     return found != m_episode.values.end() ? std::string_view(found->second) : std::string_view();
 }
 
-std::string EpisodeFormatter::placeholderValue(std::string_view name, const Placeholders& places) const
+std::string EpisodeFormatter::placeholderValue(std::string_view name,
+                                               const Placeholders& places) const
 {
     const auto& episode = m_episode;
     if (const auto given = std::ranges::find(places, name, &Placeholders::value_type::first);
@@ -71,8 +74,8 @@ std::string EpisodeFormatter::placeholderValue(std::string_view name, const Plac
     }
     if (name == "actor") {
         return m_vocabulary.translate(valueOf(name) == "lesson"         ? "The lesson"
-                                : valueOf(name) == "operator" ? "An operator"
-                                                              : "You");
+                                          : valueOf(name) == "operator" ? "An operator"
+                                                                        : "You");
     }
     if (name == "duration") {
         return formatDuration(episode.to - episode.from);
@@ -90,7 +93,8 @@ std::string EpisodeFormatter::epochText(std::uint64_t epoch) const
 {
     const auto& state = m_about.card.state;
     const auto field = state ? state->fieldWith(describe::Facet::Epoch) : std::nullopt;
-    return m_vocabulary.displayName(field ? state->fields[*field].name : "term") + " " + std::to_string(epoch);
+    return m_vocabulary.displayName(field ? state->fields[*field].name : "term") + " "
+        + std::to_string(epoch);
 }
 
 std::string EpisodeFormatter::asSentence(const std::string& title) const
@@ -112,7 +116,8 @@ std::string EpisodeFormatter::joinAsList(const std::vector<std::string>& all) co
     return all.size() <= maximum
         ? formatPattern("{list} and {last}", {{"list", list}, {"last", all.back()}})
         : formatPattern("{list} and {number} more",
-              {{"list", list}, {"number", render::withThousandsSeparators(all.size() - maximum + 1)}});
+                        {{"list", list},
+                         {"number", render::withThousandsSeparators(all.size() - maximum + 1)}});
 }
 
 std::string EpisodeFormatter::joinNodeNames(std::span<const NodeId> nodes) const
@@ -128,7 +133,7 @@ std::string EpisodeFormatter::formatDuration(Duration duration) const
     const auto grain = m_episode.timeResolution;
     if (duration < grain) {
         return formatPattern(grain == 1s ? "less than a second" : "less than {time}",
-                   {{"time", trace::durationText(grain, grain)}});
+                             {{"time", trace::durationText(grain, grain)}});
     }
     const auto text = trace::durationText(duration, grain);
     return grain >= 50ms ? formatPattern("about {time}", {{"time", text}}) : text;
@@ -154,7 +159,9 @@ EpisodeText EpisodeFormatter::formatWithoutCauses(bool isNested) const
     case EpisodeKind::Start:
         return formatStart();
     case EpisodeKind::Fault:
-        return is(EpisodeType::Earlier) ? formatDigest() : !is(EpisodeType::Labelled) ? formatFault() : formatProtocolEpisode();
+        return is(EpisodeType::Earlier)  ? formatDigest()
+            : !is(EpisodeType::Labelled) ? formatFault()
+                                         : formatProtocolEpisode();
     case EpisodeKind::Recovery:
         return !is(EpisodeType::Labelled) ? formatRecovery() : formatProtocolEpisode();
     case EpisodeKind::Election:
@@ -170,10 +177,10 @@ EpisodeText EpisodeFormatter::formatWithoutCauses(bool isNested) const
     case EpisodeKind::BrokenCheck:
         break;
     }
-    EpisodeText text{
-        formatPattern("The invariant “{check}” is violated", {{"check", m_vocabulary.translate(m_episode.label)}}),
-        {asSentence(formatPattern("{text}"))},
-        describe::Tone::Bad};
+    EpisodeText text{formatPattern("The invariant “{check}” is violated",
+                                   {{"check", m_vocabulary.translate(m_episode.label)}}),
+                     {asSentence(formatPattern("{text}"))},
+                     describe::Tone::Bad};
     if (m_episode.count > 1) {
         text.lines.push_back(formatPattern("The invariant was violated {count} times."));
     }
@@ -189,7 +196,8 @@ EpisodeText EpisodeFormatter::formatWithCauses() const
     }
     const auto line = reasonSentence();
     const bool needsCause = m_episode.kind == EpisodeKind::Election
-        ? !m_episode.logged && !is(EpisodeType::Rival) && (m_episode.formerLeader || is(EpisodeType::StepDown))
+        ? !m_episode.logged && !is(EpisodeType::Rival)
+            && (m_episode.formerLeader || is(EpisodeType::StepDown))
         : m_episode.kind == EpisodeKind::LostWrite || is(EpisodeType::Lag)
             || (m_episode.kind == EpisodeKind::Outage && formatter.lines.empty());
     if (!line.empty()) {
@@ -209,7 +217,8 @@ std::vector<std::string> EpisodeFormatter::nestedLines(const Episode& parent) co
         return std::ranges::count(parent.consequences, type, &Episode::type) > 0;
     };
     // Nobody is served before the first leader.
-    if (parent.kind == EpisodeKind::Start || (is(EpisodeType::Backlog) && !m_episode.open && has(EpisodeType::Slow))) {
+    if (parent.kind == EpisodeKind::Start
+        || (is(EpisodeType::Backlog) && !m_episode.open && has(EpisodeType::Slow))) {
         return {};
     }
     auto formatter = formatWithoutCauses(true);
@@ -222,9 +231,10 @@ std::vector<std::string> EpisodeFormatter::nestedLines(const Episode& parent) co
     }
     lines.insert(lines.begin(), asSentence(formatter.title));
     if (hasFailed && m_episode.impact.latency > Duration::zero()) {
-        lines.front() = formatPattern(m_episode.count == 1 ? "{sentence} The request took {time}."
-                                                 : "{sentence} The requests took up to {time}.",
-                            {{"sentence", lines.front()}, {"time", formatDuration(m_episode.impact.latency)}});
+        lines.front() = formatPattern(
+            m_episode.count == 1 ? "{sentence} The request took {time}."
+                                 : "{sentence} The requests took up to {time}.",
+            {{"sentence", lines.front()}, {"time", formatDuration(m_episode.impact.latency)}});
     }
     // The title of its fault is cause enough for what the cluster did about it.
     const auto why = m_episode.trigger.kind;
@@ -233,7 +243,9 @@ std::vector<std::string> EpisodeFormatter::nestedLines(const Episode& parent) co
         !m_episode.reasons.empty() && m_episode.reasons.front().cause.faults.size() > 1;
     const bool isPlain = why == Trigger::Kind::SteppedDown
         || (why == Trigger::Kind::Down && !is(EpisodeType::Failover))
-        || (!isWin && (!is(EpisodeType::Unwon) || has(EpisodeType::Elected) || m_episode.faults.size() > 1));
+        || (!isWin
+            && (!is(EpisodeType::Unwon) || has(EpisodeType::Elected)
+                || m_episode.faults.size() > 1));
     if (auto line = isPlain ? "" : triggerText(); !line.empty()) {
         lines.insert(lines.begin(), std::move(line));
     } else if (!isPlain || (!isClientImpact(m_episode) && isJoint && !has(EpisodeType::Outage))) {
@@ -243,8 +255,9 @@ std::vector<std::string> EpisodeFormatter::nestedLines(const Episode& parent) co
     return lines;
 }
 
-std::vector<std::string> formatClusterStatus(const EpisodeLog& episodeLog, const trace::RunInfo& about,
-                                   const render::Vocabulary& vocabulary)
+std::vector<std::string> formatClusterStatus(const EpisodeLog& episodeLog,
+                                             const trace::RunInfo& about,
+                                             const render::Vocabulary& vocabulary)
 {
     using Service = ClusterStatus::Availability;
     const Episode none;
@@ -253,21 +266,22 @@ std::vector<std::string> formatClusterStatus(const EpisodeLog& episodeLog, const
     std::vector<std::string> lines;
     const auto tell = [&](const std::vector<NodeId>& nodes, const char* one, const char* several) {
         if (!nodes.empty()) {
-            lines.push_back(
-                narrator.formatPattern(nodes.size() == 1 ? one : several, {{"node", narrator.joinNodeNames(nodes)}}));
+            lines.push_back(narrator.formatPattern(nodes.size() == 1 ? one : several,
+                                                   {{"node", narrator.joinNodeNames(nodes)}}));
         }
     };
     const auto count = [&](std::uint64_t number, const char* one, const char* several) {
         if (number > 0) {
-            lines.push_back(
-                narrator.formatPattern(number == 1 ? one : several, {{"count", render::withThousandsSeparators(number)}}));
+            lines.push_back(narrator.formatPattern(
+                number == 1 ? one : several, {{"count", render::withThousandsSeparators(number)}}));
         }
     };
     if (present.hasLeaders && present.leaders.empty()) {
         const auto source = trace::capabilitiesOf(about);
         const bool isSure = source.seesCrashes && !source.readsLines && present.silent.empty()
             && present.unseen.empty();
-        lines.push_back(narrator.formatPattern(isSure ? "There is no leader." : "No leader is known."));
+        lines.push_back(
+            narrator.formatPattern(isSure ? "There is no leader." : "No leader is known."));
     }
     tell(present.leaders, "{node} leads.", "{node} lead.");
     if (!trace::capabilitiesOf(about).readsLines) { // a log may just have ended
@@ -275,8 +289,8 @@ std::vector<std::string> formatClusterStatus(const EpisodeLog& episodeLog, const
              "{node} still believe that they lead.");
     }
     if (const auto* seen = patternOfUnwatchedClients(present, about)) {
-        lines.push_back(
-            narrator.formatPattern(seen, {{"time", durationText(present.outage, about, vocabulary)}}));
+        lines.push_back(narrator.formatPattern(
+            seen, {{"time", durationText(present.outage, about, vocabulary)}}));
     } else if (present.service != Service::Unknown) {
         lines.push_back(narrator.formatPattern(
             present.service == Service::Idle         ? "No client is sending requests."
@@ -300,24 +314,27 @@ std::vector<std::string> formatClusterStatus(const EpisodeLog& episodeLog, const
     std::ranges::move(narrator.activeSymptomLines(present), std::back_inserter(lines));
     for (const auto& episode : present.stuck) {
         if (const auto* row = findEpisodeCard(about, episode.label)) {
-            lines.push_back(
-                narrator.asSentence(EpisodeFormatter(episode, about, vocabulary).formatPattern(fieldPathOf(*row, "now"))));
+            lines.push_back(narrator.asSentence(EpisodeFormatter(episode, about, vocabulary)
+                                                    .formatPattern(fieldPathOf(*row, "now"))));
         }
     }
     for (const auto& episode : episodeLog.episodes) {
         if (episode.open && episode.isCondition) {
-            lines.push_back(narrator.asSentence(EpisodeFormatter(episode, about, vocabulary).formatWithCauses().title));
+            lines.push_back(narrator.asSentence(
+                EpisodeFormatter(episode, about, vocabulary).formatWithCauses().title));
         }
     }
     return lines;
 }
 
-std::string durationText(Duration duration, const trace::RunInfo& about, const render::Vocabulary& vocabulary)
+std::string durationText(Duration duration, const trace::RunInfo& about,
+                         const render::Vocabulary& vocabulary)
 {
     const auto source = trace::capabilitiesOf(about);
     Episode scale;
     scale.timeResolution = !source.seesRequests ? 100ms : source.readsLines ? 1ms : 0ms;
-    return source.seesTimes ? EpisodeFormatter(scale, about, vocabulary).formatDuration(duration) : "";
+    return source.seesTimes ? EpisodeFormatter(scale, about, vocabulary).formatDuration(duration)
+                            : "";
 }
 
 std::string instantText(Instant at, const trace::RunInfo& about)

@@ -15,8 +15,9 @@ namespace lightcone::explain::episodes {
 EpisodeText EpisodeFormatter::formatFault() const
 {
     if (is(EpisodeType::Request)) {
-        return {
-            formatPattern("{actor} requested: {text}", {{"text", m_episode.text}}), {}, describe::Tone::Busy};
+        return {formatPattern("{actor} requested: {text}", {{"text", m_episode.text}}),
+                {},
+                describe::Tone::Busy};
     }
     if (m_episode.is(EpisodeType::Message, EpisodeType::Close, EpisodeType::DiskReplaced)) {
         const auto& titles = faults::actions::cardOf(m_episode.verb).titles;
@@ -24,37 +25,40 @@ EpisodeText EpisodeFormatter::formatFault() const
         return {formatPattern(title.empty() ? titles.front() : title), {}, describe::Tone::Bad};
     }
     if (!valueOf("region").empty()) {
-        return {formatPattern(is(EpisodeType::Crash)       ? "{actor} crashed the region {region}: {node}"
-                        : is(EpisodeType::Pause) ? "{actor} paused the region {region}: {node}"
-                        : valueOf("other").empty()
-                        ? "{actor} isolated the region {region}"
-                        : "{actor} cut links between {region} and {other}"),
+        return {formatPattern(is(EpisodeType::Crash) ? "{actor} crashed the region {region}: {node}"
+                                  : is(EpisodeType::Pause)
+                                  ? "{actor} paused the region {region}: {node}"
+                                  : valueOf("other").empty()
+                                  ? "{actor} isolated the region {region}"
+                                  : "{actor} cut links between {region} and {other}"),
                 {},
                 describe::Tone::Bad};
     }
     auto formatter = is(EpisodeType::Partition) || is(EpisodeType::Cut) ? formatCut()
-        : m_episode.is(EpisodeType::Link, EpisodeType::Network, EpisodeType::Clock, EpisodeType::Disk, EpisodeType::Cpu, EpisodeType::Rule)
+        : m_episode.is(EpisodeType::Link, EpisodeType::Network, EpisodeType::Clock,
+                       EpisodeType::Disk, EpisodeType::Cpu, EpisodeType::Rule)
         ? formatCondition()
         : EpisodeText{lifecycleTitle()};
     if (!m_episode.text.empty() && m_episode.text != trace::silentNote
         && (is(EpisodeType::Silence) || is(EpisodeType::Crash) || is(EpisodeType::Pause))) {
         formatter.lines.push_back(is(EpisodeType::Silence) ? asSentence(render::noteWithNodeName(
-                                    m_about, hasOneNode() ? m_episode.nodes.front() : NodeId{},
-                                    m_episode.text, formatPattern("{text}")))
-                                                  : formatPattern("From its log: {text}"));
+                                      m_about, hasOneNode() ? m_episode.nodes.front() : NodeId{},
+                                      m_episode.text, formatPattern("{text}")))
+                                                           : formatPattern("From its log: {text}"));
     }
     if (!valueOf("within").empty()) {
         formatter.lines.push_back(formatPattern("The actual time may be up to {within} later."));
     }
-    if (is(EpisodeType::Stop) && !m_episode.text.empty() && !trace::capabilitiesOf(m_about).readsLines) {
+    if (is(EpisodeType::Stop) && !m_episode.text.empty()
+        && !trace::capabilitiesOf(m_about).readsLines) {
         formatter.lines.push_back(asSentence(formatPattern("The reason: {text}")));
     }
     if (const auto& healed = m_episode.healed; !healed.empty()) {
-        formatter.lines.push_back(
-            formatPattern(healed.size() == 1 ? "This also healed the link between {who}."
-                                   : "This also healed {number} cut links.",
-                {{"who", joinNodeNames(std::array{healed.front().first, healed.front().second})},
-                 {"number", render::withThousandsSeparators(healed.size())}}));
+        formatter.lines.push_back(formatPattern(
+            healed.size() == 1 ? "This also healed the link between {who}."
+                               : "This also healed {number} cut links.",
+            {{"who", joinNodeNames(std::array{healed.front().first, healed.front().second})},
+             {"number", render::withThousandsSeparators(healed.size())}}));
     }
     formatter.tone = describe::Tone::Bad;
     return formatter;
@@ -67,8 +71,8 @@ std::string EpisodeFormatter::lifecycleTitle() const
     }
     if (is(EpisodeType::Silence) && !valueOf("measured").empty()) {
         return formatPattern(m_episode.count > 1
-                       ? "No message from the other nodes reached {node}"
-                       : "No message from the other nodes reached {node} for {duration}");
+                                 ? "No message from the other nodes reached {node}"
+                                 : "No message from the other nodes reached {node} for {duration}");
     }
     if (is(EpisodeType::Silence)) {
         return formatPattern(hasOneNode() ? "{node} stops responding" : "{node} stop responding");
@@ -77,19 +81,20 @@ std::string EpisodeFormatter::lifecycleTitle() const
         return formatPattern("{node} stops: its disk is full");
     }
     if (is(EpisodeType::Pause) && !valueOf("measured").empty()) {
-        return formatPattern(m_episode.open || m_episode.count > 1 ? "Process pause on {node}"
-                                                         : "Process pause of {duration} on {node}");
+        return formatPattern(m_episode.open || m_episode.count > 1
+                                 ? "Process pause on {node}"
+                                 : "Process pause of {duration} on {node}");
     }
     if (is(EpisodeType::Pause)) {
         return formatPattern(m_episode.isOfNemesis ? "The nemesis paused {node}"
-                       : m_episode.act   ? "{actor} paused {node}"
-                       : hasOneNode()         ? "{node} is paused"
-                                         : "{node} are paused");
+                                 : m_episode.act   ? "{actor} paused {node}"
+                                 : hasOneNode()    ? "{node} is paused"
+                                                   : "{node} are paused");
     }
-    return formatPattern(m_episode.isOfNemesis ? "The nemesis crashed {node}"
-                   : m_episode.act   ? "{actor} crashed {node}"
-                   : is(EpisodeType::Stop)  ? "{node} stopped"
-                                     : "{node} went down");
+    return formatPattern(m_episode.isOfNemesis       ? "The nemesis crashed {node}"
+                             : m_episode.act         ? "{actor} crashed {node}"
+                             : is(EpisodeType::Stop) ? "{node} stopped"
+                                                     : "{node} went down");
 }
 
 EpisodeText EpisodeFormatter::formatCut() const
@@ -98,27 +103,28 @@ EpisodeText EpisodeFormatter::formatCut() const
     const bool byHand = m_episode.act && !m_episode.isOfNemesis;
     if (is(EpisodeType::Partition)) {
         if (groups.size() == 2) {
-            return {formatPattern(byHand        ? "{actor} isolated {node}"
-                            : hasOneNode() ? "{node} is cut off"
-                                      : "{node} are cut off")};
+            return {formatPattern(byHand             ? "{actor} isolated {node}"
+                                      : hasOneNode() ? "{node} is cut off"
+                                                     : "{node} are cut off")};
         }
         std::string sides;
         for (const auto& group : std::span(groups).first(std::min<std::size_t>(groups.size(), 6))) {
             sides += (sides.empty() ? "" : " | ") + joinNodeNames(group);
         }
         return {formatPattern(byHand ? "{actor} split the nodes into {sides} groups"
-                           : "The nodes are split into {sides} groups",
-                    {{"sides", std::to_string(groups.size())}}),
+                                     : "The nodes are split into {sides} groups",
+                              {{"sides", std::to_string(groups.size())}}),
                 {sides + (groups.size() > 6 ? " | …" : "")}};
     }
     if (groups.size() == 2) {
-        return {formatPattern(byHand ? "{actor} cut the link from {from} to {to}"
-                           : "The link from {from} to {to} is cut",
-                    {{"from", joinNodeNames(groups.front())}, {"to", joinNodeNames(groups.back())}})};
+        return {formatPattern(
+            byHand ? "{actor} cut the link from {from} to {to}"
+                   : "The link from {from} to {to} is cut",
+            {{"from", joinNodeNames(groups.front())}, {"to", joinNodeNames(groups.back())}})};
     }
     if (m_episode.amount == 1) {
-        return {
-            formatPattern(byHand ? "{actor} cut the link between {node}" : "The link between {node} is cut")};
+        return {formatPattern(byHand ? "{actor} cut the link between {node}"
+                                     : "The link between {node} is cut")};
     }
     return {formatPattern(byHand ? "{actor} cut {amount} links" : "{amount} links are cut"),
             {formatPattern("The links are between {node}.")}};
@@ -127,7 +133,8 @@ EpisodeText EpisodeFormatter::formatCut() const
 std::string EpisodeFormatter::ruleTitle() const
 {
     const auto action = valueOf("action");
-    auto what = valueOf("message").empty() ? formatPattern("messages") : std::string(valueOf("message"));
+    auto what =
+        valueOf("message").empty() ? formatPattern("messages") : std::string(valueOf("message"));
     if (!valueOf("from").empty()) {
         what = formatPattern("{what} from {from}", {{"what", what}});
     }
@@ -135,10 +142,10 @@ std::string EpisodeFormatter::ruleTitle() const
         what = formatPattern("{what} to {to}", {{"what", what}});
     }
     return formatPattern(action == "drop"        ? "A message rule drops {what}"
-                   : action == "delay" ? "A message rule delays {what} by {delay}"
-                   : action == "hold"  ? "A message rule holds back {what}"
-                                       : "A message rule duplicates {what}",
-               {{"what", what}});
+                             : action == "delay" ? "A message rule delays {what} by {delay}"
+                             : action == "hold"  ? "A message rule holds back {what}"
+                                                 : "A message rule duplicates {what}",
+                         {{"what", what}});
 }
 
 EpisodeText EpisodeFormatter::formatCondition() const
@@ -149,10 +156,12 @@ EpisodeText EpisodeFormatter::formatCondition() const
     if (is(EpisodeType::Rule)) {
         EpisodeText episodeText{ruleTitle()};
         if (valueOf("limit") != "0") {
-            episodeText.lines.push_back(formatPattern("The rule applies to at most {limit} of these messages."));
+            episodeText.lines.push_back(
+                formatPattern("The rule applies to at most {limit} of these messages."));
         }
         if (valueOf("chance") != "1") {
-            episodeText.lines.push_back(formatPattern("The rule applies with probability {chance}."));
+            episodeText.lines.push_back(
+                formatPattern("The rule applies with probability {chance}."));
         }
         return episodeText;
     }
@@ -160,66 +169,73 @@ EpisodeText EpisodeFormatter::formatCondition() const
         return {formatPattern("{actor} slowed the CPU of {node}: {text}", settings)};
     }
     if (is(EpisodeType::Disk)) {
-        return {formatPattern(valueOf("kind") == "full" ? "{actor} filled the disk of {node}"
-                        : valueOf("kind") == "slow"
-                        ? "{actor} slowed the disk of {node}: {text}"
-                        : "{actor} made the disk of {node} lose writes in a crash: {text}",
-                    settings)};
+        return {
+            formatPattern(valueOf("kind") == "full" ? "{actor} filled the disk of {node}"
+                              : valueOf("kind") == "slow"
+                              ? "{actor} slowed the disk of {node}: {text}"
+                              : "{actor} made the disk of {node} lose writes in a crash: {text}",
+                          settings)};
     }
     if (is(EpisodeType::Link) && m_episode.count > 1) {
         return {formatPattern("{actor} changed {count} links")};
     }
     if (is(EpisodeType::Link) && groups.size() == 2) {
-        return {
-            formatPattern("{actor} changed the link from {from} to {to}: {text}",
-                {{"from", joinNodeNames(groups.front())}, {"to", joinNodeNames(groups.back())}, {"text", text}})};
+        return {formatPattern("{actor} changed the link from {from} to {to}: {text}",
+                              {{"from", joinNodeNames(groups.front())},
+                               {"to", joinNodeNames(groups.back())},
+                               {"text", text}})};
     }
-    return {formatPattern(is(EpisodeType::Clock)      ? "{actor} changed the clock of {node}: {text}"
-                    : is(EpisodeType::Link) ? "{actor} changed the link between {node}: {text}"
-                                     : "{actor} changed the network: {text}",
-                settings)};
+    return {formatPattern(is(EpisodeType::Clock) ? "{actor} changed the clock of {node}: {text}"
+                              : is(EpisodeType::Link)
+                              ? "{actor} changed the link between {node}: {text}"
+                              : "{actor} changed the network: {text}",
+                          settings)};
 }
 
 EpisodeText EpisodeFormatter::formatRecovery() const
 {
     if (!valueOf("region").empty()) {
         return {formatPattern(is(EpisodeType::Heal) ? "The region {region} is connected again"
-                                   : "The region {region} is back: {node}"),
+                                                    : "The region {region} is back: {node}"),
                 {},
                 describe::Tone::Good};
     }
     if (is(EpisodeType::Removed)) {
         EpisodeText text{formatPattern(hasOneNode() ? "{node} was removed from the cluster"
-                                    : "{node} were removed from the cluster")};
+                                                    : "{node} were removed from the cluster")};
         if (valueOf("past") == "unknown") {
-            text.lines.push_back(
-                formatPattern("The removal itself was not observed, so it may have happened earlier."));
+            text.lines.push_back(formatPattern(
+                "The removal itself was not observed, so it may have happened earlier."));
         }
         return text;
     }
     const bool isWhole = m_episode.isFullyHealed;
-    const auto* pattern = is(EpisodeType::Restart) ? (hasOneNode() ? "{node} is back" : "{node} are back")
-        : is(EpisodeType::Resume)                  ? (hasOneNode() ? "{node} resumes" : "{node} resume")
-        : is(EpisodeType::Answer) ? (hasOneNode() ? "{node} responds again" : "{node} respond again")
-        : is(EpisodeType::Join)   ? "{actor} started {node}"
+    const auto* pattern = is(EpisodeType::Restart)
+        ? (hasOneNode() ? "{node} is back" : "{node} are back")
+        : is(EpisodeType::Resume) ? (hasOneNode() ? "{node} resumes" : "{node} resume")
+        : is(EpisodeType::Answer)
+        ? (hasOneNode() ? "{node} responds again" : "{node} respond again")
+        : is(EpisodeType::Join) ? "{actor} started {node}"
         : is(EpisodeType::Heal) && isWhole
         ? (m_episode.act && !m_episode.isOfNemesis ? "{actor} healed all links"
                                                    : "All links are healed")
         : is(EpisodeType::Heal) && m_episode.amount == 1 ? "The link between {node} is healed"
         : is(EpisodeType::Heal)                          ? "{amount} links are healed"
-        : is(EpisodeType::Link)                          ? "The link between {node} is back to normal"
-        : is(EpisodeType::Network)                       ? "The network is back to normal"
-        : is(EpisodeType::Clock)                         ? "The clock of {node} is back to normal"
-        : is(EpisodeType::Cpu)                           ? "The CPU of {node} is back to normal"
-        : is(EpisodeType::Disk)                          ? "The disk of {node} is back to normal"
-        : m_episode.amount == 1                   ? "A message rule ends"
-                                                  : "{amount} message rules end";
+        : is(EpisodeType::Link)    ? "The link between {node} is back to normal"
+        : is(EpisodeType::Network) ? "The network is back to normal"
+        : is(EpisodeType::Clock)   ? "The clock of {node} is back to normal"
+        : is(EpisodeType::Cpu)     ? "The CPU of {node} is back to normal"
+        : is(EpisodeType::Disk)    ? "The disk of {node} is back to normal"
+        : m_episode.amount == 1    ? "A message rule ends"
+                                   : "{amount} message rules end";
     // A log can show a start without the end before it.
     const bool isBoot = is(EpisodeType::Restart) && trace::capabilitiesOf(m_about).readsLines;
-    EpisodeText episodeText{formatPattern(isBoot ? "{node} restarted" : pattern), {}, describe::Tone::Good};
+    EpisodeText episodeText{
+        formatPattern(isBoot ? "{node} restarted" : pattern), {}, describe::Tone::Good};
     if (valueOf("past") == "unknown") {
-        episodeText.lines.push_back(formatPattern("What {node} did before is not recorded, so earlier outages "
-                                    "and leaders may be missing."));
+        episodeText.lines.push_back(
+            formatPattern("What {node} did before is not recorded, so earlier outages "
+                          "and leaders may be missing."));
     }
     return episodeText;
 }
@@ -238,9 +254,10 @@ EpisodeText EpisodeFormatter::formatDigest() const
                                "{count} earlier episodes, over {duration}")
             : language::plural(m_episode.count, "1 earlier episode", "{count} earlier episodes"))};
     if (faults + recoveries > 0) {
-        text.lines.push_back(formatPattern(
-            "Faults: {faults}. Recoveries: {recoveries}.",
-            {{"faults", render::withThousandsSeparators(faults)}, {"recoveries", render::withThousandsSeparators(recoveries)}}));
+        text.lines.push_back(
+            formatPattern("Faults: {faults}. Recoveries: {recoveries}.",
+                          {{"faults", render::withThousandsSeparators(faults)},
+                           {"recoveries", render::withThousandsSeparators(recoveries)}}));
     }
     return text;
 }

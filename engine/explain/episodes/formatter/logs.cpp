@@ -11,13 +11,13 @@ std::string EpisodeFormatter::loggedTitle() const
     switch (logged.kind) {
     case LoggedKind::Elected:
         return formatPattern(!hasTerm                   ? "{node} became the leader"
-                       : logged.campaigns > 0 ? "{node} won {epoch}"
-                                              : "{node} leads in {epoch}");
+                                 : logged.campaigns > 0 ? "{node} won {epoch}"
+                                                        : "{node} leads in {epoch}");
     case LoggedKind::Leads:
         return formatPattern(hasTerm ? "{node} leads in {epoch}" : "{node} leads");
     case LoggedKind::Unwon:
         return formatPattern(hasTerm ? "{node} campaigned for {epoch}, with no known winner"
-                           : "{node} campaigned, with no known winner");
+                                     : "{node} campaigned, with no known winner");
     case LoggedKind::StepDown:
         return formatPattern("{node} stepped down");
     case LoggedKind::Stop:
@@ -29,9 +29,10 @@ std::string EpisodeFormatter::loggedTitle() const
     case LoggedKind::Removed:
         return formatPattern("{node} was removed from the cluster");
     case LoggedKind::FailedSpan:
-        return formatPattern(logged.failures > 1 ? "The span “{span}” of {node} failed {times} times"
-                                       : "The span “{span}” of {node} failed",
-                   {{"span", logged.span}, {"times", std::to_string(logged.failures)}});
+        return formatPattern(logged.failures > 1
+                                 ? "The span “{span}” of {node} failed {times} times"
+                                 : "The span “{span}” of {node} failed",
+                             {{"span", logged.span}, {"times", std::to_string(logged.failures)}});
     case LoggedKind::Full:
         break;
     }
@@ -61,18 +62,19 @@ std::string EpisodeFormatter::loggedReason() const
         "{who} was deposed by the higher term of {witness}, which had campaigned alone.",
         "{who} stepped down, and logged the reason."};
     if (!logged.former && logged.reason == LoggedReason::HeartbeatsStopped) {
-        return formatPattern(logged.unreached.empty() && logged.refusedConnections.empty()
-                       ? "{witness} timed out waiting for a leader, and the logs do not show why."
-                       : "{witness} timed out waiting for a leader.",
-                   {{"witness", m_about.nameOf(logged.witness)}});
+        return formatPattern(
+            logged.unreached.empty() && logged.refusedConnections.empty()
+                ? "{witness} timed out waiting for a leader, and the logs do not show why."
+                : "{witness} timed out waiting for a leader.",
+            {{"witness", m_about.nameOf(logged.witness)}});
     }
     const auto term = epochText(logged.formerTerm.value_or(0));
     const auto who = formatPattern(!logged.former          ? "The previous leader"
-                             : logged.formerTerm ? "{former}, the leader of {term},"
-                                                 : "{former}, the previous leader,",
-                         {{"term", term}});
+                                       : logged.formerTerm ? "{former}, the leader of {term},"
+                                                           : "{former}, the previous leader,",
+                                   {{"term", term}});
     return formatPattern(patterns.at(static_cast<std::size_t>(logged.reason)),
-               {{"who", who}, {"witness", m_about.nameOf(logged.witness)}});
+                         {{"who", who}, {"witness", m_about.nameOf(logged.witness)}});
 }
 
 /// Votes, refusals and durations.
@@ -81,25 +83,29 @@ void EpisodeFormatter::addLoggedMetrics(std::vector<std::string>& lines) const
     const auto& logged = *m_episode.logged;
     if (logged.campaigns > 1) {
         lines.push_back(formatPattern("There were {amount} campaigns, by {names}.",
-                            {{"names", joinNodeNames(logged.candidates)}}));
+                                      {{"names", joinNodeNames(logged.candidates)}}));
     } else if (logged.candidates.size() > 1) {
-        lines.push_back(formatPattern("{names} campaigned.", {{"names", joinNodeNames(logged.candidates)}}));
+        lines.push_back(
+            formatPattern("{names} campaigned.", {{"names", joinNodeNames(logged.candidates)}}));
     }
     if (!logged.voters.empty()) {
-        lines.push_back(formatPattern("{names} voted for {node}.", {{"names", joinNodeNames(logged.voters)}}));
+        lines.push_back(
+            formatPattern("{names} voted for {node}.", {{"names", joinNodeNames(logged.voters)}}));
     }
     for (const auto& refusal : logged.refusals) {
-        lines.push_back(asSentence(formatPattern(refusal.why.empty() ? "{voter} refused {candidate}"
+        lines.push_back(
+            asSentence(formatPattern(refusal.why.empty() ? "{voter} refused {candidate}"
                                                          : "{voter} refused {candidate}: {why}",
                                      {{"voter", m_about.nameOf(refusal.voter)},
                                       {"candidate", m_about.nameOf(refusal.candidate)},
                                       {"why", m_vocabulary.translate(refusal.why)}})));
     }
     if (logged.leaderless) {
-        lines.push_back(
-            formatPattern("There was no leader for {time}.", {{"time", formatDuration(*logged.leaderless)}}));
+        lines.push_back(formatPattern("There was no leader for {time}.",
+                                      {{"time", formatDuration(*logged.leaderless)}}));
     } else if (logged.campaigned) {
-        lines.push_back(formatPattern("{node} campaigned for {time}.", {{"time", formatDuration(*logged.campaigned)}}));
+        lines.push_back(formatPattern("{node} campaigned for {time}.",
+                                      {{"time", formatDuration(*logged.campaigned)}}));
     }
 }
 
@@ -109,31 +115,31 @@ EpisodeText EpisodeFormatter::formatLoggedEpisode() const
     const auto& logged = *m_episode.logged;
     const bool leads = logged.kind == LoggedKind::Elected || logged.kind == LoggedKind::Leads;
     EpisodeText text{loggedTitle(),
-                    {},
-                    leads                               ? Tone::Strong
-                        : m_episode.kind == EpisodeKind::Fault ? Tone::Bad
-                                                        : Tone::Busy};
+                     {},
+                     leads                                      ? Tone::Strong
+                         : m_episode.kind == EpisodeKind::Fault ? Tone::Bad
+                                                                : Tone::Busy};
     auto& lines = text.lines;
     if (m_episode.kind == EpisodeKind::Election && logged.kind != LoggedKind::Leads) {
         lines.push_back(loggedReason());
     }
     if (!logged.refusedConnections.empty()) {
         lines.push_back(formatPattern("{names} refused the connections of {node}.",
-                            {{"names", joinNodeNames(logged.refusedConnections)}}));
+                                      {{"names", joinNodeNames(logged.refusedConnections)}}));
     }
     if (!logged.unreached.empty()) {
-        lines.push_back(
-            formatPattern("{node} failed to reach {names}.", {{"names", joinNodeNames(logged.unreached)}}));
+        lines.push_back(formatPattern("{node} failed to reach {names}.",
+                                      {{"names", joinNodeNames(logged.unreached)}}));
     }
     if (logged.gap != LogGap::None) {
-        lines.push_back(formatPattern(logged.gap == LogGap::Missing
-                                ? "The log of {who} is needed to find the cause."
-                                : logged.gap == LogGap::Silent || logged.gapTime.empty()
-                                ? "The log of {who} does not show the cause."
-                                : logged.gap == LogGap::Ends
-                                ? "The log of {who} ends at {time}, and does not show the cause."
-                                : "The log of {who} continues with a restart at {time}.",
-                            {{"who", m_about.nameOf(logged.gapOf)}, {"time", logged.gapTime}}));
+        lines.push_back(formatPattern(
+            logged.gap == LogGap::Missing ? "The log of {who} is needed to find the cause."
+                : logged.gap == LogGap::Silent || logged.gapTime.empty()
+                ? "The log of {who} does not show the cause."
+                : logged.gap == LogGap::Ends
+                ? "The log of {who} ends at {time}, and does not show the cause."
+                : "The log of {who} continues with a restart at {time}.",
+            {{"who", m_about.nameOf(logged.gapOf)}, {"time", logged.gapTime}}));
     }
     if (logged.skipsTerms) {
         lines.push_back(formatPattern("The logs do not show which node led in between."));

@@ -8,7 +8,8 @@
 
 namespace lightcone::explain::episodes {
 
-void showInOverview(const EpisodeLog& episodeLog, const trace::RunInfo& about, render::OverviewOptions& options)
+void showInOverview(const EpisodeLog& episodeLog, const trace::RunInfo& about,
+                    render::OverviewOptions& options)
 {
     const auto add = [&](std::vector<render::LabelledSpan>& spans, const Episode& episode) {
         auto text = EpisodeFormatter(episode, about, options.vocabulary).overviewLabel();
@@ -41,8 +42,8 @@ void showInOverview(const EpisodeLog& episodeLog, const trace::RunInfo& about, r
                        }));
         };
         // On real nodes, a short wait without a fault is routine.
-        const bool isReported =
-            trace::capabilitiesOf(about).seesStart || std::ranges::any_of(episodeLog.episodes, tellsIt);
+        const bool isReported = trace::capabilitiesOf(about).seesStart
+            || std::ranges::any_of(episodeLog.episodes, tellsIt);
         if (length >= std::chrono::seconds(1) || isReported) {
             options.outages.push_back(
                 {outage.from, outage.to, durationText(length, about, options.vocabulary)});

@@ -3,10 +3,10 @@
 #include "engine/analysis/requests/requests.h"
 #include "engine/core/ascii.h"
 #include "engine/explain/episodes/episode_collector.h"
-#include "engine/explain/episodes/request/request_explanation.h"
 #include "engine/explain/episodes/formatter/episode_formatter.h"
-#include "engine/render/algorithm/step_rules.h"
+#include "engine/explain/episodes/request/request_explanation.h"
 #include "engine/render/algorithm/rule_template.h"
+#include "engine/render/algorithm/step_rules.h"
 #include "engine/render/drawing/label.h"
 #include "engine/trace/duration_text.h"
 #include "engine/trace/event_text.h"
@@ -20,7 +20,7 @@ class RequestFormatter
 {
 public:
     RequestFormatter(const RequestExplanation& story, const trace::Trace& trace,
-                    const render::Vocabulary& vocabulary)
+                     const render::Vocabulary& vocabulary)
         : m_explanation(story)
         , m_request(story.request)
         , m_trace(trace)
@@ -35,24 +35,24 @@ public:
     {
         using render::ColorRole;
         RequestText formatter{analysis::requests::nameOf(m_request.id, m_about) + ": "
-                                   + render::labelOf(m_trace, m_request.begin, m_vocabulary).text,
-                               outcome(),
-                               m_explanation.wentWrong()      ? ColorRole::Bad
-                                   : m_explanation.isSlow     ? ColorRole::Cursor
-                                   : m_request.isOpen() ? ColorRole::Muted
-                                                        : ColorRole::Good,
-                               remarks()};
+                                  + render::labelOf(m_trace, m_request.begin, m_vocabulary).text,
+                              outcome(),
+                              m_explanation.wentWrong()  ? ColorRole::Bad
+                                  : m_explanation.isSlow ? ColorRole::Cursor
+                                  : m_request.isOpen()   ? ColorRole::Muted
+                                                         : ColorRole::Good,
+                              remarks()};
         if (m_explanation.wentWrong()) {
             const auto why = clause(m_explanation.failure);
             // Why its client asked that node, and did not wait longer, is not known.
             const bool wasGivenUp = m_request.outcome == analysis::requests::Outcome::Unknown;
-            formatter.failure = {
-                {},
-                formatPattern(why.empty()      ? "The cause is not known."
-                        : wasGivenUp ? "Meanwhile, {text}."
-                                     : "The cause: {text}.",
-                    {{"text", why}}),
-                linksTo(m_explanation.failure ? m_explanation.failure->faults : analysis::requests::FaultIds{})};
+            formatter.failure = {{},
+                                 formatPattern(why.empty()      ? "The cause is not known."
+                                                   : wasGivenUp ? "Meanwhile, {text}."
+                                                                : "The cause: {text}.",
+                                               {{"text", why}}),
+                                 linksTo(m_explanation.failure ? m_explanation.failure->faults
+                                                               : analysis::requests::FaultIds{})};
             addSequel(formatter.failure);
             addRefusal(formatter.failure);
         }
@@ -66,13 +66,14 @@ public:
                 {trace::durationText(stage.length()), textOf(stage), linksTo(faults)});
         }
         if (m_explanation.similarCount > 0) {
-            formatter.similar =
-                formatPattern(m_explanation.sequel           ? "{number} more timed out after the same waits."
-                        : m_explanation.similarCount == 1 ? "1 more request ended like this."
-                                             : "{number} more requests ended like this.",
-                    {{"number", render::withThousandsSeparators(m_explanation.similarCount)}});
+            formatter.similar = formatPattern(
+                m_explanation.sequel ? "{number} more timed out after the same waits."
+                    : m_explanation.similarCount == 1 ? "1 more request ended like this."
+                                                      : "{number} more requests ended like this.",
+                {{"number", render::withThousandsSeparators(m_explanation.similarCount)}});
         }
-        formatter.mainFault = m_explanation.faults.empty() ? "" : titleOf(m_explanation.faults.front().second);
+        formatter.mainFault =
+            m_explanation.faults.empty() ? "" : titleOf(m_explanation.faults.front().second);
         return formatter;
     }
 
@@ -80,7 +81,7 @@ private:
     using Is = analysis::requests::PathSegment::Kind;
 
     [[nodiscard]] std::string formatPattern(std::string_view pattern,
-                                  const EpisodeFormatter::Placeholders& places = {}) const
+                                            const EpisodeFormatter::Placeholders& places = {}) const
     {
         return m_formatter.formatPattern(pattern, places);
     }
@@ -117,12 +118,14 @@ private:
     {
         constexpr std::array names{"Succeeded", "", "Refused", "Outcome unknown", "Still pending"};
         auto what = m_request.outcome == analysis::requests::Outcome::Failed
-            ? capitalised(m_vocabulary.translate(m_about.card.pictures.failures[m_request.failure].words))
-            : formatPattern(m_explanation.isStale ? "Read a stale value"
-                                  : names.at(static_cast<std::size_t>(m_request.outcome)));
+            ? capitalised(
+                m_vocabulary.translate(m_about.card.pictures.failures[m_request.failure].words))
+            : formatPattern(m_explanation.isStale
+                                ? "Read a stale value"
+                                : names.at(static_cast<std::size_t>(m_request.outcome)));
         return trace::capabilitiesOf(m_about).seesTimes
             ? formatPattern("{what} after {time}",
-                  {{"what", what}, {"time", trace::durationText(m_explanation.latency)}})
+                            {{"what", what}, {"time", trace::durationText(m_explanation.latency)}})
             : what;
     }
 
@@ -132,25 +135,28 @@ private:
         if (m_request.outcome == analysis::requests::Outcome::Unknown) {
             append(
                 text,
-                formatPattern(render::isUnlabelledTimeout(m_trace, m_request.end)
+                formatPattern(
+                    render::isUnlabelledTimeout(m_trace, m_request.end)
                         ? "The client timed out, and does not know whether the request took effect."
                         : "The client does not know whether the request took effect."));
         }
         if (m_request.end && m_trace[m_request.end].payload
             && !render::isUnlabelledTimeout(m_trace, m_request.end)) {
             append(text,
-                   formatPattern("The response was “{text}”.",
+                   formatPattern(
+                       "The response was “{text}”.",
                        {{"text", render::labelOf(m_trace, m_request.end, m_vocabulary).text}}));
         }
         if (m_request.tries > 1) {
             append(text,
                    formatPattern("The client tried {number} times.",
-                       {{"number", render::withThousandsSeparators(m_request.tries)}}));
+                                 {{"number", render::withThousandsSeparators(m_request.tries)}}));
         }
-        if (m_explanation.baselineLatency > Duration::zero() && trace::capabilitiesOf(m_about).seesTimes) {
+        if (m_explanation.baselineLatency > Duration::zero()
+            && trace::capabilitiesOf(m_about).seesTimes) {
             append(text,
                    formatPattern("The baseline latency is {time}.",
-                       {{"time", trace::durationText(m_explanation.baselineLatency)}}));
+                                 {{"time", trace::durationText(m_explanation.baselineLatency)}}));
         }
         if (!m_explanation.isComplete) {
             append(text, formatPattern("Only the first and last messages are shown."));
@@ -161,7 +167,8 @@ private:
     [[nodiscard]] std::string dated(const std::string& what, EventId event) const
     {
         const auto when = instantText(m_trace[event].at, m_about);
-        return when.empty() ? what : formatPattern("{what}, at {time}", {{"what", what}, {"time", when}});
+        return when.empty() ? what
+                            : formatPattern("{what}, at {time}", {{"what", what}, {"time", when}});
     }
 
     void addSequel(RequestText::Paragraph& part) const
@@ -174,19 +181,20 @@ private:
         if (!event) {
             append(part.text,
                    formatPattern(sequel.hasArrived
-                           ? "So far, nothing shows that the request took effect."
-                           : "The request never reached a node, so it had no effect."));
+                                     ? "So far, nothing shows that the request took effect."
+                                     : "The request never reached a node, so it had no effect."));
             return;
         }
         const auto what = sequel.effect
             ? m_formatter.causeClause(analysis::requests::CauseChain{{*sequel.effect}})
             : formatPattern("{who} responded “{text}”",
-                  {{"who", m_about.nameOf(m_trace[event].node)},
-                   {"text", render::labelOf(m_trace, event, m_vocabulary).text}});
+                            {{"who", m_about.nameOf(m_trace[event].node)},
+                             {"text", render::labelOf(m_trace, event, m_vocabulary).text}});
         append(part.text,
-               formatPattern(event > m_request.end ? "After the client had timed out, {text}."
-                                         : "The client did not learn in time that {text}.",
-                   {{"text", what}}));
+               formatPattern(event > m_request.end
+                                 ? "After the client had timed out, {text}."
+                                 : "The client did not learn in time that {text}.",
+                             {{"text", what}}));
         part.links.push_back({dated(what, event), event});
     }
 
@@ -197,7 +205,8 @@ private:
         const auto rules =
             step ? render::rulesOfStep(m_trace, step) : std::vector<render::StepRule>();
         if (const auto* rule = mainRuleOf(rules)) {
-            const auto reported = fillRuleTemplate(rule->row->told, m_trace, step, rule->values, {}, m_vocabulary);
+            const auto reported =
+                fillRuleTemplate(rule->row->told, m_trace, step, rule->values, {}, m_vocabulary);
             if (reported.isComplete && !reported.text.empty()) {
                 part.links.push_back({reported.text, step});
             }
@@ -206,8 +215,9 @@ private:
 
     [[nodiscard]] std::string titleOf(const Episode& fault) const
     {
-        const auto title = isFaultOrRecovery(fault) ? EpisodeFormatter(fault, m_about, m_vocabulary).formatWithCauses().title
-                                           : trace::textOf(m_trace[fault.event]);
+        const auto title = isFaultOrRecovery(fault)
+            ? EpisodeFormatter(fault, m_about, m_vocabulary).formatWithCauses().title
+            : trace::textOf(m_trace[fault.event]);
         return title.empty() ? formatPattern("An earlier fault") : title;
     }
 
@@ -221,8 +231,9 @@ private:
                 auto text = dated(titleOf(episode), fault);
                 if (const auto past = m_explanation.pastFaults.find(fault);
                     past != m_explanation.pastFaults.end()) {
-                    text = formatPattern("{what} (ended at {time})",
-                               {{"what", text}, {"time", instantText(past->second, m_about)}});
+                    text = formatPattern(
+                        "{what} (ended at {time})",
+                        {{"what", text}, {"time", instantText(past->second, m_about)}});
                 }
                 links.push_back({text, episode.event});
             }
@@ -239,20 +250,20 @@ private:
             route += (route.empty() ? "" : " → ") + m_about.nameOf(node);
             addNode(nodes, node);
         }
-        return formatPattern(nodes.size() < 2                     ? "the request was at {who}"
-                       : group.route.size() > longest ? "messages passed between {who}"
-                                                        : "the request went {route}",
-                   {{"route", route}, {"who", m_formatter.joinNodeNames(nodes)}});
+        return formatPattern(nodes.size() < 2                   ? "the request was at {who}"
+                                 : group.route.size() > longest ? "messages passed between {who}"
+                                                                : "the request went {route}",
+                             {{"route", route}, {"who", m_formatter.joinNodeNames(nodes)}});
     }
 
     [[nodiscard]] std::string queueClause(const RequestQueueWait& stay) const
     {
-        return formatPattern(stay.resource == trace::Resource::Cpu
-                       ? "the request was queued for the CPU of {from}"
-                       : stay.resource == trace::Resource::Uplink
-                       ? "the request was in the send queue of {from}"
-                       : "the request was queued on the link from {from} to {to}",
-                   {{"from", m_about.nameOf(stay.node)}, {"to", m_about.nameOf(stay.peer)}});
+        return formatPattern(
+            stay.resource == trace::Resource::Cpu ? "the request was queued for the CPU of {from}"
+                : stay.resource == trace::Resource::Uplink
+                ? "the request was in the send queue of {from}"
+                : "the request was queued on the link from {from} to {to}",
+            {{"from", m_about.nameOf(stay.node)}, {"to", m_about.nameOf(stay.peer)}});
     }
 
     void appendAhead(std::string& text, const RequestQueueWait& stay) const
@@ -269,10 +280,13 @@ private:
             }
         }
         if (others > 0) {
-            groups.push_back(formatPattern("{number} more", {{"number", render::withThousandsSeparators(others)}}));
+            groups.push_back(formatPattern("{number} more",
+                                           {{"number", render::withThousandsSeparators(others)}}));
         }
         if (!groups.empty()) {
-            append(text, formatPattern("Ahead in the queue: {list}.", {{"list", m_formatter.joinAsList(groups)}}));
+            append(text,
+                   formatPattern("Ahead in the queue: {list}.",
+                                 {{"list", m_formatter.joinAsList(groups)}}));
         }
     }
 
@@ -282,8 +296,9 @@ private:
         const auto asked = isClient(segment.node) ? m_trace[m_request.begin].peer : segment.node;
         switch (segment.kind) {
         case Is::Travel:
-            return formatPattern("a message from {from} to {to} was slow to arrive",
-                       {{"from", m_about.nameOf(segment.node)}, {"to", m_about.nameOf(segment.peer)}});
+            return formatPattern(
+                "a message from {from} to {to} was slow to arrive",
+                {{"from", m_about.nameOf(segment.node)}, {"to", m_about.nameOf(segment.peer)}});
         case Is::Disk:
             return formatPatternFor(segment.node, "{who} waited for its disk");
         case Is::Work:
@@ -294,11 +309,11 @@ private:
         case Is::Retry:
             return formatPatternFor(segment.node, "{who} waited to retry");
         default:
-            return segment.peer
-                ? formatPattern("{node} waited for {peers}",
-                      {{"node", m_about.nameOf(segment.node)}, {"peers", m_about.nameOf(segment.peer)}})
-                : asked ? formatPatternFor(
-                      asked, "the request was at {who}; the trace does not show what it waited for")
+            return segment.peer ? formatPattern("{node} waited for {peers}",
+                                                {{"node", m_about.nameOf(segment.node)},
+                                                 {"peers", m_about.nameOf(segment.peer)}})
+                : asked         ? formatPatternFor(
+                              asked, "the request was at {who}; the trace does not show what it waited for")
                         : formatPattern("the trace does not show where this time went");
         }
     }
@@ -309,21 +324,23 @@ private:
         auto cause = *group.main.cause;
         const auto first = cause.rootCauses.front();
         const bool isOfNode = cause.rootCauses.size() == 1 && first.kind != RootCause::Kind::Cut;
-        const auto over = formatPatternFor(first.node,
-                                isOfNode                                ? "{who} was back"
-                                    : cause.faults.size() > 1           ? "the faults were over"
-                                    : first.kind == RootCause::Kind::Cut ? "the cut had healed"
-                                                                        : "the fault was over");
+        const auto over =
+            formatPatternFor(first.node,
+                             isOfNode                                 ? "{who} was back"
+                                 : cause.faults.size() > 1            ? "the faults were over"
+                                 : first.kind == RootCause::Kind::Cut ? "the cut had healed"
+                                                                      : "the fault was over");
         cause.rootCauses.clear();
         const auto& segment = group.main;
         const auto waiter = segment.kind == Is::Retry ? segment.node : group.triedAgain;
         const bool wasLost = segment.kind == Is::Silence && first.kind != RootCause::Kind::Paused
             && cause.waits.size() == 1 && cause.waits.front().kind == node::MarkKind::Waits;
         const auto rest = waiter ? formatPatternFor(waiter, "{who} waited to retry")
-            : wasLost
-            ? formatPatternFor(segment.node, "{who} was still waiting for a response to its last attempt")
-            : m_formatter.causeClause(cause);
-        return rest.empty() ? over : formatPattern("{what}, but {why}", {{"what", over}, {"why", rest}});
+            : wasLost            ? formatPatternFor(
+                             segment.node, "{who} was still waiting for a response to its last attempt")
+                      : m_formatter.causeClause(cause);
+        return rest.empty() ? over
+                            : formatPattern("{what}, but {why}", {{"what", over}, {"why", rest}});
     }
 
     /// A node is not named again if the sentence has begun with it.
@@ -333,7 +350,8 @@ private:
             const auto who = m_about.nameOf(node);
             append(text,
                    formatPattern(text.starts_with(who + " ") ? unnamed : named,
-                       {{"who", who}, {"number", render::withThousandsSeparators(group.sendCount)}}));
+                                 {{"who", who},
+                                  {"number", render::withThousandsSeparators(group.sendCount)}}));
         };
         if (group.sendCount > 2) {
             add(group.main.cause->waits.back().node, "It made {number} attempts.",
@@ -353,9 +371,10 @@ private:
                 && !cause->waits.empty() && cause->faults == reported->faults;
         };
         if (!tellsIt(m_explanation.failure)
-            && std::none_of(m_explanation.segmentGroups.data(), &group, [&](const SegmentGroup& each) {
-                   return each.kind != SegmentGroup::Kind::Routine && tellsIt(each.main.cause);
-               })) {
+            && std::none_of(
+                m_explanation.segmentGroups.data(), &group, [&](const SegmentGroup& each) {
+                    return each.kind != SegmentGroup::Kind::Routine && tellsIt(each.main.cause);
+                })) {
             return clause(cause);
         }
         return group.main.kind == Is::Retry
@@ -370,33 +389,37 @@ private:
         const bool isOver = group.kind == SegmentGroup::Kind::Aftermath;
         auto text = isRoutine ? routine(group) : isOver ? aftermath(group) : newPartOf(group);
         if (!isRoutine && segment.kind == Is::ClientQueue) {
-            return formatPattern(text.empty() ? "The request waited for a free client."
-                                    : "The request waited for a free client, because earlier "
-                                      "requests were delayed. For example, {text}.",
-                       {{"text", text}});
+            return formatPattern(text.empty()
+                                     ? "The request waited for a free client."
+                                     : "The request waited for a free client, because earlier "
+                                       "requests were delayed. For example, {text}.",
+                                 {{"text", text}});
         }
         const bool pauses = !isRoutine && !isOver && !text.empty() && segment.kind == Is::Retry;
         if (group.queue.resource != trace::Resource::None && !group.queue.overflow) {
             text = text.empty()
                 ? queueClause(group.queue)
-                : formatPattern("{one}; {other}", {{"one", text}, {"other", queueClause(group.queue)}});
+                : formatPattern("{one}; {other}",
+                                {{"one", text}, {"other", queueClause(group.queue)}});
         }
         text = text.empty() ? plain(segment) : text;
         text = group.mainDuration < group.length() / 4 * 3
             ? formatPattern(group.mainDuration < group.length() / 2 ? "Among other things, {text}."
-                                                      : "Mainly, {text}.",
-                  {{"text", text}})
+                                                                    : "Mainly, {text}.",
+                            {{"text", text}})
             : m_formatter.asSentence(m_vocabulary.phrases ? text : capitalised(text));
         appendAhead(text, group.queue);
         if (isRoutine && group.disks > group.length() / 10) {
-            append(text, formatPattern("Disks took {time}.", {{"time", trace::durationText(group.disks)}}));
+            append(
+                text,
+                formatPattern("Disks took {time}.", {{"time", trace::durationText(group.disks)}}));
         }
         if (pauses && isClient(segment.node) && group.route.size() > 1) {
             append(text,
                    formatPattern(group.route.size() > 4 ? "The client tried {number} nodes."
-                                                : "The client tried {who}.",
-                       {{"number", render::withThousandsSeparators(group.route.size())},
-                        {"who", m_formatter.joinNodeNames(group.route)}}));
+                                                        : "The client tried {who}.",
+                                 {{"number", render::withThousandsSeparators(group.route.size())},
+                                  {"who", m_formatter.joinNodeNames(group.route)}}));
         } else if (pauses && isClient(segment.node) && segment.length() > group.length() / 2) {
             append(text, m_formatter.asSentence(plain(segment)));
         }
@@ -420,7 +443,8 @@ private:
 render::ColorRole colorOf(const SegmentGroup& group)
 {
     using render::ColorRole;
-    constexpr std::array colors{ColorRole::Good, ColorRole::Muted, ColorRole::Bad, ColorRole::Cursor};
+    constexpr std::array colors{ColorRole::Good, ColorRole::Muted, ColorRole::Bad,
+                                ColorRole::Cursor};
     return colors.at(static_cast<std::size_t>(group.kind));
 }
 
@@ -442,7 +466,7 @@ std::vector<std::string> RequestText::lines() const
 }
 
 RequestText formatRequest(const RequestExplanation& story, const trace::Trace& trace,
-                         const render::Vocabulary& vocabulary)
+                          const render::Vocabulary& vocabulary)
 {
     return RequestFormatter(story, trace, vocabulary).formatAll();
 }

@@ -21,7 +21,8 @@ const char* patternOfLevel(Symptom::Level level)
 } // namespace
 
 /// All have one name. The lost connections of a node are one sentence, and each is told once.
-std::vector<std::string> EpisodeFormatter::textsOf(std::vector<Symptom> all, std::size_t maximum) const
+std::vector<std::string> EpisodeFormatter::textsOf(std::vector<Symptom> all,
+                                                   std::size_t maximum) const
 {
     std::vector<std::string> texts;
     while (!all.empty() && texts.size() < maximum) {
@@ -38,15 +39,16 @@ std::vector<std::string> EpisodeFormatter::textsOf(std::vector<Symptom> all, std
                                               [](const auto& each) { return each.second.size(); });
         std::ranges::sort(hub.second);
         texts.push_back(formatPattern("{who} has no connection to {list}",
-                            {{"who", hub.first}, {"list", joinAsList(hub.second)}}));
+                                      {{"who", hub.first}, {"list", joinAsList(hub.second)}}));
         std::erase_if(all, [&](const Symptom& each) {
             return each.node == hub.first
                 || (each.peer == hub.first && std::ranges::binary_search(hub.second, each.node));
         });
     }
     if (!all.empty()) {
-        texts.back() = formatPattern("{text} (and {number} similar)",
-                           {{"text", texts.back()}, {"number", render::withThousandsSeparators(all.size())}});
+        texts.back() = formatPattern(
+            "{text} (and {number} similar)",
+            {{"text", texts.back()}, {"number", render::withThousandsSeparators(all.size())}});
     }
     return texts;
 }
@@ -65,11 +67,11 @@ EpisodeText EpisodeFormatter::formatSymptoms() const
         : isUnseen               ? "No longer observed: {text}"
                                  : patternOfLevel(level);
     EpisodeText episodeText{{},
-                    {},
-                    isOver                                               ? Tone::Good
-                        : isUnseen || level == Symptom::Level::Unwatched ? Tone::Neutral
-                        : level == Symptom::Level::Alarm                 ? Tone::Bad
-                                                                         : Tone::Busy};
+                            {},
+                            isOver                                               ? Tone::Good
+                                : isUnseen || level == Symptom::Level::Unwatched ? Tone::Neutral
+                                : level == Symptom::Level::Alarm                 ? Tone::Bad
+                                                                                 : Tone::Busy};
     for (const auto& text : textsOf(all, 6)) {
         auto line = formatPattern(pattern, {{"text", text}});
         if (episodeText.title.empty()) {
@@ -100,7 +102,8 @@ std::vector<std::string> EpisodeFormatter::activeSymptomLines(const ClusterStatu
         constexpr std::size_t longText = 80;
         for (const auto& text :
              textsOf({rest.begin(), others}, first.text.size() > longText ? 1 : 3)) {
-            lines.push_back(asSentence(formatPattern(patternOfLevel(first.level), {{"text", text}})));
+            lines.push_back(
+                asSentence(formatPattern(patternOfLevel(first.level), {{"text", text}})));
         }
         rest.erase(rest.begin(), others);
     }

@@ -23,16 +23,17 @@ void addUnmarkedCauses(RequestExplanation& story, analysis::requests::CriticalPa
     if (!analysis::requests::hasRootCauses(story.failure)
         && (isRefused ? reasonOfRefusal(trace[request.end]).empty()
                       : request.outcome == analysis::requests::Outcome::Unknown)) {
-        const auto cause =
-            service.causeWithoutMarks(isRefused ? nullptr : &request, request.submittedAt, request.ended)
-                .cause;
+        const auto cause = service
+                               .causeWithoutMarks(isRefused ? nullptr : &request,
+                                                  request.submittedAt, request.ended)
+                               .cause;
         story.failure = analysis::requests::hasRootCauses(cause) ? cause : story.failure;
     }
 }
 
 /// How often the node asked, and how its wait ended.
-void addTries(SegmentGroup& group, Instant reportedUntil, const analysis::requests::RequestActivity& involved,
-              const trace::Trace& trace)
+void addTries(SegmentGroup& group, Instant reportedUntil,
+              const analysis::requests::RequestActivity& involved, const trace::Trace& trace)
 {
     const auto& cause = group.main.cause;
     const auto* wait = cause && !cause->waits.empty() ? &cause->waits.back() : nullptr;
@@ -70,7 +71,8 @@ void addTries(SegmentGroup& group, Instant reportedUntil, const analysis::reques
 }
 
 /// The steps that were in a processor's queue when the stay began.
-std::vector<EventId> stepsAhead(const RequestQueueWait& stay, const trace::Trace& trace, EventId last)
+std::vector<EventId> stepsAhead(const RequestQueueWait& stay, const trace::Trace& trace,
+                                EventId last)
 {
     const auto at = stay.overflow ? trace[stay.overflow].at : stay.from;
     std::vector<EventId> steps;
@@ -91,7 +93,8 @@ std::vector<EventId> stepsAhead(const RequestQueueWait& stay, const trace::Trace
 }
 
 /// The Send events of messages that were in this queue when the stay began.
-std::vector<EventId> messagesAhead(const RequestQueueWait& stay, const trace::Trace& trace, EventId last)
+std::vector<EventId> messagesAhead(const RequestQueueWait& stay, const trace::Trace& trace,
+                                   EventId last)
 {
     std::vector<EventId> ahead;
     EventId leaving; // the Send of the one whose bytes were leaving then
@@ -147,7 +150,8 @@ void nameFaults(RequestExplanation& story, const std::vector<Episode>& findings)
             weights[fault] += stage.length();
         }
     }
-    for (const auto fault : story.failure ? story.failure->faults : analysis::requests::FaultIds{}) {
+    for (const auto fault :
+         story.failure ? story.failure->faults : analysis::requests::FaultIds{}) {
         weights[fault] += story.latency;
     }
     for (const auto& each : weights) {
@@ -207,7 +211,8 @@ void countAlike(RequestExplanation& story, const analysis::requests::RequestAnal
     for (const auto& each : facts.requests().all()) {
         if (each.outcome == own.outcome && each.number != own.number && endOf(each) == end) {
             const bool isNext = story.nextSimilar < own.begin && each.begin > own.begin;
-            story.nextSimilar = story.similarCount++ == 0 || isNext ? each.begin : story.nextSimilar;
+            story.nextSimilar =
+                story.similarCount++ == 0 || isNext ? each.begin : story.nextSimilar;
         }
     }
 }
@@ -252,7 +257,7 @@ void setIdleTriesAside(render::SequenceEvents& diagram, const RequestExplanation
 
 /// Its messages, and the changes of the network, the disks and the clocks that its story names.
 render::SequenceEvents diagramEventsOfRequest(const RequestExplanation& story,
-                                     const analysis::requests::RequestAnalysis& facts)
+                                              const analysis::requests::RequestAnalysis& facts)
 {
     using EventKind = trace::Kind;
     const auto& trace = facts.trace();
@@ -291,7 +296,7 @@ render::SequenceEvents diagramEventsOfRequest(const RequestExplanation& story,
     }
     std::ranges::sort(diagram.events);
     diagram.events.erase(std::unique(diagram.events.begin(), diagram.events.end()),
-                        diagram.events.end());
+                         diagram.events.end());
     return diagram;
 }
 
@@ -320,26 +325,29 @@ void addEventsOfRequest(RequestExplanation& story, analysis::requests::RequestAc
 
 } // namespace
 
-RequestExplanation buildExplanation(const analysis::requests::RequestAnalysis& facts, const RequestTracker& service,
-                         const analysis::requests::Request& request,
-                         const std::vector<Episode>& findings, Instant now)
+RequestExplanation buildExplanation(const analysis::requests::RequestAnalysis& facts,
+                                    const RequestTracker& service,
+                                    const analysis::requests::Request& request,
+                                    const std::vector<Episode>& findings, Instant now)
 {
     const auto& trace = facts.trace();
     const auto harm = facts.impactOf(request, now);
     auto path = facts.pathOf(request, now);
     RequestExplanation story{request,
-                       request.latency(now),
-                       harm.baseline > Duration::zero() ? harm.baseline : facts.baselineLatency(),
-                       harm.isSlow(),
-                       harm.isStale,
-                       harm.failure};
+                             request.latency(now),
+                             harm.baseline > Duration::zero() ? harm.baseline
+                                                              : facts.baselineLatency(),
+                             harm.isSlow(),
+                             harm.isStale,
+                             harm.failure};
     story.failure = withStoppedPeer(story.failure, request.submittedAt, facts.conditions());
     addUnmarkedCauses(story, path, service, trace);
     auto involved = analysis::requests::activityOf(facts, request, path);
     if (trace::capabilitiesOf(trace.about()).seesTimes) {
         story.segmentGroups =
             groupSegments(path.segments, facts.conditions(),
-                       std::max(story.baselineLatency, analysis::requests::OutageDetector::minOutageThreshold));
+                          std::max(story.baselineLatency,
+                                   analysis::requests::OutageDetector::minOutageThreshold));
     }
     for (auto each = story.segmentGroups.begin(); each != story.segmentGroups.end(); ++each) {
         // A routine tells no time-out, so the wait before it does.

@@ -10,8 +10,8 @@ const analysis::requests::Request* selectRequest(const analysis::requests::Reque
                                                  const RequestSelector&, Instant now);
 
 /// `findings` has the faults of the run.
-RequestExplanation buildExplanation(const analysis::requests::RequestAnalysis&, const RequestTracker&,
-                         const analysis::requests::Request&, const std::vector<Episode>& findings,
-                         Instant now);
+RequestExplanation buildExplanation(const analysis::requests::RequestAnalysis&,
+                                    const RequestTracker&, const analysis::requests::Request&,
+                                    const std::vector<Episode>& findings, Instant now);
 
 } // namespace lightcone::explain::episodes

@@ -9,9 +9,11 @@ namespace lightcone::explain::episodes {
 namespace {
 
 auto rankOfRequest(const analysis::requests::RequestAnalysis& facts,
-                   const analysis::requests::Request& request, const RequestSelector& pick, Instant now)
+                   const analysis::requests::Request& request, const RequestSelector& pick,
+                   Instant now)
 {
-    const auto harm = pick.prefersFailed ? facts.impactOf(request, now) : analysis::requests::RequestImpact{};
+    const auto harm =
+        pick.prefersFailed ? facts.impactOf(request, now) : analysis::requests::RequestImpact{};
     const auto hits = [&](const analysis::requests::FaultIds& faults) {
         return std::ranges::find_first_of(faults, pick.faults) != faults.end();
     };
@@ -56,7 +58,7 @@ const analysis::requests::Request* selectRequest(const analysis::requests::Reque
 }
 
 Result<RequestExplanation> explainRequest(const trace::TracePtr& trace, std::string_view name,
-                                    EventId last, Instant now)
+                                          EventId last, Instant now)
 {
     EpisodeFinder finder(trace, nullptr);
     finder.grow(last);

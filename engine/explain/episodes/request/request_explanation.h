@@ -34,12 +34,14 @@ struct RequestExplanation
     bool isSlow = false;
     bool isStale = false;
     analysis::requests::CausePtr failure{};
-    std::vector<SegmentGroup> segmentGroups{}; ///< they add up to its latency; none if the run has no times
+    std::vector<SegmentGroup>
+        segmentGroups{}; ///< they add up to its latency; none if the run has no times
 
     /// All that it names, the weightiest first. One that no episode tells has only its `event`.
     std::vector<std::pair<EventId, Episode>> faults{};
 
-    std::uint64_t similarCount = 0; ///< other requests with the same outcome and faults, if it suffered
+    std::uint64_t similarCount =
+        0; ///< other requests with the same outcome and faults, if it suffered
     EventId nextSimilar{}; ///< its Request event
 
     render::SequenceEvents diagramEvents{};
@@ -60,8 +62,8 @@ struct RequestExplanation
 };
 
 /// Reads the whole run. `name` is "c2#4", or the number of a Request event.
-Result<RequestExplanation> explainRequest(const trace::TracePtr&, std::string_view name, EventId last,
-                                    Instant now);
+Result<RequestExplanation> explainRequest(const trace::TracePtr&, std::string_view name,
+                                          EventId last, Instant now);
 
 render::ColorRole colorOf(const SegmentGroup&);
 
@@ -92,6 +94,7 @@ struct RequestText
     [[nodiscard]] std::vector<std::string> lines() const;
 };
 
-RequestText formatRequest(const RequestExplanation&, const trace::Trace&, const render::Vocabulary&);
+RequestText formatRequest(const RequestExplanation&, const trace::Trace&,
+                          const render::Vocabulary&);
 
 } // namespace lightcone::explain::episodes

@@ -52,7 +52,8 @@ auto topicOfGroup(const SegmentGroup& group)
     const bool isOfNode = wait != nullptr && !segment.cause->beliefs.empty();
     return std::tuple(group.kind, isOfNode ? wait->node : NodeId{},
                       !isRoutine && segment.kind == PathSegment::Kind::ClientQueue,
-                      !isRoutine && segment.cause ? segment.cause->faults : analysis::requests::FaultIds{},
+                      !isRoutine && segment.cause ? segment.cause->faults
+                                                  : analysis::requests::FaultIds{},
                       wait != nullptr ? wait->row : 0,
                       isWaiting && !hasRow ? std::pair(segment.kind, segment.node)
                                            : std::pair(PathSegment::Kind::Unknown, NodeId{}));
@@ -65,39 +66,46 @@ SegmentGroup groupOfSegment(const PathSegment& segment)
         && ((!isInTransit(segment) && !isInQueue(segment)) || segment.isOfFailedTry
             || std::ranges::any_of(segment.cause->rootCauses, &RootCause::onlyDelays));
     const auto kind = isHindered ? SegmentGroup::Kind::Hindered
-        : isInTransit(segment)        ? SegmentGroup::Kind::Routine
+        : isInTransit(segment)   ? SegmentGroup::Kind::Routine
                                  : SegmentGroup::Kind::Waiting;
-    return {kind, segment.from,     segment.to,
-            segment,  segment.length(), segment.cause ? segment.cause->faults : analysis::requests::FaultIds{}};
+    return {kind,
+            segment.from,
+            segment.to,
+            segment,
+            segment.length(),
+            segment.cause ? segment.cause->faults : analysis::requests::FaultIds{}};
 }
 
 /// When the last of its crashes, pauses and cuts was over. Never, if it has other obstacles.
-Instant endOfRootCauses(const PathSegment& segment, const analysis::requests::FaultConditions& conditions)
+Instant endOfRootCauses(const PathSegment& segment,
+                        const analysis::requests::FaultConditions& conditions)
 {
     if (!hasRootCauses(segment.cause) || segment.kind == PathSegment::Kind::ClientQueue) {
         return Instant::max();
     }
     auto end = segment.from;
     for (const auto& each : segment.cause->rootCauses) {
-        const bool stops = each.kind == RootCause::Kind::Down || each.kind == RootCause::Kind::Paused
-            || each.kind == RootCause::Kind::Cut;
+        const bool stops = each.kind == RootCause::Kind::Down
+            || each.kind == RootCause::Kind::Paused || each.kind == RootCause::Kind::Cut;
         end = std::max(end, stops ? conditions.endOf(each.fault) : Instant::max());
     }
     return end;
 }
 
 void addGroupsOfSegment(std::vector<SegmentGroup>& all, PathSegment segment,
-                      const analysis::requests::FaultConditions& conditions)
+                        const analysis::requests::FaultConditions& conditions)
 {
     if (segment.kind == PathSegment::Kind::Work && segment.cause && !segment.cause->beliefs.empty()
         && std::ranges::count(segment.cause->rootCauses, segment.node, &RootCause::node) == 0) {
-        segment.cause = nullptr; // What is wrong with other nodes fills its queue, and slows no work.
+        segment.cause =
+            nullptr; // What is wrong with other nodes fills its queue, and slows no work.
     }
     const auto over = std::min(endOfRootCauses(segment, conditions), segment.to);
     auto rest = segment;
     segment.to = rest.from = over;
     if (segment.from < segment.to) {
-        segment.cause = withStoppedPeer(segment.cause, segment.from + segment.length() / 2, conditions);
+        segment.cause =
+            withStoppedPeer(segment.cause, segment.from + segment.length() / 2, conditions);
         all.push_back(groupOfSegment(segment));
     }
     if (rest.from < rest.to) {
@@ -183,8 +191,9 @@ void dropShortGroups(std::vector<SegmentGroup>& all, Duration minimum)
         all = std::move(kept);
         joinEqualGroups(all);
     };
-    drop(
-        [&](const SegmentGroup&, const SegmentGroup& each, const SegmentGroup&) { return each.length() < minimum; });
+    drop([&](const SegmentGroup&, const SegmentGroup& each, const SegmentGroup&) {
+        return each.length() < minimum;
+    });
     drop([](const SegmentGroup& before, const SegmentGroup& each, const SegmentGroup& after) {
         return each.kind == SegmentGroup::Kind::Routine && isPauseOfClient(before.main)
             && each.length() < before.length() && topicOfGroup(before) == topicOfGroup(after);
@@ -233,12 +242,14 @@ void addSilences(SegmentGroup& group, const analysis::requests::FaultConditions&
 }
 
 /// What was too short for a passage of its own is no routine if it adds up, or if nothing travels.
-void reviseRoutines(std::vector<SegmentGroup>& all, std::span<const PathSegment> segments, Duration longestRoutine)
+void reviseRoutines(std::vector<SegmentGroup>& all, std::span<const PathSegment> segments,
+                    Duration longestRoutine)
 {
     for (auto each = all.begin(); each != all.end();) {
         Duration waited{};
         PathSegment longest;
-        for (auto segment : each->kind == SegmentGroup::Kind::Routine ? segments : segments.first(0)) {
+        for (auto segment :
+             each->kind == SegmentGroup::Kind::Routine ? segments : segments.first(0)) {
             segment.from = std::max(segment.from, each->from);
             segment.to = std::min(segment.to, each->to);
             if (segment.from < segment.to && !isInTransit(segment)) {
@@ -273,7 +284,8 @@ void addRoute(SegmentGroup& group, std::span<const PathSegment> segments)
         if (segment.to <= group.from || segment.from >= group.to) {
             continue;
         }
-        group.disks += segment.kind == PathSegment::Kind::Disk ? segment.length() : Duration::zero();
+        group.disks +=
+            segment.kind == PathSegment::Kind::Disk ? segment.length() : Duration::zero();
         for (const auto node : {segment.node, segment.peer}) {
             if (node && isInTransit(segment)
                 && (group.route.empty() || group.route.back() != node)) {
@@ -297,7 +309,8 @@ void addQueue(SegmentGroup& group, std::span<const PathSegment> segments)
                 && std::ranges::any_of(segment.cause->rootCauses, &RootCause::onlyDelays));
         if (isReported && isInQueue(segment) && segment.to > group.from && segment.from < group.to
             && segment.length() > queue.to - queue.from) {
-            queue = {segment.resource, segment.node, segment.peer, segment.from, segment.to, segment.event};
+            queue = {segment.resource, segment.node, segment.peer,
+                     segment.from,     segment.to,   segment.event};
         }
     }
     if (queue.resource == trace::Resource::None && group.main.cause) {
@@ -319,8 +332,8 @@ std::string_view toText(SegmentGroup::Kind kind)
 }
 
 std::vector<SegmentGroup> groupSegments(std::span<const PathSegment> segments,
-                                const analysis::requests::FaultConditions& conditions,
-                                Duration longestRoutine)
+                                        const analysis::requests::FaultConditions& conditions,
+                                        Duration longestRoutine)
 {
     std::vector<SegmentGroup> all;
     for (const auto& segment : segments) {

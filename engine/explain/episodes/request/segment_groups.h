@@ -45,7 +45,8 @@ struct SegmentGroup
     analysis::requests::FaultIds faults{};
     std::vector<NodeId> route{}; ///< of its messages; unless it is routine, whom its client tried
     Duration disks{};
-    std::uint64_t sendCount = 0; ///< how often the waiting node sent one peer the same type of message
+    std::uint64_t sendCount =
+        0; ///< how often the waiting node sent one peer the same type of message
     NodeId gaveUp{}; ///< at its end
     NodeId triedAgain{}; ///< a timer of this node ended it
     RequestQueueWait queue{};
@@ -61,6 +62,7 @@ constexpr std::size_t maxSegmentGroups = 7;
 /// They cover the same time as the legs, without gaps. A message or a write that takes more
 /// than `longestRoutine` is told by itself.
 std::vector<SegmentGroup> groupSegments(std::span<const analysis::requests::PathSegment>,
-                                const analysis::requests::FaultConditions&, Duration longestRoutine);
+                                        const analysis::requests::FaultConditions&,
+                                        Duration longestRoutine);
 
 } // namespace lightcone::explain::episodes

@@ -10,16 +10,17 @@ namespace {
 
 Episode episodeOfLines(LoggedEpisode logged)
 {
-    constexpr std::array<std::pair<EpisodeKind, EpisodeType>, 10> kinds{{{EpisodeKind::Election, EpisodeType::Elected},
-                                                           {EpisodeKind::Election, EpisodeType::Leads},
-                                                           {EpisodeKind::Election, EpisodeType::Unwon},
-                                                           {EpisodeKind::Election, EpisodeType::StepDown},
-                                                           {EpisodeKind::Fault, EpisodeType::Stop},
-                                                           {EpisodeKind::Fault, EpisodeType::Crash},
-                                                           {EpisodeKind::OfProtocol, EpisodeType::Added},
-                                                           {EpisodeKind::OfProtocol, EpisodeType::Removed},
-                                                           {EpisodeKind::Fault, EpisodeType::Full},
-                                                           {EpisodeKind::OfProtocol, EpisodeType::FailedSpan}}};
+    constexpr std::array<std::pair<EpisodeKind, EpisodeType>, 10> kinds{
+        {{EpisodeKind::Election, EpisodeType::Elected},
+         {EpisodeKind::Election, EpisodeType::Leads},
+         {EpisodeKind::Election, EpisodeType::Unwon},
+         {EpisodeKind::Election, EpisodeType::StepDown},
+         {EpisodeKind::Fault, EpisodeType::Stop},
+         {EpisodeKind::Fault, EpisodeType::Crash},
+         {EpisodeKind::OfProtocol, EpisodeType::Added},
+         {EpisodeKind::OfProtocol, EpisodeType::Removed},
+         {EpisodeKind::Fault, EpisodeType::Full},
+         {EpisodeKind::OfProtocol, EpisodeType::FailedSpan}}};
     const auto& [kind, type] = kinds.at(static_cast<std::size_t>(logged.kind));
     Episode episode{kind, type};
     episode.nodes = {logged.node};

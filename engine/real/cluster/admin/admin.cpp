@@ -9,7 +9,8 @@
 namespace lightcone::real::cluster {
 
 /// The connection to one node. It carries one question at a time, and is not used after a failure.
-class AdminClient::NodeChannel final : public FrameReceiver, public std::enable_shared_from_this<NodeChannel>
+class AdminClient::NodeChannel final : public FrameReceiver,
+                                       public std::enable_shared_from_this<NodeChannel>
 {
 public:
     void dial(boost::asio::io_context& io, const AdminPlan& plan, const std::string& text)
@@ -110,7 +111,7 @@ AdminClient::~AdminClient()
 }
 
 std::vector<AdminResponse> AdminClient::sendToAll(const std::vector<std::string>& addresses,
-                                    const ExplorerMessage& message, Duration timeout)
+                                                  const ExplorerMessage& message, Duration timeout)
 {
     // Notices the connections that have ended since the last call.
     m_io.restart();
@@ -160,7 +161,8 @@ void AdminClient::fetchConfigurations(std::map<std::string, AdminResponse>& byAd
         const auto& answer = byAddress[addresses[i]] = answers[i];
         if (answer.whyNot.empty() && std::ranges::count(m_plan.addresses, addresses[i]) > 0) {
             // A name for the whole cluster leads to one member after the other.
-            std::erase_if(m_respondingAddresses, [&](const auto& each) { return each.second == addresses[i]; });
+            std::erase_if(m_respondingAddresses,
+                          [&](const auto& each) { return each.second == addresses[i]; });
             m_respondingAddresses[answer.welcome.node] = addresses[i];
         }
         if (answer.whyNot.empty()

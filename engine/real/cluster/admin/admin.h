@@ -43,8 +43,8 @@ public:
     ~AdminClient();
 
     /// Sends a message to several nodes at once. The answers have the order of the addresses.
-    std::vector<AdminResponse> sendToAll(const std::vector<std::string>& addresses, const ExplorerMessage&,
-                                 Duration timeout);
+    std::vector<AdminResponse> sendToAll(const std::vector<std::string>& addresses,
+                                         const ExplorerMessage&, Duration timeout);
 
     /// Asks all members. Fails if none answers.
     Result<ClusterHealth> health();

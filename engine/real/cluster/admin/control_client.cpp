@@ -157,7 +157,8 @@ private:
     std::optional<ExplorerMessage> m_first;
 };
 
-ControlClient::ControlClient(const boost::asio::any_io_executor& executor, Plan plan, NodeObserver& watcher)
+ControlClient::ControlClient(const boost::asio::any_io_executor& executor, Plan plan,
+                             NodeObserver& watcher)
     : m_impl(std::make_shared<Impl>(executor, std::move(plan), watcher))
 {
 }

@@ -124,8 +124,9 @@ struct QuorumRequirement
 };
 
 /// The voters change while the cluster runs, so no card names them.
-std::vector<QuorumRequirement> needsOf(const ClusterHealth& health, const std::vector<std::string>& voters,
-                          const boost::json::value& reported)
+std::vector<QuorumRequirement> needsOf(const ClusterHealth& health,
+                                       const std::vector<std::string>& voters,
+                                       const boost::json::value& reported)
 {
     constexpr std::size_t maxNeeds = 16;
     std::vector<QuorumRequirement> needs;

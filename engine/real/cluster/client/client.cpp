@@ -220,7 +220,8 @@ private:
         if (!welcome.belongs.clusterId.empty()) {
             m_plan.clusterId = welcome.belongs.clusterId;
         }
-        m_seedAddresses = std::make_unique<SeedAddresses>(m_executor, seedDialPlans(), welcome.members);
+        m_seedAddresses =
+            std::make_unique<SeedAddresses>(m_executor, seedDialPlans(), welcome.members);
         const auto timeout = std::chrono::milliseconds(300) + 4 * connection->roundTrip();
         m_seedAddresses->probe(timeout, [self = weak_from_this()] {
             if (const auto inside = self.lock(); inside && !inside->m_over) {
@@ -416,15 +417,17 @@ private:
     [[nodiscard]] std::optional<std::size_t> waiterFor(RequestId request) const
     {
         const auto place = m_clientIndices.find(request.client);
-        const bool waits = place != m_clientIndices.end() && m_clients[place->second].current() == request;
+        const bool waits =
+            place != m_clientIndices.end() && m_clients[place->second].current() == request;
         return waits ? std::optional(place->second) : std::nullopt;
     }
 
     std::list<PendingOperation>::iterator waitingOf(std::size_t place, RequestId request)
     {
         auto& open = m_waiting[place];
-        const auto found = std::ranges::find_if(
-            open, [&](const PendingOperation& each) { return each.request.sequence == request.sequence; });
+        const auto found = std::ranges::find_if(open, [&](const PendingOperation& each) {
+            return each.request.sequence == request.sequence;
+        });
         check(found != open.end(), "an operation that was submitted and has not ended");
         return found;
     }
@@ -532,7 +535,10 @@ private:
         transmit(what);
     }
 
-    void performEffect(std::size_t /*place*/, const node::Client::TimedOut&) { ++m_timedOutAttempts; }
+    void performEffect(std::size_t /*place*/, const node::Client::TimedOut&)
+    {
+        ++m_timedOutAttempts;
+    }
 
     void performEffect(std::size_t /*place*/, const node::Client::Renewed& what)
     {
@@ -544,7 +550,8 @@ private:
         const auto waiting = waitingOf(place, what.request);
         const auto reported = std::move(*waiting);
         m_waiting[place].erase(waiting);
-        OperationResult answered{what.request, what.answer, what.by, what.body, reported.tries, reported.triedAt};
+        OperationResult answered{what.request, what.answer,    what.by,
+                                 what.body,    reported.tries, reported.triedAt};
         if (what.answer == node::Answer::Unknown && what.by) {
             answered.body = node::makePayload(node::Refusal{std::string(node::lostSession)});
         } else if (mayBeExecuted(reported, what)) {

@@ -38,7 +38,7 @@ struct ClientPlan
     node::ClientSettings settings{};
     TransportSettings transport{};
     RedialBackoff::Settings redial{std::chrono::milliseconds(20), std::chrono::milliseconds(200),
-                            std::chrono::seconds(1)};
+                                   std::chrono::seconds(1)};
 
     /// Looks up a protocol by id; returns nullptr when this build does not include it.
     std::function<const node::Protocol*(std::string_view)> findProtocol{};

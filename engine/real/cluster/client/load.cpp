@@ -228,8 +228,8 @@ private:
         }
         auto body = operation.body;
         m_cluster->submit(m_clients[client].index, std::move(body),
-                          [self = weak_from_this(),
-                           operation = std::move(operation)](const OperationResult& answered) mutable {
+                          [self = weak_from_this(), operation = std::move(operation)](
+                              const OperationResult& answered) mutable {
                               if (const auto inside = self.lock(); inside && !inside->m_abandoned) {
                                   operation.answered = answered;
                                   inside->ended(operation);
@@ -394,7 +394,8 @@ private:
 };
 
 Result<std::unique_ptr<LoadGenerator>> LoadGenerator::prepare(boost::asio::any_io_executor executor,
-                                            ClusterClient& cluster, const LoadPlan& plan)
+                                                              ClusterClient& cluster,
+                                                              const LoadPlan& plan)
 {
     check(plan.workload != nullptr, "a load of something");
     if (const auto fits = mismatch(plan); !fits) {

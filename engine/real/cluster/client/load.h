@@ -61,8 +61,8 @@ class LoadGenerator
 {
 public:
     /// The error: the plan is contradictory. The workload must be one of the cluster's protocol.
-    static Result<std::unique_ptr<LoadGenerator>> prepare(boost::asio::any_io_executor, ClusterClient&,
-                                                 const LoadPlan&);
+    static Result<std::unique_ptr<LoadGenerator>> prepare(boost::asio::any_io_executor,
+                                                          ClusterClient&, const LoadPlan&);
 
     LoadGenerator(const LoadGenerator&) = delete;
     LoadGenerator& operator=(const LoadGenerator&) = delete;

@@ -6,8 +6,8 @@
 namespace lightcone::real::cluster {
 
 SeedAddresses::SeedAddresses(const boost::asio::any_io_executor& executor,
-                               const std::vector<Dial::Plan>& given,
-                               const std::vector<MemberAddress>& members)
+                             const std::vector<Dial::Plan>& given,
+                             const std::vector<MemberAddress>& members)
     : m_timer(executor)
 {
     for (const auto& plan : given) {

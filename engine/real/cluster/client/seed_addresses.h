@@ -16,7 +16,7 @@ class SeedAddresses
 {
 public:
     SeedAddresses(const boost::asio::any_io_executor&, const std::vector<Dial::Plan>& given,
-                   const std::vector<MemberAddress>&);
+                  const std::vector<MemberAddress>&);
 
     /// Greets the addresses whose member is not known yet.
     void probe();

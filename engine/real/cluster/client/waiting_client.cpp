@@ -43,7 +43,7 @@ Result<std::unique_ptr<ClusterClient>> openCluster(boost::asio::io_context& cont
 }
 
 OperationResult submitAndWait(boost::asio::io_context& context, ClusterClient& cluster,
-                    const node::PayloadPtr& request, NodeId only)
+                              const node::PayloadPtr& request, NodeId only)
 {
     std::optional<OperationResult> result;
     cluster.submit(

@@ -16,7 +16,7 @@ describe::NodeNames namesOf(const Welcome&);
 Result<std::unique_ptr<ClusterClient>> openCluster(boost::asio::io_context&, const ClientPlan&);
 
 /// Runs the context until the request has ended. `only`: ask this node and no other.
-OperationResult submitAndWait(boost::asio::io_context&, ClusterClient&, const node::PayloadPtr& request,
-                    NodeId only = {});
+OperationResult submitAndWait(boost::asio::io_context&, ClusterClient&,
+                              const node::PayloadPtr& request, NodeId only = {});
 
 } // namespace lightcone::real::cluster

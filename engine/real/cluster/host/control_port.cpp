@@ -63,12 +63,14 @@ private:
 };
 
 /// The connection to one explorer. It may outlive the port; late answers are then ignored.
-class ControlPort::ExplorerConnection final : public FrameReceiver,
-                                        public std::enable_shared_from_this<ExplorerConnection>
+class ControlPort::ExplorerConnection final
+    : public FrameReceiver,
+      public std::enable_shared_from_this<ExplorerConnection>
 {
 public:
     ExplorerConnection(ObservedNode& watched, Encoder& encoder, const ControlLimits& limits,
-                 ConnectionPtr connection, std::uint32_t wire, std::optional<LegacyNodeFormat> form)
+                       ConnectionPtr connection, std::uint32_t wire,
+                       std::optional<LegacyNodeFormat> form)
         : m_watched(&watched)
         , m_encoder(&encoder)
         , m_limits(limits)
@@ -224,7 +226,7 @@ private:
     {
         if (inspect.topic == Topic::State && m_checkpoints.size() >= maxPendingInspections) {
             send(CommandRejected{inspect.id,
-                                "the states that were requested before are still being sent"});
+                                 "the states that were requested before are still being sent"});
         } else if (inspect.topic == Topic::State) {
             sendCheckpoint(inspect.id, m_watched->inputLog().state());
         } else {
@@ -241,7 +243,7 @@ private:
         }
         if (!isClient(submit.request.client) || submit.request.sequence == 0) {
             send(CommandRejected{submit.id,
-                                "expected a request of a client with a sequence from 1 on"});
+                                 "expected a request of a client with a sequence from 1 on"});
             return {};
         }
         auto answered = [self = weak_from_this(), id = submit.id](node::Answer answer, Bytes body) {
@@ -421,8 +423,8 @@ std::string ControlPort::whyRoleIsRejected(Role role)
 ReceiverPtr ControlPort::addConnection(const ConnectionPtr& connection, std::uint32_t wire)
 {
     check(whyRoleIsRejected(connection->remote().role).empty(), "a visitor who may come in");
-    auto conversation = std::make_shared<ExplorerConnection>(m_watched, *m_encoder, m_limits, connection,
-                                                       wire, legacyFormatFor(wire));
+    auto conversation = std::make_shared<ExplorerConnection>(
+        m_watched, *m_encoder, m_limits, connection, wire, legacyFormatFor(wire));
     m_connections.push_back(conversation);
     return conversation;
 }

@@ -38,7 +38,10 @@ public:
     [[nodiscard]] virtual Bytes parameters() const = 0;
 
     /// For explorers of earlier releases.
-    [[nodiscard]] virtual std::optional<LegacyNodeFormat> legacyFormat() const { return std::nullopt; }
+    [[nodiscard]] virtual std::optional<LegacyNodeFormat> legacyFormat() const
+    {
+        return std::nullopt;
+    }
 
     /// The configuration as JSON, without secrets.
     [[nodiscard]] virtual std::string configuration() const = 0;

@@ -7,10 +7,10 @@
 #include "engine/real/cluster/clocks.h"
 #include "engine/real/cluster/host/alarms/card_alarms.h"
 #include "engine/real/cluster/host/alarms/needs.h"
-#include "engine/real/cluster/host/rejoin_coordinator.h"
 #include "engine/real/cluster/host/fixed/members.h"
 #include "engine/real/cluster/host/fixed/parameters.h"
 #include "engine/real/cluster/host/metrics_port.h"
+#include "engine/real/cluster/host/rejoin_coordinator.h"
 #include "engine/real/cluster/host/replica_check.h"
 #include "engine/real/cluster/host/roster.h"
 #include "engine/real/cluster/host/status_sources.h"
@@ -87,8 +87,8 @@ public:
         m_belongs.boot = randomSeed();
         m_belongs.durable = (*storage)->durable();
         m_belongs.exchanged = messageShapes(m_plan.protocol->card());
-        auto rejoin =
-            RejoinCoordinator::open(files, **storage, *m_plan.setup, m_plan.self, m_belongs.boot, m_log);
+        auto rejoin = RejoinCoordinator::open(files, **storage, *m_plan.setup, m_plan.self,
+                                              m_belongs.boot, m_log);
         if (!rejoin) {
             return rejoin.error();
         }
@@ -102,7 +102,8 @@ public:
             return fits;
         }
         m_outlet = std::make_unique<DeferredSender>();
-        HostPlan host{m_plan.protocol, m_plan.setup, m_plan.self, randomSeed(), m_plan.inputLogLimits};
+        HostPlan host{m_plan.protocol, m_plan.setup, m_plan.self, randomSeed(),
+                      m_plan.inputLogLimits};
         host.rescue = rescueUnlessBugInjected(*m_plan.protocol, *m_plan.setup);
         host.minStandstill = m_plan.minStandstill;
         m_host = std::make_shared<Host>(m_executor, std::move(host), std::move(*storage), *m_outlet,
@@ -133,7 +134,8 @@ public:
         m_peerGatekeeper->peerStatus = [this] { return m_rejoinCoordinator->peerStatus(); };
         m_peerGatekeeper->onDataReport = [this](NodeId peer, BytesView dataReport) {
             const auto rest = m_rejoinCoordinator->handleDataReport(peer, dataReport);
-            return rest ? m_replicas.compareDigests(*m_plan.setup->member(peer), *rest) : rest.error();
+            return rest ? m_replicas.compareDigests(*m_plan.setup->member(peer), *rest)
+                        : rest.error();
         };
         m_peerGatekeeper->onReport = [this](NodeId peer, const PeerReport& report) {
             m_rejoinCoordinator->setPeerDurable(peer, report.durable);
@@ -169,8 +171,9 @@ public:
         plan.dataReport = [this] { return m_rejoinCoordinator->dataReport(m_replicas.digests()); };
         plan.onExcluded = [this](const MemberAddress& peer, Rejection code,
                                  const std::string& why) {
-            const auto since =
-                code == Rejection::Data ? m_rejoinCoordinator->progressWithoutPeer(peer.id) : std::string();
+            const auto since = code == Rejection::Data
+                ? m_rejoinCoordinator->progressWithoutPeer(peer.id)
+                : std::string();
             exclude(code, peer.name + " does not accept this node: " + why + since);
         };
         plan.members = identity.members;
@@ -544,7 +547,7 @@ void Daemon::Impl::describeRoundTrip(NodeStatus& status) const
     }
     if (!farthest.empty()) {
         addRoundTripStatus(m_plan.protocol->card(), *m_plan.setup, m_plan.self, farthest, longest,
-                         status);
+                           status);
     }
 }
 

@@ -94,13 +94,14 @@ void DiskGuard::boot(const Storage& storage, const node::Setup& setup, node::Foo
         known.erase(m_self);
         // A log that has not gone on has taken nothing from the other copies that it has met.
         m_guard = faults::disk_guard::AncestryGuard(m_self,
-                                            settlement == ForkResolution::ChooseLog
-                                                ? faults::disk_guard::KnownAncestries()
-                                                : std::move(known));
+                                                    settlement == ForkResolution::ChooseLog
+                                                        ? faults::disk_guard::KnownAncestries()
+                                                        : std::move(known));
     }
-    m_guard.boot(disk, {id, storage.durable()},
-                 footing == node::Footing::Founder
-                     || (footing == node::Footing::Restored && settlement == ForkResolution::Merge));
+    m_guard.boot(
+        disk, {id, storage.durable()},
+        footing == node::Footing::Founder
+            || (footing == node::Footing::Restored && settlement == ForkResolution::Merge));
 }
 
 Bytes DiskGuard::newestBoots() const
@@ -152,7 +153,8 @@ std::string DiskGuard::whyBehindItsCounts(const std::string& name, const Hello& 
         return {};
     }
     return faults::disk_guard::whyOutdated(
-        name, faults::disk_guard::LegacyDiskCounters{{}, known.replaced, 0, known.boot, known.durable},
+        name,
+        faults::disk_guard::LegacyDiskCounters{{}, known.replaced, 0, known.boot, known.durable},
         faults::disk_guard::LegacyDiskCounters{{}, theirs.disk, 1, next->id, next->records});
 }
 
@@ -186,7 +188,8 @@ bool DiskGuard::setPeerDurable(NodeId id, std::uint64_t durable)
     return true;
 }
 
-Result<bool> DiskGuard::mergeKnownDisks(const std::string& name, NodeId id, BytesView bytes, bool hasLog)
+Result<bool> DiskGuard::mergeKnownDisks(const std::string& name, NodeId id, BytesView bytes,
+                                        bool hasLog)
 {
     if (bytes.empty()) {
         return false;

@@ -27,7 +27,10 @@ public:
     faults::network::DeliveryOutcome deliveryOutcomeOf(NodeId to, std::string_view type);
 
     /// Whether messages from this node are discarded on arrival.
-    [[nodiscard]] bool dropsMessagesFrom(NodeId from) const { return m_network.isCut(from, m_self); }
+    [[nodiscard]] bool dropsMessagesFrom(NodeId from) const
+    {
+        return m_network.isCut(from, m_self);
+    }
 
     /// The mean latency that the links to that node and back add.
     [[nodiscard]] Duration addedRoundTrip(NodeId peer) const;

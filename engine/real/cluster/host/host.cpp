@@ -85,8 +85,7 @@ void Host::setPeerReport(NodeId peer, const PeerReport& report)
 std::string Host::whyRefused(const node::Payload& request, std::size_t bytes) const
 {
     if (bytes > maxRequestBytes) {
-        return fmt::format("the request has {} bytes, expected at most {}", bytes,
-                           maxRequestBytes);
+        return fmt::format("the request has {} bytes, expected at most {}", bytes, maxRequestBytes);
     }
     if (m_alarm.empty() && m_fullPeers.empty()) {
         return {};
@@ -298,8 +297,9 @@ std::string Host::whyNotForClients(const node::Payload& request) const
         : std::string();
 }
 
-Result<void> Host::handleRequest(RequestId id, BytesView body, const std::shared_ptr<Requester>& asker,
-                       Duration timeLeft, Duration age)
+Result<void> Host::handleRequest(RequestId id, BytesView body,
+                                 const std::shared_ptr<Requester>& asker, Duration timeLeft,
+                                 Duration age)
 {
     auto payload = m_plan.protocol->payload(node::PayloadRole::Request, body);
     if (!payload) {
@@ -324,7 +324,7 @@ Result<void> Host::handleRequest(RequestId id, BytesView body, const std::shared
 }
 
 Result<void> Host::submitOrQueue(RequestId id, BytesView body,
-                              std::function<void(node::Answer, Bytes body)> answered)
+                                 std::function<void(node::Answer, Bytes body)> answered)
 {
     auto payload = m_plan.protocol->payload(node::PayloadRole::Request, body);
     if (!payload) {
@@ -344,7 +344,8 @@ Result<void> Host::submitOrQueue(RequestId id, BytesView body,
     m_responseHandlers[id] = std::move(answered);
     m_handlerOrder.push_back(id);
     while (!m_handlerOrder.empty()
-           && (m_responseHandlers.size() > maxResponseHandlers || m_responseHandlers.count(m_handlerOrder.front()) == 0)) {
+           && (m_responseHandlers.size() > maxResponseHandlers
+               || m_responseHandlers.count(m_handlerOrder.front()) == 0)) {
         m_responseHandlers.erase(m_handlerOrder.front());
         m_handlerOrder.pop_front();
     }
@@ -363,8 +364,8 @@ void Host::executeRequest(RequestId id, const node::PayloadPtr& body, Duration a
     executeRequest(id, body, std::move(encoded), {}, age);
 }
 
-void Host::executeRequest(RequestId id, const node::PayloadPtr& body, Bytes encoded, Duration timeLeft,
-                   Duration age)
+void Host::executeRequest(RequestId id, const node::PayloadPtr& body, Bytes encoded,
+                          Duration timeLeft, Duration age)
 {
     if (m_over) {
         return;
@@ -377,7 +378,8 @@ void Host::executeRequest(RequestId id, const node::PayloadPtr& body, Bytes enco
             == node::Replacement::Kind::Breaks;
     };
     if (redirectsClients() || std::ranges::any_of(m_distrusted, isNeeded)) {
-        sendResponse({0, {}, {}, node::makePayload(node::Redirect{}), id, node::Answer::Redirected});
+        sendResponse(
+            {0, {}, {}, node::makePayload(node::Redirect{}), id, node::Answer::Redirected});
         return;
     }
     if (!m_fence.admitsRequest(node(), id, *body)) {
@@ -387,7 +389,8 @@ void Host::executeRequest(RequestId id, const node::PayloadPtr& body, Bytes enco
             const auto refusal = node::makePayload(node::Refusal{whyRestoreIsUnfinished()});
             sendResponse({0, {}, {}, refusal, id, node::Answer::Refused});
         } else {
-            sendResponse({0, {}, {}, node::makePayload(node::Redirect{}), id, node::Answer::Redirected});
+            sendResponse(
+                {0, {}, {}, node::makePayload(node::Redirect{}), id, node::Answer::Redirected});
         }
         return;
     }

@@ -157,11 +157,11 @@ public:
 
     /// A client sent a request. The error: it is not a request of this protocol.
     Result<void> handleRequest(RequestId, BytesView body, const std::shared_ptr<Requester>&,
-                     Duration timeLeft = {}, Duration age = {});
+                               Duration timeLeft = {}, Duration age = {});
 
     /// The same, but also allowed while the node is paused: the request then waits.
     Result<void> submitOrQueue(RequestId, BytesView body,
-                            std::function<void(node::Answer, Bytes body)> answered);
+                               std::function<void(node::Answer, Bytes body)> answered);
 
     /// The connection to a peer opened or closed.
     void onContactChanged(NodeId peer, bool up, const std::string& why);
@@ -261,7 +261,7 @@ private:
     void flushOutbox();
     void executeRequest(RequestId, const node::PayloadPtr&, Duration age = {});
     void executeRequest(RequestId, const node::PayloadPtr& body, Bytes encoded, Duration timeLeft,
-                 Duration age);
+                        Duration age);
     [[nodiscard]] std::string whyNotForClients(const node::Payload& request) const;
     [[nodiscard]] std::string whyRefused(const node::Payload& request, std::size_t bytes) const;
     void readClockRegularly();
@@ -335,8 +335,8 @@ private:
     std::unordered_map<NodeId, std::weak_ptr<Requester>> m_requesters;
     std::size_t m_requestersChecked = 0;
     std::map<RequestId, std::function<void(node::Answer, Bytes)>> m_responseHandlers;
-    std::deque<RequestId> m_handlerOrder; ///< the keys of m_answered, oldest first; some may be gone
-                                   ///< already
+    std::deque<RequestId> m_handlerOrder; ///< the keys of m_answered, oldest first; some may be
+                                          ///< gone already
     std::deque<QueuedRequest> m_parked;
     std::deque<SelfMessage> m_toSelf; ///< messages to itself that wait while it is paused
     boost::asio::steady_timer m_timer;

@@ -40,7 +40,8 @@ void Host::performEffects(std::uint64_t step)
     for (const auto& effect : m_effects) {
         if (const auto* arm = std::get_if<node::Arm>(&effect)) {
             m_timers.arm(arm->timer,
-                         (now ? *now : now.emplace(steadyNow())) + m_local.toRealDuration(arm->after));
+                         (now ? *now : now.emplace(steadyNow()))
+                             + m_local.toRealDuration(arm->after));
         } else if (const auto* disarm = std::get_if<node::Disarm>(&effect)) {
             m_timers.disarm(disarm->timer);
         } else if (const auto* write = std::get_if<node::Write>(&effect)) {
@@ -56,14 +57,15 @@ void Host::performEffects(std::uint64_t step)
     for (auto& effect : m_effects) {
         if (auto* send = std::get_if<node::Send>(&effect)) {
             sendWhenDurable({barrier,
-                 {step, index++, {}, send->timeLeft},
-                 send->to,
-                 std::move(send->message),
-                 {},
-                 {}},
-                send->leaves);
+                             {step, index++, {}, send->timeLeft},
+                             send->to,
+                             std::move(send->message),
+                             {},
+                             {}},
+                            send->leaves);
         } else if (auto* reply = std::get_if<node::Reply>(&effect)) {
-            sendWhenDurable({barrier, {}, {}, std::move(reply->body), reply->request, reply->answer},
+            sendWhenDurable(
+                {barrier, {}, {}, std::move(reply->body), reply->request, reply->answer},
                 reply->leaves);
         }
     }

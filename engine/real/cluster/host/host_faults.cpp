@@ -41,7 +41,8 @@ Result<void> Host::injectFault(const Fault& fault, const std::string& by, const 
             return {};
         }
     }
-    const auto meant = removal != nullptr ? m_ledger.undoFaultFor(removal->rule).value_or(fault) : fault;
+    const auto meant =
+        removal != nullptr ? m_ledger.undoFaultFor(removal->rule).value_or(fault) : fault;
     auto done = std::visit([&](const auto& each) { return apply(each, tell); }, meant);
     if (done && !std::holds_alternative<faults::network::Crash>(meant)) {
         m_ledger.recordFault(meant, std::move(reported), m_faults.network(), *m_plan.setup);
@@ -52,7 +53,8 @@ Result<void> Host::injectFault(const Fault& fault, const std::string& by, const 
 void Host::addTo(NodeStatus& status) const
 {
     status.stateBytes = static_cast<std::int64_t>(estimatedBytes(node().object()));
-    status.copiedBytes = static_cast<std::int64_t>(estimatedBytes(node().object(), SizeMeasure::Copy));
+    status.copiedBytes =
+        static_cast<std::int64_t>(estimatedBytes(node().object(), SizeMeasure::Copy));
     status.inputs = static_cast<std::int64_t>(m_inputLog.last());
     m_ledger.addTo(status, m_faults.network(), *m_plan.setup);
 }

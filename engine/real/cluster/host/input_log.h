@@ -111,7 +111,10 @@ public:
     [[nodiscard]] UnencodedCheckpoint oldestState() const;
 
     /// The node's state right after the newest entry. Not to be called during a step.
-    [[nodiscard]] UnencodedCheckpoint state() const { return {m_incarnation, m_last, m_lastTime, m_takeSnapshot()}; }
+    [[nodiscard]] UnencodedCheckpoint state() const
+    {
+        return {m_incarnation, m_last, m_lastTime, m_takeSnapshot()};
+    }
 
     /// Whether encoding it takes no longer than a few steps.
     [[nodiscard]] bool isSmall(const UnencodedCheckpoint&) const;

@@ -64,8 +64,9 @@ private:
     {
         ++m_open;
         const auto self = shared_from_this();
-        const auto exchange = std::make_shared<Exchange>(Exchange{
-            std::move(socket), boost::asio::steady_timer(m_acceptor.get_executor(), requestTimeout)});
+        const auto exchange = std::make_shared<Exchange>(
+            Exchange{std::move(socket),
+                     boost::asio::steady_timer(m_acceptor.get_executor(), requestTimeout)});
         exchange->deadline.async_wait([self, exchange](const Code&) {
             Code ignored;
             exchange->socket.close(ignored);

@@ -31,7 +31,7 @@ std::int64_t replacedIn(const FolderNews& disks, NodeId member)
 } // namespace
 
 PeerGossip::PeerGossip(NodeId self, std::int64_t replaced, FolderNews stored,
-                   FolderParameters parameters)
+                       FolderParameters parameters)
     : m_self(self)
     , m_replaced(replaced)
     , m_own{std::move(stored), true}

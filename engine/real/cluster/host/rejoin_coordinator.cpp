@@ -11,14 +11,16 @@
 
 namespace lightcone::real::cluster {
 
-const node::Rescue* rescueUnlessBugInjected(const node::Protocol& protocol, const node::Setup& setup)
+const node::Rescue* rescueUnlessBugInjected(const node::Protocol& protocol,
+                                            const node::Setup& setup)
 {
     const auto* mistake = setup.parameters.find("mistake");
     const bool errs = mistake != nullptr && describe::toText(*mistake) != "none";
     return errs ? nullptr : &node::rescueOf(protocol);
 }
 
-RejoinCoordinator::RejoinCoordinator(Filesystem& files, const Storage& storage, PeerGossip news, Log log)
+RejoinCoordinator::RejoinCoordinator(Filesystem& files, const Storage& storage, PeerGossip news,
+                                     Log log)
     : m_files(&files)
     , m_directory(storage.directory())
     , m_rescue(&node::rescueOf(storage.protocol()))
@@ -28,9 +30,9 @@ RejoinCoordinator::RejoinCoordinator(Filesystem& files, const Storage& storage, 
 {
 }
 
-Result<std::unique_ptr<RejoinCoordinator>> RejoinCoordinator::open(Filesystem& files, const Storage& storage,
-                                                 const node::Setup& setup, NodeId self,
-                                                 std::uint64_t boot, Log log)
+Result<std::unique_ptr<RejoinCoordinator>>
+RejoinCoordinator::open(Filesystem& files, const Storage& storage, const node::Setup& setup,
+                        NodeId self, std::uint64_t boot, Log log)
 {
     const auto disks = storedDiskUpdates(files, storage.directory());
     const auto stored = disks ? storedFooting(files, storage.directory()) : disks.error();
@@ -38,7 +40,7 @@ Result<std::unique_ptr<RejoinCoordinator>> RejoinCoordinator::open(Filesystem& f
         return stored.error();
     }
     PeerGossip news(self, storage.folder().replaced, *disks,
-                  fixedParametersOf(storage.protocol(), setup));
+                    fixedParametersOf(storage.protocol(), setup));
     std::unique_ptr<RejoinCoordinator> coordinator(
         new RejoinCoordinator(files, storage, std::move(news), std::move(log)));
     coordinator->m_footing = stored->value_or(FolderFooting{});
@@ -47,8 +49,8 @@ Result<std::unique_ptr<RejoinCoordinator>> RejoinCoordinator::open(Filesystem& f
         && !coordinator->storeFooting(node::Footing::Blank)) {
         return fail(coordinator->m_storeError);
     }
-    auto guard =
-        DiskGuard::open(files, storage, setup, coordinator->m_footing, self, boot, coordinator->m_log);
+    auto guard = DiskGuard::open(files, storage, setup, coordinator->m_footing, self, boot,
+                                 coordinator->m_log);
     if (!guard) {
         return guard.error();
     }
@@ -62,7 +64,7 @@ void RejoinCoordinator::begin(Host& host, const Membership& membership)
     m_membership = &membership;
     host.onCommitConflict = [this](NodeId leader, std::uint64_t index) {
         withdraw(fmt::format("it is ahead of its leader {}, which lacks the committed entry {}",
-                              nameOf(leader), index));
+                             nameOf(leader), index));
     };
     host.onCaughtUp = [this] {
         if (!std::exchange(m_hasCaughtUp, true)) {
@@ -94,7 +96,8 @@ Bytes RejoinCoordinator::dataReport(Bytes digests) const
     const bool withDetail = std::ranges::any_of(
         m_peers.byNode, [](const auto& each) { return !each.second.isWhole(); });
     DataReport dataReport{m_footing.lineage, m_rescue->positionOf(m_host->node(), withDetail)};
-    dataReport.position.footing = m_host->isWithdrawn() ? node::Footing::CatchingUp : m_footing.footing;
+    dataReport.position.footing =
+        m_host->isWithdrawn() ? node::Footing::CatchingUp : m_footing.footing;
     return describe::toBytes(dataReport) + m_gossip.appendTo(std::move(digests));
 }
 
@@ -104,7 +107,8 @@ PeerStatus RejoinCoordinator::peerStatus() const
     return {hasData, hasData && m_host->roles().leads(m_host->node())};
 }
 
-std::optional<Rejected> RejoinCoordinator::checkPeerData(const std::string& name, const Hello& hello)
+std::optional<Rejected> RejoinCoordinator::checkPeerData(const std::string& name,
+                                                         const Hello& hello)
 {
     if (auto why = m_guard->checkPeer(name, hello); !why.empty()) {
         return Rejected{Rejection::Data, std::move(why)};
@@ -224,9 +228,11 @@ Result<BytesView> RejoinCoordinator::handleDataReport(NodeId peer, BytesView dat
     return rest;
 }
 
-Result<void> RejoinCoordinator::handleKnownDisks(NodeId peer, BytesView disks, const node::Position& position)
+Result<void> RejoinCoordinator::handleKnownDisks(NodeId peer, BytesView disks,
+                                                 const node::Position& position)
 {
-    const auto hasNewBoots = m_guard->mergeKnownDisks(nameOf(peer), peer, disks, position.last != 0);
+    const auto hasNewBoots =
+        m_guard->mergeKnownDisks(nameOf(peer), peer, disks, position.last != 0);
     if (!hasNewBoots) {
         return hasNewBoots.error();
     }
@@ -267,7 +273,8 @@ void RejoinCoordinator::applyReplacements(const std::vector<NodeId>& replaced)
 bool RejoinCoordinator::storeDiskUpdates()
 {
     const auto* disks = m_gossip.unstored();
-    if (disks != nullptr && m_host->checkFiles() && saveDiskUpdates(*m_files, m_directory, *disks)) {
+    if (disks != nullptr && m_host->checkFiles()
+        && saveDiskUpdates(*m_files, m_directory, *disks)) {
         m_gossip.markStored();
     }
     return m_gossip.unstored() == nullptr;

@@ -37,8 +37,8 @@ const node::Rescue* rescueUnlessBugInjected(const node::Protocol&, const node::S
 class RejoinCoordinator
 {
 public:
-    static Result<std::unique_ptr<RejoinCoordinator>> open(Filesystem&, const Storage&, const node::Setup&,
-                                                  NodeId self, std::uint64_t boot, Log);
+    static Result<std::unique_ptr<RejoinCoordinator>>
+    open(Filesystem&, const Storage&, const node::Setup&, NodeId self, std::uint64_t boot, Log);
 
     /// Called when dataReport() has news that must reach each peer before the next message.
     std::function<void()> onReportChanged;

@@ -103,7 +103,8 @@ void ReplicaCheck::tick(const node::Node& node, Duration interval)
     const auto before = std::exchange(m_appliedAtTick, m_applied);
     if (before == m_applied) {
         m_copy.reset();
-        if (mayHash() && findOwnDigest(m_applied, m_replicated->historyAt(node, m_applied)) == nullptr) {
+        if (mayHash()
+            && findOwnDigest(m_applied, m_replicated->historyAt(node, m_applied)) == nullptr) {
             beginHash(copyOf(node, replica));
         }
     }
@@ -121,7 +122,8 @@ void ReplicaCheck::tick(const node::Node& node, Duration interval)
     }
 }
 
-ReplicaCheck::StoreCopy ReplicaCheck::copyOf(const node::Node& node, const node::Replica& replica) const
+ReplicaCheck::StoreCopy ReplicaCheck::copyOf(const node::Node& node,
+                                             const node::Replica& replica) const
 {
     return {replica.applied, m_replicated->historyAt(node, replica.applied), *replica.store};
 }

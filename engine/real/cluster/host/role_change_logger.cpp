@@ -50,8 +50,8 @@ bool RoleChangeLogger::leads(const node::Node& node) const
 RoleChangeLogger::RoleState RoleChangeLogger::roleStateOf(const node::Node& node) const
 {
     RoleState position{fieldWith(*m_card, node, describe::Facet::Role),
-                      fieldWith(*m_card, node, describe::Facet::Epoch),
-                      {}};
+                       fieldWith(*m_card, node, describe::Facet::Epoch),
+                       {}};
     const auto leader = node.field("leader");
     if (leader.exists() && leader.kind() == describe::ShapeKind::Node) {
         position.leader = leader.asNode();
@@ -59,8 +59,8 @@ RoleChangeLogger::RoleState RoleChangeLogger::roleStateOf(const node::Node& node
     return position;
 }
 
-void RoleChangeLogger::afterStep(const node::Node& node, const node::Setup& setup, const StepCause& cause,
-                          const node::Effects& effects)
+void RoleChangeLogger::afterStep(const node::Node& node, const node::Setup& setup,
+                                 const StepCause& cause, const node::Effects& effects)
 {
     const auto isNote = [](const auto& each) { return std::holds_alternative<node::Note>(each); };
     if (!m_applies || std::ranges::none_of(effects, isNote)) {
@@ -89,7 +89,7 @@ void RoleChangeLogger::afterStep(const node::Node& node, const node::Setup& setu
 }
 
 std::string RoleChangeLogger::reason(const node::Setup& setup, const StepCause& cause,
-                              const node::Effects& effects) const
+                                     const node::Effects& effects) const
 {
     std::string why = "a request arrived";
     if (cause.timer) {

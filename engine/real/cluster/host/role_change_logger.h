@@ -46,7 +46,8 @@ private:
         friend bool operator==(const RoleState&, const RoleState&) = default;
     };
     [[nodiscard]] RoleState roleStateOf(const node::Node&) const;
-    [[nodiscard]] std::string reason(const node::Setup&, const StepCause&, const node::Effects&) const;
+    [[nodiscard]] std::string reason(const node::Setup&, const StepCause&,
+                                     const node::Effects&) const;
 
     const node::Card* m_card;
     Log m_log;

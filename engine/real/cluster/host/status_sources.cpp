@@ -19,7 +19,7 @@ std::int64_t numberIn(const describe::Value& value)
 }
 
 void addProtocolStatus(const node::Card& card, const node::Setup& setup, const node::Node& node,
-                      NodeStatus& status)
+                       NodeStatus& status)
 {
     using describe::Facet;
     if (const auto role = fieldWith(card, node, Facet::Role); role.exists()) {
@@ -33,7 +33,8 @@ void addProtocolStatus(const node::Card& card, const node::Setup& setup, const n
         status.termNumber = numberIn(term);
     }
     const auto configurations = node.field("configurations");
-    if (!supportsMembershipChanges(card) || !configurations.exists() || configurations.children().empty()) {
+    if (!supportsMembershipChanges(card) || !configurations.exists()
+        || configurations.children().empty()) {
         return;
     }
     if (const auto* voters = configurations.children().back().findPath("configuration.voters")) {
@@ -45,7 +46,7 @@ void addProtocolStatus(const node::Card& card, const node::Setup& setup, const n
 }
 
 void addRoundTripStatus(const node::Card& card, const node::Setup& setup, NodeId self,
-                      const std::string& farthest, Duration roundTrip, NodeStatus& status)
+                        const std::string& farthest, Duration roundTrip, NodeStatus& status)
 {
     status.roundTripMicroseconds = std::chrono::ceil<std::chrono::microseconds>(roundTrip).count();
     if (const auto settings = longerTimeouts(card, setup.parameters, roundTrip);

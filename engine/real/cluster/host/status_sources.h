@@ -17,7 +17,7 @@ std::int64_t numberIn(const describe::Value&);
 void addProtocolStatus(const node::Card&, const node::Setup&, const node::Node&, NodeStatus&);
 
 void addRoundTripStatus(const node::Card&, const node::Setup&, NodeId self,
-                      const std::string& farthest, Duration roundTrip, NodeStatus&);
+                        const std::string& farthest, Duration roundTrip, NodeStatus&);
 
 class Host;
 void addHostStatus(const Host&, NodeStatus&);

@@ -29,7 +29,8 @@ struct ClusterMirror::ActConsequences
     trace::EventSink* sink;
 
     template <class T>
-    void recordEvent(Kind kind, const T& payload, NodeId node, NodeId peer, std::uint8_t detail) const
+    void recordEvent(Kind kind, const T& payload, NodeId node, NodeId peer,
+                     std::uint8_t detail) const
     {
         world.record(sink, [&] {
             Event event{act, world.m_now, node, peer, kind};
@@ -81,7 +82,8 @@ EventId ClusterMirror::recordAct(const std::string& line, bool isOwn, trace::Eve
     });
 }
 
-EventId ClusterMirror::findOrRecordAct(const std::string& line, NodeId reporter, trace::EventSink* sink)
+EventId ClusterMirror::findOrRecordAct(const std::string& line, NodeId reporter,
+                                       trace::EventSink* sink)
 {
     bool isOwn = !reporter;
     if (auto* member = find(reporter)) {
@@ -105,7 +107,8 @@ EventId ClusterMirror::findOrRecordAct(const std::string& line, NodeId reporter,
     return act;
 }
 
-void ClusterMirror::recordActConsequences(const std::string& line, EventId act, trace::EventSink* sink)
+void ClusterMirror::recordActConsequences(const std::string& line, EventId act,
+                                          trace::EventSink* sink)
 {
     const auto planned = readAct(*m_plan, line);
     if (!planned) {

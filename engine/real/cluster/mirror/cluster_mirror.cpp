@@ -68,7 +68,8 @@ void ClusterMirror::applyInput(const Input& input, trace::EventSink* sink)
     }
     if (input.began && !m_began) {
         m_began = input.began;
-        recordNote({}, {}, trace::startTimeNote(trace::TimeOfDay(Duration(*m_began) + m_origin)), sink);
+        recordNote({}, {}, trace::startTimeNote(trace::TimeOfDay(Duration(*m_began) + m_origin)),
+                   sink);
     }
     if (part != nullptr) {
         applyInput(*part, sink);
@@ -133,14 +134,15 @@ void ClusterMirror::recordClockOffset(Member& member, trace::EventSink* sink)
     member.reportedOffset = offset;
     const auto size = std::chrono::abs(offset);
     recordNote(member.id, {},
-         size < minClockError
-             ? std::string("its clock agrees with the explorer's")
-             : fmt::format("its clock is {} {} the explorer's, and its times are corrected",
-                           toText(size), offset > Duration::zero() ? "ahead of" : "behind"),
-         sink);
+               size < minClockError
+                   ? std::string("its clock agrees with the explorer's")
+                   : fmt::format("its clock is {} {} the explorer's, and its times are corrected",
+                                 toText(size), offset > Duration::zero() ? "ahead of" : "behind"),
+               sink);
 }
 
-EventId ClusterMirror::recordNote(NodeId node, EventId cause, std::string text, trace::EventSink* sink)
+EventId ClusterMirror::recordNote(NodeId node, EventId cause, std::string text,
+                                  trace::EventSink* sink)
 {
     return record(sink, [&] {
         Event event{cause, m_now, node, {}, Kind::Note};
@@ -182,9 +184,9 @@ void ClusterMirror::applyInput(Member& member, const NodeJoined& joined, trace::
         return; // its first entry is the boot
     }
     suspendInvariants(member,
-            seenBefore ? "is reachable again in the middle of its run"
-                       : "was already running, and its run so far is unknown",
-            sink);
+                      seenBefore ? "is reachable again in the middle of its run"
+                                 : "was already running, and its run so far is unknown",
+                      sink);
     const auto was = member.life;
     member.anchor = record(sink, [&] {
         Event event{member.act, m_now, member.id, {}, Kind::Note};
@@ -283,7 +285,8 @@ Result<void> ClusterMirror::restore(Member& member, const cluster::Checkpoint& c
     return {};
 }
 
-void ClusterMirror::applyInput(Member& member, const InputRecorded& happened, trace::EventSink* sink)
+void ClusterMirror::applyInput(Member& member, const InputRecorded& happened,
+                               trace::EventSink* sink)
 {
     const auto& entry = happened.entry;
     if (!member.known) {
@@ -291,9 +294,9 @@ void ClusterMirror::applyInput(Member& member, const InputRecorded& happened, tr
     }
     if (entry.number != member.entry + 1) {
         recordGap(member,
-             fmt::format("expected entry {} of its input log, received {}", member.entry + 1,
-                         entry.number),
-             sink);
+                  fmt::format("expected entry {} of its input log, received {}", member.entry + 1,
+                              entry.number),
+                  sink);
         return;
     }
     // A step that catches up has been judged already; a sync only allows judging later ones.
@@ -326,9 +329,9 @@ void ClusterMirror::applyInput(Member& member, const InputRecorded& happened, tr
         entry.what);
     if (!done) {
         recordGap(member,
-             fmt::format("entry {} of its input log cannot be repeated: {}", entry.number,
-                         done.error().message),
-             sink);
+                  fmt::format("entry {} of its input log cannot be repeated: {}", entry.number,
+                              done.error().message),
+                  sink);
     }
     handleCatchUp(member, wasBehind, sink);
 }
@@ -375,7 +378,8 @@ bool ClusterMirror::isUsed(const node::Disk& disk) const
 }
 
 /// Part of the node's run is unknown: invariants that need the whole run are no longer judged.
-void ClusterMirror::suspendInvariants(const Member& member, std::string_view why, trace::EventSink* sink)
+void ClusterMirror::suspendInvariants(const Member& member, std::string_view why,
+                                      trace::EventSink* sink)
 {
     const auto& members = m_plan->setup->members;
     const auto found = std::ranges::find(members, member.id, &node::Member::id);
@@ -491,7 +495,8 @@ void ClusterMirror::endUnseenFlights(NodeId to, trace::EventSink* sink)
     }
 }
 
-void ClusterMirror::forgetFlights(NodeId to, Instant sentUntil, std::uint8_t detail, trace::EventSink* sink)
+void ClusterMirror::forgetFlights(NodeId to, Instant sentUntil, std::uint8_t detail,
+                                  trace::EventSink* sink)
 {
     std::vector<std::pair<EventId, cluster::MessageName>> lost;
     for (const auto& [name, flight] : m_flights) {
@@ -513,7 +518,8 @@ void ClusterMirror::forgetFlights(NodeId to, Instant sentUntil, std::uint8_t det
     }
 }
 
-void ClusterMirror::applyInput(Member& member, const ReachabilityChanged& heard, trace::EventSink* sink)
+void ClusterMirror::applyInput(Member& member, const ReachabilityChanged& heard,
+                               trace::EventSink* sink)
 {
     if (!heard.heard && member.whyUnreachable == heard.why) {
         return; // a part repeats it, and this world has seen the part before

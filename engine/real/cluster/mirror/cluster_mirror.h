@@ -15,8 +15,8 @@
 #include "engine/real/cluster/wire/inputs.h"
 #include "engine/scenario/parser/plan.h"
 #include "engine/sim/actions.h"
-#include "engine/sim/packet.h"
 #include "engine/sim/copy_on_write.h"
+#include "engine/sim/packet.h"
 #include "engine/trace/sink.h"
 #include "engine/trace/state.h"
 #include "engine/trace/symptom.h"
@@ -272,7 +272,8 @@ private:
     Result<void> applyEntry(Member&, const cluster::Booted&, trace::EventSink*);
     Result<void> applyEntry(Member&, const cluster::MessageDelivered&, trace::EventSink*);
     Result<void> applyEntry(Member&, const cluster::TimerFired&, trace::EventSink*);
-    Result<void> applyEntry(Member&, const cluster::RequestReceived&, trace::EventSink*, Duration age = {});
+    Result<void> applyEntry(Member&, const cluster::RequestReceived&, trace::EventSink*,
+                            Duration age = {});
     Result<void> applyEntry(Member&, const cluster::WritesSynced&, trace::EventSink*);
     Result<void> applyEntry(Member&, const cluster::MessageDropped&, trace::EventSink*);
     Result<void> applyEntry(Member&, const cluster::ContactChanged&, trace::EventSink*);
@@ -289,8 +290,8 @@ private:
     void forceSend(const cluster::MessageName&, trace::EventSink*);
     void armTimer(Member&, node::TimerId, Duration after, EventId cause);
     void checkInvariants(Member&, EventId event, bool boots, trace::EventSink*);
-    EventId findOrRecordSend(NodeId from, const cluster::MessageName&, NodeId to, const node::PayloadPtr&,
-                    trace::EventSink*);
+    EventId findOrRecordSend(NodeId from, const cluster::MessageName&, NodeId to,
+                             const node::PayloadPtr&, trace::EventSink*);
     void forgetFlights(NodeId to, Instant sentUntil, std::uint8_t detail, trace::EventSink*);
     void endUnseenFlights(NodeId to, trace::EventSink*);
     static bool isBehind(const Member&);
@@ -302,7 +303,8 @@ private:
     void suspendInvariants(const Member&, std::string_view why, trace::EventSink*);
 
     // Clients: steps.cpp
-    EventId findOrRecordRequest(NodeId at, RequestId, const node::PayloadPtr&, Duration age, trace::EventSink*);
+    EventId findOrRecordRequest(NodeId at, RequestId, const node::PayloadPtr&, Duration age,
+                                trace::EventSink*);
     void finishOperation(const OutgoingMessage&, NodeId by, trace::EventSink*);
 
     // Acts of users: acts.cpp

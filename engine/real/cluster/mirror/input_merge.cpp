@@ -71,7 +71,8 @@ void InputMerge::addEntries(NodeId node, std::vector<cluster::Entry> entries, Du
             log->newest = log->clock.read(entry);
             // A busy explorer or a slow network must not look like a pause of the nodes.
             const auto way = now - Duration(clampTimestamp(entry.now.time_since_epoch().count()));
-            const auto drift = (now - std::exchange(log->entriesReceivedAt, now)) / 1000; // of two clocks
+            const auto drift =
+                (now - std::exchange(log->entriesReceivedAt, now)) / 1000; // of two clocks
             log->quickest = std::min(log->quickest, way - drift) + drift;
             const auto delay = way - log->quickest;
             log->lagsUntil = delay > m_settings.hold ? now + m_settings.silence : Duration::min();
@@ -100,7 +101,7 @@ void InputMerge::addGap(NodeId node, std::string why, Duration now)
 }
 
 void InputMerge::addWatermark(NodeId node, const cluster::Watermark& mark, Duration now,
-                           std::optional<Duration> offset)
+                              std::optional<Duration> offset)
 {
     auto* log = find(node);
     if (log == nullptr) {
@@ -119,7 +120,8 @@ void InputMerge::addWatermark(NodeId node, const cluster::Watermark& mark, Durat
     }
     // A node that no message has reached knows nothing of faster clocks.
     const auto slowness = m_fastest - *log->hybridAhead;
-    const auto corrected = slowness < minClockError ? time : time + clampTimestamp(slowness.count());
+    const auto corrected =
+        slowness < minClockError ? time : time + clampTimestamp(slowness.count());
     resume(*log, mark.time, NodeClock::EntryTime({corrected, 0}), now);
     log->known = std::max(log->known, mark.time);
     finishBackfill(*log, now);
@@ -224,7 +226,8 @@ bool InputMerge::isDue(const PendingInput& item, Duration now) const
 }
 
 /// Whether the item is the arrival of a message whose sending is not yet known.
-bool InputMerge::awaitsSend(const PendingInput& item, const ClusterMirror& world, Duration now) const
+bool InputMerge::awaitsSend(const PendingInput& item, const ClusterMirror& world,
+                            Duration now) const
 {
     const auto* message = messageOf(item);
     if (message == nullptr || now - std::max(item.came, m_heldUntil) > m_settings.hold
@@ -317,8 +320,8 @@ void InputMerge::assignBootTime(NodeLog& log)
     first.time = boot->time;
     first.reading = boot->reading;
     first.placed = true;
-    log.items.push_front(
-        {first.time, first.came, first.past, NodeHint{NodeHint::Kind::NewProcess}.toRemark(), first.reading});
+    log.items.push_front({first.time, first.came, first.past,
+                          NodeHint{NodeHint::Kind::NewProcess}.toRemark(), first.reading});
 }
 
 /// Peers can find a restarted node before the explorer does. Its messages then wait for its boot.
@@ -388,8 +391,8 @@ InputMerge::NodeLog& InputMerge::earliestByClock(NodeLog& byHybridTime, const Cl
             continue;
         }
         const auto* message = messageOf(log.items.front());
-        const bool free =
-            message == nullptr || (world.isFollowing(message->from) && world.isDeliverable(*message));
+        const bool free = message == nullptr
+            || (world.isFollowing(message->from) && world.isDeliverable(*message));
         if (const auto time = timeOfNext(log); free && time < earliest) {
             earliest = time;
             best = &log;
@@ -407,7 +410,8 @@ bool InputMerge::isArrival(const PendingInput& item)
         || (happened != nullptr && std::holds_alternative<cluster::Booted>(happened->entry.what));
 }
 
-std::vector<NodeId> InputMerge::incompleteNodesAt(const cluster::HybridTime& time, const ClusterMirror& world) const
+std::vector<NodeId> InputMerge::incompleteNodesAt(const cluster::HybridTime& time,
+                                                  const ClusterMirror& world) const
 {
     std::vector<NodeId> untold;
     for (const auto& log : m_logs) {
@@ -454,7 +458,8 @@ std::optional<Input> InputMerge::selectNext(const ClusterMirror& world, Duration
         log.live = log.live && now - log.lastHeard <= m_settings.silence;
     }
     if (!mayBegin(now) || hasReturningNodes() || (now < m_awaitsUpdateUntil && !isRebuilding())
-        || !std::ranges::all_of(m_logs, [&](NodeLog& log) { return assignEndTime(log, world, now); })) {
+        || !std::ranges::all_of(m_logs,
+                                [&](NodeLog& log) { return assignEndTime(log, world, now); })) {
         m_heldUntil = now;
         return std::nullopt;
     }

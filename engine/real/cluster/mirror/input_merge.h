@@ -2,9 +2,9 @@
 
 #include "engine/core/ids.h"
 #include "engine/core/time.h"
+#include "engine/real/cluster/mirror/cluster_mirror.h"
 #include "engine/real/cluster/mirror/input.h"
 #include "engine/real/cluster/mirror/run_clock.h"
-#include "engine/real/cluster/mirror/cluster_mirror.h"
 #include "engine/real/cluster/wire/control.h"
 #include "engine/real/cluster/wire/inputs.h"
 
@@ -55,7 +55,8 @@ public:
     void addGap(NodeId, std::string why, Duration now);
 
     /// offset: how far the machine's clock is ahead of the explorer's, if that has changed.
-    void addWatermark(NodeId, const cluster::Watermark&, Duration now, std::optional<Duration> offset);
+    void addWatermark(NodeId, const cluster::Watermark&, Duration now,
+                      std::optional<Duration> offset);
 
     /// Part of a longer message has arrived.
     void recordActivity(NodeId, Duration now);
@@ -165,7 +166,8 @@ private:
     void appendObserverInput(NodeLog&, Duration now, decltype(Input::what));
     [[nodiscard]] bool isDue(const PendingInput&, Duration now) const;
     [[nodiscard]] static bool isArrival(const PendingInput&);
-    [[nodiscard]] std::vector<NodeId> incompleteNodesAt(const cluster::HybridTime&, const ClusterMirror&) const;
+    [[nodiscard]] std::vector<NodeId> incompleteNodesAt(const cluster::HybridTime&,
+                                                        const ClusterMirror&) const;
     [[nodiscard]] bool awaitsSend(const PendingInput&, const ClusterMirror&, Duration now) const;
     [[nodiscard]] bool mayBegin(Duration now);
     void assignAbsenceTime(NodeLog&);

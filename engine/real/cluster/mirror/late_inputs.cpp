@@ -129,7 +129,8 @@ void InputMerge::resume(NodeLog& log, const cluster::HybridTime& time,
     }
     const auto why = std::exchange(log.whyAbsent, std::nullopt);
     if (why && !hasGap && !mayHaveStopped) {
-        appendObserverInput(log, now, ReachabilityChanged{true, std::string(trace::heardLatePrefix) + *why});
+        appendObserverInput(log, now,
+                            ReachabilityChanged{true, std::string(trace::heardLatePrefix) + *why});
         log.fillsUntil = now;
     } else {
         auto first = log.items.end();
@@ -229,16 +230,17 @@ void InputMerge::requeue(std::deque<Input> undone, const ClusterMirror& rewound,
         if (hint && hint->kind == NodeHint::Kind::OwnAct) {
             input.at = before; // it must not hold up late entries
         }
-        if (!input.node || (hint && hint->kind >= NodeHint::Kind::EarlierAct && input.at != before)) {
+        if (!input.node
+            || (hint && hint->kind >= NodeHint::Kind::EarlierAct && input.at != before)) {
             own.push_back(std::move(input));
             continue;
         }
         PendingInput item{.time = queue.empty() ? cluster::HybridTime{} : queue.back().time,
-                  .came = now - m_settings.lastMessages,
-                  .past = input.past,
-                  .what = std::move(input.what),
-                  .at = input.at,
-                  .offset = input.offset};
+                          .came = now - m_settings.lastMessages,
+                          .past = input.past,
+                          .what = std::move(input.what),
+                          .at = input.at,
+                          .offset = input.offset};
         if (const auto* recorded = std::get_if<InputRecorded>(&item.what)) {
             item.time = recorded->entry.time;
         } else if (const auto* joined = std::get_if<NodeJoined>(&item.what)) {
@@ -328,7 +330,8 @@ bool InputMerge::assignEndTime(NodeLog& log, const ClusterMirror& world, Duratio
 }
 
 /// Only their receivers know of the last messages of a killed process.
-void InputMerge::moveBehindSignsOfLife(const NodeLog& log, PendingInput& end, const ClusterMirror& world)
+void InputMerge::moveBehindSignsOfLife(const NodeLog& log, PendingInput& end,
+                                       const ClusterMirror& world)
 {
     auto at = instantOf(log, end);
     const auto latest = end.latest.value_or(at) + m_settings.lastMessages;

@@ -18,7 +18,9 @@ void LossRecorder::update(const ClusterMirror& world, trace::Trace& trace)
         return m_ofEarlierParts.contains({loss.at, loss.text});
     });
     findAnswers(losses, world, trace);
-    const auto wasDone = [&](RequestId request) { return m_wasDone.at(world.displayedRequestId(request)); };
+    const auto wasDone = [&](RequestId request) {
+        return m_wasDone.at(world.displayedRequestId(request));
+    };
     std::vector<trace::WriteLoss> acknowledged;
     for (const auto& loss : losses) {
         session::addIfAcknowledged(loss, wasDone, acknowledged);
@@ -33,7 +35,8 @@ void LossRecorder::findAnswers(const std::vector<node::Loss>& losses, const Clus
     std::set<RequestId> sought;
     for (const auto& loss : losses) {
         for (const auto& write : loss.writes) {
-            const auto [known, isNew] = m_wasDone.try_emplace(world.displayedRequestId(write.request), false);
+            const auto [known, isNew] =
+                m_wasDone.try_emplace(world.displayedRequestId(write.request), false);
             m_searched = isNew ? EventId{} : m_searched;
             if (!known->second) {
                 sought.insert(known->first);

@@ -87,26 +87,27 @@ void markLanes(trace::LaneRecorder& lanes, const trace::Trace& trace, const Clus
         const auto* node = joined || trace::isStep(event) ? world.nodeOf(event.node) : nullptr;
         if (node != nullptr) {
             lanes.recordStep(EventId(number), event.node, node->field(lanes.roleField()),
-                          node->field(lanes.epochField()));
+                             node->field(lanes.epochField()));
         }
     }
 }
 
-void tellMember(trace::StateRecorder& recorder, const ClusterMirror& world, NodeId node, EventId event)
+void tellMember(trace::StateRecorder& recorder, const ClusterMirror& world, NodeId node,
+                EventId event)
 {
     const auto sights = world.sights();
     const auto sight = std::ranges::find(sights, node, &node::Sight::id);
     if (sight != sights.end() && sight->node != nullptr) {
         recorder.recordMachine(event, world.conditionOf(node), world.plan().about.card.state,
-                         sight->node->object());
+                               sight->node->object());
     } else {
         recorder.recordNode(event, world.conditionOf(node), nullptr, {});
     }
 }
 
 /// Reports what the input has changed with the events from `next` to `end`.
-void tellChanges(trace::StateRecorder& recorder, const trace::Trace& trace, const ClusterMirror& world,
-                 const Input& input, EventId next, EventId end)
+void tellChanges(trace::StateRecorder& recorder, const trace::Trace& trace,
+                 const ClusterMirror& world, const Input& input, EventId next, EventId end)
 {
     bool network = std::holds_alternative<PartBegan>(input.what);
     std::set<NodeId> touched;
@@ -311,7 +312,8 @@ Transcript::Transcript(const scenario::parser::PlanPtr& plan)
 {
 }
 
-void Transcript::applyInput(const Input& input, trace::StateRecorder& states, const ClusterMirror* lender)
+void Transcript::applyInput(const Input& input, trace::StateRecorder& states,
+                            const ClusterMirror* lender)
 {
     const auto before = m_world.last();
     if (!before) {
@@ -349,12 +351,14 @@ void MirroredStates::visitFields(
     std::span<const EventId> events,
     const std::function<bool(EventId, const trace::MemberFields&)>& see) const
 {
-    visitWorlds(events,
-                [&](EventId event, const ClusterMirror& world) { return see(event, WorldFields(world)); });
+    visitWorlds(events, [&](EventId event, const ClusterMirror& world) {
+        return see(event, WorldFields(world));
+    });
 }
 
-void MirroredStates::visitWorlds(std::span<const EventId> events,
-                                 const std::function<bool(EventId, const ClusterMirror&)>& see) const
+void MirroredStates::visitWorlds(
+    std::span<const EventId> events,
+    const std::function<bool(EventId, const ClusterMirror&)>& see) const
 {
     std::unique_ptr<Keyframe> frame;
     for (const auto event : events) {
@@ -371,7 +375,8 @@ void MirroredStates::visitWorlds(std::span<const EventId> events,
     }
 }
 
-void MirroredStates::replayChanges(EventId first, EventId last, trace::StateRecorder& recorder) const
+void MirroredStates::replayChanges(EventId first, EventId last,
+                                   trace::StateRecorder& recorder) const
 {
     last = std::min(last, EventId(m_view.events));
     const auto before = std::min(EventId(first.value - 1), last);

@@ -1,15 +1,15 @@
 #pragma once
 
 #include "engine/core/ids.h"
+#include "engine/real/cluster/mirror/cluster_mirror.h"
 #include "engine/real/cluster/mirror/input.h"
 #include "engine/real/cluster/mirror/input_log.h"
 #include "engine/real/cluster/mirror/loss_recorder.h"
-#include "engine/real/cluster/mirror/cluster_mirror.h"
 #include "engine/session/runner/keyframes.h"
 #include "engine/trace/lanes.h"
+#include "engine/trace/mapped_arena.h"
 #include "engine/trace/state_source.h"
 #include "engine/trace/trace.h"
-#include "engine/trace/mapped_arena.h"
 
 #include <array>
 #include <cstddef>
@@ -52,8 +52,9 @@ struct MirroredView
     bool advance(Keyframe&, EventId, const std::function<bool()>& stop) const;
 
     /// The state right after this event. The world must come from frameAt() for the same event.
-    [[nodiscard]] trace::ClusterState stateOf(EventId, const ClusterMirror&,
-                                              ClusterMirror::Detail = ClusterMirror::Detail::Whole) const;
+    [[nodiscard]] trace::ClusterState
+    stateOf(EventId, const ClusterMirror&,
+            ClusterMirror::Detail = ClusterMirror::Detail::Whole) const;
 };
 
 /// A live run as it is recorded: its world, its trace and its keyframes. For one thread; the result

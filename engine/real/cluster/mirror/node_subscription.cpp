@@ -27,7 +27,8 @@ void NodeSubscription::onDisconnected(const std::string& why, Duration now)
     m_merge->onDisconnected(m_node, why, now);
 }
 
-Result<bool> NodeSubscription::handleMessage(cluster::NodeMessage& word, Duration now, std::int64_t ours)
+Result<bool> NodeSubscription::handleMessage(cluster::NodeMessage& word, Duration now,
+                                             std::int64_t ours)
 {
     if (const auto* piece = std::get_if<cluster::CheckpointPart>(&word)) {
         return piece->id == 0 ? handleMessage(*piece, now) : Result<bool>(false);
@@ -40,7 +41,7 @@ Result<bool> NodeSubscription::handleMessage(cluster::NodeMessage& word, Duratio
     }
     if (const auto* watermark = std::get_if<cluster::Watermark>(&word)) {
         m_merge->addWatermark(m_node, *watermark, now,
-                           m_offset.watermark(clampTimestamp(watermark->wall), ours));
+                              m_offset.watermark(clampTimestamp(watermark->wall), ours));
         return true;
     }
     return false;
@@ -56,7 +57,8 @@ Result<bool> NodeSubscription::handleMessage(const cluster::CheckpointPart& piec
     if (!piece.last) {
         return true;
     }
-    auto checkpoint = describe::fromBytes<cluster::Checkpoint>(std::exchange(m_checkpointBytes, {}));
+    auto checkpoint =
+        describe::fromBytes<cluster::Checkpoint>(std::exchange(m_checkpointBytes, {}));
     if (!checkpoint) {
         return checkpoint.error();
     }

@@ -34,7 +34,10 @@ public:
     void onDisconnected(const std::string& why, Duration now);
 
     /// The node's process has ended.
-    void onProcessEnded(const std::string& why, Duration now) { m_merge->onProcessEnded(m_node, why, now); }
+    void onProcessEnded(const std::string& why, Duration now)
+    {
+        m_merge->onProcessEnded(m_node, why, now);
+    }
 
     /// ours: the explorer's clock, nanoseconds since the Unix epoch. Returns true if the message
     /// belongs to the input log, false if it answers something else. After an error the connection

@@ -92,7 +92,8 @@ std::optional<Input> ClusterMirror::withoutStates(const Input& input) const
     return Input{.at = input.at, .what = std::move(light), .began = input.began};
 }
 
-void ClusterMirror::applyInput(const Input& input, trace::EventSink* sink, const ClusterMirror* lender)
+void ClusterMirror::applyInput(const Input& input, trace::EventSink* sink,
+                               const ClusterMirror* lender)
 {
     m_lender = lender;
     applyInput(input, sink);
@@ -104,8 +105,9 @@ std::vector<Input> ClusterMirror::carriedOverInputs() const
     std::vector<Input> inputs;
     for (const auto& member : m_members) {
         if (member.isRemoved) {
-            inputs.push_back(
-                {.node = member.id, .at = inputTime(), .what = NodeHint{NodeHint::Kind::Removed}.toRemark()});
+            inputs.push_back({.node = member.id,
+                              .at = inputTime(),
+                              .what = NodeHint{NodeHint::Kind::Removed}.toRemark()});
         }
         if (!member.settings.empty()) {
             auto& input = inputs.emplace_back();
@@ -152,9 +154,9 @@ void ClusterMirror::applyInput(const PartBegan& part, trace::EventSink* sink)
 {
     const auto first =
         recordNote({}, {},
-             fmt::format("this is a later part of a run: its first {} are not included",
-                         toText(m_origin)),
-             sink);
+                   fmt::format("this is a later part of a run: its first {} are not included",
+                               toText(m_origin)),
+                   sink);
     repeatVerdicts(first, sink);
     for (const auto& image : part.members) {
         restore(image, sink);
@@ -204,7 +206,8 @@ void ClusterMirror::repeatVerdicts(EventId cause, trace::EventSink* sink)
         verdict.text.insert(0, verdict.isViolated() ? "before this part: " : "");
         verdict.event = cause;
         const auto reported = record(sink, [&] {
-            auto event = analysis::checkers::verdictEvent(verdict, static_cast<std::uint16_t>(place));
+            auto event =
+                analysis::checkers::verdictEvent(verdict, static_cast<std::uint16_t>(place));
             event.at = m_now;
             return event;
         });

@@ -48,15 +48,16 @@ void ReplayAudit::applyInput(const Input& input, MirroredRun& mirrored)
         checkArrival(delivered->message, hashOfMessage(input.node, delivered->body));
     }
     if (!world.isFollowing(input.node)) {
-        recordDivergence(inputs); // for example, the node has synced a write that this build did not make
+        recordDivergence(
+            inputs); // for example, the node has synced a write that this build did not make
     } else if (makesStep(entry.what)) {
         recordStep({input.node, world.incarnation(input.node), entry.number, 0}, inputs,
-                world.effects());
+                   world.effects());
     }
 }
 
 void ReplayAudit::recordStep(const cluster::MessageName& first, std::uint64_t inputs,
-                    const node::Effects& effects)
+                             const node::Effects& effects)
 {
     auto& step = m_steps[first] = Step{inputs};
     for (const auto& effect : effects) {

@@ -50,8 +50,7 @@ NodeState ClusterMirror::conditionOf(NodeId id) const
     state.lastStep = member->lastStep;
     state.unsyncedWrites = member->writing.size();
     // A busy connection makes a clock look a little behind.
-    const bool isOff =
-        member->offset > Duration::zero() || -member->offset >= trace::minClockError;
+    const bool isOff = member->offset > Duration::zero() || -member->offset >= trace::minClockError;
     state.clockOffset = (isOff ? member->offset : Duration::zero()) + member->clock.offset;
     state.clockRate = member->clock.rate;
     state.disk = sim::toText(member->diskCondition);

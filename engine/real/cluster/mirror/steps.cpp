@@ -34,7 +34,8 @@ constexpr std::size_t maxFinishedClients = 1 << 20;
 } // namespace
 
 template <class Handler>
-void ClusterMirror::makeStep(Member& member, EventId event, bool boots, trace::EventSink* sink, Handler handler)
+void ClusterMirror::makeStep(Member& member, EventId event, bool boots, trace::EventSink* sink,
+                             Handler handler)
 {
     auto& node = member.node.detach();
     m_sights[slotOf(member.id)].node = &node;
@@ -47,7 +48,8 @@ void ClusterMirror::makeStep(Member& member, EventId event, bool boots, trace::E
     checkInvariants(member, event, boots, sink);
 }
 
-Result<void> ClusterMirror::applyEntry(Member& member, const cluster::Booted& booted, trace::EventSink* sink)
+Result<void> ClusterMirror::applyEntry(Member& member, const cluster::Booted& booted,
+                                       trace::EventSink* sink)
 {
     auto disk = booted.disk.empty()
         ? Result<std::unique_ptr<node::Disk>>(m_plan->protocol->makeDisk())
@@ -78,7 +80,7 @@ Result<void> ClusterMirror::applyEntry(Member& member, const cluster::Booted& bo
 
 /// The Send event of the message; records one if there is none yet.
 EventId ClusterMirror::findOrRecordSend(NodeId from, const cluster::MessageName& name, NodeId to,
-                       const node::PayloadPtr& payload, trace::EventSink* sink)
+                                        const node::PayloadPtr& payload, trace::EventSink* sink)
 {
     const bool copies = std::ranges::any_of(m_network.rules(), [](const auto& each) {
         return each.rule.action == sim::RuleAction::Duplicate;
@@ -117,7 +119,7 @@ EventId ClusterMirror::findOrRecordSend(NodeId from, const cluster::MessageName&
 }
 
 Result<void> ClusterMirror::applyEntry(Member& member, const cluster::MessageDelivered& delivered,
-                           trace::EventSink* sink)
+                                       trace::EventSink* sink)
 {
     if (!member.node) {
         return fail("a message arrived before the boot");
@@ -172,7 +174,8 @@ Result<void> ClusterMirror::applyEntry(Member& member, const cluster::MessageDel
     return {};
 }
 
-Result<void> ClusterMirror::applyEntry(Member& member, const cluster::TimerFired& fired, trace::EventSink* sink)
+Result<void> ClusterMirror::applyEntry(Member& member, const cluster::TimerFired& fired,
+                                       trace::EventSink* sink)
 {
     const auto kinds = m_plan->protocol->card().timers.size();
     if (!member.node || fired.kind >= kinds) {
@@ -207,8 +210,8 @@ RequestId ClusterMirror::displayedRequestId(RequestId request) const
 
 /// A client is not observed, so its Request stands where a node first receives it, and a note tells
 /// of an earlier beginning. Returns the event of the message that carried it.
-EventId ClusterMirror::findOrRecordRequest(NodeId at, RequestId id, const node::PayloadPtr& body, Duration age,
-                           trace::EventSink* sink)
+EventId ClusterMirror::findOrRecordRequest(NodeId at, RequestId id, const node::PayloadPtr& body,
+                                           Duration age, trace::EventSink* sink)
 {
     age = std::chrono::floor<std::chrono::milliseconds>(std::max(age, Duration::zero()));
     bool isAgeNews = age > Duration::zero();
@@ -255,8 +258,8 @@ EventId ClusterMirror::findOrRecordRequest(NodeId at, RequestId id, const node::
     });
 }
 
-Result<void> ClusterMirror::applyEntry(Member& member, const cluster::RequestReceived& asked, trace::EventSink* sink,
-                           Duration age)
+Result<void> ClusterMirror::applyEntry(Member& member, const cluster::RequestReceived& asked,
+                                       trace::EventSink* sink, Duration age)
 {
     if (!member.node) {
         return fail("a request arrived before the boot");
@@ -287,7 +290,8 @@ Result<void> ClusterMirror::applyEntry(Member& member, const cluster::RequestRec
     return {};
 }
 
-Result<void> ClusterMirror::applyEntry(Member& member, const cluster::WritesSynced& synced, trace::EventSink* sink)
+Result<void> ClusterMirror::applyEntry(Member& member, const cluster::WritesSynced& synced,
+                                       trace::EventSink* sink)
 {
     if (synced.writes > member.written) {
         return fail(fmt::format("write {} is reported as durable, but only {} were written",
@@ -315,7 +319,8 @@ void ClusterMirror::flushOutbox(Member& member, trace::EventSink* sink)
     }
 }
 
-Result<void> ClusterMirror::applyEntry(Member&, const cluster::MessageDropped& dropped, trace::EventSink* sink)
+Result<void> ClusterMirror::applyEntry(Member&, const cluster::MessageDropped& dropped,
+                                       trace::EventSink* sink)
 {
     forceSend(dropped.message, sink);
     auto flight = m_flights.extract(dropped.message);
@@ -334,7 +339,7 @@ Result<void> ClusterMirror::applyEntry(Member&, const cluster::MessageDropped& d
 }
 
 Result<void> ClusterMirror::applyEntry(Member& member, const cluster::ContactChanged& contact,
-                           trace::EventSink* sink)
+                                       trace::EventSink* sink)
 {
     const auto& about = m_plan->about;
     auto text = fmt::format("{} {}", contact.up ? "is connected to" : "lost its connection to",
@@ -347,7 +352,7 @@ Result<void> ClusterMirror::applyEntry(Member& member, const cluster::ContactCha
 }
 
 Result<void> ClusterMirror::applyEntry(Member& member, const cluster::FaultInjected& disturbed,
-                           trace::EventSink* sink)
+                                       trace::EventSink* sink)
 {
     // A cut or a rule is not why the process ends later.
     const auto act = findOrRecordAct(disturbed.line, member.id, sink);
@@ -360,7 +365,8 @@ Result<void> ClusterMirror::applyEntry(Member& member, const cluster::FaultInjec
     return {};
 }
 
-Result<void> ClusterMirror::applyEntry(Member& member, const cluster::LifeChanged& turned, trace::EventSink* sink)
+Result<void> ClusterMirror::applyEntry(Member& member, const cluster::LifeChanged& turned,
+                                       trace::EventSink* sink)
 {
     if (turned.pulse == cluster::LifeChange::Stopping) {
         member.stopping = true;
@@ -369,9 +375,9 @@ Result<void> ClusterMirror::applyEntry(Member& member, const cluster::LifeChange
             return {};
         }
         recordNote(member.id, std::exchange(member.act, {}),
-             turned.why.empty() ? "is about to stop"
-                                : std::string(trace::stoppingPrefix) + turned.why,
-             sink);
+                   turned.why.empty() ? "is about to stop"
+                                      : std::string(trace::stoppingPrefix) + turned.why,
+                   sink);
         return {};
     }
     const bool paused = turned.pulse != cluster::LifeChange::Resumed;
@@ -401,8 +407,8 @@ void ClusterMirror::performEffects(Member& member, EventId step, trace::EventSin
     for (const auto& effect : m_effects) {
         if (const auto* send = std::get_if<node::Send>(&effect)) {
             const cluster::MessageName name{member.id, member.incarnation, member.entry, sends++};
-            sendWhenDurable(member, {member.forced, name, send->to, send->message, {}, {}, step}, send->leaves,
-                 sink);
+            sendWhenDurable(member, {member.forced, name, send->to, send->message, {}, {}, step},
+                            send->leaves, sink);
         } else if (const auto* set = std::get_if<node::Arm>(&effect)) {
             armTimer(member, set->timer, set->after, step);
         } else if (const auto* unset = std::get_if<node::Disarm>(&effect)) {
@@ -432,7 +438,8 @@ void ClusterMirror::performEffects(Member& member, EventId step, trace::EventSin
     }
 }
 
-void ClusterMirror::sendWhenDurable(Member& member, OutgoingMessage outgoing, node::Leaves leaves, trace::EventSink* sink)
+void ClusterMirror::sendWhenDurable(Member& member, OutgoingMessage outgoing, node::Leaves leaves,
+                                    trace::EventSink* sink)
 {
     const bool isFree = member.outbox.empty() && outgoing.barrier <= member.synced;
     if (isFree || leaves == node::Leaves::AtOnce) {
@@ -442,7 +449,8 @@ void ClusterMirror::sendWhenDurable(Member& member, OutgoingMessage outgoing, no
     }
 }
 
-void ClusterMirror::recordSend(Member& member, const OutgoingMessage& outgoing, trace::EventSink* sink)
+void ClusterMirror::recordSend(Member& member, const OutgoingMessage& outgoing,
+                               trace::EventSink* sink)
 {
     const bool replies = !outgoing.name.from;
     if (!replies && m_early.erase(outgoing.name) != 0) {
@@ -473,7 +481,8 @@ void ClusterMirror::recordSend(Member& member, const OutgoingMessage& outgoing, 
 /// An operation ends when its answer leaves the node. After a redirect the client continues. A lost
 /// session leaves the outcome unknown, unless the explorer repeats its own request under a new id.
 /// It has said so by then, because its client gets the answer before the node's entry is sent.
-void ClusterMirror::finishOperation(const OutgoingMessage& outgoing, NodeId by, trace::EventSink* sink)
+void ClusterMirror::finishOperation(const OutgoingMessage& outgoing, NodeId by,
+                                    trace::EventSink* sink)
 {
     const auto request = displayedRequestId(outgoing.request);
     const auto operation = m_operations.find(request);
@@ -518,7 +527,8 @@ void ClusterMirror::armTimer(Member& member, node::TimerId id, Duration after, E
     found->due = m_now + Duration(static_cast<std::int64_t>(std::min(real, maximum)));
 }
 
-void ClusterMirror::checkInvariants(Member& member, EventId event, bool boots, trace::EventSink* sink)
+void ClusterMirror::checkInvariants(Member& member, EventId event, bool boots,
+                                    trace::EventSink* sink)
 {
     const node::Observation observation{event,      inputTime(), member.id, boots,
                                         &m_effects, m_sights,    {},        m_timer};

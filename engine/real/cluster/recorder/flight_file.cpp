@@ -1,8 +1,8 @@
 #include "engine/real/cluster/recorder/flight_file.h"
 
 #include "engine/describe/described.h"
-#include "engine/real/cluster/mirror/replay_audit.h"
 #include "engine/real/cluster/mirror/mirrored_run.h"
+#include "engine/real/cluster/mirror/replay_audit.h"
 #include "engine/real/cluster/mirror/run_clock.h"
 #include "engine/real/cluster/recorder/transcriber.h"
 #include "engine/real/cluster/released.h"

@@ -169,7 +169,8 @@ void LiveRecord::flush(Duration now)
     m_captures.flush(m_mirrored->world().now(), now);
 }
 
-Result<void> LiveRecord::save(const mirror::MirroredView& view, const session::CaptureInterval& interval,
+Result<void> LiveRecord::save(const mirror::MirroredView& view,
+                              const session::CaptureInterval& interval,
                               const std::filesystem::path& file)
 {
     const auto last = std::min(trace::eventAt(*view.trace, interval.until), EventId(view.events));

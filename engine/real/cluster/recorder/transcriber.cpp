@@ -22,8 +22,8 @@ std::uint64_t costPerInputOf(const mirror::ClusterMirror& world)
     std::uint64_t compared = 0;
     for (const auto& sight : world.sights()) {
         if (sight.node != nullptr) {
-            compared = std::max<std::uint64_t>(compared,
-                                               estimatedBytes(sight.node->object(), SizeMeasure::Copy));
+            compared = std::max<std::uint64_t>(
+                compared, estimatedBytes(sight.node->object(), SizeMeasure::Copy));
         }
     }
     return minCostPerInput + compared;
@@ -126,7 +126,7 @@ void Transcriber::transcribe(std::vector<Batch> batches)
         const auto batch = std::move(each);
         for (ByteReader reader(batch.inputs); reader.ok() && !reader.atEnd();) {
             m_transcript.applyInput(describe::decode<mirror::Input>(reader), m_writer.states(),
-                              batch.lender.get());
+                                    batch.lender.get());
             m_backlog -= batch.costPerInput;
         }
         m_writer.flush(world.last());

@@ -39,7 +39,8 @@ private:
     {
         std::uint64_t costPerInput = 0;
         Bytes inputs{};
-        std::shared_ptr<const mirror::ClusterMirror> lender{}; ///< then there is one input, without states
+        std::shared_ptr<const mirror::ClusterMirror>
+            lender{}; ///< then there is one input, without states
     };
 
     void append(const mirror::Input&, const mirror::ClusterMirror&);

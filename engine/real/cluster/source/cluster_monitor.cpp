@@ -160,9 +160,11 @@ void ThreadedMonitor::work()
     m_admin.setTimeout(m_plan.timeout / 2); // a silent member must not hold up the first picture
     while (true) {
         const auto next = std::chrono::steady_clock::now() + std::chrono::seconds(1);
-        publish(m_tls ? m_admin.healthOrLastKnown() : ClusterHealth{.problems = {m_tls.error().text()}});
+        publish(m_tls ? m_admin.healthOrLastKnown()
+                      : ClusterHealth{.problems = {m_tls.error().text()}});
         // On a slow network, not even the greeting may have come.
-        m_admin.setTimeout(m_plan.timeout * (m_admin.fullestResponse().welcome.members.empty() ? 4 : 1));
+        m_admin.setTimeout(m_plan.timeout
+                           * (m_admin.fullestResponse().welcome.members.empty() ? 4 : 1));
         std::unique_lock lock(m_mutex);
         m_wake.wait_until(lock, next,
                           [this] { return m_stopping || m_report.isRequestPending || m_hurries; });

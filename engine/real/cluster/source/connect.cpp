@@ -84,7 +84,8 @@ private:
     std::optional<ProbeResult>* m_found;
 };
 
-Result<ProbeResult> findCluster(const ConnectPlan& plan, const TlsPtr& tls, const Progress& progress)
+Result<ProbeResult> findCluster(const ConnectPlan& plan, const TlsPtr& tls,
+                                const Progress& progress)
 {
     boost::asio::io_context io(1);
     std::optional<ProbeResult> found;
@@ -260,7 +261,8 @@ Result<std::unique_ptr<session::Session>> connect(const ConnectPlan& plan, const
     }
     if (const auto left = session::memoryLeft()) {
         constexpr std::uint64_t memoryPerStateByte = 8; // with disks, keyframes and the recorder
-        cluster.connectPlan.maxStateBytes = std::min(plan.maxStateBytes, *left / memoryPerStateByte);
+        cluster.connectPlan.maxStateBytes =
+            std::min(plan.maxStateBytes, *left / memoryPerStateByte);
     }
     return liveSession(std::move(cluster));
 }

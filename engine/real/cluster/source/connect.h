@@ -44,7 +44,8 @@ struct ConnectPlan
     std::string token{}; ///< without TLS, where the nodes require one
     bool fromOldest = true; ///< start with the oldest inputs that the nodes have, otherwise with
                             ///< their current state
-    std::shared_ptr<ProcessSupervisor> supervisor{}; ///< nullptr: other programs manage the processes
+    std::shared_ptr<ProcessSupervisor>
+        supervisor{}; ///< nullptr: other programs manage the processes
     Duration timeout = std::chrono::seconds(10); ///< time for the first node to answer
     std::string software = "lightcone";
     std::string clusterId{}; ///< of the expected cluster; empty: any

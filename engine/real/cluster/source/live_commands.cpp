@@ -100,7 +100,8 @@ void LiveSource::act(const session::UserAct& act, session::Playback& playback)
         return;
     }
     const auto members = nodes();
-    const CommandContext present{*m_plan, world(), members, m_cluster.connectPlan.supervisor != nullptr};
+    const CommandContext present{*m_plan, world(), members,
+                                 m_cluster.connectPlan.supervisor != nullptr};
     const auto planned = readAct(*m_plan, act.line);
     const auto action = planned ? present.resolve(*planned) : planned.error();
     auto command = action ? present.commandOf(*action) : action.error();
@@ -194,7 +195,8 @@ void LiveSource::injectFault(NodeCommand command, const std::string& line)
         }
     }
     if (!unreached.empty()) {
-        reportCommandError(line, "not all nodes could be reached: " + unreached + " is not connected");
+        reportCommandError(line,
+                           "not all nodes could be reached: " + unreached + " is not connected");
     }
 }
 
@@ -241,9 +243,9 @@ void LiveSource::setLoad(const scenario::parser::Load& load, const std::string& 
         m_traffic.end = {};
     } else {
         // A cluster that runs elsewhere has keys of its own, which traffic must not overwrite.
-        const auto plan =
-            scenario::parser::liveLoadOf(load.settings, *m_plan->protocol, m_plan->about.names(),
-                                         m_cluster.connectPlan.supervisor ? "k" : "lightcone-traffic-");
+        const auto plan = scenario::parser::liveLoadOf(
+            load.settings, *m_plan->protocol, m_plan->about.names(),
+            m_cluster.connectPlan.supervisor ? "k" : "lightcone-traffic-");
         if (!plan) {
             reportCommandError(line, plan.error().message);
             return;
@@ -284,7 +286,7 @@ bool LiveSource::handleResponse(NodeId from, const NodeMessage& word)
     if (const auto* denied = std::get_if<CommandRejected>(&word)) {
         if (const auto pending = take(denied->id)) {
             reportCommandError(pending->line.empty() ? "ask" : pending->line,
-                     m_plan->about.nameOf(from) + ": " + denied->why);
+                               m_plan->about.nameOf(from) + ": " + denied->why);
         }
         return true;
     }

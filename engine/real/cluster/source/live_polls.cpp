@@ -32,7 +32,8 @@ void LiveSource::begin()
 {
     const auto& requested = m_cluster.connectPlan;
     m_report = m_cluster.monitor->report();
-    m_following = chooseFollowMode(m_report.health.value(), requested.maxStateBytes, requested.fromOldest);
+    m_following =
+        chooseFollowMode(m_report.health.value(), requested.maxStateBytes, requested.fromOldest);
     if (m_following.kind != session::FollowStatus::Kind::PollsOnly) {
         for (const auto& member : m_cluster.members) {
             m_connections.push_back(std::make_unique<NodeConnection>(*this, member));
@@ -100,8 +101,8 @@ void LiveSource::showPolls(bool shows)
     const auto now = realTime();
     m_polled = shows
         ? std::make_unique<session::PolledPlayback>(aboutPolled(m_plan->about),
-                                                 std::chrono::system_clock::now() - now,
-                                                 Instant(now), settings)
+                                                    std::chrono::system_clock::now() - now,
+                                                    Instant(now), settings)
         : nullptr;
     const auto& about =
         shows ? m_polled->run().trace()->about() : m_record.mirrored().trace()->about();
@@ -146,9 +147,11 @@ void LiveSource::handleMonitorReport()
     }
     // The limit for older releases is only about the moment of subscribing.
     if (const auto now = chooseFollowMode(health, m_cluster.connectPlan.maxStateBytes, false);
-        m_following.kind != session::FollowStatus::Kind::PollsOnly && now.maxBytes != maxLegacyDirectoryBytes) {
+        m_following.kind != session::FollowStatus::Kind::PollsOnly
+        && now.maxBytes != maxLegacyDirectoryBytes) {
         m_following.bytes = now.bytes;
-        m_pollingFallback = now.kind == session::FollowStatus::Kind::PollsOnly ? now : m_pollingFallback;
+        m_pollingFallback =
+            now.kind == session::FollowStatus::Kind::PollsOnly ? now : m_pollingFallback;
     }
     repeatLastingCuts(health);
     recordHealth(health);
@@ -208,7 +211,8 @@ void LiveSource::addNote(std::string text)
 void LiveSource::recordRemarks(Duration reached, Instant at)
 {
     for (; !m_remarks.empty() && m_remarks.front().first <= reached; m_remarks.pop_front()) {
-        m_record.applyInput({.at = at, .what = mirror::Remarked{std::move(m_remarks.front().second)}});
+        m_record.applyInput(
+            {.at = at, .what = mirror::Remarked{std::move(m_remarks.front().second)}});
     }
 }
 
@@ -269,7 +273,8 @@ void LiveSource::repeatLastingCuts(const ClusterHealth& health)
     constexpr int minPolls = 4; // the status and the steps do not arrive together
     std::set<std::pair<NodeId, NodeId>> cuts;
     const auto add = [&](NodeId from, NodeId to) {
-        if (world().isFollowing(from) && world().isFollowing(to) && !world().network().isCut(from, to)) {
+        if (world().isFollowing(from) && world().isFollowing(to)
+            && !world().network().isCut(from, to)) {
             cuts.emplace(from, to);
         }
     };
@@ -297,7 +302,7 @@ void LiveSource::repeatLastingCuts(const ClusterHealth& health)
             link.first, link.second, isOneWay ? trace::Direction::OneWay : trace::Direction::Both};
         mirror::Input input{link.first, m_merge.quietUntil(world(), realTime())};
         input.what = mirror::NodeHint{mirror::NodeHint::Kind::EarlierAct,
-                                  sim::toLine(cut, m_plan->about.names(), {})}
+                                      sim::toLine(cut, m_plan->about.names(), {})}
                          .toRemark();
         m_record.applyInput(input);
     }

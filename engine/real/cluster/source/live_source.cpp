@@ -89,7 +89,10 @@ struct LiveView final : session::SourceView
     }
 
     /// A paused run has more events than it shows.
-    [[nodiscard]] bool hasEvent(EventId event) const override { return event.value <= mirrored.events; }
+    [[nodiscard]] bool hasEvent(EventId event) const override
+    {
+        return event.value <= mirrored.events;
+    }
 
     [[nodiscard]] std::optional<std::string> whyNot(std::string_view line) const override
     {
@@ -173,8 +176,8 @@ Instant LiveSource::now() const
 
 session::Source::BackgroundResult LiveSource::doBackgroundWork(bool hasForks)
 {
-    const bool renumbered =
-        m_cluster.plan != m_plan && !m_connections.empty() && !m_record.isRebuilding() && addMembers();
+    const bool renumbered = m_cluster.plan != m_plan && !m_connections.empty()
+        && !m_record.isRebuilding() && addMembers();
     const bool behind = applyReadyInputs();
     for (const auto& connection : m_connections) {
         connection->checkFollowed();
@@ -195,7 +198,8 @@ session::Source::BackgroundResult LiveSource::doBackgroundWork(bool hasForks)
     const bool isLookedAt = userActivity() == session::UserActivity::InThePast || hasForks
         || !(m_polled ? m_polled->isFollowing() : m_follows);
     const bool replaced = updatePolls(isLookedAt);
-    const bool shortened = m_record.dropOldEvents(isLookedAt && !m_polled) || renumbered || replaced;
+    const bool shortened =
+        m_record.dropOldEvents(isLookedAt && !m_polled) || renumbered || replaced;
     if (shortened || m_follows) {
         m_head = world().last();
         m_walker.reset();
@@ -208,7 +212,8 @@ session::Source::BackgroundResult LiveSource::doBackgroundWork(bool hasForks)
         flush();
     }
     return {behind ? Duration{}
-                : userActivity() == session::UserActivity::Away && Instant(realTime()) >= m_traffic.end
+                : userActivity() == session::UserActivity::Away
+                    && Instant(realTime()) >= m_traffic.end
                 ? awayTick
                 : tickTime,
             shortened || (rebuilt && !m_polled)};

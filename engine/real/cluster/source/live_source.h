@@ -104,7 +104,10 @@ public:
     {
         return m_polled ? m_polled->captures() : m_record.captures();
     }
-    [[nodiscard]] bool ownsNodes() const override { return m_cluster.connectPlan.supervisor != nullptr; }
+    [[nodiscard]] bool ownsNodes() const override
+    {
+        return m_cluster.connectPlan.supervisor != nullptr;
+    }
     Result<void> endFaults(const std::vector<std::string>& lines) override
     {
         return m_cluster.monitor->endFaults(lines);

@@ -42,7 +42,8 @@ void LoadHistory::recordCompletion(const LoadOperation& load)
     m_open.erase(open);
     const auto& answered = load.answered;
     if (answered.answer == node::Answer::Done && answered.body) {
-        analysis::history::completeFromReply(m_history, place, load.ended, answered.body->describe());
+        analysis::history::completeFromReply(m_history, place, load.ended,
+                                             answered.body->describe());
     } else {
         // A refusal means that nothing was done, unless an earlier attempt reached another node.
         const bool failed = answered.answer != node::Answer::Unknown && answered.tries <= 1;
@@ -50,14 +51,16 @@ void LoadHistory::recordCompletion(const LoadOperation& load)
         const bool expired = refusal != nullptr && refusal->reason == node::lostSession;
         const bool silent = answered.answer == node::Answer::Unknown && refusal == nullptr;
         m_history.operation(place).error = expired ? ":expired" : silent ? ":timeout" : ":refused";
-        m_history.end(place, failed ? OperationStatus::Failed : OperationStatus::Unknown, load.ended);
+        m_history.end(place, failed ? OperationStatus::Failed : OperationStatus::Unknown,
+                      load.ended);
     }
     if (m_history.operations()[place].ending != OperationStatus::Unknown) {
         m_idle.push_back(process);
     }
 }
 
-void LoadHistory::recordInitialValue(const std::string& key, const describe::Value& reply, Instant at)
+void LoadHistory::recordInitialValue(const std::string& key, const describe::Value& reply,
+                                     Instant at)
 {
     const auto* value = reply.find("value");
     if (value == nullptr || value->held().kind() != describe::ShapeKind::Text) {
@@ -72,10 +75,10 @@ void LoadHistory::recordInitialValue(const std::string& key, const describe::Val
 
 void LoadHistory::recordFault(Instant at, const std::string& text)
 {
-    m_history.addNemesisEvent(at,
-                   fmt::format("{{:process :nemesis, :type :info, :f :act, :time {}, :value {}}}",
-                               at.time_since_epoch().count(),
-                               analysis::history::edn::quoted(text)));
+    m_history.addNemesisEvent(
+        at,
+        fmt::format("{{:process :nemesis, :type :info, :f :act, :time {}, :value {}}}",
+                    at.time_since_epoch().count(), analysis::history::edn::quoted(text)));
 }
 
 } // namespace lightcone::real::cluster

@@ -36,7 +36,8 @@ private:
         std::size_t index = 0;
         std::uint64_t process = 0;
     };
-    using OperationKey = std::pair<std::uint32_t, std::uint64_t>; ///< client and number of its operation
+    using OperationKey =
+        std::pair<std::uint32_t, std::uint64_t>; ///< client and number of its operation
 
     analysis::history::History m_history;
     std::map<OperationKey, OpenOperation> m_open;

@@ -134,7 +134,8 @@ private:
                     running.push_back(child.running.get());
                     ++each;
                 } else {
-                    notifyEnded(each->first, child.running->exitStatus()->signal != 0, child.lastLine);
+                    notifyEnded(each->first, child.running->exitStatus()->signal != 0,
+                                child.lastLine);
                     each = nodes.erase(each);
                 }
             }
@@ -158,7 +159,8 @@ private:
 
 /// A second supervisor could not start nodes that run, and they would end with the first one. So
 /// a directory has one, unless its cluster has just been made on these ports.
-std::shared_ptr<LocalCluster> supervisorOf(const LocalClusterPlan& plan, std::optional<PortRange> ports)
+std::shared_ptr<LocalCluster> supervisorOf(const LocalClusterPlan& plan,
+                                           std::optional<PortRange> ports)
 {
     static std::mutex mutex;
     static std::map<std::filesystem::path, std::weak_ptr<LocalCluster>> byDirectory;
@@ -196,9 +198,9 @@ std::optional<LocalClusterPlan> localClusterIn(const std::filesystem::path& dire
         return std::nullopt;
     }
     return LocalClusterPlan{{},
-                     directory,
-                     file->protocol,
-                     nodesIn(directory / file->members.front().name / "node.toml")};
+                            directory,
+                            file->protocol,
+                            nodesIn(directory / file->members.front().name / "node.toml")};
 }
 
 Result<ConnectPlan> startLocalCluster(const LocalClusterPlan& plan)

@@ -53,8 +53,14 @@ public:
     Result<NodeCommand> operator()(const sim::Restart& act) const { return restart(act.node); }
     Result<NodeCommand> operator()(const sim::StartNode& act) const { return restart(act.node); }
 
-    Result<NodeCommand> operator()(const sim::Pause& act) const { return faultCommand({act.node}, act); }
-    Result<NodeCommand> operator()(const sim::Resume& act) const { return faultCommand({act.node}, act); }
+    Result<NodeCommand> operator()(const sim::Pause& act) const
+    {
+        return faultCommand({act.node}, act);
+    }
+    Result<NodeCommand> operator()(const sim::Resume& act) const
+    {
+        return faultCommand({act.node}, act);
+    }
     Result<NodeCommand> operator()(const sim::Cut& cut) const
     {
         return link(cut.from, cut.to, cut);
@@ -72,9 +78,18 @@ public:
         }
         return faultCommand(all(), partition);
     }
-    Result<NodeCommand> operator()(const sim::Isolate& act) const { return faultCommand(all(), act); }
-    Result<NodeCommand> operator()(const sim::Rejoin& act) const { return faultCommand(all(), act); }
-    Result<NodeCommand> operator()(const sim::HealAll& act) const { return faultCommand(all(), act); }
+    Result<NodeCommand> operator()(const sim::Isolate& act) const
+    {
+        return faultCommand(all(), act);
+    }
+    Result<NodeCommand> operator()(const sim::Rejoin& act) const
+    {
+        return faultCommand(all(), act);
+    }
+    Result<NodeCommand> operator()(const sim::HealAll& act) const
+    {
+        return faultCommand(all(), act);
+    }
 
     Result<NodeCommand> operator()(const sim::ChangeLink& act) const
     {
@@ -113,9 +128,18 @@ public:
         }
         return faultCommand(all(), act);
     }
-    Result<NodeCommand> operator()(const sim::RemoveRule& act) const { return faultCommand(all(), act); }
-    Result<NodeCommand> operator()(const sim::ClearRules& act) const { return faultCommand(all(), act); }
-    Result<NodeCommand> operator()(const sim::SetClock& act) const { return faultCommand({act.node}, act); }
+    Result<NodeCommand> operator()(const sim::RemoveRule& act) const
+    {
+        return faultCommand(all(), act);
+    }
+    Result<NodeCommand> operator()(const sim::ClearRules& act) const
+    {
+        return faultCommand(all(), act);
+    }
+    Result<NodeCommand> operator()(const sim::SetClock& act) const
+    {
+        return faultCommand({act.node}, act);
+    }
     Result<NodeCommand> operator()(const sim::SetDisk& act) const
     {
         if (act.condition.kind == sim::DiskKind::Forgetful) {

@@ -37,8 +37,8 @@ void LiveSource::NodeConnection::dial()
     const auto address = parseAddress(m_status.address);
     if (!address) {
         setState(session::LiveNode::State::Refused,
-             member.control.empty() ? "the address of its control port is not known"
-                                    : address.error().message);
+                 member.control.empty() ? "the address of its control port is not known"
+                                        : address.error().message);
         m_subscription.onDisconnected(m_status.why, {});
         return;
     }
@@ -117,8 +117,8 @@ Result<ExplorerMessage> LiveSource::NodeConnection::onOpened(const Welcome& welc
                     + welcome.protocol);
     }
     if (!hasCompatibleTypes(card, welcome.shapes)) {
-        return fallBackToPolling("it runs an incompatible build of " + card.id + " (" + welcome.software
-                      + "), whose steps this build cannot repeat");
+        return fallBackToPolling("it runs an incompatible build of " + card.id + " ("
+                                 + welcome.software + "), whose steps this build cannot repeat");
     }
     m_welcome = welcome;
     m_wasHeard = true;
@@ -233,12 +233,12 @@ void LiveSource::NodeConnection::checkFollowed()
     if (isAwaited && m_status.state != session::LiveNode::State::Silent
         && now - m_lastHeard > trace::silentAfter) {
         setState(session::LiveNode::State::Silent,
-             open ? "it is connected but sends nothing" : std::string(trace::silenceReason));
+                 open ? "it is connected but sends nothing" : std::string(trace::silenceReason));
         m_source->m_merge.setSilent(m_status.id, true, now);
     }
     const auto& world = m_source->world();
-    const bool lost = open && m_source->m_merge.pendingCount() == 0 && bool(world.entry(m_status.id))
-        && !world.isFollowing(m_status.id);
+    const bool lost = open && m_source->m_merge.pendingCount() == 0
+        && bool(world.entry(m_status.id)) && !world.isFollowing(m_status.id);
     if (lost && now - m_beganAnew > betweenNewBeginnings) {
         m_beganAnew = now;
         m_subscription.startOver();

@@ -32,7 +32,10 @@ public:
     [[nodiscard]] Duration replayLag();
 
     [[nodiscard]] const session::LiveNode& status() const { return m_status; }
-    [[nodiscard]] ControlClient* controlClient() { return m_controlClient ? &*m_controlClient : nullptr; }
+    [[nodiscard]] ControlClient* controlClient()
+    {
+        return m_controlClient ? &*m_controlClient : nullptr;
+    }
     [[nodiscard]] NodeId id() const { return m_status.id; }
 
 private:

@@ -73,7 +73,7 @@ trace::RunInfo aboutPolled(const trace::RunInfo& whole)
 }
 
 std::vector<session::PollSample> pollsOf(const ClusterHealth& health, const trace::RunInfo& about,
-                                   Instant at)
+                                         Instant at)
 {
     std::vector<trace::LinkState> links;
     for (const auto& member : health.members) {
@@ -114,14 +114,15 @@ std::vector<session::LiveNode> nodesOf(const ClusterMonitor::Report& report)
 }
 
 session::FollowStatus chooseFollowMode(const ClusterHealth& health, std::uint64_t maxBytes,
-                                bool fromOldest)
+                                       bool fromOldest)
 {
     constexpr std::uint64_t maxCopied = 16'000'000; // within a heartbeat
     // So much is repeated in well under a second.
     constexpr std::uint64_t quickBytes = 2'000'000;
     constexpr std::uint64_t quickInputs = 50'000;
     const auto count = [](std::int64_t reported) { // sums of these cannot overflow
-        return static_cast<std::uint64_t>(std::clamp<std::int64_t>(reported, 0, std::int64_t{1} << 50));
+        return static_cast<std::uint64_t>(
+            std::clamp<std::int64_t>(reported, 0, std::int64_t{1} << 50));
     };
     std::uint64_t bytes = 0;
     std::uint64_t inputs = 0;
@@ -129,11 +130,14 @@ session::FollowStatus chooseFollowMode(const ClusterHealth& health, std::uint64_
     for (const auto& member : health.members) {
         const auto& status = member.status;
         if (status.stateBytes < 0 && count(status.dataBytes) > maxLegacyDirectoryBytes) {
-            return {
-                session::FollowStatus::Kind::PollsOnly, {}, count(status.dataBytes), maxLegacyDirectoryBytes};
+            return {session::FollowStatus::Kind::PollsOnly,
+                    {},
+                    count(status.dataBytes),
+                    maxLegacyDirectoryBytes};
         }
         if (count(status.copiedBytes) > maxCopied) {
-            return {session::FollowStatus::Kind::PollsOnly, {}, count(status.copiedBytes), maxCopied};
+            return {
+                session::FollowStatus::Kind::PollsOnly, {}, count(status.copiedBytes), maxCopied};
         }
         bytes += count(status.stateBytes);
         inputs += count(status.messages) + count(status.requests);

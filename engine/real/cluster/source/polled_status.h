@@ -21,6 +21,7 @@ std::vector<session::LiveNode> nodesOf(const ClusterMonitor::Report&);
 constexpr std::uint64_t maxLegacyDirectoryBytes = 64'000'000;
 
 /// How a watch begins with nodes in this health. fromOldest: it wants their past too.
-session::FollowStatus chooseFollowMode(const ClusterHealth&, std::uint64_t maxBytes, bool fromOldest);
+session::FollowStatus chooseFollowMode(const ClusterHealth&, std::uint64_t maxBytes,
+                                       bool fromOldest);
 
 } // namespace lightcone::real::cluster

@@ -47,8 +47,8 @@ std::vector<sim::ResumedMember> survivorsOf(const mirror::ClusterMirror& world)
 
 /// The live run's invariants, which continue in the simulation. Those that need unknown parts of
 /// the run are not judged, and the run says so.
-analysis::checkers::InvariantMonitor monitorOf(const mirror::ClusterMirror& live, sim::Simulation& world,
-                                      trace::EventSink& sink)
+analysis::checkers::InvariantMonitor monitorOf(const mirror::ClusterMirror& live,
+                                               sim::Simulation& world, trace::EventSink& sink)
 {
     auto monitor = live.monitor();
     if (live.isConsistentCut()) {
@@ -69,7 +69,8 @@ analysis::checkers::InvariantMonitor monitorOf(const mirror::ClusterMirror& live
 }
 
 /// A simulation has no real clients, polls no status, and hears each node whose state it has.
-void endWhatWasWatched(const mirror::ClusterMirror& live, sim::Simulation& world, trace::Trace& trace)
+void endWhatWasWatched(const mirror::ClusterMirror& live, sim::Simulation& world,
+                       trace::Trace& trace)
 {
     std::vector<trace::Symptom> symptoms;
     std::map<NodeId, trace::ContactState> contacts;
@@ -129,15 +130,17 @@ Result<session::Source::Fork> LiveSource::fork(EventId at, const std::string& na
     }
     plan->about.clients = about.clients;
     const scenario::parser::PlanPtr shared = std::move(plan);
-    sim::Simulation world(*shared->protocol, shared->setup, shared->settings, survivorsOf(frame->world),
-                     frame->world.network(), at, frame->world.now());
+    sim::Simulation world(*shared->protocol, shared->setup, shared->settings,
+                          survivorsOf(frame->world), frame->world.network(), at,
+                          frame->world.now());
     const auto origin = std::string(trace::continuedOrigin) + name;
     about.origin = origin;
     const auto trace = m_record.mirrored().trace()->fork(at, std::move(about));
     endWhatWasWatched(frame->world, world, *trace);
     auto monitor = monitorOf(frame->world, world, *trace);
     const auto begins = world.last();
-    auto run = std::make_unique<session::ScenarioRunner>(shared, std::move(world), std::move(monitor));
+    auto run =
+        std::make_unique<session::ScenarioRunner>(shared, std::move(world), std::move(monitor));
     auto simulation = std::make_unique<session::TracedSimulation>(*trace, std::move(run), origin);
     view.events = at.value;
     auto past = std::make_shared<const mirror::MirroredStates>(std::move(view));

@@ -148,7 +148,10 @@ public:
         m_fault = fault;
     }
 
-    void watchDiskSpace(std::function<void(const std::string&)> onRoom) { m_onDiskSpace = std::move(onRoom); }
+    void watchDiskSpace(std::function<void(const std::string&)> onRoom)
+    {
+        m_onDiskSpace = std::move(onRoom);
+    }
 
     [[nodiscard]] const node::Disk& disk()
     {

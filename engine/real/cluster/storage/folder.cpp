@@ -116,7 +116,8 @@ Result<FolderNews> storedDiskUpdates(Filesystem& files, const std::string& direc
     return stored->value_or(FolderNews{});
 }
 
-Result<void> saveDiskUpdates(Filesystem& files, const std::string& directory, const FolderNews& news)
+Result<void> saveDiskUpdates(Filesystem& files, const std::string& directory,
+                             const FolderNews& news)
 {
     return replaceFile(files, directory, diskUpdatesName, encodeDiskUpdates(news));
 }

@@ -179,7 +179,8 @@ std::optional<FoundRecord> recordAt(BytesView file, std::size_t position, std::u
     return FoundRecord{head, whole.substr(recordHeadBytes), position + whole.size()};
 }
 
-RecordGap classifyGap(BytesView file, std::size_t position, std::uint64_t segment, std::uint64_t number)
+RecordGap classifyGap(BytesView file, std::size_t position, std::uint64_t segment,
+                      std::uint64_t number)
 {
     // A damaged size cannot be trusted, so a later record is searched at every byte. Zeros and old
     // content have smaller numbers and cannot be mistaken for one.

@@ -80,7 +80,8 @@ enum class RecordGap : std::uint8_t {
 };
 
 /// Why the record with that number cannot be read at that position.
-RecordGap classifyGap(BytesView file, std::size_t position, std::uint64_t segment, std::uint64_t number);
+RecordGap classifyGap(BytesView file, std::size_t position, std::uint64_t segment,
+                      std::uint64_t number);
 
 /// The complete disk content, and where the log continues. It includes the types as
 /// describe::ShapeTable encodes them, so that a build with other types can read it.

@@ -15,7 +15,8 @@ constexpr const char* recordsName = "peers";
 // A record fills a sector, which a disk writes completely or not at all.
 constexpr std::size_t recordBytes = 512;
 
-faults::disk_guard::LegacyDiskCounters countsOf(std::uint64_t incarnation, const SenderIdentity& data)
+faults::disk_guard::LegacyDiskCounters countsOf(std::uint64_t incarnation,
+                                                const SenderIdentity& data)
 {
     return {data.folder, data.replaced, incarnation, data.boot, data.durable};
 }

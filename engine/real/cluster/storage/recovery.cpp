@@ -318,7 +318,8 @@ private:
         while (*end != m_record) {
             const auto found = recordAt(file, position, number);
             if (!found || found->head.number != m_record) {
-                return *end ? lostRecordError(name, position) : handleGap(name, number, file, position);
+                return *end ? lostRecordError(name, position)
+                            : handleGap(name, number, file, position);
             }
             if (m_mustBeEmpty) {
                 return damage(name, "contains records, but there is no checkpoint before it");
@@ -345,7 +346,7 @@ private:
     }
 
     Result<void> handleGap(const std::string& name, std::uint64_t number, BytesView file,
-                     std::size_t position)
+                           std::size_t position)
     {
         switch (classifyGap(file, position, number, m_record)) {
         case RecordGap::Nothing:
@@ -415,8 +416,8 @@ private:
 } // namespace
 
 Result<RecoveredData> recover(Filesystem& files, const std::string& directory,
-                          const node::Protocol& protocol, const Owner& owner,
-                          std::uint64_t minSegment)
+                              const node::Protocol& protocol, const Owner& owner,
+                              std::uint64_t minSegment)
 {
     Recovery recovery(files, directory, protocol, owner, minSegment);
     auto whole = recovery.run();
@@ -428,8 +429,8 @@ Result<RecoveredData> recover(Filesystem& files, const std::string& directory,
 }
 
 Result<SalvagedData> salvage(Filesystem& files, const std::string& directory,
-                         const node::Protocol& protocol, const Owner& owner,
-                         std::uint64_t minSegment)
+                             const node::Protocol& protocol, const Owner& owner,
+                             std::uint64_t minSegment)
 {
     Recovery recovery(files, directory, protocol, owner, minSegment);
     auto whole = recovery.run();
@@ -443,7 +444,8 @@ Result<SalvagedData> salvage(Filesystem& files, const std::string& directory,
     return SalvagedData{std::move(part), whole.error()};
 }
 
-Result<void> acceptLogEnd(Filesystem& files, const std::string& directory, const RecoveredData& recovered)
+Result<void> acceptLogEnd(Filesystem& files, const std::string& directory,
+                          const RecoveredData& recovered)
 {
     const auto path = directory + "/" + recovered.last;
     const auto segment = files.open(path);

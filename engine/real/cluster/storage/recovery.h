@@ -34,8 +34,8 @@ struct RecoveredData
 /// cannot be read, a segment or checkpoint is missing, the log ends too early, or a file belongs to
 /// another node. `leastSegment`: the size in bytes that every segment has at least.
 Result<RecoveredData> recover(Filesystem& files, const std::string& directory,
-                          const node::Protocol& protocol, const Owner& owner,
-                          std::uint64_t minSegment);
+                              const node::Protocol& protocol, const Owner& owner,
+                              std::uint64_t minSegment);
 
 /// What can still be read of a directory: all of it, or its writes up to the first damage. Fails
 /// if not even its checkpoint can be read.
@@ -49,8 +49,8 @@ struct SalvagedData
     std::optional<Error> unprovenEnd{};
 };
 Result<SalvagedData> salvage(Filesystem& files, const std::string& directory,
-                         const node::Protocol& protocol, const Owner& owner,
-                         std::uint64_t minSegment);
+                             const node::Protocol& protocol, const Owner& owner,
+                             std::uint64_t minSegment);
 
 /// Writes a new witness for the log as it is. The directory must be locked.
 Result<void> acceptLogEnd(Filesystem& files, const std::string& directory, const RecoveredData&);

@@ -22,7 +22,8 @@ constexpr std::size_t portionBytes = std::size_t{256} << 10;
 /// Writes and syncs the file's first bytes in small portions, so that a parallel commit does not
 /// wait long. Returns false when `goOn` asks it to stop.
 template <class Portion>
-Result<bool> fill(File& file, std::uint64_t bytes, const Storage::ShouldContinue& goOn, Portion portion)
+Result<bool> fill(File& file, std::uint64_t bytes, const Storage::ShouldContinue& goOn,
+                  Portion portion)
 {
     for (std::uint64_t at = 0; at < bytes; at += portionBytes) {
         const auto size = std::min<std::uint64_t>(portionBytes, bytes - at);
@@ -58,8 +59,8 @@ Result<std::unique_ptr<Storage>> Storage::open(const std::string& directory,
     return storage;
 }
 
-Storage::Storage(std::string directory, const node::Protocol& protocol, const StorageIdentity& identity,
-                 const StorageLimits& limits, Filesystem& files)
+Storage::Storage(std::string directory, const node::Protocol& protocol,
+                 const StorageIdentity& identity, const StorageLimits& limits, Filesystem& files)
     : m_directory(std::move(directory))
     , m_protocol(&protocol)
     , m_owner{identity.cluster, protocol.card().id, identity.node}
@@ -123,8 +124,8 @@ Result<void> Storage::boot()
         return bytes.error();
     }
     const auto spare = takeSpare();
-    const auto segment =
-        spare ? Result<std::optional<SpareSegment>>(spare) : makeSpare(m_limits.firstSegmentBytes, always);
+    const auto segment = spare ? Result<std::optional<SpareSegment>>(spare)
+                               : makeSpare(m_limits.firstSegmentBytes, always);
     if (!segment) {
         return segment.error();
     }
@@ -350,7 +351,7 @@ bool Storage::wantsCheckpoint() const
 {
     const std::lock_guard guard(m_shared);
     auto due = m_isLowOnSpace ? std::max(smallSegmentBytes(), m_checkpointBytes) / 2
-                       : std::max(m_limits.checkpointBytes, 2 * m_checkpointBytes);
+                              : std::max(m_limits.checkpointBytes, 2 * m_checkpointBytes);
     if (m_lacksCompaction) {
         due = std::min(due, m_checkpointBytes / 4);
     }
@@ -554,7 +555,8 @@ Result<void> Storage::prepareSegment(const ShouldContinue& goOn)
     return {};
 }
 
-Result<std::optional<Storage::SpareSegment>> Storage::makeSpare(std::uint64_t bytes, const ShouldContinue& goOn)
+Result<std::optional<Storage::SpareSegment>> Storage::makeSpare(std::uint64_t bytes,
+                                                                const ShouldContinue& goOn)
 {
     std::string name;
     {
@@ -628,7 +630,8 @@ Result<void> Storage::startSegment(const SpareSegment& spare)
     }
     {
         const std::lock_guard guard(m_shared);
-        if (const auto last = m_requiredFiles.find(segmentName(m_segmentNumber)); last != m_requiredFiles.end()) {
+        if (const auto last = m_requiredFiles.find(segmentName(m_segmentNumber));
+            last != m_requiredFiles.end()) {
             last->second.isOpen = false;
         }
     }

@@ -63,9 +63,11 @@ public:
     /// Locks the directory, reads its content, drops a torn tail and records the boot durably.
     /// Fails when another process holds the lock, the data belongs to another node or is damaged,
     /// or the file system reports an error. A failure never loses durable data.
-    static Result<std::unique_ptr<Storage>>
-    open(const std::string& directory, const node::Protocol& protocol, const StorageIdentity& identity,
-         const StorageLimits& limits = {}, Filesystem& files = posixFilesystem());
+    static Result<std::unique_ptr<Storage>> open(const std::string& directory,
+                                                 const node::Protocol& protocol,
+                                                 const StorageIdentity& identity,
+                                                 const StorageLimits& limits = {},
+                                                 Filesystem& files = posixFilesystem());
 
     Storage(const Storage&) = delete;
     Storage& operator=(const Storage&) = delete;
@@ -164,7 +166,8 @@ private:
 
     Result<void> boot();
     Result<void> requireFile(const std::string& name, bool isOpen);
-    [[nodiscard]] Result<void> checkRequiredFile(const std::string& name, const RequiredFile&) const;
+    [[nodiscard]] Result<void> checkRequiredFile(const std::string& name,
+                                                 const RequiredFile&) const;
     Result<void> syncLastSegment(const std::string& segment);
     Result<void> recycle(const std::vector<std::string>& names);
     Result<std::optional<SpareSegment>> makeSpare(std::uint64_t bytes, const ShouldContinue& goOn);

@@ -136,8 +136,9 @@ Result<Credentials> makeAuthority(const std::string& cluster, const Validity& va
     return toPem(certificate.get(), key.get());
 }
 
-Result<Credentials> issueCertificate(const Credentials& authority, const CertificateSubject& certificateSubject,
-                            const Validity& validity)
+Result<Credentials> issueCertificate(const Credentials& authority,
+                                     const CertificateSubject& certificateSubject,
+                                     const Validity& validity)
 {
     const auto issuer = certificateOf(authority);
     const auto issuerKey = privateKeyOf(authority);
@@ -149,7 +150,8 @@ Result<Credentials> issueCertificate(const Credentials& authority, const Certifi
     auto* name = certificate ? X509_get_subject_name(certificate.get()) : nullptr;
     if (name == nullptr || !add(name, "O", certificateSubject.cluster)
         || !add(name, "OU", describe::nameOf(certificateSubject.role))
-        || (!certificateSubject.clusterId.empty() && !add(name, "serialNumber", certificateSubject.clusterId))
+        || (!certificateSubject.clusterId.empty()
+            && !add(name, "serialNumber", certificateSubject.clusterId))
         || !add(name, "CN", certificateSubject.name)
         || X509_set_issuer_name(certificate.get(), X509_get_subject_name(issuer.get())) != 1
         || !extend(certificate.get(), issuer.get(), NID_basic_constraints, "critical,CA:FALSE")
@@ -166,7 +168,7 @@ Result<Credentials> issueCertificate(const Credentials& authority, const Certifi
 }
 
 Result<Credentials> renewCertificate(const Credentials& authority, const Credentials& old,
-                          const Validity& validity)
+                                     const Validity& validity)
 {
     const auto issuerKey = privateKeyOf(authority);
     const auto certificate = certificateOf(old);

@@ -37,11 +37,12 @@ struct CertificateSubject
                                       ///< not check them
     std::string clusterId{}; ///< becomes the subject's serialNumber; empty: none
 };
-Result<Credentials> issueCertificate(const Credentials& authority, const CertificateSubject&, const Validity& = {});
+Result<Credentials> issueCertificate(const Credentials& authority, const CertificateSubject&,
+                                     const Validity& = {});
 
 /// Signs a certificate again with a new validity. Its key, subject and extensions stay, so that
 /// the old and the new certificate work side by side. Fails if another authority has issued it.
 Result<Credentials> renewCertificate(const Credentials& authority, const Credentials& old,
-                          const Validity& = {});
+                                     const Validity& = {});
 
 } // namespace lightcone::real::cluster

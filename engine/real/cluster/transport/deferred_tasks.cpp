@@ -32,7 +32,8 @@ private:
     }
 };
 
-std::shared_ptr<DeferredTasks> DeferredTasks::forExecutor(const boost::asio::any_io_executor& executor)
+std::shared_ptr<DeferredTasks>
+DeferredTasks::forExecutor(const boost::asio::any_io_executor& executor)
 {
     namespace asio = boost::asio;
     auto& turn = asio::use_service<Service>(asio::query(executor, asio::execution::context)).turn;

@@ -14,8 +14,7 @@ constexpr auto headStart = std::chrono::milliseconds(100); // the least that RFC
 } // namespace
 
 DialRace::DialRace(const boost::asio::any_io_executor& executor,
-                           const std::vector<Dial::Plan>& plans, Dial::OnOpen onOpen,
-                           OnFailed onFailed)
+                   const std::vector<Dial::Plan>& plans, Dial::OnOpen onOpen, OnFailed onFailed)
     : m_timer(executor)
     , m_onOpen(std::move(onOpen))
     , m_onFailed(std::move(onFailed))

@@ -19,7 +19,7 @@ public:
     using OnFailed = std::function<void(const Error&)>;
 
     DialRace(const boost::asio::any_io_executor&, const std::vector<Dial::Plan>&, Dial::OnOpen,
-                 OnFailed);
+             OnFailed);
 
     /// Retries until `patience` has elapsed or every node has failed with a permanent error.
     void start(Duration timeout);

@@ -205,7 +205,7 @@ public:
             return m_connection ? now - m_connection->sinceLastArrival() : now;
         });
         return host->handleRequest(request->header.request, request->rest, shared_from_this(),
-                         request->header.timeLeft, age);
+                                   request->header.timeLeft, age);
     }
 
     void onAnswer(RequestId request, node::Answer answer, const node::PayloadPtr& body) override
@@ -319,10 +319,10 @@ std::optional<Rejected> NodeIdentity::mismatch(const Hello& hello) const
     if (hello.to && hello.to != self) {
         const auto* requested = member(hello.to);
         const auto* here = member(self);
-        return Rejected{
-            Rejection::Node,
-            "this is " + (here == nullptr ? "another node" : here->name) + ", not "
-                + (requested == nullptr ? "node " + std::to_string(hello.to.value) : requested->name)};
+        return Rejected{Rejection::Node,
+                        "this is " + (here == nullptr ? "another node" : here->name) + ", not "
+                            + (requested == nullptr ? "node " + std::to_string(hello.to.value)
+                                                    : requested->name)};
     }
     return std::nullopt;
 }
@@ -367,7 +367,8 @@ PeerGatekeeper::onHello(const Hello& hello, const ConnectionPtr& connection)
     }
     std::erase_if(m_connections, [](const auto& each) { return each.expired(); });
     if (hello.purpose == Purpose::Client) {
-        if (visitor.isAuthenticated && visitor.role != Role::Client && visitor.role != Role::Operator) {
+        if (visitor.isAuthenticated && visitor.role != Role::Client
+            && visitor.role != Role::Operator) {
             return Rejected{Rejection::Role,
                             "requests are for clients and operators: the certificate of '"
                                 + visitor.name + "' is for " + describe::nameOf(visitor.role)};

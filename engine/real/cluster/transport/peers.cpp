@@ -12,7 +12,7 @@ namespace lightcone::real::cluster {
 struct PeerConnections::OutboundConnection
 {
     OutboundConnection(const boost::asio::any_io_executor& executor, MemberAddress to,
-             const RedialBackoff::Settings& settings)
+                       const RedialBackoff::Settings& settings)
         : peer(std::move(to))
         , redial(settings)
         , timer(executor)
@@ -86,7 +86,8 @@ private:
     NodeId m_peer;
 };
 
-PeerConnections::PeerConnections(const boost::asio::any_io_executor& executor, Plan plan, OnContact onContact, Log log)
+PeerConnections::PeerConnections(const boost::asio::any_io_executor& executor, Plan plan,
+                                 OnContact onContact, Log log)
     : m_executor(executor)
     , m_plan(std::move(plan))
     , m_onContact(std::move(onContact))
@@ -96,8 +97,8 @@ PeerConnections::PeerConnections(const boost::asio::any_io_executor& executor, P
 {
     for (const auto& member : m_plan.members) {
         if (member.id != m_plan.hello.from) {
-            m_outbound.emplace(member.id,
-                               std::make_unique<OutboundConnection>(executor, member, m_plan.redial));
+            m_outbound.emplace(
+                member.id, std::make_unique<OutboundConnection>(executor, member, m_plan.redial));
         }
     }
 }
@@ -298,7 +299,8 @@ void PeerConnections::dial(OutboundConnection& outbound)
         });
 }
 
-void PeerConnections::opened(OutboundConnection& outbound, const ConnectionPtr& connection, const Welcome& welcome)
+void PeerConnections::opened(OutboundConnection& outbound, const ConnectionPtr& connection,
+                             const Welcome& welcome)
 {
     outbound.connection = connection;
     outbound.wire = welcome.version;

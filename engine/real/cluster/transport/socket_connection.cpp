@@ -74,9 +74,10 @@ private:
 };
 
 SocketConnection::SocketConnection(Socket socket, TlsPtr tls, const TransportSettings& settings,
-                       std::weak_ptr<Owner> owner)
-    : m_registry(asio::use_service<RegistryService>(asio::query(socket.get_executor(), asio::execution::context))
-                  .wires)
+                                   std::weak_ptr<Owner> owner)
+    : m_registry(asio::use_service<RegistryService>(
+                     asio::query(socket.get_executor(), asio::execution::context))
+                     .wires)
     , m_turn(DeferredTasks::forExecutor(socket.get_executor()))
     , m_socket(std::move(socket))
     , m_tls(std::move(tls))
@@ -227,7 +228,8 @@ Duration SocketConnection::sinceLastArrival()
 
 bool SocketConnection::isSuspended() const
 {
-    return m_receiver && m_link->phase() == LinkStateMachine::Phase::Open && !m_receiver->acceptsFrames();
+    return m_receiver && m_link->phase() == LinkStateMachine::Phase::Open
+        && !m_receiver->acceptsFrames();
 }
 
 void SocketConnection::close(std::string why)
@@ -341,7 +343,7 @@ void SocketConnection::onEnded(const LinkEnded& ended)
         receiver->onClosed(ended.why);
     } else if (const auto owner = m_owner.lock()) {
         owner->onEndedBeforeOpen({ended.why, ended.rejected, m_untrusted, m_closedByPeer},
-                        m_remote.address);
+                                 m_remote.address);
     }
     linger();
 }

@@ -1,9 +1,9 @@
 #pragma once
 
 #include "engine/real/cluster/log.h"
+#include "engine/real/cluster/transport/deferred_tasks.h"
 #include "engine/real/cluster/transport/tls.h"
 #include "engine/real/cluster/transport/transport.h"
-#include "engine/real/cluster/transport/deferred_tasks.h"
 #include "engine/real/cluster/wire/connection.h"
 #include "engine/real/cluster/wire/link.h"
 
@@ -22,7 +22,8 @@ namespace lightcone::real::cluster {
 
 /// Connects a Link to a socket: it reads, writes, does the TLS handshake and runs the timer, but
 /// decides nothing. Pending operations keep it alive.
-class SocketConnection final : public Connection, public std::enable_shared_from_this<SocketConnection>
+class SocketConnection final : public Connection,
+                               public std::enable_shared_from_this<SocketConnection>
 {
 public:
     using Socket = boost::asio::ip::tcp::socket;
@@ -38,8 +39,9 @@ public:
 
         /// The handshake is complete; `certified` is set with TLS. Returns the remote identity or
         /// why it is rejected.
-        virtual Result<RemoteIdentity> onAuthenticated(const std::optional<CertifiedIdentity>& certified,
-                                                const std::string& address) = 0;
+        virtual Result<RemoteIdentity>
+        onAuthenticated(const std::optional<CertifiedIdentity>& certified,
+                        const std::string& address) = 0;
 
         /// For an accepted connection.
         virtual std::variant<Gatekeeper::Admission, Rejected>
@@ -54,7 +56,7 @@ public:
 
     /// The owner may be destroyed before the connection.
     SocketConnection(Socket socket, TlsPtr tls, const TransportSettings& settings,
-               std::weak_ptr<Owner> owner);
+                     std::weak_ptr<Owner> owner);
     ~SocketConnection() override;
     SocketConnection(const SocketConnection&) = delete;
     SocketConnection& operator=(const SocketConnection&) = delete;

@@ -59,8 +59,8 @@ Result<CertifiedIdentity> certified(const X509* certificate)
 {
     const auto unit = subjectField(certificate, NID_organizationalUnitName);
     CertifiedIdentity out{Role::Observer, subjectField(certificate, NID_commonName),
-                  subjectField(certificate, NID_organizationName),
-                  subjectField(certificate, NID_serialNumber)};
+                          subjectField(certificate, NID_organizationName),
+                          subjectField(certificate, NID_serialNumber)};
     for (const auto role : {Role::Peer, Role::Client, Role::Observer, Role::Operator}) {
         if (describe::nameOf(role) == unit) {
             out.role = role;
@@ -247,7 +247,8 @@ Result<TlsPtr> openTls(const TlsFiles& files)
             return there.error();
         }
     }
-    auto tls = std::make_shared<TlsContext>(TlsContext{ssl::context(ssl::context::tls), {}, {}, {}});
+    auto tls =
+        std::make_shared<TlsContext>(TlsContext{ssl::context(ssl::context::tls), {}, {}, {}});
     auto* context = tls->context.native_handle();
     if (SSL_CTX_set_min_proto_version(context, TLS1_3_VERSION) != 1) {
         return fail("this OpenSSL version does not support TLS 1.3: " + lastError());

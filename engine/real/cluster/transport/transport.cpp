@@ -58,7 +58,8 @@ bool isClosedByPeer(tcp::socket& socket)
 } // namespace
 
 /// State shared by a listener and the connections that it has not yet accepted.
-class Listener::Port final : public SocketConnection::Owner, public std::enable_shared_from_this<Port>
+class Listener::Port final : public SocketConnection::Owner,
+                             public std::enable_shared_from_this<Port>
 {
 public:
     Port(const asio::any_io_executor& executor, Plan plan, Gatekeeper& gatekeeper, Log log)
@@ -122,7 +123,7 @@ public:
     }
 
     Result<RemoteIdentity> onAuthenticated(const std::optional<CertifiedIdentity>& certified,
-                                    const std::string& address) override
+                                           const std::string& address) override
     {
         RemoteIdentity visitor;
         visitor.address = address;
@@ -196,15 +197,16 @@ private:
         ++count;
         ++m_total;
         const auto& settings = m_plan.settings;
-        auto* wire = new SocketConnection(std::move(socket), m_plan.tls, settings, weak_from_this());
+        auto* wire =
+            new SocketConnection(std::move(socket), m_plan.tls, settings, weak_from_this());
         // Counts as closed when the last reference to the connection is gone.
-        const std::shared_ptr<SocketConnection> shared(wire,
-                                                 [weak = weak_from_this(), host](SocketConnection* gone) {
-                                                     delete gone;
-                                                     if (const auto port = weak.lock()) {
-                                                         port->releaseSlot(host);
-                                                     }
-                                                 });
+        const std::shared_ptr<SocketConnection> shared(
+            wire, [weak = weak_from_this(), host](SocketConnection* gone) {
+                delete gone;
+                if (const auto port = weak.lock()) {
+                    port->releaseSlot(host);
+                }
+            });
         shared->startAccepted();
     }
 
@@ -286,7 +288,8 @@ Result<std::unique_ptr<Listener>> Listener::open(asio::any_io_executor executor,
     return std::unique_ptr<Listener>(new Listener(std::move(port)));
 }
 
-class Dial::Attempt final : public SocketConnection::Owner, public std::enable_shared_from_this<Attempt>
+class Dial::Attempt final : public SocketConnection::Owner,
+                            public std::enable_shared_from_this<Attempt>
 {
 public:
     Attempt(const asio::any_io_executor& executor, Plan plan, OnOpen onOpen, OnFailed onFailed)
@@ -304,7 +307,8 @@ public:
         m_timer.expires_after(m_plan.settings.connect);
         m_timer.async_wait([self = shared_from_this()](const error_code& cancelled) {
             if (!cancelled && !self->m_wire) {
-                self->reportFailure("no connection within " + toText(self->m_plan.settings.connect), {});
+                self->reportFailure("no connection within " + toText(self->m_plan.settings.connect),
+                                    {});
             }
         });
         error_code notNumeric;
@@ -320,8 +324,8 @@ public:
                                         const tcp::resolver::results_type& found) {
                 if (error) {
                     self->reportFailure("cannot find the address of '" + self->m_plan.address.host
-                                    + "': " + error.message(),
-                                {});
+                                            + "': " + error.message(),
+                                        {});
                     return;
                 }
                 for (const auto& each : found) {
@@ -342,7 +346,7 @@ public:
     }
 
     Result<RemoteIdentity> onAuthenticated(const std::optional<CertifiedIdentity>& certified,
-                                    const std::string& address) override
+                                           const std::string& address) override
     {
         RemoteIdentity visitor{Role::Peer, {}, address, false};
         if (!certified) {
@@ -424,8 +428,8 @@ private:
             return;
         }
         m_timer.cancel();
-        m_wire = std::make_shared<SocketConnection>(std::move(m_socket), m_plan.tls, m_plan.settings,
-                                              weak_from_this());
+        m_wire = std::make_shared<SocketConnection>(std::move(m_socket), m_plan.tls,
+                                                    m_plan.settings, weak_from_this());
         m_wire->startDialed(m_plan.hello);
     }
 

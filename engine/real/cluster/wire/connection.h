@@ -27,8 +27,8 @@ struct RemoteIdentity
     Role role = Role::Observer;
     std::string name{}; ///< from the certificate; "token", or empty where no proof was required
     std::string address{}; ///< "127.0.0.1:51234"
-    bool isAuthenticated = false; ///< proved its identity by a certificate or token; otherwise it connected
-                         ///< over loopback
+    bool isAuthenticated = false; ///< proved its identity by a certificate or token; otherwise it
+                                  ///< connected over loopback
 };
 
 /// An open connection: both sides have greeted each other. Belongs to one io_context, on which all

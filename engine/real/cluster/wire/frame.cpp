@@ -72,7 +72,8 @@ std::span<char> FrameReader::receiveBuffer()
         m_begin = 0;
     }
     if (m_buffer.size() - m_end < minimum) {
-        const auto first = std::max(std::min(m_maxFrameBytes + frameLengthBytes, readBytes), firstBytes);
+        const auto first =
+            std::max(std::min(m_maxFrameBytes + frameLengthBytes, readBytes), firstBytes);
         m_buffer.resize(std::max({first, m_end + minimum, m_buffer.size() * 3 / 2}));
     }
     return {m_buffer.data() + m_end, m_buffer.size() - m_end};

@@ -34,7 +34,8 @@ LinkStateMachine::LinkStateMachine(const LinkSettings& settings, Instant now, bo
 {
 }
 
-LinkStateMachine LinkStateMachine::dialed(const LinkSettings& settings, Instant now, const Hello& hello)
+LinkStateMachine LinkStateMachine::dialed(const LinkSettings& settings, Instant now,
+                                          const Hello& hello)
 {
     LinkStateMachine link(settings, now, true);
     link.push(FrameKind::Hello, toBody(hello));
@@ -134,8 +135,8 @@ std::optional<LinkEvent> LinkStateMachine::onGreeting(const Frame& frame)
     }
     if (welcome->version < oldestWire || welcome->version > newestWire) {
         beginClose(m_now,
-             "expected a version of the wire that was offered, found "
-                 + std::to_string(welcome->version));
+                   "expected a version of the wire that was offered, found "
+                       + std::to_string(welcome->version));
         return std::nullopt;
     }
     m_version = welcome->version;
@@ -355,7 +356,8 @@ Duration RedialBackoff::nextDelay(Dice& dice, bool wasRejected)
     constexpr std::uint32_t maxDoublings = 20;
     auto wait = m_settings.rejectedDelay;
     if (!wasRejected) {
-        wait = std::min(m_settings.initialDelay * (std::int64_t{1} << m_failures), m_settings.maxDelay);
+        wait = std::min(m_settings.initialDelay * (std::int64_t{1} << m_failures),
+                        m_settings.maxDelay);
         m_failures = std::min(m_failures + 1, maxDoublings);
     }
     return dice.between(wait / 2, wait);

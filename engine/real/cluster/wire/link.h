@@ -25,7 +25,8 @@ struct LinkSettings
     std::size_t maxGreetingBytes = 1024; ///< the largest frame before the greeting
     std::size_t maxWelcomeBytes = std::size_t{64} << 10; ///< the largest answer to a Hello
     std::size_t maxFrameBytes = std::size_t{32} << 20; ///< the largest frame afterwards
-    std::size_t maxQueuedBytes = std::size_t{64} << 20; ///< the most bytes that may wait to be written
+    std::size_t maxQueuedBytes = std::size_t{64}
+        << 20; ///< the most bytes that may wait to be written
     Duration greetingTimeout = std::chrono::seconds(5); ///< time for the greeting
     Duration pingInterval = std::chrono::seconds(2); ///< idle time before it sends a Ping
     Duration idleTimeout = std::chrono::seconds(8); ///< idle time before it gives up

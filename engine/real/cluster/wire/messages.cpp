@@ -81,7 +81,7 @@ Result<T> readGreeting(BytesView bytes, std::string_view what)
 
 template <class Header>
 Result<HeaderAndBody<Header>> readHeaded(BytesView body, std::string_view what,
-                                  [[maybe_unused]] bool isTimed = false)
+                                         [[maybe_unused]] bool isTimed = false)
 {
     ByteReader reader(body);
     HeaderAndBody<Header> read{describe::decode<Header>(reader), {}};

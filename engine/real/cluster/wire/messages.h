@@ -277,7 +277,8 @@ struct HeaderAndBody
     Header header{};
     BytesView rest{};
 };
-Result<HeaderAndBody<PeerReport>> readReport(BytesView body); ///< the rest: a DataReport, or nothing
+Result<HeaderAndBody<PeerReport>>
+readReport(BytesView body); ///< the rest: a DataReport, or nothing
 Result<HeaderAndBody<MessageHeader>> readMessage(BytesView body, FrameKind = FrameKind::Message);
 Result<HeaderAndBody<RequestHeader>> readRequest(BytesView body, FrameKind = FrameKind::Request);
 Result<HeaderAndBody<ReplyHeader>> readReply(BytesView body);

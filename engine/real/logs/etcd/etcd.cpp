@@ -298,8 +298,8 @@ private:
         const bool hasRun = stream.serves
             || (line.stamp && stream.first
                 && line.stamp->time - stream.first->time > std::chrono::seconds(10));
-        const bool isChange =
-            read.clue == ElectionClue::Added || (read.clue == ElectionClue::Removed && !read.peer.empty());
+        const bool isChange = read.clue == ElectionClue::Added
+            || (read.clue == ElectionClue::Removed && !read.peer.empty());
         if (read.clue == ElectionClue::None
             || (isChange && (stream.isStarting || (read.clue == ElectionClue::Added && !hasRun)))) {
             return;
@@ -351,7 +351,7 @@ private:
         // Only the version in JSON names the member in this line.
         if (line.text.starts_with("published ") && scan(textAfter(line.text, "{Name:"), "%s")) {
             m_log.setName(line.node ? line.node : stream.member,
-                       scan.field(0).substr(0, scan.field(0).find('}')));
+                          scan.field(0).substr(0, scan.field(0).find('}')));
         }
         stream.member = line.node ? line.node : stream.member;
     }

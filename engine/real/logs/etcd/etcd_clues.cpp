@@ -18,7 +18,8 @@ constexpr std::array etcdMessages{
     EtcdMessage{"received signal; shutting down", ElectionClue::Shutdown},
     EtcdMessage{"received %s signal, shutting down", ElectionClue::Shutdown},
     EtcdMessage{"closing etcd server", ElectionClue::Shutdown},
-    EtcdMessage{"leadership transfer starting", ElectionClue::LeadershipTransfer, "transferee-member-id"},
+    EtcdMessage{"leadership transfer starting", ElectionClue::LeadershipTransfer,
+                "transferee-member-id"},
     EtcdMessage{"%x starts leadership transfer from %x to %x", ElectionClue::LeadershipTransfer},
     EtcdMessage{"slow fdatasync", ElectionClue::SlowDisk},
     EtcdMessage{"sync duration of ", ElectionClue::SlowDisk},
@@ -42,7 +43,8 @@ constexpr std::array etcdMessages{
     EtcdMessage{"removed member %x from", ElectionClue::Removed},
     EtcdMessage{"removed member", ElectionClue::Removed, "removed-remote-peer-id"},
     EtcdMessage{"the member has been permanently removed", ElectionClue::Removed},
-    EtcdMessage{"server error error=the member has been permanently removed", ElectionClue::Removed},
+    EtcdMessage{"server error error=the member has been permanently removed",
+                ElectionClue::Removed},
     EtcdMessage{"message exceeded backend quota", ElectionClue::Full},
     EtcdMessage{"applying raft message exceeded backend quota", ElectionClue::Full},
     EtcdMessage{"alarm NOSPACE raised", ElectionClue::Full},
@@ -69,7 +71,7 @@ EtcdClue readEtcdClue(std::string_view text)
         }
         const auto places = static_cast<std::size_t>(std::ranges::count(form, '%'));
         const auto peer = !field.empty() ? etcdIdIn(scan.rest(), field)
-            : containsText(form, "%x")        ? scan.field(places - 1)
+            : containsText(form, "%x")   ? scan.field(places - 1)
                                          : std::string_view();
         return field.empty() || !peer.empty() ? EtcdClue{clue, peer} : EtcdClue{};
     }
@@ -83,8 +85,8 @@ ElectionClue readHostJournalClue(std::string_view program, std::string_view text
         return std::ranges::any_of(units, [&](auto unit) { return name.starts_with(unit); });
     };
     const bool dies = program == "systemd"
-        ? isUnit(text) && containsText(text, "ain process exited") && !containsText(text, "status=0")
-            && !containsText(text, "status=15/TERM")
+        ? isUnit(text) && containsText(text, "ain process exited")
+            && !containsText(text, "status=0") && !containsText(text, "status=15/TERM")
         : isUnit(program) && containsText(text.substr(0, 60), " level=fatal ");
     return dies ? ElectionClue::Fatal : ElectionClue::None;
 }

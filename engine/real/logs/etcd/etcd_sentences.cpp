@@ -85,7 +85,8 @@ bool readEtcdOtherTerm(std::string_view text, EtcdRaftLine& read)
     read.peer = scan.field(1);
     meaning.facts.ballot = scan.number(2);
     meaning.facts.preVote = type == "MsgPreVote";
-    meaning.arrow = asks ? RaftLineMeaning::MessageEvent::ReceivesVoteRequest : RaftLineMeaning::MessageEvent::Receives;
+    meaning.arrow = asks ? RaftLineMeaning::MessageEvent::ReceivesVoteRequest
+                         : RaftLineMeaning::MessageEvent::Receives;
     meaning.message = canonicalEtcdMessageName(type);
     if (meaning.ignored) {
         meaning.facts.action = asks ? Action::Refuse : Action::None;
@@ -135,8 +136,9 @@ bool readEtcdCampaign(std::string_view text, EtcdRaftLine& read)
     read.peer = scan.field(1);
     facts.term = scan.number(2);
     facts.ballot = scan.number(2) + (facts.preVote ? 1 : 0);
-    read.meaning.arrow =
-        facts.action == Action::RequestVote ? RaftLineMeaning::MessageEvent::SendsVoteRequest : RaftLineMeaning::MessageEvent::ReceivesVote;
+    read.meaning.arrow = facts.action == Action::RequestVote
+        ? RaftLineMeaning::MessageEvent::SendsVoteRequest
+        : RaftLineMeaning::MessageEvent::ReceivesVote;
     return true;
 }
 

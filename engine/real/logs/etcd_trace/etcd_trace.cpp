@@ -14,8 +14,8 @@ namespace {
 Json etcdTraceEventIn(const Result<Json>& line)
 {
     const auto event = !line || !line->isComplete() ? Json()
-        : (*line)["event"]                       ? (*line)["event"]
-                                                 : *line;
+        : (*line)["event"]                          ? (*line)["event"]
+                                                    : *line;
     return event["nid"] && event["name"] && event["state"]["term"].number() ? event : Json();
 }
 
@@ -50,7 +50,8 @@ public:
         if (event["msg"]) {
             eventRef = readMessage(event["msg"], name.starts_with("Send"), line, facts);
         } else if (name == "InitState") {
-            eventRef = m_builder.addEvent(line, member.begun ? trace::Kind::Restart : trace::Kind::Start);
+            eventRef =
+                m_builder.addEvent(line, member.begun ? trace::Kind::Restart : trace::Kind::Start);
         } else if (name != "Ready" || changed) {
             const auto text = fmt::format("{} {}", name, event["prop"]["cc"].raw());
             line.text = event["prop"]["cc"] ? text : name;
@@ -190,7 +191,8 @@ Result<std::vector<ImportedRun>> readEtcdTrace(const ImportJob& job)
             const auto json = tree.read(given.text);
             if (const auto event = etcdTraceEventIn(json); event && event["nid"].raw() != "0") {
                 builder.countParsed();
-                reader.read(event, {.location = place, .stamp = parseTimestamp((*json)["ts"].raw())});
+                reader.read(event,
+                            {.location = place, .stamp = parseTimestamp((*json)["ts"].raw())});
             } else {
                 builder.addUnparsed(place, given.whole);
             }

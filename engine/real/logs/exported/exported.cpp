@@ -35,8 +35,8 @@ std::uint8_t exportedDetail(Kind kind, std::string_view word)
         return exportedEnumerator<trace::Channel>(word).value_or(0);
     case Kind::Drop:
         return word == trace::unknownDeliveryWord ? trace::unknownDelivery
-            : word == trace::unsentWord       ? trace::droppedUnsent
-            : word == trace::overflowWord     ? trace::droppedByOverflow
+            : word == trace::unsentWord           ? trace::droppedUnsent
+            : word == trace::overflowWord         ? trace::droppedByOverflow
                                           : exportedEnumerator<trace::DropReason>(word).value_or(0);
     case Kind::Crash:
         return exportedEnumerator<trace::CrashReason>(word).value_or(0);

@@ -224,7 +224,8 @@ private:
         last = last.empty() ? hashicorpField(text, "last-leader") : last;
         last = scan(text, "Heartbeat timeout from \"%s\"") ? scan.field(0) : last;
         facts.lostLeader = m_log.member(last);
-        if (!last.empty() || (!containsText(text, "last-leader") && !containsText(text, " from "))) {
+        if (!last.empty()
+            || (!containsText(text, "last-leader") && !containsText(text, " from "))) {
             facts.clue = ElectionClue::NoHeartbeat;
         }
     }
@@ -422,7 +423,8 @@ bool readHashicorpLines(MemberLog& log)
     const bool preVotes = std::ranges::any_of(log.job().inputs, [](const InputFile& input) {
         return anyLineWith(input.text, "pre-vote", [](const TextLine& line) {
             return containsText(line.text, "pre-vote successful")
-                || containsText(line.text, "pre-vote campaign") || containsText(line.text, "pre-vote request")
+                || containsText(line.text, "pre-vote campaign")
+                || containsText(line.text, "pre-vote request")
                 || containsText(line.text, "for pre-vote");
         });
     });

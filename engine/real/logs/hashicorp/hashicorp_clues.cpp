@@ -80,11 +80,14 @@ HashicorpClue readHashicorpClue(std::string_view text, std::string_view lower)
     const auto* known = std::ranges::find_if(
         hashicorpMessages, [&](const auto& each) { return lower.starts_with(each.first); });
     const auto clue = known != hashicorpMessages.end() ? known->second : ElectionClue::None;
-    if (clue == ElectionClue::Unreachable || clue == ElectionClue::Reached || clue == ElectionClue::HigherTerm) {
+    if (clue == ElectionClue::Unreachable || clue == ElectionClue::Reached
+        || clue == ElectionClue::HigherTerm) {
         const auto peer = hashicorpPeer(text);
         return peer.empty() ? HashicorpClue{} : HashicorpClue{clue, peer};
     }
-    return {clue != ElectionClue::Full || containsText(lower, "no space left") ? clue : ElectionClue::None};
+    return {clue != ElectionClue::Full || containsText(lower, "no space left")
+                ? clue
+                : ElectionClue::None};
 }
 
 } // namespace lightcone::real::logs

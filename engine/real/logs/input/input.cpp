@@ -327,7 +327,7 @@ Result<InputFile> makeInput(std::string name, std::string bytes, std::uint64_t r
 }
 
 Result<std::vector<InputFile>> readInputs(const std::vector<std::string>& paths,
-                                      const Progress& progress)
+                                          const Progress& progress)
 {
     const auto files = findFiles(paths);
     if (!files) {

@@ -44,14 +44,16 @@ struct InputFile
     }
 };
 
-Result<InputFile> makeInput(std::string name, std::string bytes, std::uint64_t room = limits::bytes);
+Result<InputFile> makeInput(std::string name, std::string bytes,
+                            std::uint64_t room = limits::bytes);
 
 /// Whole lines of a file, as Input::text would have them.
 std::string cleanedText(std::string bytes);
 
 /// Reads files, and all files below folders in the order of their names. Links to folders and
 /// hidden files inside a folder are left out.
-Result<std::vector<InputFile>> readInputs(const std::vector<std::string>& paths, const Progress& = {});
+Result<std::vector<InputFile>> readInputs(const std::vector<std::string>& paths,
+                                          const Progress& = {});
 
 /// The files that readInputs() would read for this folder; none if it would refuse it.
 std::vector<std::string> filesBelow(const std::string& folder);

@@ -47,7 +47,8 @@ bool takeJournalPrefix(TextLine& line)
     }
     const auto unit = rest.substr(hostEnd + 1, unitEnd - hostEnd - 3);
     const auto process = unit.find_last_not_of("0123456789");
-    if (process == noPosition || process == 0 || process + 1 == unit.size() || unit[process] != '[') {
+    if (process == noPosition || process == 0 || process + 1 == unit.size()
+        || unit[process] != '[') {
         return false;
     }
     line.stamp = stamp;
@@ -133,7 +134,7 @@ void takeGrepPrefix(TextLine& line)
             const auto digits = rest.find_first_not_of("0123456789");
             const bool isNumbered = digits != noPosition && digits > 0 && rest[digits] == ':';
             line.text = isNumbered && !takeTimestamp(rest) ? rest.substr(digits + 1)
-                                                       : line.text.substr(colon + 1);
+                                                           : line.text.substr(colon + 1);
             line.source = file.substr(0, at);
             return;
         }

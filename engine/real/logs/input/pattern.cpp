@@ -67,7 +67,8 @@ namespace {
 Result<std::shared_ptr<const PatternCode>> codeOfPattern(const std::string& source,
                                                          Pattern::Anchors ends)
 {
-    thread_local std::map<std::pair<Pattern::Anchors, std::string>, std::shared_ptr<const PatternCode>>
+    thread_local std::map<std::pair<Pattern::Anchors, std::string>,
+                          std::shared_ptr<const PatternCode>>
         kept;
     if (const auto known = kept.find({ends, source}); known != kept.end()) {
         return known->second;

@@ -152,7 +152,7 @@ std::optional<Timestamp> takeTimeOfDay(TimestampParser& reader)
         return std::nullopt;
     }
     Timestamp stamp{hours(hour) + minutes(minute) + seconds(second), seconds(1),
-                Timestamp::Origin::Midnight};
+                    Timestamp::Origin::Midnight};
     reader.fraction(stamp, ".,");
     const bool isWord = reader.rest.size() <= 3 || reader.rest[3] < 'A' || reader.rest[3] == ']';
     if (hour <= 12 && isWord && reader.take(" AM")) {
@@ -221,7 +221,7 @@ std::optional<Timestamp> readNumberStamp(TimestampParser reader, Duration unit)
         return std::nullopt;
     }
     Timestamp stamp{unit * static_cast<std::int64_t>(whole), unit,
-                unit == epoch ? Timestamp::Origin::Epoch : Timestamp::Origin::Anything};
+                    unit == epoch ? Timestamp::Origin::Epoch : Timestamp::Origin::Anything};
     reader.fraction(stamp, ".");
     return reader.rest.empty() ? std::optional(stamp) : std::nullopt;
 }

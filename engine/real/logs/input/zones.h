@@ -13,7 +13,7 @@ namespace lightcone::real::logs {
 /// files: the stamps of each, in its order. They have a `zone` as in Stamp, and that `time`.
 template <class Stamped>
 void reconcileTimeZones(const std::map<std::uint32_t, std::vector<Stamped*>>& files,
-                 Duration Stamped::*time)
+                        Duration Stamped::*time)
 {
     const auto written = [time](const Stamped* each) {
         return each->*time + QuarterHours(each->zone.value_or(0));

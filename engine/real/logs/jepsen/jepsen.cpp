@@ -98,9 +98,9 @@ void addJepsenNodes(std::string_view log, RunBuilder& builder)
 
 FormatMatch recogniseJepsen(const InputFile& input)
 {
-    return jepsenFormatOf(input) != JepsenFileFormat::None     ? FormatMatch::Sure
-        : hasJepsensName(input) || mayBeNodeLog(input) ? FormatMatch::Companion
-                                                       : FormatMatch::No;
+    return jepsenFormatOf(input) != JepsenFileFormat::None ? FormatMatch::Sure
+        : hasJepsensName(input) || mayBeNodeLog(input)     ? FormatMatch::Companion
+                                                           : FormatMatch::No;
 }
 
 Result<std::vector<ImportedRun>> readJepsenRuns(const ImportJob& job)

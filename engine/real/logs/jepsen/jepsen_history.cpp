@@ -33,7 +33,7 @@ struct CompactHistoryEntry
 };
 
 std::vector<CompactHistoryEntry> drawnEntriesOf(std::string_view text, JepsenFileFormat form,
-                                       const Progress& progress)
+                                                const Progress& progress)
 {
     std::vector<CompactHistoryEntry> entries;
     analysis::history::JepsenPairing pairing;
@@ -45,8 +45,8 @@ std::vector<CompactHistoryEntry> drawnEntriesOf(std::string_view text, JepsenFil
                                           : edn::toText(*value);
         };
         CompactHistoryEntry drawn{static_cast<std::uint32_t>(entry.map.line),
-                         static_cast<std::uint32_t>(lastLine), entry.type, word("process"),
-                         word(entry.type == EntryType::Invoke ? "f" : "type")};
+                                  static_cast<std::uint32_t>(lastLine), entry.type, word("process"),
+                                  word(entry.type == EntryType::Invoke ? "f" : "type")};
         drawn.error = word("error");
         drawn.stamp = parseTimestamp(entry.fieldText("time"), Duration(1));
         if (entry.isOfNemesis()) {
@@ -224,8 +224,8 @@ void moveToTimeOfDay(std::vector<CompactHistoryEntry>& entries, std::string_view
     const auto offset = logged->time - first->stamp->time;
     for (auto& entry : entries) {
         if (entry.stamp) {
-            entry.stamp =
-                Timestamp{entry.stamp->time + offset, entry.stamp->resolution, Timestamp::Origin::Epoch};
+            entry.stamp = Timestamp{entry.stamp->time + offset, entry.stamp->resolution,
+                                    Timestamp::Origin::Epoch};
         }
     }
 }
@@ -252,11 +252,12 @@ JepsenFileFormat jepsenFormatOf(const InputFile& input)
     }
     analysis::history::JepsenLog table(describe::TextSource::of(head));
     const auto row = table.next();
-    return row && *row && (*row)->find("f") != nullptr ? JepsenFileFormat::Table : JepsenFileFormat::None;
+    return row && *row && (*row)->find("f") != nullptr ? JepsenFileFormat::Table
+                                                       : JepsenFileFormat::None;
 }
 
 std::optional<JepsenEventIndex> addJepsenHistory(const ImportJob& job, const JepsenFiles& files,
-                                             RunBuilder& builder)
+                                                 RunBuilder& builder)
 {
     const auto& input = job.inputs[files.history];
     const auto form = jepsenFormatOf(input);
@@ -277,10 +278,11 @@ std::optional<JepsenEventIndex> addJepsenHistory(const ImportJob& job, const Jep
         }
         std::string_view node;
         auto line = form == JepsenFileFormat::Log ? splitJepsenLogLine(given.text, node)
-                                            : EventLine{.text = given.text};
+                                                  : EventLine{.text = given.text};
         line.location = {files.history, given.number};
         widenSpan(marks, line.stamp);
-        const bool lacksEnd = given.isTruncated && form != JepsenFileFormat::Maps && marks.operations.size() > 1;
+        const bool lacksEnd =
+            given.isTruncated && form != JepsenFileFormat::Maps && marks.operations.size() > 1;
         for (; entry != entries.end() && entry->line <= given.number && !lacksEnd; ++entry) {
             const bool alone =
                 std::next(entry) == entries.end() || std::next(entry)->line != entry->line;

@@ -63,7 +63,7 @@ private:
     void cut(const analysis::history::edn::Value& grudge, const EventLine&);
     void heal(const EventLine&);
     void addNodeFaults(std::string_view function, const analysis::history::edn::Value& outcome,
-                const EventLine&);
+                       const EventLine&);
     void addLifeEvent(std::string_view node, trace::Kind, EventLine);
 
     RunBuilder& m_builder;

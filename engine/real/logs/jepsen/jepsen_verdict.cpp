@@ -31,14 +31,16 @@ std::string doubtAbout(const analysis::history::History& history,
                        const analysis::checkers::SearchLimits& limits)
 {
     if (!key.possibleInitialValues.empty()) {
-        return fmt::format("all is explained if the value at the start was {}",
-                           analysis::history::displayText(key.possibleInitialValues.front().second));
+        return fmt::format(
+            "all is explained if the value at the start was {}",
+            analysis::history::displayText(key.possibleInitialValues.front().second));
     }
     const auto disagreement = analysis::history::disagreementOf(history, times);
-    if (disagreement && disagreement->kind == analysis::history::OrderDisagreement::Kind::Opposite) {
-        const auto byTime =
-            analysis::checkers::checkLinearizability(analysis::history::inTimeOrder(history, times),
-                                                     analysis::checkers::simplestModelFor(history), limits);
+    if (disagreement
+        && disagreement->kind == analysis::history::OrderDisagreement::Kind::Opposite) {
+        const auto byTime = analysis::checkers::checkLinearizability(
+            analysis::history::inTimeOrder(history, times),
+            analysis::checkers::simplestModelFor(history), limits);
         if (byTime && byTime->status == VerdictStatus::Holds) {
             return "lines and times disagree, and the order of the times explains all";
         }
@@ -46,8 +48,8 @@ std::string doubtAbout(const analysis::history::History& history,
     return {};
 }
 
-Result<VerdictStatus> searchJepsenOrder(const ImportJob& job, const JepsenEventIndex& marks, RunBuilder& builder,
-                                   std::uint16_t rule)
+Result<VerdictStatus> searchJepsenOrder(const ImportJob& job, const JepsenEventIndex& marks,
+                                        RunBuilder& builder, std::uint16_t rule)
 {
     std::vector<analysis::history::FileTimestamps> times;
     const auto history =
@@ -85,7 +87,8 @@ Result<VerdictStatus> searchJepsenOrder(const ImportJob& job, const JepsenEventI
                                            : EventRef();
         const auto how = analysis::checkers::violationText(*history, key);
         if (const auto doubt = doubtAbout(*history, times, key, limits); !doubt.empty()) {
-            builder.addVerdict(mark, rule, analysis::checkers::Verdict::suspectWithDoubt(how, doubt));
+            builder.addVerdict(mark, rule,
+                               analysis::checkers::Verdict::suspectWithDoubt(how, doubt));
         } else {
             builder.addViolation(mark, rule, how);
         }
@@ -121,8 +124,8 @@ void addRulesOf(const analysis::checkers::CheckedHistory& checked, RunBuilder& b
     }
 }
 
-void addHistoryVerdicts(const analysis::checkers::CheckedHistory& checked, const JepsenEventIndex& marks,
-                       RunBuilder& builder)
+void addHistoryVerdicts(const analysis::checkers::CheckedHistory& checked,
+                        const JepsenEventIndex& marks, RunBuilder& builder)
 {
     addRulesOf(checked, builder);
     std::set<std::string> reported;
@@ -143,7 +146,7 @@ void addHistoryVerdicts(const analysis::checkers::CheckedHistory& checked, const
         }
         const auto mark = marks.events.find(violation.event.value);
         builder.addViolation(mark != marks.events.end() ? mark->second : EventRef(),
-                          builder.addRule({violation.rule, {}, {}}), how);
+                             builder.addRule({violation.rule, {}, {}}), how);
     }
     builder.report().remarks.push_back(
         fmt::format("Judged as the workload {}{}.", checked.workload,
@@ -189,8 +192,8 @@ analysis::checkers::HistoryOptions maelstromOptionsOf(std::string_view log)
     return options;
 }
 
-void checkJepsenHistory(const ImportJob& job, const JepsenFiles& files, const JepsenEventIndex& marks,
-                        RunBuilder& builder)
+void checkJepsenHistory(const ImportJob& job, const JepsenFiles& files,
+                        const JepsenEventIndex& marks, RunBuilder& builder)
 {
     if (files.results) {
         tellJepsensOwnVerdict(job.inputs[*files.results], builder);

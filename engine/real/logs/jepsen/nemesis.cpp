@@ -92,7 +92,8 @@ void NemesisImporter::heal(const EventLine& line)
 }
 
 /// `:kill {"n1" :done}`, `:start {"n1" [:paused "db"]}`, or `:stop {:restarted #{"n1"}}`.
-void NemesisImporter::addNodeFaults(std::string_view function, const edn::Value& outcome, const EventLine& line)
+void NemesisImporter::addNodeFaults(std::string_view function, const edn::Value& outcome,
+                                    const EventLine& line)
 {
     for (std::size_t i = 0; i + 1 < outcome.children.size(); i += 2) {
         const auto& key = outcome.children[i];

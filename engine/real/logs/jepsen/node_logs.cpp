@@ -86,7 +86,8 @@ void alignLinesWithHistory(MemberLog& log, const JepsenEventIndex& marks, RunBui
             continue;
         }
         for (auto* line : lines) {
-            const bool ends = line->clue() == ElectionClue::Fatal || line->text.starts_with("Traceback");
+            const bool ends =
+                line->clue() == ElectionClue::Fatal || line->text.starts_with("Traceback");
             line->stamp.reset();
             line->lines = ends ? line->lines : 0;
         }
@@ -103,7 +104,7 @@ void alignLinesWithHistory(MemberLog& log, const JepsenEventIndex& marks, RunBui
 } // namespace
 
 bool addNodeLogLines(const ImportJob& job, const JepsenFiles& files, const JepsenEventIndex& marks,
-                  RunBuilder& builder)
+                     RunBuilder& builder)
 {
     constexpr std::array readers{readEtcdLines, readHashicorpLines, readAnyLines};
     std::array<std::vector<std::uint32_t>, readers.size()> inputs;
@@ -112,7 +113,7 @@ bool addNodeLogLines(const ImportJob& job, const JepsenFiles& files, const Jepse
         inputs
             .at(recogniseEtcd(input) == FormatMatch::Sure            ? 0
                     : recogniseHashicorp(input) == FormatMatch::Sure ? 1
-                                                             : 2)
+                                                                     : 2)
             .push_back(each.first);
         builder.report().files.push_back(input.name);
     }

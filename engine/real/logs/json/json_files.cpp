@@ -10,7 +10,8 @@ namespace {
 
 using LineRanges = std::vector<std::pair<std::uint32_t, std::uint32_t>>;
 
-void countJsonLines(const InputFile& input, std::uint32_t number, LineRanges& unread, RunBuilder& builder)
+void countJsonLines(const InputFile& input, std::uint32_t number, LineRanges& unread,
+                    RunBuilder& builder)
 {
     std::ranges::sort(unread);
     auto range = unread.begin();
@@ -29,7 +30,8 @@ void countJsonLines(const InputFile& input, std::uint32_t number, LineRanges& un
 
 } // namespace
 
-Result<void> readJsonDocuments(const ImportJob& job, RunBuilder& builder, const JsonDocumentReader& reader)
+Result<void> readJsonDocuments(const ImportJob& job, RunBuilder& builder,
+                               const JsonDocumentReader& reader)
 {
     JsonTree tree;
     for (std::uint32_t number = 0; number < job.inputs.size(); ++number) {

@@ -78,7 +78,8 @@ public:
                    ? Duration(2s)
                    : std::clamp<Duration>(4 * m_cost, 250ms, 500ms));
         const bool isFull = m_recorder.newest()->isFull;
-        if (!m_import.valid() && !isFull && (clock >= due || m_inbox.needsImportNow()) && beginImport()) {
+        if (!m_import.valid() && !isFull && (clock >= due || m_inbox.needsImportNow())
+            && beginImport()) {
             m_begun = clock;
         }
         m_recorder.flush(clock);
@@ -112,7 +113,10 @@ public:
         return session::untilWoken;
     }
 
-    void halt(const session::Playback&, HaltReason why) override { m_plays = why == HaltReason::Manual; }
+    void halt(const session::Playback&, HaltReason why) override
+    {
+        m_plays = why == HaltReason::Manual;
+    }
 
     [[nodiscard]] session::SourceViewPtr view(const session::Playback*) override
     {
@@ -152,7 +156,8 @@ private:
     /// The run stays as it is while the user looks at its past.
     [[nodiscard]] bool isFollowing() const
     {
-        return m_plays && (userActivity() != session::UserActivity::InThePast || m_shown->logs.empty());
+        return m_plays
+            && (userActivity() != session::UserActivity::InThePast || m_shown->logs.empty());
     }
 
     /// False if nothing is new.

@@ -17,7 +17,7 @@ struct ChangeListener final : trace::StateRecorder
     std::function<void(EventId, NodeId, BytesView)> see;
 
     void recordNode(EventId event, const trace::NodeState& node, const describe::ShapePtr&,
-              BytesView state) override
+                    BytesView state) override
     {
         see(event, node.id, state);
     }
@@ -85,8 +85,8 @@ FollowedRun::FollowedRun(ImportedRun run, std::span<const InputFile> inputs)
         const auto [file, line] = fileAndLineOf(event);
         const auto index = indices.find(file);
         // A summary stands at the line of its cause.
-        locations[id.value] =
-            index != indices.end() ? LineLocation{index->second, line} : locations[event.cause.value];
+        locations[id.value] = index != indices.end() ? LineLocation{index->second, line}
+                                                     : locations[event.cause.value];
     });
 }
 
@@ -164,7 +164,8 @@ Result<std::vector<EventId>> QueryOnsetFinder::find(const FollowedRun& run, Even
 {
     // Nodes and fields have other numbers in each import.
     const auto query = analysis::query::Query::parse(
-        m_query, analysis::query::QueryContext::forRun(run.trace->about(), analysis::query::Scope::Both));
+        m_query,
+        analysis::query::QueryContext::forRun(run.trace->about(), analysis::query::Scope::Both));
     std::vector<EventId> onsets;
     if (!query) {
         return onsets; // it names something that these lines no longer have

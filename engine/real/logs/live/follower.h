@@ -23,8 +23,9 @@ struct LogRevision
     static LogRevision empty();
 
     /// Drops the lines that are not selected, adds the new ones, and imports all.
-    [[nodiscard]] LogRevision next(const std::optional<RetainedLines::Selection>&, const LineBatches&,
-                                   const ImportOptions&, const Progress& = {}) const;
+    [[nodiscard]] LogRevision next(const std::optional<RetainedLines::Selection>&,
+                                   const LineBatches&, const ImportOptions&,
+                                   const Progress& = {}) const;
 };
 
 /// Reads a source on a thread of its own, and holds its lines until they are taken.

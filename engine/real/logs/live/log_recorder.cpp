@@ -9,7 +9,7 @@ LogRecorder::LogRecorder(const FollowOptions& options)
     , m_newest(std::make_shared<LogRevision>(LogRevision::empty()))
     , m_folder(options.watch, "logs")
     , m_captures(m_folder.path(),
-                  [this](const session::CaptureInterval& interval) { return writerOf(interval); })
+                 [this](const session::CaptureInterval& interval) { return writerOf(interval); })
 {
     m_captures.setTrace(m_newest->run->trace);
     if (!m_folder.path().empty()) {
@@ -68,14 +68,17 @@ std::optional<RetainedLines::Selection> LogRecorder::trimLines(const FollowedRun
     return selection;
 }
 
-session::CaptureManager::Writer LogRecorder::writerOf(const session::CaptureInterval& interval) const
+session::CaptureManager::Writer
+LogRecorder::writerOf(const session::CaptureInterval& interval) const
 {
     return [whole = m_newest, options = m_options, interval](const std::filesystem::path& file) {
         const RetainedLines::Selection selection{whole->lines.weight(), interval.from};
         const auto run = whole->next(selection, {}, options).run;
         (void)run->copyNotesFrom(*whole->run);
-        run->trace->annotations().put(trace::Annotation{
-            run->matchingEvent(*whole->run, interval.trigger), {}, "kept because: " + interval.why});
+        run->trace->annotations().put(
+            trace::Annotation{run->matchingEvent(*whole->run, interval.trigger),
+                              {},
+                              "kept because: " + interval.why});
         return run->save(file.string());
     };
 }

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "engine/real/logs/live/follower.h"
-#include "engine/session/watching/flight_folder.h"
 #include "engine/session/watching/capture_manager.h"
+#include "engine/session/watching/flight_folder.h"
 
 #include <future>
 #include <set>

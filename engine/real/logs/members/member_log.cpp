@@ -2,8 +2,8 @@
 
 #include "engine/real/logs/input/zones.h"
 #include "engine/real/logs/members/clusters.h"
-#include "engine/real/logs/members/member_writer.h"
 #include "engine/real/logs/members/format_scanner.h"
+#include "engine/real/logs/members/member_writer.h"
 
 #include <algorithm>
 #include <numeric>
@@ -86,7 +86,7 @@ std::uint32_t MemberLog::streamOf(ReadState& at, std::string_view source,
 }
 
 void MemberLog::readLine(const TextLine& written, LineStartFinder beginning, const Reader& reader,
-                     ReadState& at)
+                         ReadState& at)
 {
     auto given = stripWrappers(written, at.buffer);
     if (given.text.data() == at.buffer.data()) {
@@ -317,7 +317,8 @@ void MemberLog::nameMembers()
         }
     }
     for (const auto& [id, each] : m_ids) {
-        if (const auto same = named.find(id); same != named.end() && memberInfo(each).name.empty()) {
+        if (const auto same = named.find(id);
+            same != named.end() && memberInfo(each).name.empty()) {
             alias(each, same->second.value_or(NodeId()));
         }
     }

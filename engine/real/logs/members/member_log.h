@@ -144,7 +144,8 @@ private:
         std::string buffer{};
     };
 
-    std::uint32_t streamOf(ReadState&, std::string_view source, std::optional<std::uint32_t> parent);
+    std::uint32_t streamOf(ReadState&, std::string_view source,
+                           std::optional<std::uint32_t> parent);
     void readLine(const TextLine&, LineStartFinder, const Reader&, ReadState&);
     bool readFatalLine(const TextLine&, MemberLine&);
     void checkTruncation(const TextLine&, MemberLine&);

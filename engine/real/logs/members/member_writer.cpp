@@ -75,7 +75,8 @@ std::string keyOfVote(char what, bool preVote, std::uint64_t key)
 
 } // namespace
 
-MemberWriter::MemberWriter(const MemberLog& log, RunBuilder& builder, std::optional<std::size_t> run)
+MemberWriter::MemberWriter(const MemberLog& log, RunBuilder& builder,
+                           std::optional<std::size_t> run)
     : m_log(log)
     , m_builder(builder)
     , m_run(run)
@@ -218,14 +219,15 @@ void MemberWriter::collectVoteRequests(const std::vector<MemberLine*>& lines)
             const auto ballot = facts.ballot.value_or(0);
             asks.push_back({time, ballot, facts.preVote ? asks.size() + 1 : ballot});
         } else if (line->meaning->arrow == Arrow::ReceivesVote) {
-            m_answered.emplace(pair,
-                               facts.preVote ? m_voteRequests[pair].size() : facts.ballot.value_or(0));
+            m_answered.emplace(
+                pair, facts.preVote ? m_voteRequests[pair].size() : facts.ballot.value_or(0));
         }
     }
 }
 
 /// The candidate's last request before a line that does not name the request's term.
-MemberWriter::SentVoteRequest* MemberWriter::voteRequestBefore(const VoteKey& pair, const MemberLine& line)
+MemberWriter::SentVoteRequest* MemberWriter::voteRequestBefore(const VoteKey& pair,
+                                                               const MemberLine& line)
 {
     if (!line.stamp) {
         return nullptr;
@@ -242,7 +244,7 @@ MemberWriter::SentVoteRequest* MemberWriter::voteRequestBefore(const VoteKey& pa
 }
 
 ContentId MemberWriter::requestOf(const RaftFacts& facts, std::optional<std::uint64_t> index,
-                                std::optional<std::uint64_t> term)
+                                  std::optional<std::uint64_t> term)
 {
     std::vector<Field> fields;
     if (facts.ballot) {
@@ -263,8 +265,8 @@ ContentId MemberWriter::voteResponseOf(const RaftFacts& facts, bool granted)
 }
 
 /// A voter may log a request twice: when it raises its term, and when it answers.
-EventRef MemberWriter::addVoteRequest(const MemberLine& given, const EventLine& line, RaftFacts& facts,
-                               MemberProgress& turn)
+EventRef MemberWriter::addVoteRequest(const MemberLine& given, const EventLine& line,
+                                      RaftFacts& facts, MemberProgress& turn)
 {
     const VoteKey pair{m_log.resolved(given.meaning->facts.peer), given.node, facts.preVote};
     if (turn.request && turn.requester == pair && facts.ballot == turn.requestKey) {
@@ -286,7 +288,7 @@ EventRef MemberWriter::addVoteRequest(const MemberLine& given, const EventLine& 
 
 /// Returns the first event of the line; none if it has no arrow.
 EventRef MemberWriter::addMessages(const MemberLine& given, const EventLine& line, RaftFacts& facts,
-                              MemberProgress& turn)
+                                   MemberProgress& turn)
 {
     const auto& sentence = *given.meaning;
     if (!facts.peer || facts.peer == line.node || sentence.arrow == Arrow::None) {
@@ -318,7 +320,7 @@ EventRef MemberWriter::addMessages(const MemberLine& given, const EventLine& lin
     if (sentence.ignored || facts.action == analysis::checkers::raft::Action::Refuse) {
         using enum node::Reason::Kind;
         m_builder.setReason(asked ? turn.request : first,
-                          {sentence.ignored ? Ignores : Refuses, facts.why});
+                            {sentence.ignored ? Ignores : Refuses, facts.why});
     }
     if (asked && sentence.grantsVote) {
         const auto sent = m_builder.send(line,
@@ -335,13 +337,15 @@ EventRef MemberWriter::addMessages(const MemberLine& given, const EventLine& lin
 }
 
 /// Returns the event of a start or an end; none for another line.
-EventRef MemberWriter::addLifeEvent(const MemberLine& given, const EventLine& line, RaftFacts& facts, MemberProgress& turn)
+EventRef MemberWriter::addLifeEvent(const MemberLine& given, const EventLine& line,
+                                    RaftFacts& facts, MemberProgress& turn)
 {
     using trace::Kind;
     const auto time = given.stamp.value_or(Timestamp{}).time;
     // The lines of a start may be missing, and other threads write for a moment after an end.
     const bool isBack = turn.down && given.stamp && time - *turn.down > std::chrono::seconds(1)
-        && (facts.role || facts.term || (!m_run && !given.isForeign && facts.clue == ElectionClue::None));
+        && (facts.role || facts.term
+            || (!m_run && !given.isForeign && facts.clue == ElectionClue::None));
     if (given.starts || isBack) {
         turn.request = {};
         facts.restarted = true;
@@ -375,7 +379,8 @@ void MemberWriter::addLine(const MemberLine& given, MemberProgress& turn)
     }
     // The library logs its configuration before its start.
     turn.begun = turn.begun || given.starts || facts.term || facts.role || facts.leader
-        || facts.clue != ElectionClue::None || facts.action != analysis::checkers::raft::Action::None;
+        || facts.clue != ElectionClue::None
+        || facts.action != analysis::checkers::raft::Action::None;
     turn.newest = given.stamp ? given.stamp->time : turn.newest;
     mark = mark ? mark : m_builder.addNote(line);
     if (!given.stackTrace.empty()) {

@@ -52,7 +52,7 @@ private:
     EventRef addVoteRequest(const MemberLine&, const EventLine&, RaftFacts&, MemberProgress&);
     SentVoteRequest* voteRequestBefore(const VoteKey&, const MemberLine&);
     ContentId requestOf(const RaftFacts&, std::optional<std::uint64_t> index,
-                      std::optional<std::uint64_t> term);
+                        std::optional<std::uint64_t> term);
     ContentId voteResponseOf(const RaftFacts&, bool granted);
     NodeId laneOf(NodeId member);
 

@@ -22,9 +22,9 @@ EventRef addLine(RunDraft& runDraft, const EventLine& line, DraftEvent entry)
     if (runDraft.error) {
         return {};
     }
-    entry.text = runDraft.archive->texts.keep(line.text.size() > longestEventText
-                                               ? describe::utf8Prefix(line.text, longestEventText)
-                                               : line.text);
+    entry.text = runDraft.archive->texts.keep(
+        line.text.size() > longestEventText ? describe::utf8Prefix(line.text, longestEventText)
+                                            : line.text);
     entry.topic = line.topic.empty() ? 0 : runDraft.archive->topics.add(line.topic);
     entry.location = line.location;
     entry.lane = line.node;
@@ -34,7 +34,8 @@ EventRef addLine(RunDraft& runDraft, const EventLine& line, DraftEvent entry)
         entry.since = line.stamp->since;
         entry.zone = line.stamp->zone;
         entry.resolution = static_cast<std::uint32_t>(
-            std::clamp<Duration>(line.stamp->resolution, Duration(1), std::chrono::seconds(1)).count());
+            std::clamp<Duration>(line.stamp->resolution, Duration(1), std::chrono::seconds(1))
+                .count());
     }
     const auto last = runDraft.lane(line.node).last;
     const auto isOfThisLine = [&](EventRef other) {
@@ -43,7 +44,8 @@ EventRef addLine(RunDraft& runDraft, const EventLine& line, DraftEvent entry)
             && runDraft[other].location.input == line.location.input;
     };
     if (!entry.cause && entry.kind != Kind::Deliver && isOfThisLine(last)) {
-        const bool follows = runDraft[last].kind != Kind::Deliver && isOfThisLine(runDraft[last].cause);
+        const bool follows =
+            runDraft[last].kind != Kind::Deliver && isOfThisLine(runDraft[last].cause);
         entry.cause = follows ? runDraft[last].cause : last;
     }
     const auto mark = runDraft.add(entry);
@@ -53,7 +55,8 @@ EventRef addLine(RunDraft& runDraft, const EventLine& line, DraftEvent entry)
     return mark;
 }
 
-EventRef addMessageEnd(RunDraft& runDraft, const EventLine& line, const MessageEnd& message, Kind kind)
+EventRef addMessageEnd(RunDraft& runDraft, const EventLine& line, const MessageEnd& message,
+                       Kind kind)
 {
     const auto mark = addLine(runDraft, line,
                               {.peer = message.peer,
@@ -64,7 +67,8 @@ EventRef addMessageEnd(RunDraft& runDraft, const EventLine& line, const MessageE
                                .inferred = message.inferred,
                                .arrives = message.arrives && kind == Kind::Send});
     if (mark) {
-        runDraft.unpairedEnds.push_back({mark, runDraft.messageKeys.add(message.key), message.lossy});
+        runDraft.unpairedEnds.push_back(
+            {mark, runDraft.messageKeys.add(message.key), message.lossy});
     }
     return mark;
 }
@@ -83,7 +87,8 @@ void addAfterword(RunDraft& runDraft, EventRef after, DraftEvent entry, std::str
 /// trace.
 void orderRaftFacts(RunDraft& runDraft)
 {
-    const auto byRank = [&](const RunBuilder::EventFacts& one, const RunBuilder::EventFacts& other) {
+    const auto byRank = [&](const RunBuilder::EventFacts& one,
+                            const RunBuilder::EventFacts& other) {
         return runDraft.ranks[one.event.value] < runDraft.ranks[other.event.value];
     };
     const auto starts = [&](EventRef eventRef) {
@@ -139,7 +144,8 @@ void countLines(RunDraft& runDraft)
     for (const auto& [mark, facts] : runDraft.facts) {
         hasFact[mark.value] = hasFact[mark.value] || facts.role || facts.term || facts.vote
             || facts.leader || facts.commit || facts.refused || facts.timedOut
-            || facts.clue != ElectionClue::None || facts.action != analysis::checkers::raft::Action::None;
+            || facts.clue != ElectionClue::None
+            || facts.action != analysis::checkers::raft::Action::None;
     }
     for (const auto& each : runDraft.settings) {
         hasFact[each.event.value] = true;
@@ -327,7 +333,8 @@ EventRef RunBuilder::request(const EventLine& line, NodeId server, ContentId con
                    {.peer = server, .content = content, .request = id, .kind = Kind::Request});
 }
 
-EventRef RunBuilder::reply(const EventLine& line, EventRef request, node::Answer answer, ContentId content)
+EventRef RunBuilder::reply(const EventLine& line, EventRef request, node::Answer answer,
+                           ContentId content)
 {
     return addLine(*m_draft, line,
                    {.peer = request ? (*m_draft)[request].peer : NodeId(),
@@ -412,7 +419,8 @@ void RunBuilder::setPath(EventRef request, analysis::requests::ImportedPath path
     m_draft->paths.emplace_back(request, std::move(path));
 }
 
-void RunBuilder::setField(EventRef eventRef, std::string_view field, Scalar value, describe::Facet facet)
+void RunBuilder::setField(EventRef eventRef, std::string_view field, Scalar value,
+                          describe::Facet facet)
 {
     m_draft->setField(eventRef, field, value, facet);
 }
@@ -441,7 +449,8 @@ void RunBuilder::addViolation(EventRef eventRef, std::uint16_t rule, std::string
     addAfterword(*m_draft, eventRef, {.node = node, .kind = Kind::Violation, .tag = rule}, how);
 }
 
-void RunBuilder::addVerdict(EventRef eventRef, std::uint16_t rule, const analysis::checkers::Verdict& verdict)
+void RunBuilder::addVerdict(EventRef eventRef, std::uint16_t rule,
+                            const analysis::checkers::Verdict& verdict)
 {
     if (verdict.isViolated()) {
         addViolation(eventRef, rule, verdict.text);

@@ -37,7 +37,8 @@ struct EventLine
 {
     NodeId node{}; ///< none for what happens to the whole cluster
     LineLocation location{};
-    std::optional<Timestamp> stamp{}; ///< without one, the event follows the one before it on its lane
+    std::optional<Timestamp>
+        stamp{}; ///< without one, the event follows the one before it on its lane
     std::string_view text{};
     std::string_view topic{};
 };
@@ -161,8 +162,10 @@ public:
     EventRef addEvent(const EventLine&, trace::Kind, NodeId peer = {}, std::uint8_t detail = 0);
 
     /// The link from `from` to `to`. The event keeps its place on the lane of `line.node`.
-    EventRef cut(const EventLine&, NodeId from, NodeId to, trace::Direction = trace::Direction::Both);
-    EventRef heal(const EventLine&, NodeId from, NodeId to, trace::Direction = trace::Direction::Both);
+    EventRef cut(const EventLine&, NodeId from, NodeId to,
+                 trace::Direction = trace::Direction::Both);
+    EventRef heal(const EventLine&, NodeId from, NodeId to,
+                  trace::Direction = trace::Direction::Both);
 
     /// Puts the effect after the cause, which may be on another lane. It draws no arrow.
     void addCause(EventRef cause, EventRef effect);
@@ -181,7 +184,8 @@ public:
 
     /// A field of the state of the event's node, from that event on. A field with values of
     /// several types becomes a text.
-    void setField(EventRef, std::string_view field, Scalar, describe::Facet = describe::Facet::None);
+    void setField(EventRef, std::string_view field, Scalar,
+                  describe::Facet = describe::Facet::None);
 
     /// Sets Raft's fields of the state, and keeps the facts for Raft's rules.
     void addRaftFacts(EventRef, RaftFacts);
@@ -239,7 +243,8 @@ public:
     /// Start and Restart is among them as `restarted`.
     [[nodiscard]] std::span<const EventFacts> facts() const;
     [[nodiscard]] EventInfo eventInfo(EventRef) const;
-    [[nodiscard]] std::pair<EventRef, EventRef> endsOf(NodeId) const; ///< of its lane; none without lines
+    [[nodiscard]] std::pair<EventRef, EventRef>
+        endsOf(NodeId) const; ///< of its lane; none without lines
     [[nodiscard]] EventRef lineBefore(NodeId, std::uint32_t rank) const; ///< none if it is far back
 
     /// Its stamp, no more exact than it is written: "2026-03-01 14:05:09.250". Empty without one.

@@ -129,7 +129,8 @@ ContentId RunDraft::content(std::string_view name, std::span<const Field> fields
     return ContentId(static_cast<std::uint32_t>(archive->bodies.size()));
 }
 
-void RunDraft::setField(EventRef eventRef, std::string_view name, Scalar value, describe::Facet facet)
+void RunDraft::setField(EventRef eventRef, std::string_view name, Scalar value,
+                        describe::Facet facet)
 {
     if (error || !eventRef || !(*this)[eventRef].node || isClient((*this)[eventRef].node)) {
         return;

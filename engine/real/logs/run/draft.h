@@ -153,7 +153,8 @@ struct RunDraft
     std::vector<VectorClock> clocks{};
     std::vector<ClockEntry> ticks{};
     std::map<EventRef, node::Reason> reasons{};
-    std::vector<std::pair<EventRef, analysis::requests::ImportedPath>> paths{}; ///< with their requests
+    std::vector<std::pair<EventRef, analysis::requests::ImportedPath>>
+        paths{}; ///< with their requests
 
     NameTable fieldNames;
     std::vector<describe::Facet> facets{};

@@ -33,7 +33,8 @@ RequiredShifts shiftNeedsOf(const RunDraft& runDraft)
             return;
         }
         const auto need = cause.stamp - effect.stamp - Duration(effect.resolution - 1);
-        const auto key = std::pair(runDraft.laneNumber(cause.lane), runDraft.laneNumber(effect.lane));
+        const auto key =
+            std::pair(runDraft.laneNumber(cause.lane), runDraft.laneNumber(effect.lane));
         auto& known = needs.try_emplace(key, need).first->second;
         known = std::max(known, need);
     };
@@ -127,9 +128,9 @@ private:
     [[nodiscard]] std::span<std::pair<EventRef, EventRef>> waitsOf(EventRef eventRef) const
     {
         auto& waits = m_draft.waits;
-        return {
-            std::lower_bound(waits.begin(), waits.end(), std::pair(eventRef, EventRef())),
-            std::lower_bound(waits.begin(), waits.end(), std::pair(EventRef(eventRef.value + 1), EventRef()))};
+        return {std::lower_bound(waits.begin(), waits.end(), std::pair(eventRef, EventRef())),
+                std::lower_bound(waits.begin(), waits.end(),
+                                 std::pair(EventRef(eventRef.value + 1), EventRef()))};
     }
 
     void offer(std::size_t lane)
@@ -254,7 +255,8 @@ private:
     std::vector<bool> m_placed;
     std::vector<bool> m_awaited;
     std::priority_queue<Ready, std::vector<Ready>, std::greater<>> m_ready;
-    std::set<std::pair<EventRef, std::size_t>> m_waiting; ///< an event, and a lane that waits for it
+    std::set<std::pair<EventRef, std::size_t>>
+        m_waiting; ///< an event, and a lane that waits for it
     Duration m_now = Duration::min();
     std::size_t m_brokenCircles = 0;
 };
@@ -270,8 +272,10 @@ bool spreadCoarseTimes(RunDraft& runDraft)
         auto begin = end;
         for (; begin > 0 && runDraft[runDraft.order[begin - 1]].at == at; --begin) {
             const auto& entry = runDraft[runDraft.order[begin - 1]];
-            const auto latest = entry.stamp + runDraft.lane(entry.lane).shift + Duration(entry.resolution);
-            if (entry.resolution != 0 && (Duration(entry.resolution) < coarseGrain || latest <= at)) {
+            const auto latest =
+                entry.stamp + runDraft.lane(entry.lane).shift + Duration(entry.resolution);
+            if (entry.resolution != 0
+                && (Duration(entry.resolution) < coarseGrain || latest <= at)) {
                 break;
             }
             limit = entry.resolution != 0 ? std::min(limit, latest) : limit;

@@ -78,7 +78,8 @@ void pairBy(const RunDraft& runDraft, bool bySender, bool byReceiver)
     EndGroup group;
     for (std::size_t i = 0; i < ends.size(); ++i) {
         const auto& end = runDraft.unpairedEnds[ends[i].second];
-        (runDraft[end.event].kind == Kind::Send ? group.sends : group.receipts).push_back(end.event);
+        (runDraft[end.event].kind == Kind::Send ? group.sends : group.receipts)
+            .push_back(end.event);
         group.lossy |= end.lossy;
         if (i + 1 < ends.size() && ends[i + 1].first == ends[i].first) {
             continue;
@@ -124,7 +125,8 @@ void copyBroadcasts(RunDraft& runDraft)
 void pairMessages(RunDraft& runDraft)
 {
     pairBy(runDraft, true, true);
-    if (std::ranges::any_of(runDraft.unpairedEnds, [&](auto end) { return !runDraft[end.event].peer; })) {
+    if (std::ranges::any_of(runDraft.unpairedEnds,
+                            [&](auto end) { return !runDraft[end.event].peer; })) {
         pairBy(runDraft, false, true);
         pairBy(runDraft, true, false);
         pairBy(runDraft, false, false);

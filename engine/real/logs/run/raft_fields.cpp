@@ -21,7 +21,8 @@ public:
                                      : std::nullopt;
         if (role && role != m_role) {
             m_role = role;
-            runDraft.setField(eventRef, "role", raftRoleNames[static_cast<std::size_t>(*role)], Facet::Role);
+            runDraft.setField(eventRef, "role", raftRoleNames[static_cast<std::size_t>(*role)],
+                              Facet::Role);
         }
         const auto set = [&](std::string_view name, auto& known, const auto& now, Facet facet) {
             if (now && now != known) {
@@ -55,7 +56,8 @@ void setRaftFields(RunDraft& runDraft)
 {
     std::vector<RaftFieldSetter> nodes(runDraft.laneCount());
     for (const auto& reported : runDraft.facts) {
-        nodes[runDraft.laneNumber(runDraft[reported.event].node)].take(runDraft, reported.event, reported.facts);
+        nodes[runDraft.laneNumber(runDraft[reported.event].node)].take(runDraft, reported.event,
+                                                                       reported.facts);
     }
 }
 

@@ -66,7 +66,8 @@ class RaftRuleChecker
 public:
     explicit RaftRuleChecker(RunBuilder& builder)
         : m_builder(builder)
-        , m_checker({showsStarts(builder)}, [&builder](NodeId node) { return builder.nameOf(node); })
+        , m_checker({showsStarts(builder)},
+                    [&builder](NodeId node) { return builder.nameOf(node); })
         , m_onlyCampaignsHaveTerms(
               std::ranges::all_of(builder.facts(), [](const RunBuilder::EventFacts& each) {
                   return !each.facts.term || (each.facts.termIsGuess && each.facts.timedOut);
@@ -78,11 +79,12 @@ public:
     {
         for (const auto& [mark, reported] : m_builder.facts()) {
             const analysis::checkers::raft::NodeFact plain{.node = m_builder.eventInfo(mark).node,
-                                                       .position = ++m_factCount};
+                                                           .position = ++m_factCount};
             if (isClient(plain.node)) {
                 continue;
             }
-            for (const auto action : {reported.seam, reported.restarted ? Action::Boot : Action::None}) {
+            for (const auto action :
+                 {reported.seam, reported.restarted ? Action::Boot : Action::None}) {
                 if (action != Action::None) {
                     auto fact = plain;
                     fact.action = action;
@@ -104,7 +106,8 @@ public:
     {
         auto verdicts = m_checker.verdicts();
         const auto& options = m_builder.raftOptions();
-        for (std::size_t i = 0; i < (options.rules == RaftRuleSet::All ? verdicts.size() : 1); ++i) {
+        for (std::size_t i = 0; i < (options.rules == RaftRuleSet::All ? verdicts.size() : 1);
+             ++i) {
             auto verdict = withDoubts(
                 verdicts.at(i),
                 i == 0 && (options.mayBeSeveralClusters || areOfTwoTimes(verdicts.at(i))));
@@ -223,7 +226,8 @@ private:
         };
         const auto end = m_builder.eventInfo(endsOf(verdict.earlier).second);
         const auto begin = m_builder.eventInfo(endsOf(verdict.event).first);
-        return end.location.input != begin.location.input && begin.at - end.at > std::chrono::minutes(1);
+        return end.location.input != begin.location.input
+            && begin.at - end.at > std::chrono::minutes(1);
     }
 
     [[nodiscard]] analysis::checkers::Verdict withDoubts(const analysis::checkers::Verdict& verdict,

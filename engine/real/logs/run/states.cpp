@@ -99,11 +99,12 @@ public:
             bool changed = passLife(id, event);
             for (; setting != runDraft.settings.end() && ids[setting->event.value] == id.value;
                  ++setting) {
-                changed |= passSetting(id, event.node, *setting, runDraft.fieldNames[setting->field]);
+                changed |=
+                    passSetting(id, event.node, *setting, runDraft.fieldNames[setting->field]);
             }
             if (changed) {
                 m_lanes.recordStep(id, event.node, fieldOf(event.node, m_lanes.roleField()),
-                                fieldOf(event.node, m_lanes.epochField()));
+                                   fieldOf(event.node, m_lanes.epochField()));
                 endBandsOfEndedLogs(lastEvents);
             }
         });
@@ -254,7 +255,8 @@ describe::ShapePtr stateShapeOf(const RunDraft& runDraft)
     return std::make_shared<const describe::Shape>(std::move(state));
 }
 
-std::shared_ptr<const trace::StateSource> statesOf(RunDraft& runDraft, const describe::ShapePtr& state,
+std::shared_ptr<const trace::StateSource> statesOf(RunDraft& runDraft,
+                                                   const describe::ShapePtr& state,
                                                    std::span<const std::uint32_t> ids,
                                                    const std::shared_ptr<trace::Trace>& trace)
 {

@@ -57,7 +57,8 @@ std::map<Duration, std::uint64_t> lowestTermsByTime(RunDraft& runDraft)
             continue;
         }
         const auto term = *facts.term;
-        if (const std::pair now(term, leads); std::exchange(last[runDraft[mark].lane], now) != now) {
+        if (const std::pair now(term, leads);
+            std::exchange(last[runDraft[mark].lane], now) != now) {
             const auto time = shiftedStamp(runDraft, mark);
             auto& low = lowest.try_emplace(time, term).first->second;
             low = std::min(low, term);

@@ -139,7 +139,8 @@ private:
             }
             m_arrows.push_back({tick.node, sender ? sender->clock->event : EventRef(), mark});
             learn(tick);
-            for (const auto& each : sender ? ticksOf(*sender->clock) : std::span<const ClockEntry>()) {
+            for (const auto& each :
+                 sender ? ticksOf(*sender->clock) : std::span<const ClockEntry>()) {
                 learn(each);
             }
         }

@@ -73,7 +73,10 @@ public:
     }
 
 private:
-    [[nodiscard]] const EncodedBody& body() const { return m_archive->bodies[entry().content.value - 1]; }
+    [[nodiscard]] const EncodedBody& body() const
+    {
+        return m_archive->bodies[entry().content.value - 1];
+    }
 
     std::uint32_t m_index;
     std::shared_ptr<const PayloadStore> m_archive;
@@ -245,7 +248,8 @@ public:
     void writeAfter(EventRef eventRef)
     {
         const auto& all = m_draft.trailingEvents;
-        for (auto each = all.lower_bound(eventRef); each != all.end() && each->first == eventRef; ++each) {
+        for (auto each = all.lower_bound(eventRef); each != all.end() && each->first == eventRef;
+             ++each) {
             write(each->second);
         }
     }
@@ -260,7 +264,8 @@ public:
             if (path.failure) {
                 renumber(path.failure->step);
             }
-            analysis::requests::recordImportedPath(m_trace.marks(), EventId(ids[request.value]), path);
+            analysis::requests::recordImportedPath(m_trace.marks(), EventId(ids[request.value]),
+                                                   path);
         }
     }
 
@@ -308,7 +313,8 @@ std::pair<std::string_view, std::uint32_t> fileAndLineOf(const trace::Event& eve
 
 Result<ImportedRun> writeRun(RunDraft& runDraft, const Progress& progress)
 {
-    runDraft.report.files = runDraft.report.files.empty() ? filesOfDraft(runDraft) : runDraft.report.files;
+    runDraft.report.files =
+        runDraft.report.files.empty() ? filesOfDraft(runDraft) : runDraft.report.files;
     const auto state = stateShapeOf(runDraft);
     const auto trace = std::make_shared<trace::Trace>(aboutOfDraft(runDraft, state));
     DraftWriter writer(runDraft, *trace);

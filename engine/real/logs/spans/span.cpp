@@ -365,11 +365,12 @@ private:
         const auto& span = m_spans[i];
         m_text = span.name + (span.length ? ", " + toText(*span.length) : "")
             + (span.failed ? ", failed" : "");
-        return {nodeOf(span), span.location,
-                time < latestStamp ? std::optional(
-                    Timestamp{time, span.start ? span.start->resolution : Duration(1), Timestamp::Origin::Epoch})
-                                   : std::nullopt,
-                m_text, span.failed ? "error" : ""};
+        return {
+            nodeOf(span), span.location,
+            time < latestStamp ? std::optional(Timestamp{
+                time, span.start ? span.start->resolution : Duration(1), Timestamp::Origin::Epoch})
+                               : std::nullopt,
+            m_text, span.failed ? "error" : ""};
     }
 
     ContentId returnOf(const TracedSpan& span)

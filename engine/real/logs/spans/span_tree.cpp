@@ -69,8 +69,9 @@ std::vector<SpanTree::ChildInterval> SpanTree::childrenOf(const Span& parent) co
             all.push_back({i, from, from + m_spans[i].length});
         }
     }
-    std::ranges::sort(
-        all, {}, [](const ChildInterval& each) { return std::tuple(each.to, -each.from, each.span); });
+    std::ranges::sort(all, {}, [](const ChildInterval& each) {
+        return std::tuple(each.to, -each.from, each.span);
+    });
     std::map<std::pair<std::string_view, NodeId>, ChildInterval*> newest;
     for (auto& each : all) {
         const auto& span = m_spans[each.span];
@@ -86,7 +87,8 @@ std::vector<SpanTree::ChildInterval> SpanTree::childrenOf(const Span& parent) co
 }
 
 /// What a span did between two children on the path. Either may be missing.
-analysis::requests::PathSegment SpanTree::ownSegment(const Visit& visit, const ChildInterval* earlier) const
+analysis::requests::PathSegment SpanTree::ownSegment(const Visit& visit,
+                                                     const ChildInterval* earlier) const
 {
     using Is = analysis::requests::PathSegment::Kind;
     const auto& span = m_spans[visit.span];
@@ -107,7 +109,7 @@ analysis::requests::PathSegment SpanTree::ownSegment(const Visit& visit, const C
         return span.traced->failed && !callee.traced->failed
             ? analysis::requests::PathSegment{Is::Silence, span.node, callee.node, begin}
             : analysis::requests::PathSegment{Is::Travel, callee.node, span.node,
-                                      EventId(callee.end.value)};
+                                              EventId(callee.end.value)};
     }
     if (span.remote && !span.traced->failed) {
         return {Is::Work, span.remote, {}, begin};

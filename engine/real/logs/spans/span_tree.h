@@ -45,7 +45,8 @@ private:
     /// Those that overlap it, in the order of their ends.
     [[nodiscard]] std::vector<ChildInterval> childrenOf(const Span&) const;
     [[nodiscard]] NodeId calleeOf(const Span&) const;
-    [[nodiscard]] analysis::requests::PathSegment ownSegment(const Visit&, const ChildInterval* earlier) const;
+    [[nodiscard]] analysis::requests::PathSegment ownSegment(const Visit&,
+                                                             const ChildInterval* earlier) const;
     [[nodiscard]] std::vector<analysis::requests::PathSegment> segmentsOf(std::size_t root) const;
     analysis::requests::Wait failureOf(std::size_t root);
     std::uint32_t rowOf(const std::string& name, bool isCall);

@@ -223,12 +223,13 @@ FormatMatch fitsSpans(const InputFile& input, SpanHarvester harvester, std::stri
     std::vector<Json> unread;
     DocumentSpans harvest{0, spans, unread};
     harvester(document ? *document : Json(), harvest);
-    return (!spans.empty() || !unread.empty()) && containsText(input.head(), member) ? FormatMatch::Sure
-                                                                                : FormatMatch::No;
+    return (!spans.empty() || !unread.empty()) && containsText(input.head(), member)
+        ? FormatMatch::Sure
+        : FormatMatch::No;
 }
 
 Result<std::vector<ImportedRun>> readSpans(const ImportJob& job, const std::string& format,
-                                   SpanHarvester harvester)
+                                           SpanHarvester harvester)
 {
     RunBuilder builder(format, job.inputs);
     std::vector<TracedSpan> spans;
@@ -258,7 +259,8 @@ FormatMatch recogniseOpenTelemetry(const InputFile& input)
 {
     JsonTree tree;
     const auto document = tree.read(input.head());
-    return document && openTelemetryResources(*document).isArray() ? FormatMatch::Sure : FormatMatch::No;
+    return document && openTelemetryResources(*document).isArray() ? FormatMatch::Sure
+                                                                   : FormatMatch::No;
 }
 
 FormatMatch recogniseJaeger(const InputFile& input)

@@ -198,8 +198,8 @@ private:
     void addReach(const CitedLine& line, Member& member)
     {
         auto& all = member.unreached;
-        const auto known =
-            std::ranges::find(all, line.peer, [](const UnreachablePeer& each) { return each.last.peer; });
+        const auto known = std::ranges::find(
+            all, line.peer, [](const UnreachablePeer& each) { return each.last.peer; });
         if (line.clue == ElectionClue::Reached) {
             all.erase(known, known == all.end() ? known : std::next(known));
         } else if (isStopping(member, line)) { // It closes its own connections.
@@ -217,11 +217,13 @@ private:
         }
     }
 
-    static std::vector<UnreachablePeer> recentlyUnreached(const Member& member, const CitedLine& line)
+    static std::vector<UnreachablePeer> recentlyUnreached(const Member& member,
+                                                          const CitedLine& line)
     {
         auto recent = member.unreached;
-        std::erase_if(recent,
-                      [&](const UnreachablePeer& each) { return line.at - each.last.at > longestStop; });
+        std::erase_if(recent, [&](const UnreachablePeer& each) {
+            return line.at - each.last.at > longestStop;
+        });
         return recent;
     }
 
@@ -320,7 +322,8 @@ private:
                 && facts.role == RaftRole::Candidate);
         if (!goesOn || !member.campaign) {
             noteEarlierCampaign(line, member);
-            const bool isTrigger = line.clue == ElectionClue::NoHeartbeat || line.clue == ElectionClue::TakeOver;
+            const bool isTrigger =
+                line.clue == ElectionClue::NoHeartbeat || line.clue == ElectionClue::TakeOver;
             member.campaign = m_found.campaigns.size();
             m_found.campaigns.push_back({.node = line.node,
                                          .line = line,
@@ -366,7 +369,8 @@ private:
             m_confirmed = *member.leads + 1 == m_found.all.size() ? line : m_confirmed;
             // What seemed to end it has not.
             auto& leadership = m_found.all[*member.leads];
-            leadership.end = leadership.end.clue == ElectionClue::Fatal ? leadership.end : CitedLine();
+            leadership.end =
+                leadership.end.clue == ElectionClue::Fatal ? leadership.end : CitedLine();
             leadership.term = leadership.term ? leadership.term : facts.term;
             return;
         }
@@ -380,7 +384,8 @@ private:
     /// Votes, and from them the campaigns of nodes whose own lines are missing.
     void addVote(const CitedLine& line, const RaftFacts& facts, const Member& member)
     {
-        const bool hears = facts.action == Action::ReceiveGrant || facts.action == Action::ReceiveRefusal;
+        const bool hears =
+            facts.action == Action::ReceiveGrant || facts.action == Action::ReceiveRefusal;
         const bool answers = facts.action == Action::Grant || facts.action == Action::Refuse;
         const auto other = hears || answers ? facts.peer
             : facts.refused                 ? facts.refused
@@ -482,7 +487,8 @@ private:
             && line.at - all.back().begin.at < sameMoment;
     }
 
-    void claim(NodeId node, std::optional<std::uint64_t> term, const CitedLine& line, bool isFirstHand)
+    void claim(NodeId node, std::optional<std::uint64_t> term, const CitedLine& line,
+               bool isFirstHand)
     {
         auto place = leadershipOf(node, term, isFirstHand);
         if (!place && !isFirstHand && isStale(node, term, line)) {
@@ -527,7 +533,8 @@ private:
         };
         const auto last = m_builder.endsOf(m_found.all.back().node).second;
         return isLate(node) && isLate(line.node) && m_found.all.back().node != node
-            && (!last || line.node != node || line.at - m_builder.eventInfo(last).at > gapOfClusters);
+            && (!last || line.node != node
+                || line.at - m_builder.eventInfo(last).at > gapOfClusters);
     }
 
     [[nodiscard]] std::optional<std::size_t> formerOf(std::optional<std::uint64_t> term,

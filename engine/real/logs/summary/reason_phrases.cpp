@@ -27,7 +27,7 @@ bool mentionsTimerExpiry(std::string_view text, bool isCampaign)
         R"(超时(?!时间))");
     thread_local auto ofElection =
         compilePhrase(R"(^(?!.*(?:set\b|setting|config|random|rpc|send|request|fail|error|重置)))"
-                   R"(.*(?:elect|heart ?beat|leader|timer|选举|心跳))");
+                      R"(.*(?:elect|heart ?beat|leader|timer|选举|心跳))");
     thread_local auto sets = compilePhrase(R"(\b(?:re)?set(?:s|ting)? (?:\w+ ){0,2}\w*time)");
     text = firstSentenceOf(text);
     if (!ranOut.search(text)) {
@@ -56,8 +56,8 @@ bool mentionsLostQuorum(std::string_view text)
 
 bool mentionsReason(std::string_view text)
 {
-    thread_local auto words =
-        compilePhrase(R"(\b(?:because|due to|reason\W+\w|(?:higher|newer|greater|larger)[ _]term))");
+    thread_local auto words = compilePhrase(
+        R"(\b(?:because|due to|reason\W+\w|(?:higher|newer|greater|larger)[ _]term))");
     return words.search(firstSentenceOf(text));
 }
 

@@ -41,7 +41,8 @@ Duration delayIn(std::string_view text)
 class ReasonFinder
 {
 public:
-    ReasonFinder(const Election& election, const LeadershipHistory& found, const RunBuilder& builder)
+    ReasonFinder(const Election& election, const LeadershipHistory& found,
+                 const RunBuilder& builder)
         : m_found(found)
         , m_builder(builder)
         , m_former(election.former ? &found.all[*election.former] : nullptr)
@@ -70,8 +71,8 @@ public:
     ElectionExplanation find() &&
     {
         const bool isKnown = removal() || handOver()
-            || (m_ending.clue != ElectionClue::LostQuorum && ending()) || delay() || ending() || request()
-            || higherTerm() || lastLeaderLines();
+            || (m_ending.clue != ElectionClue::LostQuorum && ending()) || delay() || ending()
+            || request() || higherTerm() || lastLeaderLines();
         if (!isKnown) {
             const bool isOfCandidate =
                 !isDeposedEarlier() && (start() || unreachable() || silence() || timer());
@@ -118,8 +119,9 @@ private:
 
     bool handOver()
     {
-        const auto reported = std::ranges::find(
-            m_campaigns, ElectionClue::TakeOver, [](const Campaign* each) { return each->trigger.clue; });
+        const auto reported =
+            std::ranges::find(m_campaigns, ElectionClue::TakeOver,
+                              [](const Campaign* each) { return each->trigger.clue; });
         const auto received = reported != m_campaigns.end() ? (*reported)->trigger : CitedLine();
         auto sent = m_former != nullptr ? m_former->transfer : CitedLine();
         const bool reachesWinner =
@@ -161,7 +163,11 @@ private:
             return {};
         }
         const auto seen = m_builder.eventInfo(mark);
-        return {.event = mark, .node = node, .rank = seen.rank, .at = seen.at, .resolution = seen.resolution};
+        return {.event = mark,
+                .node = node,
+                .rank = seen.rank,
+                .at = seen.at,
+                .resolution = seen.resolution};
     }
 
     /// Where no reader knows the program's words, the leader's last lines may have the usual ones.
@@ -206,7 +212,7 @@ private:
         }
         return best
             && give(best.clue == ElectionClue::SlowDisk ? LoggedReason::SlowDisk
-                                                : LoggedReason::LateHeartbeats,
+                                                        : LoggedReason::LateHeartbeats,
                     {best, m_ending});
     }
 
@@ -414,7 +420,7 @@ LoggedReason reasonOfEnd(ElectionClue clue)
 }
 
 ElectionExplanation explanationOf(const Election& election, const LeadershipHistory& found,
-                          const RunBuilder& builder)
+                                  const RunBuilder& builder)
 {
     return ReasonFinder(election, found, builder).find();
 }

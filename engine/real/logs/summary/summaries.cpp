@@ -64,14 +64,15 @@ public:
         }
         for (const auto& leadership : m_found.all) {
             const auto clue = leadership.end.clue;
-            if ((clue == ElectionClue::LostQuorum || clue == ElectionClue::LostLock || clue == ElectionClue::OtherReason)
+            if ((clue == ElectionClue::LostQuorum || clue == ElectionClue::LostLock
+                 || clue == ElectionClue::OtherReason)
                 && !m_quoted.contains(leadership.end.event)) {
                 addSummary({.kind = LoggedKind::StepDown,
-                      .node = leadership.node,
-                      .former = leadership.node,
-                      .formerTerm = leadership.term,
-                      .reason = reasonOfEnd(clue)},
-                     {leadership.end}, leadership.end);
+                            .node = leadership.node,
+                            .former = leadership.node,
+                            .formerTerm = leadership.term,
+                            .reason = reasonOfEnd(clue)},
+                           {leadership.end}, leadership.end);
             }
         }
         for (const auto& line : m_found.notices) {
@@ -79,7 +80,7 @@ public:
                 : line.clue == ElectionClue::Fatal                ? LoggedKind::Crash
                 : line.clue == ElectionClue::Added                ? LoggedKind::Added
                 : line.clue == ElectionClue::Removed              ? LoggedKind::Removed
-                                                          : LoggedKind::Full;
+                                                                  : LoggedKind::Full;
             const bool isOfPeer = kind == LoggedKind::Added || kind == LoggedKind::Removed;
             if (!m_quoted.contains(line.event)) {
                 addSummary({.kind = kind, .node = isOfPeer ? line.peer : line.node}, {line}, line);
@@ -107,7 +108,8 @@ private:
 
         std::string day;
         for (std::size_t i = 0; i < lines.size(); ++i) {
-            if (std::ranges::count(std::span(lines).first(i), lines[i].event, &CitedLine::event) == 0) {
+            if (std::ranges::count(std::span(lines).first(i), lines[i].event, &CitedLine::event)
+                == 0) {
                 const auto time = m_builder.timeOf(lines[i].event, true);
                 const auto own = time.empty() ? day : time.substr(0, time.find(' '));
                 episode.quotes.push_back(quoteOf(lines[i], std::exchange(day, own) != own));

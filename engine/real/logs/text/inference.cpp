@@ -1,11 +1,11 @@
 /// Infers from a log of somebody's Raft where its lines have the node, the term and the role.
 
 #include "engine/real/logs/input/json_line.h"
-#include "engine/real/logs/text/run_boundary_finder.h"
 #include "engine/real/logs/text/labels.h"
 #include "engine/real/logs/text/leader_evidence.h"
 #include "engine/real/logs/text/line_event_writer.h"
 #include "engine/real/logs/text/presets.h"
+#include "engine/real/logs/text/run_boundary_finder.h"
 #include "engine/real/logs/text/text_log.h"
 
 #include <algorithm>
@@ -41,13 +41,14 @@ struct InferenceLine
 bool isHearsay(const ParsedLine& line, std::string_view file, ReportedWinDetector& hearsay)
 {
     const auto origin = line.line.source.empty() ? file : line.line.source;
-    return !hearsay.otherWinner(line, line.has(MeaningSlot::Node) ? line[MeaningSlot::Node] : origin)
+    return !hearsay
+                .otherWinner(line, line.has(MeaningSlot::Node) ? line[MeaningSlot::Node] : origin)
                 .empty();
 }
 
 /// The order in which files were named must not change what is inferred.
 std::vector<std::reference_wrapper<const InputFile>> firstByName(std::span<const InputFile> inputs,
-                                                             std::size_t maximum)
+                                                                 std::size_t maximum)
 {
     std::multimap<std::string_view, const InputFile*> byName;
     for (const auto& input : inputs) {
@@ -62,8 +63,8 @@ std::vector<std::reference_wrapper<const InputFile>> firstByName(std::span<const
 
 /// unread: gets the lines that fit no form. separatesRuns: also those without a line between them.
 std::vector<InferenceLine> specimensOf(const Mapping& mapping, std::span<const InputFile> inputs,
-                                  std::vector<std::string>* unread = nullptr,
-                                  bool separatesRuns = false)
+                                       std::vector<std::string>* unread = nullptr,
+                                       bool separatesRuns = false)
 {
     std::vector<InferenceLine> all;
     auto reader = LineReader::compile(mapping);
@@ -82,27 +83,35 @@ std::vector<InferenceLine> specimensOf(const Mapping& mapping, std::span<const I
         }
         auto from = lines;
         for (ParsedLine parsedLine; left-- > 0 && reader->read(lines, parsedLine); from = lines) {
-            run += parsedLine.kind == ParsedLine::Kind::Begins || parsedLine.kind == ParsedLine::Kind::Ends ? 1 : 0;
+            run += parsedLine.kind == ParsedLine::Kind::Begins
+                    || parsedLine.kind == ParsedLine::Kind::Ends
+                ? 1
+                : 0;
             if (parsedLine.kind == ParsedLine::Kind::NotUnderstood && unread != nullptr) {
                 unread->emplace_back(parsedLine.line.text.substr(0, bytesOfInferredLine));
             }
             if (parsedLine.kind != ParsedLine::Kind::Event) {
                 continue;
             }
-            run +=
-                appended && appended->boundaryBefore(parsedLine, from) != RunBoundaryFinder::Boundary::None ? 1 : 0;
-            const auto whole =
-                mapping.fields.empty() ? parsedLine.searched : compactJson(parsedLine.searched, room);
+            run += appended
+                    && appended->boundaryBefore(parsedLine, from)
+                        != RunBoundaryFinder::Boundary::None
+                ? 1
+                : 0;
+            const auto whole = mapping.fields.empty() ? parsedLine.searched
+                                                      : compactJson(parsedLine.searched, room);
             const auto line = whole.substr(0, bytesOfInferredLine);
             const auto role = parsedLine[MeaningSlot::Role];
             const auto textAt =
                 mapping.fields.empty() ? line.find(parsedLine[MeaningSlot::Text].substr(0, 40)) : 0;
             all.push_back({std::string(line), textAt == line.npos ? 0 : textAt, run,
-                           parsedLine.has(MeaningSlot::Node) ? std::string(parsedLine[MeaningSlot::Node])
-                                                   : input.name + std::string(parsedLine.line.source),
+                           parsedLine.has(MeaningSlot::Node)
+                               ? std::string(parsedLine[MeaningSlot::Node])
+                               : input.name + std::string(parsedLine.line.source),
                            parsedLine.has(MeaningSlot::Node),
                            role.empty() ? '\0' : static_cast<char>(role.front() | 0x20),
-                           std::string(parsedLine[MeaningSlot::Term]), isHearsay(parsedLine, file, hearsay)});
+                           std::string(parsedLine[MeaningSlot::Term]),
+                           isHearsay(parsedLine, file, hearsay)});
         }
     }
     return all;
@@ -156,7 +165,8 @@ public:
             || (sharedTerms().first > 0 && !inferRuns() && !hasAppendedRuns()
                 && contradictsItself())) {
             m_mapping.rules.resize(before);
-            std::erase_if(m_mapping.fields, [](const MeaningAssignment& each) { return each.isGuess; });
+            std::erase_if(m_mapping.fields,
+                          [](const MeaningAssignment& each) { return each.isGuess; });
         } else {
             inferEvidence();
         }
@@ -182,9 +192,10 @@ private:
     [[nodiscard]] std::size_t count(const std::string& source, bool withoutRole = false) const
     {
         auto pattern = Pattern::compile(source, Pattern::Anchors::Text);
-        return static_cast<std::size_t>(std::ranges::count_if(m_lines, [&](const InferenceLine& each) {
-            return pattern && (!withoutRole || each.role == 0) && pattern->search(each.line);
-        }));
+        return static_cast<std::size_t>(
+            std::ranges::count_if(m_lines, [&](const InferenceLine& each) {
+                return pattern && (!withoutRole || each.role == 0) && pattern->search(each.line);
+            }));
     }
 
     /// Whether any line matches, also one that fits no form.
@@ -482,7 +493,8 @@ private:
             }
         }
         m_phrases = m_mapping.rules;
-        if (!hasKey("role") && share([](const InferenceLine& each) { return each.role != 0; }) < 0.4) {
+        if (!hasKey("role")
+            && share([](const InferenceLine& each) { return each.role != 0; }) < 0.4) {
             inferRoleColumn();
         }
         if (m_mapping.rules.size() > m_phrases.size()) {

@@ -85,8 +85,9 @@ const JsonKeyGuesser::Key* JsonKeyGuesser::usualKeyFor(std::string_view meaning)
 
 /// Each key with one of these names and a fitting value. It may be that of a message, so it is a
 /// guess.
-std::vector<MeaningAssignment> JsonKeyGuesser::raftFields(std::string_view meaning, std::string_view names,
-                                         std::size_t Key::*fitting) const
+std::vector<MeaningAssignment> JsonKeyGuesser::raftFields(std::string_view meaning,
+                                                          std::string_view names,
+                                                          std::size_t Key::*fitting) const
 {
     std::multimap<std::pair<bool, std::size_t>, std::string> found;
     for (const auto& [lower, key] : m_keys) {
@@ -110,7 +111,8 @@ std::vector<MeaningAssignment> JsonKeyGuesser::raftFields(std::string_view meani
 
 std::vector<MeaningAssignment> JsonKeyGuesser::loggerFields() const
 {
-    auto fields = usualKeyFor("text") != nullptr ? allFields(false) : std::vector<MeaningAssignment>();
+    auto fields =
+        usualKeyFor("text") != nullptr ? allFields(false) : std::vector<MeaningAssignment>();
     std::erase_if(fields, [](const MeaningAssignment& each) {
         return each.meaning != "time" && each.meaning != "topic" && each.meaning != "text";
     });

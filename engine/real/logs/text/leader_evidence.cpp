@@ -91,8 +91,10 @@ void LeaderEvidence::add(const ParsedLine& parsedLine, EventRef eventRef, std::s
     const auto nodeOf = [&](MeaningSlot slot) {
         return identityOf(parsedLine[slot] == ownNode ? writer : parsedLine[slot]);
     };
-    const auto note = [](std::vector<LeaderSighting>& claims, const LeaderSighting& leaderSighting) {
-        if (claims.size() < 2 && std::ranges::count(claims, leaderSighting.node, &LeaderSighting::node) == 0) {
+    const auto note = [](std::vector<LeaderSighting>& claims,
+                         const LeaderSighting& leaderSighting) {
+        if (claims.size() < 2
+            && std::ranges::count(claims, leaderSighting.node, &LeaderSighting::node) == 0) {
             claims.push_back(leaderSighting);
         }
     };
@@ -103,8 +105,8 @@ void LeaderEvidence::add(const ParsedLine& parsedLine, EventRef eventRef, std::s
     const auto ownTerm = termIn(parsedLine[MeaningSlot::Term]);
     const auto term = termIn(parsedLine[MeaningSlot::SeenTerm]);
     const auto winner = parsedLine.has(MeaningSlot::SeenWinner) ? nodeOf(MeaningSlot::SeenWinner)
-        : role == RaftRole::Leader                    ? identityOf(writer)
-                                                      : "";
+        : role == RaftRole::Leader                              ? identityOf(writer)
+                                                                : "";
     m_hasLeaderRole = m_hasLeaderRole || (role == RaftRole::Leader && !writer.empty());
     if (!winner.empty()) {
         const LeaderSighting claim{winner, eventRef, line};
@@ -118,11 +120,13 @@ void LeaderEvidence::add(const ParsedLine& parsedLine, EventRef eventRef, std::s
         }
         m_leaders.erase(winner); // A node that says so itself may lead a second time.
         addLeader({winner, eventRef, line, won.has_value(), true}, won);
-    } else if (const auto candidate = nodeOf(MeaningSlot::SeenCandidate); !candidate.empty() && term) {
+    } else if (const auto candidate = nodeOf(MeaningSlot::SeenCandidate);
+               !candidate.empty() && term) {
         if (m_campaigns[candidate].insert(*term).second) {
             m_unclaimed.insert(candidate);
         }
-    } else if (const LeaderSighting sighting{nodeOf(MeaningSlot::SeenLeader), eventRef, line, term.has_value()};
+    } else if (const LeaderSighting sighting{nodeOf(MeaningSlot::SeenLeader), eventRef, line,
+                                             term.has_value()};
                !sighting.node.empty()) {
         if (term && !role && parsedLine[MeaningSlot::SeenLeader] == ownNode) {
             note(m_stated[*term], sighting);
@@ -161,8 +165,10 @@ std::optional<analysis::checkers::Verdict> LeaderEvidence::contradiction() const
         if (claims.size() < 2) {
             continue;
         }
-        const auto [first, second] = std::minmax(
-            claims[0], claims[1], [](const LeaderSighting& a, const LeaderSighting& b) { return a.line < b.line; });
+        const auto [first, second] =
+            std::minmax(claims[0], claims[1], [](const LeaderSighting& a, const LeaderSighting& b) {
+                return a.line < b.line;
+            });
         const auto both = fmt::format("lines {} and {} may show two leaders of term {}", first.line,
                                       second.line, term);
         const EventId event(second.mark.value);
@@ -172,11 +178,12 @@ std::optional<analysis::checkers::Verdict> LeaderEvidence::contradiction() const
         const bool isClear =
             (first.hasOwnTerm || first.isWin) && (second.hasOwnTerm || second.isWin);
         if (!m_hasRole && isClear && !m_campaigns.empty() && !mayBeSeveralRuns) {
-            return analysis::checkers::Verdict::suspectWithDoubt(both, "their mapping is inferred", event);
+            return analysis::checkers::Verdict::suspectWithDoubt(both, "their mapping is inferred",
+                                                                 event);
         }
         if (!m_hasRole || first.hasOwnTerm || second.hasOwnTerm) {
-            return analysis::checkers::Verdict::notChecked(both + ", but they do not say it clearly",
-                                                          event);
+            return analysis::checkers::Verdict::notChecked(
+                both + ", but they do not say it clearly", event);
         }
     }
     return std::nullopt;

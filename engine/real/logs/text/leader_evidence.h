@@ -46,8 +46,10 @@ private:
     std::set<std::string> m_unclaimed; ///< they have campaigned since they last led
     std::map<std::string, std::string> m_names; ///< of the nodes that write, by Claim::node
     std::set<std::string> m_leaders;
-    std::map<std::uint64_t, std::vector<LeaderSighting>> m_claims; ///< at most two nodes for each term
-    std::map<std::uint64_t, std::vector<LeaderSighting>> m_stated; ///< by the node itself, with its term
+    std::map<std::uint64_t, std::vector<LeaderSighting>>
+        m_claims; ///< at most two nodes for each term
+    std::map<std::uint64_t, std::vector<LeaderSighting>>
+        m_stated; ///< by the node itself, with its term
     bool m_hasRole = false; ///< a line has given a node the leader's role, and a term
     bool m_hasLeaderRole = false; ///< also without a term
     bool m_followsRun = false;

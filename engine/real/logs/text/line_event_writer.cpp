@@ -13,8 +13,8 @@
 namespace lightcone::real::logs {
 namespace {
 
-constexpr std::uint32_t raftSlots =
-    (1U << static_cast<unsigned>(MeaningSlot::SeenLeader)) - (1U << static_cast<unsigned>(MeaningSlot::Role));
+constexpr std::uint32_t raftSlots = (1U << static_cast<unsigned>(MeaningSlot::SeenLeader))
+    - (1U << static_cast<unsigned>(MeaningSlot::Role));
 
 /// The tester of 6.824 lets a call to a dead server wait for up to seven seconds.
 constexpr Duration oldNodesWrite = std::chrono::seconds(10);
@@ -56,18 +56,20 @@ LineEventWriter::LineEventWriter(const Mapping& mapping, const LineReader& reade
     , m_mapping(&mapping)
     , m_logsReceipts(
           reader.canFill(MeaningSlot::Received)
-          || (reader.canFill(MeaningSlot::From) && (reader.canFill(MeaningSlot::Node) || !reader.canFill(MeaningSlot::To))))
+          || (reader.canFill(MeaningSlot::From)
+              && (reader.canFill(MeaningSlot::Node) || !reader.canFill(MeaningSlot::To))))
     , m_weighsEvidence(reader.canFill(MeaningSlot::SeenTerm))
-    , m_checksTerms(m_weighsEvidence
-                    || (mapping.checksRaft && mapping.epoch.empty() && reader.canFill(MeaningSlot::Term)))
+    , m_checksTerms(
+          m_weighsEvidence
+          || (mapping.checksRaft && mapping.epoch.empty() && reader.canFill(MeaningSlot::Term)))
 {
     if (mapping.oneClock) {
         builder.setOneClock();
     }
     auto& options = builder.raftOptions();
     options.rules = !mapping.checksRaft ? RaftRuleSet::None
-        : mapping.checksOnlyLeaders ? RaftRuleSet::OneLeader
-                                    : RaftRuleSet::All;
+        : mapping.checksOnlyLeaders     ? RaftRuleSet::OneLeader
+                                        : RaftRuleSet::All;
     options.hasClues =
         std::ranges::any_of(mapping.rules, [](auto& rule) { return !rule.cause.empty(); });
     options.epoch = mapping.epoch.empty() ? options.epoch : mapping.epoch;
@@ -133,8 +135,10 @@ EventRef LineEventWriter::addMessages(const ParsedLine& parsedLine, const EventL
     const auto peer = parsedLine[MeaningSlot::Peer];
     const bool sent = parsedLine.has(MeaningSlot::Sent);
     const bool received = parsedLine.has(MeaningSlot::Received);
-    const auto to = peerOf(parsedLine.has(MeaningSlot::To) || !sent ? parsedLine[MeaningSlot::To] : peer);
-    const auto from = peerOf(parsedLine.has(MeaningSlot::From) || !received ? parsedLine[MeaningSlot::From] : peer);
+    const auto to =
+        peerOf(parsedLine.has(MeaningSlot::To) || !sent ? parsedLine[MeaningSlot::To] : peer);
+    const auto from = peerOf(
+        parsedLine.has(MeaningSlot::From) || !received ? parsedLine[MeaningSlot::From] : peer);
     const bool hasId = parsedLine.has(MeaningSlot::Id);
     const bool sends =
         sent || received ? sent && (to || hasId) : to && (to != line.node || from == line.node);
@@ -143,7 +147,9 @@ EventRef LineEventWriter::addMessages(const ParsedLine& parsedLine, const EventL
     if (!sends && !receives) {
         return {};
     }
-    const auto key = std::string(parsedLine[MeaningSlot::Message]).append("\n").append(parsedLine[MeaningSlot::Id]);
+    const auto key = std::string(parsedLine[MeaningSlot::Message])
+                         .append("\n")
+                         .append(parsedLine[MeaningSlot::Id]);
     MessageEnd message{.peer = from, .content = contentOf(parsedLine), .key = key, .lossy = !hasId};
     const auto receipt = receives ? builder.receive(line, message) : EventRef();
     message.peer = to;
@@ -169,7 +175,8 @@ void LineEventWriter::continueAfter(const LineEventWriter& before)
 /// A tester starts a new node while the old one of that name still writes. After a restart the old
 /// one has a lower term; from the run before, its last one or a far higher one. It is cut off, so
 /// it can campaign, but take no other role and give no vote to another.
-LineEventWriter::Author LineEventWriter::authorOf(const ParsedLine& parsedLine, const EventLine& line)
+LineEventWriter::Author LineEventWriter::authorOf(const ParsedLine& parsedLine,
+                                                  const EventLine& line)
 {
     const auto term = countIn(parsedLine[MeaningSlot::Term]);
     if (!term || m_mapping->end.empty() || parsedLine.isGuessed(MeaningSlot::Term)) {
@@ -208,7 +215,8 @@ LineEventWriter::Author LineEventWriter::authorOf(const ParsedLine& parsedLine, 
 /// one. A higher term is that of a node of the test before.
 bool LineEventWriter::isAheadOfRun(const ParsedLine& line)
 {
-    const auto term = countIn(line[line.has(MeaningSlot::Term) ? MeaningSlot::Term : MeaningSlot::SeenTerm]);
+    const auto term =
+        countIn(line[line.has(MeaningSlot::Term) ? MeaningSlot::Term : MeaningSlot::SeenTerm]);
     if (!term || m_mapping->end.empty()) {
         return false;
     }
@@ -272,8 +280,8 @@ void LineEventWriter::addInferenceRemark(const ParsedLine& parsedLine, const Eve
         remarks.emplace_back(
             "A part of the mapping is inferred from the lines, and gives at most 'suspect'.");
     }
-    if (raftRoleIn(parsedLine[MeaningSlot::Role]) == RaftRole::Leader && parsedLine.has(MeaningSlot::Term)
-        && !std::exchange(m_hasExample, true)) {
+    if (raftRoleIn(parsedLine[MeaningSlot::Role]) == RaftRole::Leader
+        && parsedLine.has(MeaningSlot::Term) && !std::exchange(m_hasExample, true)) {
         remarks.push_back(fmt::format("By it, line {} says that {} leads in term {}.",
                                       line.location.line, builder.nameOf(line.node),
                                       parsedLine[MeaningSlot::Term]));
@@ -294,7 +302,7 @@ void LineEventWriter::addRaft(const ParsedLine& line, EventRef eventRef, Author 
     }
     if (line.has(MeaningSlot::Role) && !facts.role) {
         builder.setField(eventRef, "role", std::string_view(inLowerCase(line[MeaningSlot::Role])),
-                    describe::Facet::Role);
+                         describe::Facet::Role);
         if ((line.filledSlots & raftSlots) == 1U << static_cast<unsigned>(MeaningSlot::Role)) {
             return;
         }
@@ -322,12 +330,14 @@ void LineEventWriter::addRaft(const ParsedLine& line, EventRef eventRef, Author 
     builder.addRaftFacts(eventRef, std::move(facts));
 }
 
-void LineEventWriter::addEvidence(const ParsedLine& line, EventRef eventRef, NodeId writer, Scope scope)
+void LineEventWriter::addEvidence(const ParsedLine& line, EventRef eventRef, NodeId writer,
+                                  Scope scope)
 {
     if (scope == Scope::None || !m_checksTerms) {
         return;
     }
-    const auto role = line.has(MeaningSlot::Role) ? raftRoleIn(line[MeaningSlot::Role]) : std::nullopt;
+    const auto role =
+        line.has(MeaningSlot::Role) ? raftRoleIn(line[MeaningSlot::Role]) : std::nullopt;
     const auto name = writer ? std::string_view(builder.nameOf(writer)) : "";
     m_unread.add(line, eventRef, name, role);
     if (m_weighsEvidence) {
@@ -349,13 +359,16 @@ void LineEventWriter::trackLeadership(const ParsedLine& line, EventRef eventRef,
 /// A leader whose log ends with the usual words for a shutdown leads no longer.
 void LineEventWriter::addShutdowns()
 {
-    const auto stops = [this](EventRef eventRef) { return eventRef && mentionsShutdown(builder.eventInfo(eventRef).text); };
+    const auto stops = [this](EventRef eventRef) {
+        return eventRef && mentionsShutdown(builder.eventInfo(eventRef).text);
+    };
     for (const auto& life : m_lives) {
         const auto lines = std::span(life.lastLines).first(life.leads ? life.lastLines.size() : 0);
         if (const auto line = std::ranges::find_if(lines, stops); line != lines.end()) {
             builder.addRaftFacts(*line, {.clue = ElectionClue::Shutdown});
-            builder.setField(*line, "role", raftRoleNames[static_cast<std::size_t>(RaftRole::Unknown)],
-                        describe::Facet::Role);
+            builder.setField(*line, "role",
+                             raftRoleNames[static_cast<std::size_t>(RaftRole::Unknown)],
+                             describe::Facet::Role);
         }
     }
 }
@@ -386,18 +399,20 @@ trace::Kind LineEventWriter::trackStart(const ParsedLine& parsedLine, const Even
         life.start = std::string(line.text);
     }
     life.isUp = isLater || parsedLine.has(MeaningSlot::Crashed) || parsedLine.has(MeaningSlot::To)
-        || parsedLine.has(MeaningSlot::From) || parsedLine.has(MeaningSlot::Vote) || parsedLine.has(MeaningSlot::Commit)
-        || countIn(parsedLine[MeaningSlot::Term]) > 0U
-        || (parsedLine.has(MeaningSlot::Role) && raftRoleIn(parsedLine[MeaningSlot::Role]) != RaftRole::Follower);
+        || parsedLine.has(MeaningSlot::From) || parsedLine.has(MeaningSlot::Vote)
+        || parsedLine.has(MeaningSlot::Commit) || countIn(parsedLine[MeaningSlot::Term]) > 0U
+        || (parsedLine.has(MeaningSlot::Role)
+            && raftRoleIn(parsedLine[MeaningSlot::Role]) != RaftRole::Follower);
     return kind;
 }
 
 EventRef LineEventWriter::add(const ParsedLine& line, std::uint32_t input, std::string_view writer,
-                     Scope scope)
+                              Scope scope)
 {
     const auto named = writerOf(line);
     const auto name = named.empty() ? writer : named;
-    const auto winner = scope == Scope::Node ? m_reportedWins.otherWinner(line, name) : std::string();
+    const auto winner =
+        scope == Scope::Node ? m_reportedWins.otherWinner(line, name) : std::string();
     if (winner.empty()) {
         return addOwn(line, input, name, scope);
     }
@@ -411,12 +426,13 @@ EventRef LineEventWriter::add(const ParsedLine& line, std::uint32_t input, std::
 }
 
 /// Any role in the reading is that of the node with this name.
-EventRef LineEventWriter::addOwn(const ParsedLine& parsedLine, std::uint32_t input, std::string_view name,
-                        Scope scope)
+EventRef LineEventWriter::addOwn(const ParsedLine& parsedLine, std::uint32_t input,
+                                 std::string_view name, Scope scope)
 {
     using trace::Kind;
-    const auto stamp = parsedLine.has(MeaningSlot::Time) ? parseTimestamp(parsedLine[MeaningSlot::Time], m_mapping->unit)
-                                               : parsedLine.line.stamp;
+    const auto stamp = parsedLine.has(MeaningSlot::Time)
+        ? parseTimestamp(parsedLine[MeaningSlot::Time], m_mapping->unit)
+        : parsedLine.line.stamp;
     if ((parsedLine.has(MeaningSlot::Time) && !stamp)
         || (parsedLine.has(MeaningSlot::Clock) && !readClock(parsedLine[MeaningSlot::Clock]))) {
         return {};
@@ -425,10 +441,11 @@ EventRef LineEventWriter::addOwn(const ParsedLine& parsedLine, std::uint32_t inp
     const bool isOld = isAhead && m_oldWriters.contains(name);
     // A node that only the test before has had gets no lane.
     const EventLine line{isOld && !m_writers.contains(name) ? NodeId() : nodeOf(name),
-                    {input, parsedLine.line.number},
-                    stamp,
-                    parsedLine.has(MeaningSlot::Text) ? parsedLine[MeaningSlot::Text] : parsedLine.searched,
-                    parsedLine[MeaningSlot::Topic]};
+                         {input, parsedLine.line.number},
+                         stamp,
+                         parsedLine.has(MeaningSlot::Text) ? parsedLine[MeaningSlot::Text]
+                                                           : parsedLine.searched,
+                         parsedLine[MeaningSlot::Topic]};
     hasLines = true;
 
     if (!line.node) {
@@ -446,12 +463,13 @@ EventRef LineEventWriter::addOwn(const ParsedLine& parsedLine, std::uint32_t inp
         if (starts == Kind::Restart) {
             m_restarts[line.node] = stamp.value_or(Timestamp{}).time;
         }
-        eventRef = builder.addEvent(line, parsedLine.has(MeaningSlot::Crashed) ? Kind::Crash : starts);
+        eventRef =
+            builder.addEvent(line, parsedLine.has(MeaningSlot::Crashed) ? Kind::Crash : starts);
     } else if (parsedLine.has(MeaningSlot::Clock)) {
         eventRef = builder.addNote(line);
         builder.setVectorClock(eventRef, m_ticks);
-    } else if (parsedLine.has(MeaningSlot::To) || parsedLine.has(MeaningSlot::From) || parsedLine.has(MeaningSlot::Sent)
-               || parsedLine.has(MeaningSlot::Received)) {
+    } else if (parsedLine.has(MeaningSlot::To) || parsedLine.has(MeaningSlot::From)
+               || parsedLine.has(MeaningSlot::Sent) || parsedLine.has(MeaningSlot::Received)) {
         eventRef = addMessages(parsedLine, line);
     }
     eventRef = eventRef ? eventRef : builder.addNote(line);
@@ -471,8 +489,10 @@ EventRef LineEventWriter::addOwn(const ParsedLine& parsedLine, std::uint32_t inp
         trackLeadership(parsedLine, eventRef, line.node);
     }
     addEvidence(parsedLine, eventRef, scope == Scope::Node ? line.node : NodeId(), scope);
-    if (scope == Scope::Node && ((parsedLine.filledSlots & raftSlots) != 0 || parsedLine.clue != ElectionClue::None)) {
-        const bool isOldCampaign = isOld && raftRoleIn(parsedLine[MeaningSlot::Role]) == RaftRole::Candidate;
+    if (scope == Scope::Node
+        && ((parsedLine.filledSlots & raftSlots) != 0 || parsedLine.clue != ElectionClue::None)) {
+        const bool isOldCampaign =
+            isOld && raftRoleIn(parsedLine[MeaningSlot::Role]) == RaftRole::Candidate;
         if (const auto author = authorOf(parsedLine, line);
             author != Author::Old && !isOldLeader(parsedLine, line.node) && !isOldCampaign) {
             addRaft(parsedLine, eventRef, author);

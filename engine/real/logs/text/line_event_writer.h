@@ -1,9 +1,9 @@
 #pragma once
 
 #include "engine/real/logs/run/builder.h"
-#include "engine/real/logs/text/reported_win_detector.h"
 #include "engine/real/logs/text/leader_evidence.h"
 #include "engine/real/logs/text/line_reader.h"
+#include "engine/real/logs/text/reported_win_detector.h"
 
 #include <map>
 
@@ -66,7 +66,8 @@ private:
         std::optional<Duration> since{};
         std::optional<std::string> start{}; ///< the line that has told of it
         bool leads = false;
-        std::array<EventRef, 3> lastLines{}; ///< from the last one with a role on; the newest is last
+        std::array<EventRef, 3>
+            lastLines{}; ///< from the last one with a role on; the newest is last
     };
 
     EventRef addOwn(const ParsedLine&, std::uint32_t input, std::string_view name, Scope);

@@ -89,7 +89,7 @@ std::optional<RaftRole> raftRoleIn(std::string_view written)
 }
 
 LineReader::SlotBinding LineReader::targetOf(std::string_view meaning, unsigned group,
-                                        std::string_view value)
+                                             std::string_view value)
 {
     const auto slot = slotOf(meaning);
     m_known |= 1U << static_cast<unsigned>(slot);
@@ -116,7 +116,8 @@ Result<LineReader> LineReader::compile(const Mapping& mapping, Depth depth)
 {
     LineReader reader;
     Result<void> added;
-    const auto add = [&](std::vector<CompiledRule>& searches, const std::string& source, bool manyLines) {
+    const auto add = [&](std::vector<CompiledRule>& searches, const std::string& source,
+                         bool manyLines) {
         if (added && !source.empty()) {
             added = reader.add(searches, source,
                                manyLines ? Pattern::Anchors::EachLine : Pattern::Anchors::Text);
@@ -131,8 +132,9 @@ Result<LineReader> LineReader::compile(const Mapping& mapping, Depth depth)
     for (const auto& rule : mapping.rules) {
         if (depth == Depth::Rules && add(reader.m_rules, rule.pattern, manyLines)) {
             const auto* clue = std::ranges::find(clueNames, rule.cause);
-            reader.m_rules.back().clue =
-                clue != clueNames.end() ? static_cast<ElectionClue>(clue - clueNames.begin()) : ElectionClue::None;
+            reader.m_rules.back().clue = clue != clueNames.end()
+                ? static_cast<ElectionClue>(clue - clueNames.begin())
+                : ElectionClue::None;
             reader.m_rules.back().isGuess = rule.isGuess;
             reader.m_rules.back().ignoresSpacing = rule.isGuess && !spellsJsonBlanks(rule.pattern);
             for (const auto& each : rule.sets) {
@@ -140,9 +142,10 @@ Result<LineReader> LineReader::compile(const Mapping& mapping, Depth depth)
                     reader.targetOf(each.meaning, 0, each.value));
             }
             const auto& targets = reader.m_rules.back().targets;
-            reader.m_rules.back().isIndirect = !targets.empty()
-                && std::ranges::all_of(targets,
-                                       [](const SlotBinding& each) { return isIndirect(each.slot); });
+            reader.m_rules.back().isIndirect =
+                !targets.empty() && std::ranges::all_of(targets, [](const SlotBinding& each) {
+                    return isIndirect(each.slot);
+                });
         }
     }
     for (const auto& pattern : mapping.ignored) {
@@ -181,8 +184,9 @@ void LineReader::fillSlots(const CompiledRule& search, std::string_view searched
     for (const auto& target : search.targets) {
         auto value = target.group != 0 ? search.pattern.group(target.group) : target.value;
         // The text goes on where the search had to end.
-        if (target.slot == MeaningSlot::Text && target.group != 0 && searched.size() > limits::lineBytes
-            && value.data() != nullptr && endOfView(value) >= searchedEnd) {
+        if (target.slot == MeaningSlot::Text && target.group != 0
+            && searched.size() > limits::lineBytes && value.data() != nullptr
+            && endOfView(value) >= searchedEnd) {
             value = {value.data(), static_cast<std::size_t>(endOfView(searched) - value.data())};
         }
         fillSlot(target, value, line);
@@ -248,15 +252,14 @@ bool LineReader::readJson(ParsedLine& line)
 {
     line.searched = line.line.text;
     m_fieldValues.assign(m_fields.size(), {});
-    return visitJsonObject(line.searched,
-                           [this](std::string_view path, std::string_view written) {
-                               for (std::size_t i = 0; i < m_fields.size(); ++i) {
-                                   if (m_fields[i].value == path && written != "null"
-                                       && (written != "false" || !isFlag(m_fields[i].slot))) {
-                                       m_fieldValues[i] = unquoteJson(written, m_fieldBuffers[i]);
-                                   }
-                               }
-                           });
+    return visitJsonObject(line.searched, [this](std::string_view path, std::string_view written) {
+        for (std::size_t i = 0; i < m_fields.size(); ++i) {
+            if (m_fields[i].value == path && written != "null"
+                && (written != "false" || !isFlag(m_fields[i].slot))) {
+                m_fieldValues[i] = unquoteJson(written, m_fieldBuffers[i]);
+            }
+        }
+    });
 }
 
 std::string_view LineReader::nameOfRun()
@@ -287,9 +290,9 @@ bool LineReader::read(LineIterator& lines, ParsedLine& line)
     };
     using Is = ParsedLine::Kind;
     line.kind = any(m_run) ? Is::Begins
-        : any(m_end)        ? Is::Ends
-        : any(m_ignored)    ? Is::Ignored
-                            : Is::Event;
+        : any(m_end)       ? Is::Ends
+        : any(m_ignored)   ? Is::Ignored
+                           : Is::Event;
     if (line.kind != Is::Event) {
         line.name = line.kind == Is::Begins ? nameOfRun() : "";
         return true;
@@ -374,8 +377,10 @@ std::pair<std::size_t, std::string_view> LineReader::abortedSearches() const
     for (const auto* searches : {&m_forms, &m_rules, &m_ignored, &m_run, &m_end}) {
         for (const auto& each : *searches) {
             all += each.pattern.abortedSearches();
-            worst = worst == nullptr || each.pattern.abortedSearches() > worst->pattern.abortedSearches() ? &each
-                                                                                          : worst;
+            worst = worst == nullptr
+                    || each.pattern.abortedSearches() > worst->pattern.abortedSearches()
+                ? &each
+                : worst;
         }
     }
     return {all, worst != nullptr ? worst->source : ""};

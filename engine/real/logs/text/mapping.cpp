@@ -115,7 +115,7 @@ private:
             m_mapping.checksOnlyLeaders = m_value == "leaders";
             m_mapping.checksRaft = m_value == "raft" || m_value == "leaders";
             return m_mapping.checksRaft || m_value == "no" ? Result<void>()
-                                                       : expected("raft, leaders or no");
+                                                           : expected("raft, leaders or no");
         }
         if (m_word == "nodes") {
             m_mapping.nearbyNodes = true;
@@ -192,7 +192,8 @@ std::string writtenPattern(std::string pattern)
 std::vector<Meaning> meanings()
 {
     std::vector<Meaning> all(knownMeanings.begin(),
-                             knownMeanings.begin() + static_cast<std::ptrdiff_t>(MeaningSlot::SeenLeader));
+                             knownMeanings.begin()
+                                 + static_cast<std::ptrdiff_t>(MeaningSlot::SeenLeader));
     all.push_back({groupMeaning, "the Raft group"});
     return all;
 }
@@ -204,7 +205,7 @@ MeaningSlot slotOf(std::string_view meaning)
         : meaning == "date" || meaning == "timestamp" ? "time"
                                                       : meaning;
     return static_cast<MeaningSlot>(std::ranges::find(knownMeanings, meaning, &Meaning::name)
-                             - knownMeanings.begin());
+                                    - knownMeanings.begin());
 }
 
 std::string_view nameOf(MeaningSlot slot)
@@ -238,9 +239,8 @@ Result<Mapping> parseMapping(std::string_view text, const std::string& file)
         }
         const auto word = line.substr(0, line.find_first_of(" \t"));
         const auto value = withoutBlanks(line.substr(word.size()));
-        const auto read = ++used > maxMappingLines
-            ? fail("expected a mapping of at most 500 lines")
-            : MappingLineParser(mapping, word, value).read();
+        const auto read = ++used > maxMappingLines ? fail("expected a mapping of at most 500 lines")
+                                                   : MappingLineParser(mapping, word, value).read();
         if (!read) {
             const auto column = read.error().column;
             const auto* from = column != 0 ? value.data() : word.data();

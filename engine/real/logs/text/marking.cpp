@@ -78,7 +78,8 @@ std::vector<WordMeaning> wordMeaningsOf(const ParsedLine& line)
 std::string pathOfMark(std::string_view line, const WordMeaning& mark)
 {
     std::string found;
-    const bool isWhole = slotOf(mark.meaning) == MeaningSlot::Time || slotOf(mark.meaning) == MeaningSlot::Text;
+    const bool isWhole =
+        slotOf(mark.meaning) == MeaningSlot::Time || slotOf(mark.meaning) == MeaningSlot::Text;
     visitJsonObject(line, [&](std::string_view path, std::string_view written) {
         const auto begin = static_cast<std::size_t>(written.data() - line.data());
         const auto end = begin + written.size();
@@ -123,8 +124,9 @@ Result<WordMeaning> trimmedMark(std::string_view line, WordMeaning mark)
             return WordMeaning{mark.meaning, begin, line.size() - rest.size()};
         }
     }
-    return parseTimestamp(word) ? Result<WordMeaning>(mark)
-                           : fail(fmt::format("expected a time or a number, found '{}'", word));
+    return parseTimestamp(word)
+        ? Result<WordMeaning>(mark)
+        : fail(fmt::format("expected a time or a number, found '{}'", word));
 }
 
 std::string groupOfMark(std::string_view line, const WordMeaning& mark)
@@ -140,10 +142,12 @@ std::string groupOfMark(std::string_view line, const WordMeaning& mark)
         value = word.starts_with('[') ? R"(\[[^\]]*\])" : R"(\{[^}]*\})";
     } else if (slot == MeaningSlot::Time && isLetterOfWord(word.front())) {
         value.replace(0, 3, "\\w+");
-    } else if ((slot == MeaningSlot::Vote || slot == MeaningSlot::Leader || slot == MeaningSlot::Other)
+    } else if ((slot == MeaningSlot::Vote || slot == MeaningSlot::Leader
+                || slot == MeaningSlot::Other)
                && value.ends_with("\\d+") && value.size() <= 4) {
         value = slot == MeaningSlot::Other ? R"(-?\d+(?:\.\d+)?)" : R"(-?\d+)";
-    } else if ((slot == MeaningSlot::Node || slot == MeaningSlot::To || slot == MeaningSlot::From || slot == MeaningSlot::Peer)
+    } else if ((slot == MeaningSlot::Node || slot == MeaningSlot::To || slot == MeaningSlot::From
+                || slot == MeaningSlot::Peer)
                && word.size() > 2 && word.size() <= 5 && isLetterOfWord(word[0])
                && isLetterOfWord(word[1]) && isDigitOfWord(word.back())) {
         value = R"([\w-]+\d)"; // db1 also stands for web2
@@ -234,8 +238,8 @@ std::optional<std::string> contextOfMark(std::string_view line, const WordMeanin
 
 } // namespace
 
-Result<std::vector<SampleLine>> sampleLines(std::span<const InputFile> inputs, const Mapping& mapping,
-                                    std::size_t maximum)
+Result<std::vector<SampleLine>> sampleLines(std::span<const InputFile> inputs,
+                                            const Mapping& mapping, std::size_t maximum)
 {
     auto reader = LineReader::compile(mapping);
     if (!reader) {
@@ -261,7 +265,8 @@ Result<std::vector<SampleLine>> sampleLines(std::span<const InputFile> inputs, c
     return found;
 }
 
-Result<Mapping> assignWordMeaning(const Mapping& before, std::string_view line, const WordMeaning& given)
+Result<Mapping> assignWordMeaning(const Mapping& before, std::string_view line,
+                                  const WordMeaning& given)
 {
     if (!isMeaningName(given.meaning)) {
         return fail(
@@ -287,7 +292,8 @@ Result<Mapping> assignWordMeaning(const Mapping& before, std::string_view line, 
     }
     LineIterator lines(line);
     ParsedLine parsedLine;
-    const bool understood = reader->read(lines, parsedLine) && parsedLine.kind == ParsedLine::Kind::Event;
+    const bool understood =
+        reader->read(lines, parsedLine) && parsedLine.kind == ParsedLine::Kind::Event;
     const auto text =
         understood && mapping.fields.empty() ? parsedLine[MeaningSlot::Text] : std::string_view();
     const auto sentence = text.empty() ? 0 : std::min(line.find(text), line.size());

@@ -202,7 +202,8 @@ std::size_t linesReadBy(LineReader& reader, std::string_view head)
     for (ParsedLine line; read + unread < linesForPresets && reader.read(lines, line);) {
         read += line.kind == ParsedLine::Kind::Event ? line.lines : 0;
         unread +=
-            line.kind == ParsedLine::Kind::NotUnderstood && !isContinuationLine(line.line.text) ? 1 : 0;
+            line.kind == ParsedLine::Kind::NotUnderstood && !isContinuationLine(line.line.text) ? 1
+                                                                                                : 0;
     }
     if (read == 0 || read * 2 >= unread) {
         return read;
@@ -224,8 +225,9 @@ Duration unitByTester(const InputFile& input, Duration usual)
     Duration span{};
     LineIterator lines(took ? text.substr(0, passed) : "");
     for (TextLine line; lines.next(line);) {
-        if (const auto count = counter.search(line.text) ? parseTimestamp(counter.group(1U), Duration(1))
-                                                         : std::nullopt) {
+        if (const auto count = counter.search(line.text)
+                ? parseTimestamp(counter.group(1U), Duration(1))
+                : std::nullopt) {
             first = first.value_or(count->time);
             span = count->time - *first;
         }

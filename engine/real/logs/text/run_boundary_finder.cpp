@@ -27,7 +27,8 @@ bool hasRole(const ParsedLine& line, char initial)
 
 bool showsLeader(const ParsedLine& line)
 {
-    return hasRole(line, 'l') || line.has(MeaningSlot::SeenWinner) || line.has(MeaningSlot::SeenLeader);
+    return hasRole(line, 'l') || line.has(MeaningSlot::SeenWinner)
+        || line.has(MeaningSlot::SeenLeader);
 }
 
 std::string_view anyTermOf(const ParsedLine& line)
@@ -50,7 +51,8 @@ RunBoundaryFinder::RunBoundaryFinder(const Mapping& mapping, LineReader reader)
 
 std::optional<Timestamp> RunBoundaryFinder::stampOf(const ParsedLine& line) const
 {
-    return line.has(MeaningSlot::Time) ? parseTimestamp(line[MeaningSlot::Time], m_unit) : line.line.stamp;
+    return line.has(MeaningSlot::Time) ? parseTimestamp(line[MeaningSlot::Time], m_unit)
+                                       : line.line.stamp;
 }
 
 /// Other lines may tell of a vote long after it, so they count only in a log without that role.
@@ -97,7 +99,8 @@ RunBoundaryFinder::Boundary RunBoundaryFinder::lookAhead(LineIterator lines, boo
     return Boundary::None;
 }
 
-RunBoundaryFinder::Boundary RunBoundaryFinder::boundaryBefore(const ParsedLine& line, const LineIterator& from)
+RunBoundaryFinder::Boundary RunBoundaryFinder::boundaryBefore(const ParsedLine& line,
+                                                              const LineIterator& from)
 {
     const auto stamp = stampOf(line);
     const bool followsSilence = isSilence(m_last, stamp);
@@ -108,8 +111,7 @@ RunBoundaryFinder::Boundary RunBoundaryFinder::boundaryBefore(const ParsedLine& 
     // A column of roles says "candidate" in many lines, which must not each cost a look.
     if (m_hasLeader
         && (followsSilence
-            || (m_credit >= lookAheadCost
-                && (showsCampaign(line) || isBackInTermZero(line))))) {
+            || (m_credit >= lookAheadCost && (showsCampaign(line) || isBackInTermZero(line))))) {
         m_credit -= std::min(m_credit, lookAheadCost);
         boundary = lookAhead(from, followsSilence);
     }

@@ -53,8 +53,9 @@ std::string_view nameOf(MeaningSlot);
 /// Whether only its presence counts, not its value.
 constexpr bool isFlag(MeaningSlot slot)
 {
-    return slot == MeaningSlot::Sent || slot == MeaningSlot::Received || slot == MeaningSlot::Started
-        || slot == MeaningSlot::Crashed || slot == MeaningSlot::TimedOut;
+    return slot == MeaningSlot::Sent || slot == MeaningSlot::Received
+        || slot == MeaningSlot::Started || slot == MeaningSlot::Crashed
+        || slot == MeaningSlot::TimedOut;
 }
 
 constexpr bool isIndirect(MeaningSlot slot)
@@ -64,7 +65,8 @@ constexpr bool isIndirect(MeaningSlot slot)
 
 constexpr bool isCount(MeaningSlot slot)
 {
-    return slot == MeaningSlot::Term || (slot >= MeaningSlot::Commit && slot <= MeaningSlot::CandidateTerm);
+    return slot == MeaningSlot::Term
+        || (slot >= MeaningSlot::Commit && slot <= MeaningSlot::CandidateTerm);
 }
 
 /// Whether it can name a group: letters, digits and "_", at most 32, and no digit first.

@@ -1,8 +1,8 @@
 #include "engine/real/logs/text/text_log.h"
 
 #include "engine/real/logs/import.h"
-#include "engine/real/logs/text/run_boundary_finder.h"
 #include "engine/real/logs/text/line_event_writer.h"
+#include "engine/real/logs/text/run_boundary_finder.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -43,8 +43,9 @@ InputSample sampleOf(const InputFile& input, const Mapping& mapping, LineReader&
         }
         ++glance.events;
         if (!glance.first) {
-            glance.first = line.has(MeaningSlot::Time) ? parseTimestamp(line[MeaningSlot::Time], mapping.unit)
-                                                   : line.line.stamp;
+            glance.first = line.has(MeaningSlot::Time)
+                ? parseTimestamp(line[MeaningSlot::Time], mapping.unit)
+                : line.line.stamp;
         }
         if (const auto node = laneName(mapping, writerOf(line), room); !node.empty()) {
             glance.nodes.emplace(node);
@@ -157,8 +158,8 @@ private:
     bool mixesNodes(std::uint32_t input)
     {
         const LineIterator head(m_job.inputs[input].head());
-        return m_reader.canFill(MeaningSlot::Node) && m_reader.canFill(MeaningSlot::Term) && m_mapping.checksRaft
-            && m_samples[input].nodes.empty() && m_samples[input].events > 0
+        return m_reader.canFill(MeaningSlot::Node) && m_reader.canFill(MeaningSlot::Term)
+            && m_mapping.checksRaft && m_samples[input].nodes.empty() && m_samples[input].events > 0
             && originsOf(m_job.inputs.subspan(input, 1)).empty()
             && (m_samples.size() == 1 || m_reader.nextRun(head));
     }
@@ -198,7 +199,8 @@ private:
         }
         auto group = m_groups.find({at.run, at.group});
         if (group == m_groups.end()) {
-            LineEventWriter events(m_mapping, m_reader, RunBuilder(titleOf(m_mapping), m_job.inputs));
+            LineEventWriter events(m_mapping, m_reader,
+                                   RunBuilder(titleOf(m_mapping), m_job.inputs));
             group = m_groups.emplace(std::pair(at.run, at.group), std::move(events)).first;
         }
         return group->second;
@@ -256,7 +258,8 @@ private:
                 m_nearby[line.line.source] = line[MeaningSlot::Node];
                 return;
             }
-            if (line.kind == ParsedLine::Kind::NotUnderstood && !isContinuationLine(line.line.text)) {
+            if (line.kind == ParsedLine::Kind::NotUnderstood
+                && !isContinuationLine(line.line.text)) {
                 return;
             }
         }
@@ -307,7 +310,8 @@ private:
             at.last = at.lastOfOthers[at.source];
         }
         // A form that takes any line would make events of a stack trace.
-        const bool isBare = (line.filledSlots & ~(1U << static_cast<unsigned>(MeaningSlot::Text))) == 0;
+        const bool isBare =
+            (line.filledSlots & ~(1U << static_cast<unsigned>(MeaningSlot::Text))) == 0;
         if (line.kind == Is::Begins) {
             beginRun(line, at);
         } else if (line.kind == Is::Ends) {
@@ -354,7 +358,8 @@ private:
         return RunBoundaryFinder(m_mapping, LineReader::compile(m_mapping).value());
     }
 
-    void beginAppendedRun(RunBoundaryFinder::Boundary boundary, const ParsedLine& line, ReadState& at)
+    void beginAppendedRun(RunBoundaryFinder::Boundary boundary, const ParsedLine& line,
+                          ReadState& at)
     {
         if (boundary == RunBoundaryFinder::Boundary::None) {
             return;

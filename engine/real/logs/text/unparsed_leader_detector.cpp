@@ -81,16 +81,19 @@ UnparsedLeaderDetector::UnparsedLeaderDetector()
 {
 }
 
-void UnparsedLeaderDetector::add(const ParsedLine& parsedLine, EventRef eventRef, std::string_view writer,
-                       std::optional<RaftRole> role)
+void UnparsedLeaderDetector::add(const ParsedLine& parsedLine, EventRef eventRef,
+                                 std::string_view writer, std::optional<RaftRole> role)
 {
-    const auto text = parsedLine.has(MeaningSlot::Text) ? parsedLine[MeaningSlot::Text] : parsedLine.searched;
-    auto written = parsedLine[parsedLine.has(MeaningSlot::Term) ? MeaningSlot::Term : MeaningSlot::SeenTerm];
+    const auto text =
+        parsedLine.has(MeaningSlot::Text) ? parsedLine[MeaningSlot::Text] : parsedLine.searched;
+    auto written =
+        parsedLine[parsedLine.has(MeaningSlot::Term) ? MeaningSlot::Term : MeaningSlot::SeenTerm];
     written = written.empty() && m_term.search(text) ? m_term.group(1U) : written;
     const auto term = numberOfTerm(written);
-    const bool isRead = role || parsedLine.has(MeaningSlot::Started) || parsedLine.has(MeaningSlot::Crashed)
-        || parsedLine.has(MeaningSlot::Vote) || parsedLine.has(MeaningSlot::SeenCandidate)
-        || parsedLine.has(MeaningSlot::SeenLeader) || parsedLine.has(MeaningSlot::SeenWinner);
+    const bool isRead = role || parsedLine.has(MeaningSlot::Started)
+        || parsedLine.has(MeaningSlot::Crashed) || parsedLine.has(MeaningSlot::Vote)
+        || parsedLine.has(MeaningSlot::SeenCandidate) || parsedLine.has(MeaningSlot::SeenLeader)
+        || parsedLine.has(MeaningSlot::SeenWinner);
     m_unreadLines += !isRead || (role == RaftRole::Leader && term == 0) ? 1 : 0;
     if (!role && written.empty()) {
         return;
@@ -99,7 +102,8 @@ void UnparsedLeaderDetector::add(const ParsedLine& parsedLine, EventRef eventRef
     const auto numbers =
         isRead && !node.empty() ? NumbersOfLine() : numbersOfLine(text, written, node);
     node = node.empty() ? numbers.subject : node;
-    if (const auto candidate = parsedLine[MeaningSlot::SeenCandidate]; !role && !candidate.empty()) {
+    if (const auto candidate = parsedLine[MeaningSlot::SeenCandidate];
+        !role && !candidate.empty()) {
         role = RaftRole::Candidate;
         node = candidate == ownNode ? node : identityOf(candidate);
     }
@@ -122,13 +126,15 @@ void UnparsedLeaderDetector::add(const ParsedLine& parsedLine, EventRef eventRef
         const bool campaigns = member.role == RaftRole::Candidate && !writer.empty()
             && term >= member.campaign && term <= member.campaign + 1;
         m_unread[shapeOfLine(text)].try_emplace(
-            {term, node}, UnparsedLine{eventRef, line, campaigns, member.role.has_value(), numbers.others});
+            {term, node},
+            UnparsedLine{eventRef, line, campaigns, member.role.has_value(), numbers.others});
     }
 }
 
 /// A claim follows a campaign. Without one, the line must have a shape that leaders write, or be
 /// about little else than the node and the term.
-bool UnparsedLeaderDetector::couldClaim(const UnparsedLine& unread, std::size_t leadersOfShape) const
+bool UnparsedLeaderDetector::couldClaim(const UnparsedLine& unread,
+                                        std::size_t leadersOfShape) const
 {
     if (unread.campaigns || (m_showsCampaigns && unread.hasRole)) {
         return unread.campaigns;
@@ -138,7 +144,8 @@ bool UnparsedLeaderDetector::couldClaim(const UnparsedLine& unread, std::size_t 
 
 /// A second leader is rare. So a shape is harmless if other nodes than the leader write it again
 /// and again, or if it is written in term 0, or by a winner before its win.
-UnparsedLeaderDetector::Assessment UnparsedLeaderDetector::assess(const LeadersByTerm& inferred) const
+UnparsedLeaderDetector::Assessment
+UnparsedLeaderDetector::assess(const LeadersByTerm& inferred) const
 {
     auto leaders = m_leaders;
     leaders.insert(inferred.begin(), inferred.end());

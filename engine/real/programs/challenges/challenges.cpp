@@ -22,7 +22,8 @@ struct ChallengeCommand
 };
 
 Challenge challengeOf(const char* id, const char* title, const char* text,
-                      const ChallengeCommand& command, const std::vector<ChallengeTarget>& targets = {})
+                      const ChallengeCommand& command,
+                      const std::vector<ChallengeTarget>& targets = {})
 {
     Challenge made{
         id, title, text, {{"firstNode", "n0"}, {"timeout", "5s"}, {"asMaelstrom", "true"}}, {}, {}};
@@ -65,7 +66,8 @@ ChallengeTarget ownCopyTarget()
     return {ChallengeTarget::Kind::OwnCopy, 0, "read its own copy"};
 }
 
-std::vector<ChallengeTarget> broadcastTargets(std::int64_t messages, std::int64_t median, std::int64_t maximum)
+std::vector<ChallengeTarget> broadcastTargets(std::int64_t messages, std::int64_t median,
+                                              std::int64_t maximum)
 {
     using Of = ChallengeTarget::Kind;
     return {{Of::Messages, messages, fmt::format("under {} messages per operation", messages)},
@@ -81,9 +83,9 @@ std::vector<Challenge> allChallenges()
     const ChallengeTarget commits{Of::Commits, 0, "list what was committed"};
     const ChallengeTarget sharedLogs{Of::Replication, 0, "replicate messages"};
     const std::vector<ChallengeTarget> store{{Of::Steps, 0, "answer each step"},
-                                    {Of::WrittenValues, 0, "invent no value"},
-                                    {Of::OwnWrites, 0, "read its own writes"},
-                                    {Of::Storage, 0, "keep writes"}};
+                                             {Of::WrittenValues, 0, "invent no value"},
+                                             {Of::OwnWrites, 0, "read its own writes"},
+                                             {Of::Storage, 0, "keep writes"}};
     auto sharedStore = store;
     sharedStore.push_back({Of::Replication, 0, "replicate writes"});
     const ChallengeCommand wide{"broadcast", 25, 20, 100, 100};

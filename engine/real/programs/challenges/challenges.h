@@ -84,7 +84,8 @@ struct TargetOutcome
 inline bool allMet(const std::vector<TargetOutcome>& outcomes)
 {
     return std::ranges::all_of(outcomes, [](const TargetOutcome& each) {
-        return each.status == TargetOutcome::Status::Met || each.status == TargetOutcome::Status::Measured;
+        return each.status == TargetOutcome::Status::Met
+            || each.status == TargetOutcome::Status::Measured;
     });
 }
 

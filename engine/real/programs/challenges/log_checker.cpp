@@ -234,7 +234,8 @@ private:
 
 } // namespace
 
-std::unique_ptr<TargetChecker> logChecker(const std::vector<NodeId>& nodes, const ProgramNames& names)
+std::unique_ptr<TargetChecker> logChecker(const std::vector<NodeId>& nodes,
+                                          const ProgramNames& names)
 {
     return std::make_unique<LogChecker>(nodes, names);
 }

@@ -19,9 +19,10 @@ Prober::Prober(std::unique_ptr<TargetChecker> checker, Duration timeout, Workloa
     , m_cluster(&cluster)
     , m_journal(&journal)
 {
-    clients.setObserver([checker = m_checker.get()](const WorkloadOperation& operation, bool isProbe) {
-        checker->onRequestEnded(operation, isProbe);
-    });
+    clients.setObserver(
+        [checker = m_checker.get()](const WorkloadOperation& operation, bool isProbe) {
+            checker->onRequestEnded(operation, isProbe);
+        });
 }
 
 bool Prober::advance()
@@ -45,10 +46,11 @@ bool Prober::advance()
     }
     if (m_rounds++ == 0) {
         m_end = now + m_timeout;
-        m_note = m_journal->addTextEvent(trace::Kind::Note, {}, {},
-                                isolates ? "probes for the challenge's targets begin, while "
-                                           "messages between nodes wait"
-                                         : "probes for the challenge's targets begin");
+        m_note =
+            m_journal->addTextEvent(trace::Kind::Note, {}, {},
+                                    isolates ? "probes for the challenge's targets begin, while "
+                                               "messages between nodes wait"
+                                             : "probes for the challenge's targets begin");
         m_cluster->holdMessages(isolates);
     }
     for (auto& [node, body] : probes) {

@@ -13,7 +13,8 @@ class Prober
 {
 public:
     /// patience: how long the rounds may go on.
-    Prober(std::unique_ptr<TargetChecker>, Duration timeout, WorkloadClients&, ProgramCluster&, Journal&);
+    Prober(std::unique_ptr<TargetChecker>, Duration timeout, WorkloadClients&, ProgramCluster&,
+           Journal&);
 
     /// Begins the probes, or goes on with them. Returns whether they are over.
     bool advance();

@@ -40,7 +40,8 @@ public:
         const auto& asked = operation.requestBody.at("txn").as_array();
         const bool answered = operation.ending == analysis::history::OperationStatus::Ok;
         const Transaction transaction{operation.node, operation.request, operation.reply,
-                                      operation.ending != analysis::history::OperationStatus::Unknown};
+                                      operation.ending
+                                          != analysis::history::OperationStatus::Unknown};
         for (const auto& each : asked) {
             const auto& step = each.as_array();
             m_highestKey = isProbe ? m_highestKey : std::max(m_highestKey, step[1].as_int64());
@@ -236,7 +237,8 @@ private:
 
 } // namespace
 
-std::unique_ptr<TargetChecker> registerChecker(const std::vector<NodeId>& nodes, const ProgramNames& names)
+std::unique_ptr<TargetChecker> registerChecker(const std::vector<NodeId>& nodes,
+                                               const ProgramNames& names)
 {
     return std::make_unique<RegisterChecker>(nodes, names);
 }

@@ -60,7 +60,8 @@ void recordChallenge(const ProgramSettings& settings, Journal& journal)
                 && each.key != "seed";
         });
     if (settings.challenge != nullptr) {
-        journal.addTextEvent(trace::Kind::Note, {}, {}, noteOfChallenge(*settings.challenge, other));
+        journal.addTextEvent(trace::Kind::Note, {}, {},
+                             noteOfChallenge(*settings.challenge, other));
     }
 }
 
@@ -83,16 +84,16 @@ EventId recordOutcome(const TargetOutcome& outcome, std::uint16_t number, Journa
 {
     using Is = TargetOutcome::Status;
     const bool checked = outcome.status == Is::Met || outcome.status == Is::Missed;
-    return journal.addTextEvent(checked ? trace::Kind::Expect : trace::Kind::Note, {}, outcome.event,
-                       outcome.target + ": "
-                           + (outcome.violatedRule.empty()
-                                  ? outcome.measured
-                                  : std::string(brokenRuleHead) + outcome.violatedRule),
-                       number, outcome.status == Is::Met ? 1 : 0);
+    return journal.addTextEvent(
+        checked ? trace::Kind::Expect : trace::Kind::Note, {}, outcome.event,
+        outcome.target + ": "
+            + (outcome.violatedRule.empty() ? outcome.measured
+                                            : std::string(brokenRuleHead) + outcome.violatedRule),
+        number, outcome.status == Is::Met ? 1 : 0);
 }
 
 std::vector<TargetOutcome> targetOutcomesOf(const Challenge& challenge, const trace::Trace& trace,
-                                     EventId last)
+                                            EventId last)
 {
     using Is = TargetOutcome::Status;
     std::vector<TargetOutcome> outcomes;
@@ -143,7 +144,8 @@ RecordedResult recordedResultOf(const trace::Trace& trace, EventId last)
         const auto note = std::ranges::find_if(
             notes, [&](const std::string& each) { return each.starts_with(figure.head); });
         const bool isTarget = result.challenge != nullptr
-            && std::ranges::count(result.challenge->targets, figure.target, &ChallengeTarget::kind) > 0;
+            && std::ranges::count(result.challenge->targets, figure.target, &ChallengeTarget::kind)
+                > 0;
         if (note != notes.end() && !isTarget) {
             result.figures.push_back(*note);
         }

@@ -43,7 +43,7 @@ TargetOutcome outcomeOfTarget(const ChallengeTarget& target, const ProgramRunRes
         });
         if (broken == violations.end()) {
             return checked(run.verdict.undecided.empty(),
-                          run.verdict.undecided.empty() ? "none is broken" : "not judged");
+                           run.verdict.undecided.empty() ? "none is broken" : "not judged");
         }
         auto outcome = checked(false, {});
         outcome.violatedRule = broken->rule;
@@ -51,13 +51,13 @@ TargetOutcome outcomeOfTarget(const ChallengeTarget& target, const ProgramRunRes
         return outcome;
     }
     if (target.kind == Of::Availability) {
-        return figures.operations == 0
-            ? checked(false, "not measured")
-            : checked(figures.succeeded == figures.operations, percentageText(figures.availability()));
+        return figures.operations == 0 ? checked(false, "not measured")
+                                       : checked(figures.succeeded == figures.operations,
+                                                 percentageText(figures.availability()));
     }
     if (target.kind == Of::Messages) {
         auto outcome = checked(figures.messagesPerOperation() < static_cast<double>(target.below),
-                              messagesText(figures));
+                               messagesText(figures));
         outcome.status = target.below == 0 ? Is::Measured : outcome.status;
         return outcome;
     }
@@ -72,11 +72,13 @@ TargetOutcome outcomeOfTarget(const ChallengeTarget& target, const ProgramRunRes
 } // namespace
 
 std::unique_ptr<TargetChecker> checkerOf(const Challenge& challenge, std::string_view workload,
-                                         const std::vector<NodeId>& nodes, const ProgramNames& names)
+                                         const std::vector<NodeId>& nodes,
+                                         const ProgramNames& names)
 {
     const auto own =
         std::ranges::find(challenge.settings, "workload", &scenario::parser::Setting::key);
-    if (own->value != workload || std::ranges::none_of(challenge.targets, &ChallengeTarget::isExtra)) {
+    if (own->value != workload
+        || std::ranges::none_of(challenge.targets, &ChallengeTarget::isExtra)) {
         return nullptr;
     }
     return workload == "broadcast" ? broadcastChecker(nodes, names)

@@ -330,8 +330,8 @@ std::vector<std::int64_t> SetContents::lost() const
     std::vector<std::int64_t> values;
     for (const auto value : order) {
         const auto any = [&](bool requested) {
-            return std::ranges::any_of(programs,
-                                       [&](NodeId node) { return lastReadContains(node, value) == requested; });
+            return std::ranges::any_of(
+                programs, [&](NodeId node) { return lastReadContains(node, value) == requested; });
         };
         if (any(false) && (added.at(value).acknowledged || any(true))) {
             values.push_back(value);
@@ -341,7 +341,7 @@ std::vector<std::int64_t> SetContents::lost() const
 }
 
 ValueCarriers::ValueCarriers(const trace::Trace& trace, EventId last, const SetContents& holdings,
-                   const std::vector<std::int64_t>& requested)
+                             const std::vector<std::int64_t>& requested)
 {
     for (const auto value : requested) {
         hits[value] = {};

@@ -72,12 +72,13 @@ struct ValueCarriers
     };
 
     ValueCarriers(const trace::Trace&, EventId last, const SetContents&,
-             const std::vector<std::int64_t>& requested);
+                  const std::vector<std::int64_t>& requested);
 
     std::vector<Hop> hops;
     std::vector<Field> fields;
     std::map<std::int64_t, std::vector<Occurrence>> hits; ///< in the order of sending
-    std::map<std::pair<NodeId, NodeId>, std::uint64_t> messageCounts; ///< messages, by receiver and sender
+    std::map<std::pair<NodeId, NodeId>, std::uint64_t>
+        messageCounts; ///< messages, by receiver and sender
     std::map<NodeId, std::vector<EventId>> crashes;
 };
 

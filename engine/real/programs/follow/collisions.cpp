@@ -45,7 +45,8 @@ public:
     }
 
     CounterFindings findings;
-    std::vector<ExplainedTree> obscure; ///< collisions that are guessed, or whose second write adds 0
+    std::vector<ExplainedTree>
+        obscure; ///< collisions that are guessed, or whose second write adds 0
 
 private:
     using Key = std::pair<NodeId, std::string>; ///< with its service
@@ -247,7 +248,7 @@ private:
     }
 
     [[nodiscard]] ExplainedTree collision(const Key& key, const Write& first, const Write& second,
-                                      bool guess) const
+                                          bool guess) const
     {
         ExplainedTree reported;
         auto& story = reported.tree;
@@ -284,8 +285,9 @@ private:
         const auto writes =
             fmt::format("{} wrote {} at #{} and {} wrote {} at #{}", name(first.node), first.value,
                         first.applied.value, name(second.node), second.value, second.applied.value);
-        reported.clause = fmt::format("{}two writes collided: {}{}", guess ? "a guess: " : "", writes,
-                                  same ? fmt::format(", both after reading {}", basis->value) : "");
+        reported.clause =
+            fmt::format("{}two writes collided: {}{}", guess ? "a guess: " : "", writes,
+                        same ? fmt::format(", both after reading {}", basis->value) : "");
         story.headline = "An increment is lost; " + reported.clause;
         story.evidence = basis ? "A write counts as based on a read if their values differ by an "
                                  "increment that was pending at the node."

@@ -30,8 +30,8 @@ std::string_view whyDropped(const trace::Event& drop)
 class SpreadTreeBuilder
 {
 public:
-    SpreadTreeBuilder(const trace::Trace& trace, const SetContents& holdings, const ValueCarriers& carriers,
-           std::int64_t value)
+    SpreadTreeBuilder(const trace::Trace& trace, const SetContents& holdings,
+                      const ValueCarriers& carriers, std::int64_t value)
         : m_trace(&trace)
         , m_holdings(&holdings)
         , m_carriers(&carriers)
@@ -373,7 +373,8 @@ private:
                 return;
             }
             for (const auto node : layer.empty() ? m_holdings->programs : std::vector<NodeId>()) {
-                if (const auto from = m_treeNodes.contains(node) ? NodeId() : placedNeighbour(node)) {
+                if (const auto from =
+                        m_treeNodes.contains(node) ? NodeId() : placedNeighbour(node)) {
                     layer.emplace_back(node, from);
                 }
             }
@@ -467,8 +468,8 @@ private:
 
 } // namespace
 
-ExplainedTree spreadOf(const trace::Trace& trace, const SetContents& holdings, const ValueCarriers& carriers,
-                   std::int64_t value)
+ExplainedTree spreadOf(const trace::Trace& trace, const SetContents& holdings,
+                       const ValueCarriers& carriers, std::int64_t value)
 {
     auto reported = SpreadTreeBuilder(trace, holdings, carriers, value).build();
     auto& story = reported.tree;

@@ -13,7 +13,8 @@ struct ExplainedTree
 };
 
 /// Who first got the value from whom, and where it stopped. The carriers must know the value.
-ExplainedTree spreadOf(const trace::Trace&, const SetContents&, const ValueCarriers&, std::int64_t value);
+ExplainedTree spreadOf(const trace::Trace&, const SetContents&, const ValueCarriers&,
+                       std::int64_t value);
 
 /// What went wrong between the nodes of a counter and their key-value service.
 struct CounterFindings

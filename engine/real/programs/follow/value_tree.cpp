@@ -19,7 +19,7 @@ bool isCounterWorkload(std::string_view workload)
 }
 
 Result<ValueTree> followCounter(const trace::Trace& trace, EventId last,
-                            std::optional<std::int64_t> number)
+                                std::optional<std::int64_t> number)
 {
     auto findings = counterFindingsOf(trace, last);
     auto all = std::move(findings.collisions);
@@ -69,7 +69,8 @@ void explainCounter(const trace::Trace& trace, std::vector<Verdict>& violations)
 
 } // namespace
 
-Result<ValueTree> followValue(const trace::Trace& trace, EventId last, std::optional<std::int64_t> subject)
+Result<ValueTree> followValue(const trace::Trace& trace, EventId last,
+                              std::optional<std::int64_t> subject)
 {
     const auto& workload = trace.about().card.id;
     if (!canFollowValues(workload)) {
@@ -90,7 +91,8 @@ Result<ValueTree> followValue(const trace::Trace& trace, EventId last, std::opti
         return fail(fmt::format("no client has sent {}: expected a value such as {}", value,
                                 holdings.order.front()));
     }
-    auto story = spreadOf(trace, holdings, ValueCarriers(trace, last, holdings, {value}), value).tree;
+    auto story =
+        spreadOf(trace, holdings, ValueCarriers(trace, last, holdings, {value}), value).tree;
     story.lost = std::move(lost);
     return story;
 }

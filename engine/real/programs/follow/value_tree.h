@@ -64,7 +64,8 @@ constexpr bool canFollowValues(std::string_view workload)
 
 /// Follows a value through the events up to `last`. Without a subject, it takes the first that went
 /// wrong, or else the first.
-Result<ValueTree> followValue(const trace::Trace&, EventId last, std::optional<std::int64_t> subject = {});
+Result<ValueTree> followValue(const trace::Trace&, EventId last,
+                              std::optional<std::int64_t> subject = {});
 
 /// The value of a set that an event is about: a request, a message, or the breach of a rule.
 std::optional<std::int64_t> valueAt(const trace::Trace&, EventId);

@@ -11,7 +11,8 @@ namespace {
 class ValueTreePainter
 {
 public:
-    ValueTreePainter(const ValueTree& tree, const ValueTreeStyle& look, const render::TextMeasure& measure)
+    ValueTreePainter(const ValueTree& tree, const ValueTreeStyle& look,
+                     const render::TextMeasure& measure)
         : m_tree(&tree)
         , m_style(&look)
         , m_measure(&measure)
@@ -137,7 +138,7 @@ private:
         return is == Status::Good ? ColorRole::Good
             : is == Status::Bad   ? ColorRole::Bad
             : is == Status::Late  ? ColorRole::Cursor
-                              : ColorRole::Muted;
+                                  : ColorRole::Muted;
     }
 
     static render::Stroke strokeOf(Delivery delivery, bool guess)
@@ -146,7 +147,7 @@ private:
         const auto dash = guess ? Dash::Dashed : Dash::Solid;
         return delivery == Delivery::Never ? render::Stroke{ColorRole::Muted, 1.2, Dash::Dotted}
             : delivery == Delivery::Lost   ? render::Stroke{ColorRole::Bad, 1.6, dash}
-                                 : render::Stroke{ColorRole::Calm, 1.6, dash};
+                                           : render::Stroke{ColorRole::Calm, 1.6, dash};
     }
 
     /// A line with right angles; what happened on it stands on its last part.
@@ -164,11 +165,14 @@ private:
         const auto stroke = strokeOf(step.delivery, step.guess);
         // Steps with one parent share this part, so it shows only whether anything was sent.
         m_drawing.add(render::PathItem{
-            {from, fork, turn}, step.delivery == Delivery::Never ? stroke : strokeOf(Delivery::Delivered, step.guess)});
-        m_drawing.add(render::LineItem{turn, to, stroke, step.delivery == Delivery::Delivered}, subjectOf(place));
+            {from, fork, turn},
+            step.delivery == Delivery::Never ? stroke : strokeOf(Delivery::Delivered, step.guess)});
+        m_drawing.add(render::LineItem{turn, to, stroke, step.delivery == Delivery::Delivered},
+                      subjectOf(place));
         const Point middle{(turn.x + to.x) / 2, (turn.y + to.y) / 2};
         if (step.delivery == Delivery::Lost) {
-            m_drawing.add(render::IconItem{render::IconKind::MessageLost, middle, 12 * m_scale, ColorRole::Bad},
+            m_drawing.add(render::IconItem{render::IconKind::MessageLost, middle, 12 * m_scale,
+                                           ColorRole::Bad},
                           subjectOf(place));
         }
         if (step.guess) {
@@ -187,7 +191,8 @@ private:
         const auto color = colorOf(step.status);
         const bool behind = step.delivery == Delivery::Never && !step.isFailurePoint;
         if (m_style->chosen == place) {
-            m_drawing.add(render::RectItem{box.grown(3), 8, {}, false, {ColorRole::Cursor, 2}, true});
+            m_drawing.add(
+                render::RectItem{box.grown(3), 8, {}, false, {ColorRole::Cursor, 2}, true});
         }
         m_drawing.add(render::RectItem{box,
                                        5,
@@ -240,13 +245,19 @@ private:
                   });
         };
         const auto line = [&](Delivery delivery, bool guess, const std::string& text) {
-            entry([=](const ValueStep& step) { return guess ? step.guess : step.delivery == delivery; }, text,
-                  [&] {
-                      m_drawing.add(render::LineItem{at, {at.x + 20, at.y}, strokeOf(delivery, guess)});
-                      if (delivery == Delivery::Lost) {
-                          m_drawing.add(render::IconItem{render::IconKind::MessageLost, {at.x + 10, at.y}});
-                      }
-                  });
+            entry(
+                [=](const ValueStep& step) {
+                    return guess ? step.guess : step.delivery == delivery;
+                },
+                text,
+                [&] {
+                    m_drawing.add(
+                        render::LineItem{at, {at.x + 20, at.y}, strokeOf(delivery, guess)});
+                    if (delivery == Delivery::Lost) {
+                        m_drawing.add(
+                            render::IconItem{render::IconKind::MessageLost, {at.x + 10, at.y}});
+                    }
+                });
         };
         if (!m_tree->ofCounter) {
             box(Status::Good, "has value");
@@ -275,10 +286,10 @@ private:
 } // namespace
 
 render::Drawing drawValueTree(const ValueTree& tree, const ValueTreeStyle& look,
-                          const render::TextMeasure& measure)
+                              const render::TextMeasure& measure)
 {
     return tree.steps.empty() ? render::Drawing{look.width, look.height, {}}
-                               : ValueTreePainter(tree, look, measure).draw();
+                              : ValueTreePainter(tree, look, measure).draw();
 }
 
 } // namespace lightcone::real::programs

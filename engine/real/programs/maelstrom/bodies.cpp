@@ -19,7 +19,7 @@ constexpr std::size_t longestType = 60;
 } // namespace
 
 BodyRegistry::Type& BodyRegistry::typeOf(const boost::json::object& body, trace::Channel channel,
-                             std::uint16_t& place)
+                                         std::uint16_t& place)
 {
     auto& types = m_types[static_cast<std::size_t>(channel)];
     const auto* given = body.if_contains("type");
@@ -46,7 +46,7 @@ BodyRegistry::Body BodyRegistry::add(const boost::json::object& body, trace::Cha
     Body described;
     auto& type = typeOf(body, channel, described.tag);
     auto shape = type.forms.size() < maxForms ? m_shapes.record(type.name, body)
-                                               : m_shapes.opaqueRecord(type.name);
+                                              : m_shapes.opaqueRecord(type.name);
     if (type.forms.insert(shape).second) {
         auto joined = type.shape ? m_shapes.join(type.shape, shape) : shape;
         m_version += joined != type.shape ? 1 : 0;

@@ -70,7 +70,7 @@ ServiceResult serve(const json::object& request, const json::value* current)
 } // namespace
 
 json::object MaelstromServices::handleRequest(std::size_t service, const std::string& from,
-                              const json::object& request)
+                                              const json::object& request)
 {
     const auto type = memberOf(request, "type");
     const bool isOracle = names[service] == "lin-tso";
@@ -89,7 +89,7 @@ json::object MaelstromServices::handleRequest(std::size_t service, const std::st
 }
 
 json::object MaelstromServices::resultOf(std::size_t service, const std::string& from,
-                                const json::object& request)
+                                         const json::object& request)
 {
     const auto key = canonicalJsonText(memberOf(request, "key"));
     switch (service) {
@@ -117,7 +117,7 @@ json::object MaelstromServices::linearizable(const std::string& key, const json:
 /// A request that changes nothing may see any state since the last one that this client saw. A
 /// change applies to the newest state.
 json::object MaelstromServices::sequential(const std::string& key, const std::string& from,
-                                  const json::object& request)
+                                           const json::object& request)
 {
     auto& versions = m_versions[key];
     const auto valueAt = [&](std::uint64_t write) -> const json::value* {

@@ -32,7 +32,7 @@ public:
 
     /// The answer of the service with that place in `names`; empty if it gives none.
     boost::json::object handleRequest(std::size_t service, const std::string& from,
-                               const boost::json::object& request);
+                                      const boost::json::object& request);
 
 private:
     using Json = boost::json::value;

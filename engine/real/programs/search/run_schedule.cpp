@@ -73,7 +73,8 @@ std::string bodyScenarioText(std::string_view type, const boost::json::value& bo
 }
 
 /// A request as a scenario writes it; nothing if those words would be another request.
-std::optional<std::string> requestScenarioText(const Workload& workload, const trace::Event& request)
+std::optional<std::string> requestScenarioText(const Workload& workload,
+                                               const trace::Event& request)
 {
     if (!request.payload) {
         return std::nullopt;
@@ -82,7 +83,7 @@ std::optional<std::string> requestScenarioText(const Workload& workload, const t
     auto words = bodyScenarioText(type, describe::toJson(request.payload->describe()));
     const auto again = readRequest(workload, words, 0);
     return again && bodyScenarioText(type, *again) == words ? std::optional(std::move(words))
-                                                       : std::nullopt;
+                                                            : std::nullopt;
 }
 
 bool isFault(const std::optional<scenario::parser::Act>& act)
@@ -110,7 +111,8 @@ void addNetworkSettings(const sim::LinkModel& network,
     }
 }
 
-scenario::parser::ClusterLine clusterLineOf(const ProgramSettings& settings, const RunSchedule& schedule)
+scenario::parser::ClusterLine clusterLineOf(const ProgramSettings& settings,
+                                            const RunSchedule& schedule)
 {
     const ProgramSettings usual;
     const auto& terms = settings.workloadSettings;
@@ -131,7 +133,8 @@ scenario::parser::ClusterLine clusterLineOf(const ProgramSettings& settings, con
     add(settings.workload->readsAtEnd, "settle", toScenarioText(schedule.settle));
     add(true, "timeout", toScenarioText(settings.load.timeout));
     add(settings.load.asMaelstrom, "asMaelstrom", "true");
-    add(settings.startTimeout != usual.startTimeout, "startTimeout", toScenarioText(settings.startTimeout));
+    add(settings.startTimeout != usual.startTimeout, "startTimeout",
+        toScenarioText(settings.startTimeout));
     addNetworkSettings(schedule.network, cluster.settings);
     add(settings.topology != usual.topology, "topology", settings.topology);
     add(settings.load.availability.has_value(), "availability",
@@ -142,9 +145,11 @@ scenario::parser::ClusterLine clusterLineOf(const ProgramSettings& settings, con
     add(schedule.parallelRuns > 0, "atOnce", schedule.parallelRuns);
     if (schedule.rate > 0) {
         add(true, "concurrency",
-            std::max(settings.load.clientsOf(settings.nodes) * schedule.nodes / settings.nodes, 1U));
+            std::max(settings.load.clientsOf(settings.nodes) * schedule.nodes / settings.nodes,
+                     1U));
         add(terms.keyCount != usual.workloadSettings.keyCount, "keyCount", terms.keyCount);
-        add(terms.maxTxnLength != usual.workloadSettings.maxTxnLength, "maxTxnLength", terms.maxTxnLength);
+        add(terms.maxTxnLength != usual.workloadSettings.maxTxnLength, "maxTxnLength",
+            terms.maxTxnLength);
         add(terms.maxWritesPerKey != usual.workloadSettings.maxWritesPerKey, "maxWritesPerKey",
             terms.maxWritesPerKey);
     }
@@ -157,8 +162,8 @@ Duration inWholeMilliseconds(Duration time)
 }
 
 /// Adds where a breach began: the request of a lost value, or the first of two writes.
-void locateFailure(FailureSignature& failure, const ProgramSettings& settings, const trace::Trace& trace,
-                   EventId cause)
+void locateFailure(FailureSignature& failure, const ProgramSettings& settings,
+                   const trace::Trace& trace, EventId cause)
 {
     auto began = cause;
     const auto story = failure.rule == WorkloadChecker::lostValueRule
@@ -228,8 +233,8 @@ bool FailureSignature::isLike(const FailureSignature& other) const
             || kindOf(text) == kindOf(other.text));
 }
 
-std::optional<FailureSignature> failureIn(const ProgramSettings& settings, const trace::Trace& trace,
-                                 const FailureSignature* like)
+std::optional<FailureSignature> failureIn(const ProgramSettings& settings,
+                                          const trace::Trace& trace, const FailureSignature* like)
 {
     const auto& rules = trace.about().card.invariants;
     for (EventId id(1); id.value <= trace.size(); ++id.value) {
@@ -282,7 +287,8 @@ RunSchedule scheduleOf(const ProgramSettings& settings, const trace::Trace& trac
         const auto at = inWholeMilliseconds(event.at - ready);
         if (event.kind == Kind::Act) {
             RunSchedule::Line line{at, trace::textOf(event)};
-            schedule.end = line.text == toText(scenario::parser::Statement(scenario::parser::Stop{}))
+            schedule.end =
+                line.text == toText(scenario::parser::Statement(scenario::parser::Stop{}))
                 ? at
                 : std::max(schedule.end, at);
             if (isFault(line.fault())) {

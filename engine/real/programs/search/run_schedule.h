@@ -25,7 +25,7 @@ struct FailureSignature
 
 /// The first breach of a run, or the first that is like another.
 std::optional<FailureSignature> failureIn(const ProgramSettings&, const trace::Trace&,
-                                 const FailureSignature* like = nullptr);
+                                          const FailureSignature* like = nullptr);
 
 /// A run that can be changed and written as a scenario: each request and fault with its time.
 struct RunSchedule
@@ -75,7 +75,8 @@ RunSchedule withLastFaultsKept(RunSchedule);
 
 // Smaller recipes, the boldest first.
 std::vector<RunSchedule> aroundFailure(const RunSchedule&, const FailureSignature&);
-std::vector<RunSchedule> withFewerNodes(const RunSchedule&, const FailureSignature&, const ProgramNames&);
+std::vector<RunSchedule> withFewerNodes(const RunSchedule&, const FailureSignature&,
+                                        const ProgramNames&);
 std::vector<RunSchedule> withFewerLines(const RunSchedule&);
 std::vector<RunSchedule> withCalmerNetwork(const RunSchedule&, const FailureSignature&);
 std::vector<RunSchedule> withLessTime(const RunSchedule&);

@@ -22,7 +22,7 @@ std::size_t runsAtOnce(unsigned requested, std::uint32_t nodes)
     constexpr unsigned programsPerProcessor = 16;
     constexpr unsigned maximum = 8;
     return requested > 0 ? requested
-                      : std::clamp(processorCount() * programsPerProcessor / nodes, 1U, maximum);
+                         : std::clamp(processorCount() * programsPerProcessor / nodes, 1U, maximum);
 }
 
 /// Calls work(0) … work(count - 1), each on a thread of its own.
@@ -89,9 +89,9 @@ public:
         result.runs = m_runs;
         m_best.repeats = m_options.repeats;
         m_best.parallelRuns = m_options.threads;
-        result.scenario =
-            fmt::format("# Violated: {}\n# Shrunk from {}. {}\n{}", result.rule,
-                        result.before.text(), result.failureRateText(), scenarioOf(*m_settings, m_best));
+        result.scenario = fmt::format("# Violated: {}\n# Shrunk from {}. {}\n{}", result.rule,
+                                      result.before.text(), result.failureRateText(),
+                                      scenarioOf(*m_settings, m_best));
         return result;
     }
 
@@ -143,7 +143,8 @@ private:
         if (!settings) {
             return std::nullopt;
         }
-        auto kept = runReplayable(std::make_shared<const ProgramSettings>(*settings), m_progress->cancelled);
+        auto kept = runReplayable(std::make_shared<const ProgramSettings>(*settings),
+                                  m_progress->cancelled);
         const auto& finished = kept->result;
         const bool whole =
             std::ranges::count(finished.lines, scenario::interpreter::LineReport::Status::Failed,
@@ -187,8 +188,8 @@ private:
             }
             std::vector<std::pair<const RunSchedule*, std::string>> batch;
             // A long run would keep all the short ones beside it waiting.
-            for (;
-                 next != schedules.end() && batch.size() < runsAtOnce(m_options.threads, next->nodes)
+            for (; next != schedules.end()
+                 && batch.size() < runsAtOnce(m_options.threads, next->nodes)
                  && (batch.empty() || next->end <= 2 * batch.front().first->end + 2s);
                  ++next) {
                 auto text = scenarioOf(*m_settings, *next);
@@ -240,13 +241,14 @@ private:
 
 } // namespace
 
-RepeatResult repeatRun(const std::shared_ptr<const ProgramSettings>& settings, const Progress& progress)
+RepeatResult repeatRun(const std::shared_ptr<const ProgramSettings>& settings,
+                       const Progress& progress)
 {
     RepeatResult repeated;
     while (repeated.runs < settings->repeats && repeated.failed == 0) {
         progress.report(static_cast<double>(repeated.runs) / settings->repeats);
-        const auto count = std::min<std::size_t>(settings->repeats - repeated.runs,
-                                                 runsAtOnce(settings->parallelRuns, settings->nodes));
+        const auto count = std::min<std::size_t>(
+            settings->repeats - repeated.runs, runsAtOnce(settings->parallelRuns, settings->nodes));
         const auto runs = sideBySide(
             count, [&](std::size_t) { return runReplayable(settings, progress.cancelled); });
         for (const auto& each : runs) {
@@ -280,18 +282,19 @@ bool hasViolation(const trace::Trace& trace)
 }
 
 Result<ShrinkResult> shrinkFailure(const ProgramSettings& settings, const trace::Trace& trace,
-                             const SearchOptions& options, const Progress& progress)
+                                   const SearchOptions& options, const Progress& progress)
 {
     auto failure = failureIn(settings, trace);
     if (!failure) {
         return fail("the run passed all checks: expected a run that fails");
     }
     return ProgramShrinker(settings, options, progress, std::move(*failure))
-        .shrink(scheduleOf(settings, trace, false), withLastFaultsKept(scheduleOf(settings, trace, true)));
+        .shrink(scheduleOf(settings, trace, false),
+                withLastFaultsKept(scheduleOf(settings, trace, true)));
 }
 
 Result<SeedSearchResult> searchSeeds(const ProgramSettings& settings, const SearchOptions& options,
-                               const Progress& progress)
+                                     const Progress& progress)
 {
     const auto deadline = std::chrono::steady_clock::now() + options.seedTime;
     const auto withSeed = [&](std::uint64_t seed) {

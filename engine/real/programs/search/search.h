@@ -94,7 +94,7 @@ Result<SeedSearchResult> searchSeeds(const ProgramSettings&, const SearchOptions
 
 /// Shrinks a run of these settings that has broken a rule: fewer nodes, requests and faults, and
 /// less time. If the work is cancelled, the result is the smallest run so far.
-Result<ShrinkResult> shrinkFailure(const ProgramSettings&, const trace::Trace&, const SearchOptions&,
-                             const Progress&);
+Result<ShrinkResult> shrinkFailure(const ProgramSettings&, const trace::Trace&,
+                                   const SearchOptions&, const Progress&);
 
 } // namespace lightcone::real::programs

@@ -16,7 +16,8 @@ constexpr std::size_t maxShares = 64;
 /// Long enough for a request and a few messages, also while other runs start their programs.
 Duration breathOf(const RunSchedule& schedule)
 {
-    return 800ms + 4 * std::chrono::ceil<std::chrono::milliseconds>(schedule.network.latency.typical);
+    return 800ms
+        + 4 * std::chrono::ceil<std::chrono::milliseconds>(schedule.network.latency.typical);
 }
 
 /// Whether `heal` alone undoes it.
@@ -51,7 +52,8 @@ void dropRepairedFaults(std::vector<RunSchedule::Line>& faults)
 
 /// The part of a recipe between two times. The faults that last into it begin with it.
 template <class Wanted>
-RunSchedule excerptOf(const RunSchedule& whole, Duration from, Duration until, const Wanted& requested)
+RunSchedule excerptOf(const RunSchedule& whole, Duration from, Duration until,
+                      const Wanted& requested)
 {
     auto part = whole;
     from = std::chrono::floor<std::chrono::milliseconds>(std::clamp(from, 0ns, whole.end));
@@ -74,7 +76,8 @@ RunSchedule excerptOf(const RunSchedule& whole, Duration from, Duration until, c
 
 /// The fault with the new names; nothing if it needs a node that is gone.
 std::optional<std::string> faultAmong(const RunSchedule::Line& fault, std::uint32_t nodes,
-                                      const std::map<NodeId, NodeId>& kept, const ProgramNames& names)
+                                      const std::map<NodeId, NodeId>& kept,
+                                      const ProgramNames& names)
 {
     const auto& words = fault.text;
     const bool isPartition =
@@ -101,7 +104,8 @@ std::optional<std::string> faultAmong(const RunSchedule::Line& fault, std::uint3
 }
 
 /// The requests of the other nodes go to the first that is kept.
-RunSchedule amongNodes(const RunSchedule& whole, const std::vector<NodeId>& nodes, const ProgramNames& names)
+RunSchedule amongNodes(const RunSchedule& whole, const std::vector<NodeId>& nodes,
+                       const ProgramNames& names)
 {
     std::map<NodeId, NodeId> kept;
     for (const auto node : std::set(nodes.begin(), nodes.end())) {
@@ -157,7 +161,9 @@ std::vector<RunSchedule> aroundFailure(const RunSchedule& whole, const FailureSi
     const auto at = std::min(failure.at, whole.end);
     std::vector<RunSchedule> schedules;
     if (failure.request) {
-        const auto isIt = [&](const RunSchedule::Line& line) { return line.text == failure.request; };
+        const auto isIt = [&](const RunSchedule::Line& line) {
+            return line.text == failure.request;
+        };
         schedules.push_back(excerptOf(whole, at, at + breath, isIt));
         schedules.push_back(excerptOf(whole, at, at + 10 * breath, isIt));
     }
@@ -166,11 +172,13 @@ std::vector<RunSchedule> aroundFailure(const RunSchedule& whole, const FailureSi
         schedules.push_back(excerptOf(whole, at - around, at + std::max(around, breath / 16), any));
     }
     schedules.push_back(excerptOf(whole, {}, at + breath, any));
-    std::erase_if(schedules, [](const RunSchedule& each) { return each.lines.size() > maxSpelledLines; });
+    std::erase_if(schedules,
+                  [](const RunSchedule& each) { return each.lines.size() > maxSpelledLines; });
     return schedules;
 }
 
-std::vector<RunSchedule> withFewerNodes(const RunSchedule& whole, const FailureSignature& failure, const ProgramNames& names)
+std::vector<RunSchedule> withFewerNodes(const RunSchedule& whole, const FailureSignature& failure,
+                                        const ProgramNames& names)
 {
     std::vector<NodeId> order;
     const auto add = [&](NodeId node) {
@@ -229,7 +237,8 @@ std::vector<RunSchedule> withFewerLines(const RunSchedule& whole)
     return schedules;
 }
 
-std::vector<RunSchedule> withCalmerNetwork(const RunSchedule& whole, const FailureSignature& failure)
+std::vector<RunSchedule> withCalmerNetwork(const RunSchedule& whole,
+                                           const FailureSignature& failure)
 {
     std::vector<RunSchedule> schedules;
     for (const auto chance :
@@ -240,7 +249,8 @@ std::vector<RunSchedule> withCalmerNetwork(const RunSchedule& whole, const Failu
         }
     }
     // What chance has done once, a rule does every time.
-    if (failure.loss && std::ranges::count(whole.lines, *failure.loss, &RunSchedule::Line::text) == 0) {
+    if (failure.loss
+        && std::ranges::count(whole.lines, *failure.loss, &RunSchedule::Line::text) == 0) {
         auto& certain = schedules.emplace_back(whole);
         certain.network.loss = 0;
         certain.lines.insert(certain.lines.begin(), {{}, *failure.loss});

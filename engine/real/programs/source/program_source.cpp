@@ -47,7 +47,8 @@ bool ProgramSource::isBusy(const session::Playback& playback) const
 
 void ProgramSource::start(session::Playback& playback)
 {
-    m_programs->manual = m_programs->manual && playback.goal().kind != session::PlaybackGoal::Kind::Play;
+    m_programs->manual =
+        m_programs->manual && playback.goal().kind != session::PlaybackGoal::Kind::Play;
     if (m_past.result) {
         playback.stop(session::Status::Kind::Paused);
     }
@@ -108,7 +109,9 @@ void ProgramSource::runOnce(session::Playback& playback)
     using Mode = ProgramHost::Mode;
     auto& world = host().programRun();
     host().setMode(playback.running() ? Mode::Playing : Mode::Listening);
-    const ProgramHost::StopCondition enough = [&](RunInput::Kind kind) { return hasReachedGoal(playback, kind); };
+    const ProgramHost::StopCondition enough = [&](RunInput::Kind kind) {
+        return hasReachedGoal(playback, kind);
+    };
     for (const auto end = Clock::now() + session::sliceTime; Clock::now() < end;) {
         if (host().runOnce(session::sliceTime, enough)) {
             break;
@@ -187,7 +190,8 @@ void ProgramSource::performQueuedActs(session::Playback& playback)
     if (m_past.result && !m_acts.empty()) {
         m_acts.clear();
         if (pendingUpdate().problem.value_or("").empty()) {
-            pendingUpdate().problem = "the run is over: step back to continue from an earlier event";
+            pendingUpdate().problem =
+                "the run is over: step back to continue from an earlier event";
         }
     }
     if (!hasPrograms()) {
@@ -224,7 +228,8 @@ void ProgramSource::updateHistory(session::Playback& playback)
     if (world.over() && !m_past.result) {
         m_past.result = std::make_shared<const ProgramRunResult>(world.result());
         const auto& violations = m_past.result->verdict.violations;
-        pendingUpdate().problem = violations.empty() ? m_past.result->problem : violations.front().text;
+        pendingUpdate().problem =
+            violations.empty() ? m_past.result->problem : violations.front().text;
         playback.stop(session::Status::Kind::Paused);
     }
     invalidate();

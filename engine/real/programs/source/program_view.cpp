@@ -60,7 +60,9 @@ struct ProgramView final : session::SourceView
             return std::nullopt;
         }
         bool known = true; // not if a query selects the node
-        const auto nameOf = [this](NodeId node) { return settings->workloadSettings.names.nameOf(node); };
+        const auto nameOf = [this](NodeId node) {
+            return settings->workloadSettings.names.nameOf(node);
+        };
         const auto why = support::hosting::whyInvalidInNodeState(*action, nameOf, [&](NodeId node) {
             known = node && node.value <= lives.size();
             return known ? lives[node.value - 1] : trace::Life::Up;
@@ -138,7 +140,7 @@ session::Status ProgramSource::status(const session::Snapshot& snapshot) const
     using Kind = session::Status::Kind;
     using Phase = ProgramRun::Phase;
     if (const auto& result = m_past.result) {
-        return {result->passed()                ? Kind::Passed
+        return {result->passed()              ? Kind::Passed
                     : m_past.differed         ? Kind::FailedAfterReplay
                     : result->problem.empty() ? Kind::Failed
                                               : Kind::EndedEarly};
@@ -153,9 +155,9 @@ session::Status ProgramSource::status(const session::Snapshot& snapshot) const
         return {m_programs->manual ? Kind::Manual : Kind::Paused};
     }
     const auto phase = hasPrograms() ? host().programRun().phase() : Phase::Starting;
-    return {phase == Phase::Starting     ? Kind::WaitingForInit
+    return {phase == Phase::Starting         ? Kind::WaitingForInit
                 : phase == Phase::Requesting ? Kind::Running
-                                         : Kind::WaitingForAgreement};
+                                             : Kind::WaitingForAgreement};
 }
 
 void ProgramSource::fillSnapshot(session::Snapshot& snapshot) const

@@ -29,11 +29,12 @@ Result<ProgramPlan> planPrograms(scenario::parser::Scenario scenario)
 
 std::unique_ptr<session::Session> startPrograms(const ProgramPlan& plan)
 {
-    return std::make_unique<session::BranchingSession>(
-        session::InitialSessionState::withBranch("main", std::make_unique<ProgramSource>(plan.settings)));
+    return std::make_unique<session::BranchingSession>(session::InitialSessionState::withBranch(
+        "main", std::make_unique<ProgramSource>(plan.settings)));
 }
 
-std::unique_ptr<session::Session> openReplayableRun(const ProgramPlan& plan, const ReplayableRun& run)
+std::unique_ptr<session::Session> openReplayableRun(const ProgramPlan& plan,
+                                                    const ReplayableRun& run)
 {
     auto shared = std::make_shared<ProgramSource::SharedProcesses>();
     shared->settings = plan.settings;

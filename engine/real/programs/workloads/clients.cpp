@@ -45,8 +45,9 @@ Duration maelstromTimeoutOf(const Workload& workload, Duration latency)
         : maelstromTimeout;
 }
 
-WorkloadClients::WorkloadClients(const Workload& workload, const WorkloadSettings& terms, const ClientLoad& load,
-                 const Dice& dice, ProgramCluster& cluster, Journal& journal)
+WorkloadClients::WorkloadClients(const Workload& workload, const WorkloadSettings& terms,
+                                 const ClientLoad& load, const Dice& dice, ProgramCluster& cluster,
+                                 Journal& journal)
     : m_workload(&workload)
     , m_load(load)
     , m_cluster(&cluster)
@@ -216,8 +217,8 @@ void WorkloadClients::nextFinalRead(Client& client)
     if (m_journal->activeTime() >= m_lastReadsEnd) {
         return;
     }
-    if (auto body =
-            m_generator->finalRequest({client.index, client.process, client.node}, client.lastReads)) {
+    if (auto body = m_generator->finalRequest({client.index, client.process, client.node},
+                                              client.lastReads)) {
         if (client.lastReads++ == 0) {
             m_silent.insert(client.node);
         }
@@ -262,7 +263,8 @@ void WorkloadClients::sendRequest(Client& client, json::object body, bool last, 
     m_cluster->sendFromClient(client.id, client.node, std::move(body), id, request);
 }
 
-void WorkloadClients::endRequest(Client& client, OperationStatus ending, node::Answer answer, EventId heard)
+void WorkloadClients::endRequest(Client& client, OperationStatus ending, node::Answer answer,
+                                 EventId heard)
 {
     auto operation = std::move(*client.open);
     client.open.reset();
@@ -278,7 +280,8 @@ void WorkloadClients::endRequest(Client& client, OperationStatus ending, node::A
     operation.until = m_journal->now();
     // A read without an answer has no effect, so it counts as failed.
     const auto type = typeOf(operation.requestBody);
-    operation.ending = ending == OperationStatus::Unknown && type == "read" ? OperationStatus::Failed : ending;
+    operation.ending =
+        ending == OperationStatus::Unknown && type == "read" ? OperationStatus::Failed : ending;
     const bool isProbe = std::exchange(client.probes, false);
     if (m_observer) {
         m_observer(operation, isProbe);
@@ -348,15 +351,15 @@ void WorkloadClients::handleMessage(NodeId id, const Message& message, EventId e
     if (message.type() == "error") {
         const bool definite = isDefinite(message.number("code").value_or(0));
         endRequest(*found, definite ? OperationStatus::Failed : OperationStatus::Unknown,
-            definite ? node::Answer::Refused : node::Answer::Unknown, event);
+                   definite ? node::Answer::Refused : node::Answer::Unknown, event);
         return;
     }
     if (message.type() != expected) {
         m_violations.push_back(Verdict::violated(fmt::format("{} answered {}; expected the type {}",
-                                                         m_cluster->nameOf(found->node),
-                                                         quoteLine(message.line), expected),
-                                             event)
-                                 .forRule(WorkloadChecker::formRule));
+                                                             m_cluster->nameOf(found->node),
+                                                             quoteLine(message.line), expected),
+                                                 event)
+                                   .forRule(WorkloadChecker::formRule));
         endRequest(*found, OperationStatus::Unknown, node::Answer::Unknown, event);
         return;
     }
@@ -404,9 +407,9 @@ void WorkloadClients::checkResponses(WorkloadResult& verdict) const
     }
     // The cause comes before all that follows from it.
     if (m_stray && std::ssize(verdict.violations) > before) {
-        verdict.violations.insert(
-            verdict.violations.begin(),
-            Verdict::violated(m_stray->text, m_stray->event).forRule(WorkloadChecker::responseRule));
+        verdict.violations.insert(verdict.violations.begin(),
+                                  Verdict::violated(m_stray->text, m_stray->event)
+                                      .forRule(WorkloadChecker::responseRule));
     } else if (m_stray) {
         verdict.remarks.push_back(*m_stray);
     }
@@ -415,13 +418,14 @@ void WorkloadClients::checkResponses(WorkloadResult& verdict) const
 void WorkloadClients::checkMetrics(WorkloadResult& verdict) const
 {
     const auto reached = metrics();
-    if (const auto requested = m_load.availability; requested && reached.availability() < *requested) {
+    if (const auto requested = m_load.availability;
+        requested && reached.availability() < *requested) {
         verdict.violations.push_back(
             Verdict::violated(
                 fmt::format(
                     "{} of {} operations did not succeed: the availability is {}, expected {}",
-                    m_operations - m_succeeded, m_operations, percentageText(reached.availability()),
-                    percentageText(*requested)),
+                    m_operations - m_succeeded, m_operations,
+                    percentageText(reached.availability()), percentageText(*requested)),
                 m_firstFailure)
                 .forRule(WorkloadChecker::availabilityRule));
     }

@@ -51,8 +51,8 @@ Duration maelstromTimeoutOf(const Workload&, Duration latency);
 class WorkloadClients
 {
 public:
-    WorkloadClients(const Workload&, const WorkloadSettings&, const ClientLoad&, const Dice&, ProgramCluster&,
-            Journal&);
+    WorkloadClients(const Workload&, const WorkloadSettings&, const ClientLoad&, const Dice&,
+                    ProgramCluster&, Journal&);
 
     /// Asks at this rate from now on; at 0, not at all.
     void begin(double rate);

@@ -158,7 +158,8 @@ public:
         return std::nullopt;
     }
 
-    std::optional<json::object> finalRequest(const Requester& requester, std::uint64_t made) override
+    std::optional<json::object> finalRequest(const Requester& requester,
+                                             std::uint64_t made) override
     {
         constexpr std::uint32_t maxFruitless = 50; // as many as Maelstrom has time for
         auto& consumer = m_consumers[requester.client];

@@ -34,9 +34,11 @@ std::optional<std::uint32_t> numberInName(std::string_view name, char letter)
 
 } // namespace
 
-ProgramCluster::ProgramCluster(support::process::Program program, std::uint32_t nodes, ProgramNames names,
-                 const sim::LinkModel& conditions, const Dice& dice, bool asMaelstrom,
-                 const support::process::Watchdog& watchdog, Journal& journal, ToClient toClient)
+ProgramCluster::ProgramCluster(support::process::Program program, std::uint32_t nodes,
+                               ProgramNames names, const sim::LinkModel& conditions,
+                               const Dice& dice, bool asMaelstrom,
+                               const support::process::Watchdog& watchdog, Journal& journal,
+                               ToClient toClient)
     : m_program(std::move(program))
     , m_names(names)
     , m_journal(&journal)
@@ -181,7 +183,8 @@ void ProgramCluster::countBytes(std::size_t bytes)
     }
 }
 
-EventId ProgramCluster::record(const InFlightMessage& flight, Kind kind, EventId cause, std::uint8_t detail)
+EventId ProgramCluster::record(const InFlightMessage& flight, Kind kind, EventId cause,
+                               std::uint8_t detail)
 {
     const bool arrives = kind == Kind::Deliver;
     if (arrives && m_listener.received) {
@@ -196,13 +199,15 @@ EventId ProgramCluster::record(const InFlightMessage& flight, Kind kind, EventId
     return m_journal->add(std::move(event));
 }
 
-void ProgramCluster::sendFromClient(NodeId client, NodeId node, json::object body, RequestId request, EventId cause)
+void ProgramCluster::sendFromClient(NodeId client, NodeId node, json::object body,
+                                    RequestId request, EventId cause)
 {
     sendMessage({nameOf(client), nameOf(node), std::move(body)}, client, node, cause, request);
 }
 
 /// Records the Send of a message and decides its fate.
-void ProgramCluster::sendMessage(Message message, NodeId from, NodeId to, EventId cause, RequestId request)
+void ProgramCluster::sendMessage(Message message, NodeId from, NodeId to, EventId cause,
+                                 RequestId request)
 {
     serialiseMessage(message, m_messages++);
     countBytes(message.line.size());
@@ -344,7 +349,7 @@ void ProgramCluster::deliverToService(const InFlightMessage& flight)
         return;
     }
     sendMessage({request.to, request.from, std::move(answer)}, flight.to, flight.from, step,
-          flight.request);
+                flight.request);
 }
 
 void ProgramCluster::deliverNext()
@@ -413,15 +418,16 @@ void ProgramCluster::handleStderr(NodeId writer, const std::string& line)
     }
     const auto shape = m_states.shape();
     if (line.starts_with(stateMark)
-        && m_states.recordState(node.step, writer, std::string_view(line).substr(stateMark.size()))) {
+        && m_states.recordState(node.step, writer,
+                                std::string_view(line).substr(stateMark.size()))) {
         m_version += shape != m_states.shape() ? 1 : 0;
         return;
     }
     node.stderrTail.add(line, m_journal->now());
     if (++node.notes <= maxNotes) {
         m_journal->addTextEvent(Kind::Note, node.id, node.step,
-                       node.notes < maxNotes ? truncatedText(line, longestNote)
-                                              : "more notes of this node are left out");
+                                node.notes < maxNotes ? truncatedText(line, longestNote)
+                                                      : "more notes of this node are left out");
     }
 }
 

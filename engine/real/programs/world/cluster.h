@@ -45,8 +45,9 @@ public:
     /// A client has received a message.
     using ToClient = std::function<void(NodeId client, NodeId from, const Message&, EventId)>;
 
-    ProgramCluster(support::process::Program, std::uint32_t nodes, ProgramNames, const sim::LinkModel&,
-            const Dice&, bool asMaelstrom, const support::process::Watchdog&, Journal&, ToClient);
+    ProgramCluster(support::process::Program, std::uint32_t nodes, ProgramNames,
+                   const sim::LinkModel&, const Dice&, bool asMaelstrom,
+                   const support::process::Watchdog&, Journal&, ToClient);
 
     void setListener(LineListener listener) { m_listener = std::move(listener); }
 
@@ -54,7 +55,8 @@ public:
     void start();
 
     /// Sends a message of a client to a node.
-    void sendFromClient(NodeId client, NodeId node, boost::json::object body, RequestId, EventId cause);
+    void sendFromClient(NodeId client, NodeId node, boost::json::object body, RequestId,
+                        EventId cause);
 
     /// When the next message arrives; Instant::max() if none is on its way.
     [[nodiscard]] Instant due() const

@@ -50,7 +50,8 @@ struct ProgramCluster::FaultApplier
         for (const auto& change : cluster.m_network.apply(fault)) {
             cluster.m_journal->add(change.event(act, {}));
             if (change.releases != 0) {
-                cluster.release([&](const InFlightMessage& each) { return each.heldBy == change.releases; });
+                cluster.release(
+                    [&](const InFlightMessage& each) { return each.heldBy == change.releases; });
             }
         }
         logNetwork();
@@ -107,7 +108,7 @@ struct ProgramCluster::FaultApplier
     {
         const describe::NodeNames names{[this](NodeId id) { return cluster.nameOf(id); }, {}};
         cluster.log()->recordNetwork(cluster.m_journal->last(), cluster.m_network.links(),
-                               support::hosting::ruleLinesOf(cluster.m_network, names));
+                                     support::hosting::ruleLinesOf(cluster.m_network, names));
     }
 };
 

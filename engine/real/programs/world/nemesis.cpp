@@ -149,7 +149,7 @@ void Nemesis::stopNode(Schedule& schedule, NodeId node, bool kills)
     if (!m_cluster->whyNot(fault)) {
         m_cause(fault);
         schedule.repairs.push_back(kills ? sim::Action(sim::Restart{node})
-                                       : sim::Action(sim::Resume{node}));
+                                         : sim::Action(sim::Resume{node}));
     }
 }
 

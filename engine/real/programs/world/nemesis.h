@@ -28,7 +28,8 @@ class Nemesis
 {
 public:
     /// The settings must outlive it. dice: those of the run.
-    Nemesis(const ProgramSettings&, const Dice& dice, const ProgramCluster&, const Journal&, FaultInjector);
+    Nemesis(const ProgramSettings&, const Dice& dice, const ProgramCluster&, const Journal&,
+            FaultInjector);
 
     /// A partition of --nemesis begins at once. A kill or a pause can hit all nodes, so clients get
     /// some of their time before it.

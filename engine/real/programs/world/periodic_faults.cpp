@@ -16,7 +16,8 @@ Error unknownNode(std::string_view name, std::uint32_t nodes, const ProgramNames
 
 } // namespace
 
-Result<PeriodicFault> readPartition(std::string_view text, std::uint32_t nodes, const ProgramNames& names)
+Result<PeriodicFault> readPartition(std::string_view text, std::uint32_t nodes,
+                                    const ProgramNames& names)
 {
     PeriodicFault fault;
     if (text == "random") {

@@ -21,7 +21,8 @@ struct PeriodicFault
 };
 
 /// Reads "random" or "{n1 n2} {n3}".
-Result<PeriodicFault> readPartition(std::string_view text, std::uint32_t nodes, const ProgramNames& = {});
+Result<PeriodicFault> readPartition(std::string_view text, std::uint32_t nodes,
+                                    const ProgramNames& = {});
 
 /// Reads "random" or "n2".
 Result<PeriodicFault> readNodeFault(PeriodicFault::Kind, std::string_view text, std::uint32_t nodes,

@@ -32,8 +32,8 @@ ProgramRun::ProgramRun(const ProgramSettings& settings, const support::process::
                 [this](NodeId client, NodeId from, const Message& message, EventId event) {
                     handleClientMessage(client, from, message, event);
                 })
-    , m_clients(*settings.workload, settings.workloadSettings, settings.load, m_dice.fork(2), m_cluster,
-                m_journal)
+    , m_clients(*settings.workload, settings.workloadSettings, settings.load, m_dice.fork(2),
+                m_cluster, m_journal)
     , m_nemesis(settings, m_dice, m_cluster, m_journal,
                 [this](const sim::Action& fault) { injectNemesisFault(fault); })
     , m_script(*this)
@@ -169,13 +169,15 @@ void ProgramRun::send(NodeId node, json::object body)
 {
     body["msg_id"] = ++m_sent;
     const std::string type(body["type"].as_string());
-    const auto timeout =
-        m_settings.load.asMaelstrom && type == "topology" ? maelstromTimeout : m_settings.startTimeout;
+    const auto timeout = m_settings.load.asMaelstrom && type == "topology"
+        ? maelstromTimeout
+        : m_settings.startTimeout;
     m_setupRequests[node] = {m_sent, type, timeout, m_journal.activeTime() + timeout};
     m_cluster.sendFromClient(setupClient, node, std::move(body), {}, {});
 }
 
-void ProgramRun::handleClientMessage(NodeId client, NodeId from, const Message& message, EventId event)
+void ProgramRun::handleClientMessage(NodeId client, NodeId from, const Message& message,
+                                     EventId event)
 {
     if (client != setupClient) {
         m_clients.handleMessage(client, message, event);
@@ -226,8 +228,7 @@ void ProgramRun::checkSetupTimeouts()
         }
         m_cluster.fail(fmt::format("{} did not answer {} within {}: expected a line with "
                                    "in_reply_to, and a flush of stdout",
-                                   m_cluster.nameOf(node), greeting.type,
-                                   toText(greeting.timeout)),
+                                   m_cluster.nameOf(node), greeting.type, toText(greeting.timeout)),
                        m_cluster.stepOf(node));
     }
 }
@@ -261,7 +262,8 @@ Result<void> ProgramRun::perform(const scenario::parser::Statement& statement)
     const auto known = states();
     const auto state = known->at(last());
     const analysis::query::RecordedCluster nodes(state);
-    const auto order = scenarioCommandOf(statement, m_settings, known->trace()->about(), &nodes, m_fresh);
+    const auto order =
+        scenarioCommandOf(statement, m_settings, known->trace()->about(), &nodes, m_fresh);
     if (!order) {
         return order.error();
     }
@@ -303,7 +305,8 @@ void ProgramRun::injectNemesisFault(const sim::Action& action)
 {
     const describe::NodeNames names{[this](NodeId id) { return m_cluster.nameOf(id); }, {}};
     injectFault(action,
-          m_journal.addTextEvent(Kind::Act, {}, {}, sim::toLine(action, names, {}), 0, trace::actOfNemesis));
+                m_journal.addTextEvent(Kind::Act, {}, {}, sim::toLine(action, names, {}), 0,
+                                       trace::actOfNemesis));
 }
 
 /// Ends the requests and all faults, so that the nodes can agree.
@@ -425,9 +428,10 @@ void ProgramRun::runChecks()
         }
     }
     m_script.finish();
-    m_result.hasUnexpectedViolation = !std::ranges::all_of(verdict.violations, [this](const Verdict& each) {
-        return m_script.script().expectsViolation(each.rule);
-    });
+    m_result.hasUnexpectedViolation =
+        !std::ranges::all_of(verdict.violations, [this](const Verdict& each) {
+            return m_script.script().expectsViolation(each.rule);
+        });
 }
 
 /// Ends the programs, judges the run, and records the verdict.
@@ -448,7 +452,8 @@ void ProgramRun::finish()
         const auto& rules = m_journal.trace()->about().card.invariants;
         for (std::size_t i = 0; i < rules.size(); ++i) {
             if (rules[i].name != programRule) {
-                m_journal.recordVerdict(Verdict::notChecked("the run ended before it could be judged"), i);
+                m_journal.recordVerdict(
+                    Verdict::notChecked("the run ended before it could be judged"), i);
             }
         }
     }

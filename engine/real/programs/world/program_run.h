@@ -6,8 +6,8 @@
 #include "engine/real/programs/workloads/clients.h"
 #include "engine/real/programs/world/cluster.h"
 #include "engine/real/programs/world/nemesis.h"
-#include "engine/real/programs/world/scenario_commands.h"
 #include "engine/real/programs/world/periodic_faults.h"
+#include "engine/real/programs/world/scenario_commands.h"
 
 #include <map>
 #include <memory>
@@ -111,7 +111,10 @@ private:
         {
         }
 
-        [[nodiscard]] std::size_t openRequests() const override { return m_run.m_clients.pendingCount(); }
+        [[nodiscard]] std::size_t openRequests() const override
+        {
+            return m_run.m_clients.pendingCount();
+        }
         [[nodiscard]] const faults::network::Network* network() const override
         {
             return &m_run.m_cluster.network();

@@ -39,7 +39,7 @@ void ReportedStates::recordLastRead(EventId step, NodeId node, const boost::json
 }
 
 void ReportedStates::store(EventId step, NodeId node, const boost::json::object& state,
-                       std::string_view text)
+                           std::string_view text)
 {
     if (!m_unread) {
         const auto shape = m_shapes->record("State", state);

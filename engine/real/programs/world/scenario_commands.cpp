@@ -19,15 +19,18 @@ scenario::parser::Plan namesFor(const ProgramSettings& settings, const trace::Ru
     members.clear();
     for (std::uint32_t i = 0; i < settings.nodes + MaelstromServices::names.size(); ++i) {
         members.push_back({NodeId(i + 1),
-                           i < settings.nodes ? settings.workloadSettings.names.nameOf(NodeId(i + 1))
-                                              : std::string(MaelstromServices::names[i - settings.nodes]),
+                           i < settings.nodes
+                               ? settings.workloadSettings.names.nameOf(NodeId(i + 1))
+                               : std::string(MaelstromServices::names[i - settings.nodes]),
                            {}});
     }
     return plan;
 }
 
-Result<ScenarioCommand> requestOrder(const scenario::parser::Request& request, const ProgramSettings& settings,
-                           const scenario::parser::BindingContext& context, std::int64_t fresh)
+Result<ScenarioCommand> requestOrder(const scenario::parser::Request& request,
+                                     const ProgramSettings& settings,
+                                     const scenario::parser::BindingContext& context,
+                                     std::int64_t fresh)
 {
     if (request.from) {
         return fail("each node has its own clients: expected a request without 'from'");
@@ -120,8 +123,8 @@ Result<void> checkLine(const scenario::parser::Line& line, const ProgramSettings
             return order.error();
         }
     }
-    if (const auto* expect = std::get_if<Expect>(&line.statement);
-        expect != nullptr && expect->kind == Expect::Kind::Violated && !expect->query.text.empty()) {
+    if (const auto* expect = std::get_if<Expect>(&line.statement); expect != nullptr
+        && expect->kind == Expect::Kind::Violated && !expect->query.text.empty()) {
         std::vector<std::string> names;
         for (const auto& rule : about.card.invariants) {
             if (rule.name != programRule) {
@@ -149,15 +152,18 @@ Result<void> checkLines(const ProgramSettings& settings)
     }
     for (const auto& line : settings.scenario.lines) {
         if (const auto good = checkLine(line, settings, about); !good) {
-            return good.error().line != 0 ? good.error() : failAt(line.position, good.error().message);
+            return good.error().line != 0 ? good.error()
+                                          : failAt(line.position, good.error().message);
         }
     }
     return {};
 }
 
-Result<ScenarioCommand> scenarioCommandOf(const scenario::parser::Statement& statement, const ProgramSettings& settings,
-                      const trace::RunInfo& about, const analysis::query::ClusterView* nodes,
-                      std::int64_t fresh)
+Result<ScenarioCommand> scenarioCommandOf(const scenario::parser::Statement& statement,
+                                          const ProgramSettings& settings,
+                                          const trace::RunInfo& about,
+                                          const analysis::query::ClusterView* nodes,
+                                          std::int64_t fresh)
 {
     if (std::holds_alternative<scenario::parser::Stop>(statement)) {
         return ScenarioCommand(FinishAndCheck{});

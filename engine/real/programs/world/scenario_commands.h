@@ -33,8 +33,10 @@ using ScenarioCommand = std::variant<sim::Action, SendRequest, SetRate, FinishAn
 
 /// Without `nodes`, names are only checked, and a query selects no node. `fresh`: see
 /// readRequest().
-Result<ScenarioCommand> scenarioCommandOf(const scenario::parser::Statement&, const ProgramSettings&, const trace::RunInfo&,
-                      const analysis::query::ClusterView* nodes = nullptr, std::int64_t fresh = 0);
+Result<ScenarioCommand> scenarioCommandOf(const scenario::parser::Statement&,
+                                          const ProgramSettings&, const trace::RunInfo&,
+                                          const analysis::query::ClusterView* nodes = nullptr,
+                                          std::int64_t fresh = 0);
 
 /// Checks what can be known of a scenario's lines before the programs have shown their types.
 Result<void> checkLines(const ProgramSettings&);

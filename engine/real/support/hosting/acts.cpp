@@ -35,8 +35,8 @@ std::vector<std::string> ruleLinesOf(const faults::network::Network& network,
 }
 
 std::optional<std::string> whyInvalidInNodeState(const sim::Action& action,
-                                        const std::function<std::string(NodeId)>& nameOf,
-                                        const std::function<Life(NodeId)>& lifeOf)
+                                                 const std::function<std::string(NodeId)>& nameOf,
+                                                 const std::function<Life(NodeId)>& lifeOf)
 {
     const auto needs = [&](NodeId node, Life one, Life other, const char* word) {
         const auto life = lifeOf(node);

@@ -21,8 +21,8 @@ Result<scenario::parser::Statement> parseUserCommand(std::string_view line);
 /// Why a node with this life cannot be crashed, restarted, paused or resumed; nothing if it can,
 /// and for other actions.
 std::optional<std::string> whyInvalidInNodeState(const sim::Action&,
-                                        const std::function<std::string(NodeId)>& nameOf,
-                                        const std::function<trace::Life(NodeId)>& lifeOf);
+                                                 const std::function<std::string(NodeId)>& nameOf,
+                                                 const std::function<trace::Life(NodeId)>& lifeOf);
 
 /// The network's rules as a scenario writes them.
 std::vector<std::string> ruleLinesOf(const faults::network::Network&, const describe::NodeNames&);

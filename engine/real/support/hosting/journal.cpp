@@ -40,7 +40,7 @@ EventId Journal::recordVerdict(const analysis::checkers::Verdict& verdict, std::
 }
 
 EventId Journal::addTextEvent(trace::Kind kind, NodeId node, EventId cause, std::string text,
-                     std::uint16_t tag, std::uint8_t detail)
+                              std::uint16_t tag, std::uint8_t detail)
 {
     trace::Event event{cause, {}, node, {}, kind};
     event.tag = tag;

@@ -47,8 +47,8 @@ public:
     EventId recordVerdict(const analysis::checkers::Verdict&, std::size_t rule);
 
     /// An event whose payload is a text.
-    EventId addTextEvent(trace::Kind, NodeId, EventId cause, std::string text, std::uint16_t tag = 0,
-                std::uint8_t detail = 0);
+    EventId addTextEvent(trace::Kind, NodeId, EventId cause, std::string text,
+                         std::uint16_t tag = 0, std::uint8_t detail = 0);
 
     [[nodiscard]] EventId last() const { return EventId(m_trace->size()); }
     [[nodiscard]] std::uint64_t size() const { return m_trace->size(); }

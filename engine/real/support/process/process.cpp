@@ -399,7 +399,8 @@ void Process::reap()
     forget();
     readSome(m_output, m_lines);
     readSome(m_errors, m_stderrLines);
-    m_exitStatus = WIFSIGNALED(status) ? ExitStatus{0, WTERMSIG(status)} : ExitStatus{WEXITSTATUS(status), 0};
+    m_exitStatus =
+        WIFSIGNALED(status) ? ExitStatus{0, WTERMSIG(status)} : ExitStatus{WEXITSTATUS(status), 0};
 }
 
 void Process::wait(std::span<Process* const> processes, Duration maximum)
@@ -418,7 +419,8 @@ void Process::wait(std::span<Process* const> processes, Duration maximum)
         const bool waits = !process->m_unsent.empty();
         ends.push_back({waits ? process->m_input.number() : -1, POLLOUT, 0});
     }
-    const auto time = std::clamp(std::chrono::ceil<milliseconds>(maximum), milliseconds(0), longest);
+    const auto time =
+        std::clamp(std::chrono::ceil<milliseconds>(maximum), milliseconds(0), longest);
     const auto ready =
         ::poll(ends.data(), static_cast<nfds_t>(ends.size()), static_cast<int>(time.count()));
     for (std::size_t i = 0; i < processes.size(); ++i) {

@@ -124,7 +124,8 @@ private:
         auto& member = m_members[event.node];
         addLogs(fact, member, wire.message());
         m_checker.add({.node = event.node, .action = Action::Overlap});
-        const NodeFact stated{.node = fact.node, .position = fact.position, .term = fact.term, .sent = true};
+        const NodeFact stated{
+            .node = fact.node, .position = fact.position, .term = fact.term, .sent = true};
         if (wire.stream() != 0) {
             auto& before = member.streams.try_emplace(wire.stream(), member.lastLife).first->second;
             if (before.node) {

@@ -92,7 +92,8 @@ bool isCertainRefusal(std::string_view complaint)
     return std::ranges::count(certain, complaint) > 0;
 }
 
-void answerWith(const Client::Done& done, const Request& request, const HttpClient::Response& answer)
+void answerWith(const Client::Done& done, const Request& request,
+                const HttpClient::Response& answer)
 {
     const auto failWith = [&done](bool certain, std::string why) {
         done(certain ? node::Answer::Refused : node::Answer::Unknown,

@@ -67,7 +67,8 @@ std::vector<std::string> alarmsIn(const json::value& status)
     return alarms;
 }
 
-bool errorContainsAny(const HttpClient::Response& answer, std::initializer_list<std::string_view> words)
+bool errorContainsAny(const HttpClient::Response& answer,
+                      std::initializer_list<std::string_view> words)
 {
     const auto complaint = gatewayErrorText(answer.status, answer.body);
     return std::ranges::any_of(
@@ -149,8 +150,9 @@ private:
         auto text = parseJsonOrNull(answer.body);
         if (answer.status == 200 && jsonAt(text, "header").is_object()) {
             keep(which, std::move(text));
-        } else if (errorContainsAny(answer,
-                             {"user name is empty", "invalid auth token", "revision of auth store"})
+        } else if (errorContainsAny(
+                       answer,
+                       {"user name is empty", "invalid auth token", "revision of auth store"})
                    || (m_token.empty() && errorContainsAny(answer, {"permission denied"}))) {
             logIn(which, answer);
         } else {
@@ -202,8 +204,9 @@ private:
             return;
         }
         const json::object login{{"name", contact.user}, {"password", contact.password}};
-        m_http.send({"/v3/auth/authenticate", json::serialize(login)}, timeLeft(),
-                    [this, which](const HttpClient::Response& answer) { takeToken(which, answer); });
+        m_http.send(
+            {"/v3/auth/authenticate", json::serialize(login)}, timeLeft(),
+            [this, which](const HttpClient::Response& answer) { takeToken(which, answer); });
     }
 
     void takeToken(Call which, const HttpClient::Response& answer)
@@ -365,7 +368,8 @@ private:
 
 } // namespace
 
-std::unique_ptr<Probe> makeProbe(IoLoop& loop, const ConnectionConfig& contact, MemberResolver resolve)
+std::unique_ptr<Probe> makeProbe(IoLoop& loop, const ConnectionConfig& contact,
+                                 MemberResolver resolve)
 {
     return std::make_unique<StatusProbe>(loop, contact, std::move(resolve));
 }

@@ -100,13 +100,15 @@ public:
     void flush(Frames& frames)
     {
         if (!m_bytes.empty()) {
-            frames.push_back({std::exchange(m_bytes, {}), nullptr, false, StreamMemo{m_position, {}}});
+            frames.push_back(
+                {std::exchange(m_bytes, {}), nullptr, false, StreamMemo{m_position, {}}});
         }
     }
 
     /// The long form of a short AppendEntries. Its receiver goes on from the index that the last
     /// entry states, and does not count.
-    [[nodiscard]] Bytes spelledOut(BytesView frame, AppendPosition place, AppendPosition& receiver) const
+    [[nodiscard]] Bytes spelledOut(BytesView frame, AppendPosition place,
+                                   AppendPosition& receiver) const
     {
         const auto message = readShort(frame, place);
         receiver = {place.term, message.lastIndex()};

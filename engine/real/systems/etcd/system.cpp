@@ -99,28 +99,30 @@ public:
         }
         // The defaults of --pre-vote, --snapshot-count and --logger differ by version.
         return {.command = {"etcd", "--name=" + site.member.name,
-                          "--data-dir=" + (site.folder / "data").string(),
-                          "--listen-client-urls=" + loopbackUrl(site.clientPort),
-                          "--advertise-client-urls=" + loopbackUrl(site.clientPort),
-                          "--listen-peer-urls=" + loopbackUrl(site.peerPort),
-                          "--initial-advertise-peer-urls=" + loopbackUrl(site.proxyPort),
-                          "--initial-cluster=" + founders, "--initial-cluster-state=new",
-                          fmt::format("--initial-cluster-token={}", clusterToken),
-                          fmt::format("--pre-vote={}", parameters.preVote),
-                          fmt::format("--heartbeat-interval={}",
-                                      wholeMilliseconds(parameters.heartbeat)),
-                          fmt::format("--election-timeout={}",
-                                      wholeMilliseconds(parameters.electionTimeout)),
-                          fmt::format("--snapshot-count={}", parameters.snapshotThreshold),
-                          "--host-whitelist=127.0.0.1", "--logger=zap", "--log-level=warn"},
+                            "--data-dir=" + (site.folder / "data").string(),
+                            "--listen-client-urls=" + loopbackUrl(site.clientPort),
+                            "--advertise-client-urls=" + loopbackUrl(site.clientPort),
+                            "--listen-peer-urls=" + loopbackUrl(site.peerPort),
+                            "--initial-advertise-peer-urls=" + loopbackUrl(site.proxyPort),
+                            "--initial-cluster=" + founders, "--initial-cluster-state=new",
+                            fmt::format("--initial-cluster-token={}", clusterToken),
+                            fmt::format("--pre-vote={}", parameters.preVote),
+                            fmt::format("--heartbeat-interval={}",
+                                        wholeMilliseconds(parameters.heartbeat)),
+                            fmt::format("--election-timeout={}",
+                                        wholeMilliseconds(parameters.electionTimeout)),
+                            fmt::format("--snapshot-count={}", parameters.snapshotThreshold),
+                            "--host-whitelist=127.0.0.1", "--logger=zap", "--log-level=warn"},
                 .identities = {memberIdOf(site)}};
     }
 
-    [[nodiscard]] std::unique_ptr<Decoder> decoder(const ClusterLayout&, NodeId, NodeId) const override
+    [[nodiscard]] std::unique_ptr<Decoder> decoder(const ClusterLayout&, NodeId,
+                                                   NodeId) const override
     {
         return rafthttpDecoder();
     }
-    [[nodiscard]] std::unique_ptr<Client> client(IoLoop& loop, const ConnectionConfig& contact) const override
+    [[nodiscard]] std::unique_ptr<Client> client(IoLoop& loop,
+                                                 const ConnectionConfig& contact) const override
     {
         return makeClient(loop, contact);
     }
@@ -133,13 +135,15 @@ public:
     {
         return makeChecker(layout);
     }
-    [[nodiscard]] std::unique_ptr<MessageObserver> observer(const ClusterLayout& layout) const override
+    [[nodiscard]] std::unique_ptr<MessageObserver>
+    observer(const ClusterLayout& layout) const override
     {
         return makeObserver(layout);
     }
 
-    [[nodiscard]] describe::Value completeState(const describe::Value& value, NodeId self,
-                                        std::span<const describe::Value> newest) const override
+    [[nodiscard]] describe::Value
+    completeState(const describe::Value& value, NodeId self,
+                  std::span<const describe::Value> newest) const override
     {
         auto commit = value.find("commitIndex")->asUInt();
         for (std::size_t i = 0; i < newest.size(); ++i) {

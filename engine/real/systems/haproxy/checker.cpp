@@ -44,8 +44,8 @@ public:
     [[nodiscard]] std::vector<analysis::checkers::Verdict> verdicts() const override
     {
         return {m_violation ? *m_violation
-                         : analysis::checkers::Verdict::holds(m_executions.size(),
-                                                              "no write was executed")};
+                            : analysis::checkers::Verdict::holds(m_executions.size(),
+                                                                 "no write was executed")};
     }
 
 private:

@@ -38,11 +38,13 @@ public:
     BalancerClient(IoLoop& loop, const ConnectionConfig& contact, const ClusterLayout* layout)
         : m_http(loop, contact)
         , m_socket(loop, layout != nullptr ? socketOf(*layout) : ConnectionConfig())
-        , m_master(loop, layout != nullptr ? socketOf(*layout, masterSocketName) : ConnectionConfig())
+        , m_master(loop,
+                   layout != nullptr ? socketOf(*layout, masterSocketName) : ConnectionConfig())
         , m_loop(&loop)
         , m_layout(layout)
         , m_later(loop)
-        , m_sites(layout != nullptr ? std::span(layout->sites).subspan(1) : std::span<const MemberSite>())
+        , m_sites(layout != nullptr ? std::span(layout->sites).subspan(1)
+                                    : std::span<const MemberSite>())
     {
         if (layout != nullptr) {
             const auto parameters = parametersOf(*layout);
@@ -93,8 +95,9 @@ private:
                 finish(Answer::Refused, refusal("HAProxy cannot be reloaded"));
                 return;
             }
-            m_master.send("reload", m_end - m_loop->now(),
-                          [this, before](const StatsSocket::CommandResponse&) { awaitSuccessor(before); });
+            m_master.send(
+                "reload", m_end - m_loop->now(),
+                [this, before](const StatsSocket::CommandResponse&) { awaitSuccessor(before); });
         });
     }
 
@@ -142,8 +145,8 @@ private:
 
     void setState(NodeId backend, std::string_view state)
     {
-        const auto site =
-            std::ranges::find(m_sites, backend, [](const MemberSite& each) { return each.member.id; });
+        const auto site = std::ranges::find(m_sites, backend,
+                                            [](const MemberSite& each) { return each.member.id; });
         if (site == m_sites.end()) {
             refuse("expected a backend");
             return;
@@ -155,7 +158,8 @@ private:
     /// A command that is done answers with an empty line. One that fails does not stop the others.
     void operate(const std::vector<std::string>& commands)
     {
-        const auto ended = [this, count = commands.size()](const StatsSocket::CommandResponse& answer) {
+        const auto ended = [this,
+                            count = commands.size()](const StatsSocket::CommandResponse& answer) {
             const auto& text = answer.text;
             const auto begin = text.find_first_not_of('\n');
             if (text == std::string(count, '\n')) {
@@ -206,8 +210,8 @@ private:
             return;
         }
         const auto response = responseIn(answer.head);
-        const auto site = std::ranges::find(m_sites, routing.server,
-                                            [](const MemberSite& each) { return each.member.name; });
+        const auto site = std::ranges::find(
+            m_sites, routing.server, [](const MemberSite& each) { return each.member.name; });
         finish(Answer::Done,
                node::makePayloadOf<Reply>(Served{site != m_sites.end() ? site->member.id : NodeId(),
                                                  response.value, routing.waited + response.waited,
@@ -241,7 +245,8 @@ private:
 
 } // namespace
 
-std::unique_ptr<Client> makeClient(IoLoop& loop, const ConnectionConfig& contact, const ClusterLayout* layout)
+std::unique_ptr<Client> makeClient(IoLoop& loop, const ConnectionConfig& contact,
+                                   const ClusterLayout* layout)
 {
     return std::make_unique<BalancerClient>(loop, contact, layout);
 }

@@ -28,7 +28,8 @@ public:
             }
             passed += piece;
             if (part == Part::Head) {
-                side.message = direction == StreamDirection::FromDialler ? requestIn(piece) : answerIn(piece);
+                side.message =
+                    direction == StreamDirection::FromDialler ? requestIn(piece) : answerIn(piece);
             } else if (part == Part::End) {
                 frames.push_back(
                     {std::exchange(passed, {}), node::makePayloadOf<Message>(side.message)});

@@ -40,8 +40,9 @@ public:
     void poll(Duration timeout, std::function<void(Result<MemberStatus>)> done) override
     {
         if (contact().address.isPath() || contact().scheme == "tcp") {
-            m_socket.send("show stat", timeout,
-                          [this, done](const StatsSocket::CommandResponse& answer) { done(read(answer)); });
+            m_socket.send(
+                "show stat", timeout,
+                [this, done](const StatsSocket::CommandResponse& answer) { done(read(answer)); });
             return;
         }
         const auto& page = contact().resource;
@@ -98,9 +99,9 @@ private:
         });
         m_shares.updateShares(servers);
         MemberStatus status{.state = {},
-                        .ready = !servers.empty(),
-                        .self = {contact().address.text() + "/" + contact().resource, "",
-                                 std::string(balancerRole), contact().address}};
+                            .ready = !servers.empty(),
+                            .self = {contact().address.text() + "/" + contact().resource, "",
+                                     std::string(balancerRole), contact().address}};
         for (const auto& server : servers) {
             if (const auto id = m_resolve(server.identity())) {
                 state.backends[id] = server.metrics;
@@ -109,7 +110,8 @@ private:
                 }
             }
             if (!contact().isOurs) {
-                const bool isUnique = std::ranges::count(servers, server.name, &ServerStatistics::name) == 1;
+                const bool isUnique =
+                    std::ranges::count(servers, server.name, &ServerStatistics::name) == 1;
                 status.others.push_back(memberOf(server, isUnique));
             }
         }
@@ -154,7 +156,8 @@ private:
 
 } // namespace
 
-std::unique_ptr<Probe> makeProbe(IoLoop& loop, const ConnectionConfig& contact, MemberResolver resolve)
+std::unique_ptr<Probe> makeProbe(IoLoop& loop, const ConnectionConfig& contact,
+                                 MemberResolver resolve)
 {
     return std::make_unique<StatisticsProbe>(loop, contact, std::move(resolve));
 }

@@ -255,8 +255,8 @@ void RecentShares::updateShares(std::vector<ServerStatistics>& servers)
     }
 }
 
-std::vector<trace::Symptom> RecentFailures::find(const std::map<std::string, ResponseCounts>& counters,
-                                                 Instant now)
+std::vector<trace::Symptom>
+RecentFailures::find(const std::map<std::string, ResponseCounts>& counters, Instant now)
 {
     constexpr Duration recent = std::chrono::seconds(5);
     constexpr std::uint64_t enough = 10;

@@ -70,7 +70,8 @@ public:
 private:
     struct Window
     {
-        std::deque<std::pair<Instant, ResponseCounts>> samples{}; ///< each has more than the one before
+        std::deque<std::pair<Instant, ResponseCounts>>
+            samples{}; ///< each has more than the one before
         bool fails = false;
     };
 

@@ -58,12 +58,14 @@ public:
         return makeBackend(host);
     }
 
-    [[nodiscard]] std::unique_ptr<Decoder> decoder(const ClusterLayout&, NodeId, NodeId) const override
+    [[nodiscard]] std::unique_ptr<Decoder> decoder(const ClusterLayout&, NodeId,
+                                                   NodeId) const override
     {
         return makeDecoder();
     }
 
-    [[nodiscard]] std::unique_ptr<Client> client(IoLoop& loop, const ConnectionConfig& contact) const override
+    [[nodiscard]] std::unique_ptr<Client> client(IoLoop& loop,
+                                                 const ConnectionConfig& contact) const override
     {
         return makeClient(loop, contact, nullptr);
     }
@@ -91,14 +93,16 @@ public:
         return makeChecker(layout);
     }
 
-    [[nodiscard]] std::unique_ptr<MessageObserver> observer(const ClusterLayout& layout) const override
+    [[nodiscard]] std::unique_ptr<MessageObserver>
+    observer(const ClusterLayout& layout) const override
     {
         return makeObserver(layout);
     }
 
     /// A watched server may stand behind several balancers.
-    [[nodiscard]] describe::Value completeState(const describe::Value& state, NodeId self,
-                                        std::span<const describe::Value> newest) const override
+    [[nodiscard]] describe::Value
+    completeState(const describe::Value& state, NodeId self,
+                  std::span<const describe::Value> newest) const override
     {
         if (isBalancer(state) || std::ranges::count_if(newest, isBalancer) < 2) {
             return state;

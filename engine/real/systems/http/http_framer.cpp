@@ -73,11 +73,14 @@ void HttpFramer::read(BytesView bytes, const PartHandler& see)
             if (m_left == 0 && m_at == ParseState::Body) {
                 see(Part::End, {});
             }
-            m_at = m_left > 0 ? m_at : m_at == ParseState::Body ? ParseState::Head : ParseState::ChunkEnd;
+            m_at = m_left > 0              ? m_at
+                : m_at == ParseState::Body ? ParseState::Head
+                                           : ParseState::ChunkEnd;
             continue;
         }
         const auto size = std::min(bytes.find('\n'), bytes.size() - 1) + 1;
-        const bool begins = m_at == ParseState::Head && (m_lines.empty() || bytes[size - 1] == '\n');
+        const bool begins =
+            m_at == ParseState::Head && (m_lines.empty() || bytes[size - 1] == '\n');
         m_lines += bytes.substr(0, size);
         bytes.remove_prefix(size);
         if (m_lines.size() > longestHead || (begins && !beginsLikeHttp(m_lines))) {

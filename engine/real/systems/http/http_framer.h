@@ -31,7 +31,15 @@ public:
     [[nodiscard]] bool isChunked() const { return m_chunked; }
 
 private:
-    enum class ParseState : std::uint8_t { Head, Body, ChunkSize, ChunkData, ChunkEnd, Trailers, Lost };
+    enum class ParseState : std::uint8_t {
+        Head,
+        Body,
+        ChunkSize,
+        ChunkData,
+        ChunkEnd,
+        Trailers,
+        Lost
+    };
 
     void takeHead(const PartHandler&);
     void takeLine(const PartHandler&);

@@ -18,7 +18,8 @@ using analysis::checkers::Verdict;
 
 std::string nameIn(const ClusterLayout& layout, NodeId id)
 {
-    return isClient(id) ? fmt::format("c{}", id.value - firstClient) : layout.siteOf(id).member.name;
+    return isClient(id) ? fmt::format("c{}", id.value - firstClient)
+                        : layout.siteOf(id).member.name;
 }
 
 /// A write is lost if a primary of its timeline or a later one lacks it.
@@ -157,9 +158,10 @@ public:
             if (transfer.witnessed <= asked && transfer.shards.contains(shard)
                 && !transfer.committedAt.contains(shard) && !evidence.prepared.contains(number)
                 && transfer.abortedAt.insert(shard).second) {
-                reportViolation(fmt::format("{} T{}, but {} has aborted it", claimOf(transfer.witness),
-                                   number, nameIn(m_layout, shard)),
-                       answered);
+                reportViolation(fmt::format("{} T{}, but {} has aborted it",
+                                            claimOf(transfer.witness), number,
+                                            nameIn(m_layout, shard)),
+                                answered);
             }
             const bool isFinished = std::ranges::all_of(transfer.shards, [&](NodeId each) {
                 return transfer.committedAt.contains(each) || transfer.abortedAt.contains(each);
@@ -174,7 +176,7 @@ public:
     [[nodiscard]] Verdict atomicity() const
     {
         return m_atomicity.isViolated() ? m_atomicity
-                                      : Verdict::holds(m_finished, "no transfer was committed");
+                                        : Verdict::holds(m_finished, "no transfer was committed");
     }
     [[nodiscard]] const Verdict& sum() const { return m_sum; }
 
@@ -217,9 +219,9 @@ private:
         const auto& transfer = m_transfers[number];
         if (transfer.abortReportedTo && !transfer.committedAt.empty()) {
             reportViolation(fmt::format("{} T{}, but {} was told that it is aborted",
-                               claimOf(*transfer.committedAt.begin()), number,
-                               nameIn(m_layout, transfer.abortReportedTo)),
-                   event);
+                                        claimOf(*transfer.committedAt.begin()), number,
+                                        nameIn(m_layout, transfer.abortReportedTo)),
+                            event);
         }
     }
 

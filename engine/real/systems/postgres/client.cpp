@@ -183,16 +183,16 @@ private:
     {
         (void)m_operator.isOpen();
         m_operator.execute(std::move(test), m_end - m_loop.now(),
-                        [this, refusal, done = std::move(done),
-                         statements = std::move(statements)](const SqlResult& answer) {
-                            if (!answer.error.empty()) {
-                                answerFailure(done, answer);
-                            } else if (answer.cell().empty()) {
-                                answerWithout(done, Answer::Refused, refusal);
-                            } else {
-                                run(statements(answer.cell()), done);
-                            }
-                        });
+                           [this, refusal, done = std::move(done),
+                            statements = std::move(statements)](const SqlResult& answer) {
+                               if (!answer.error.empty()) {
+                                   answerFailure(done, answer);
+                               } else if (answer.cell().empty()) {
+                                   answerWithout(done, Answer::Refused, refusal);
+                               } else {
+                                   run(statements(answer.cell()), done);
+                               }
+                           });
     }
 
     void run(std::vector<std::string> statements, const Done& done)
@@ -204,9 +204,9 @@ private:
         auto first = std::move(statements.front());
         statements.erase(statements.begin());
         m_operator.execute(std::move(first), m_end - m_loop.now(),
-                        [this, rest = std::move(statements), done](const SqlResult& answer) {
-                            answer.error.empty() ? run(rest, done) : answerFailure(done, answer);
-                        });
+                           [this, rest = std::move(statements), done](const SqlResult& answer) {
+                               answer.error.empty() ? run(rest, done) : answerFailure(done, answer);
+                           });
     }
 
     IoLoop& m_loop;

@@ -194,9 +194,10 @@ private:
     void call(SqlConnection& connection, std::string sql, Duration timeout,
               std::function<void(const SqlResult&)> step)
     {
-        connection.execute(std::move(sql), timeout, [this, step = std::move(step)](SqlResult answer) {
-            m_host.scheduleStep({}, [step, answer = std::move(answer)] { step(answer); });
-        });
+        connection.execute(
+            std::move(sql), timeout, [this, step = std::move(step)](SqlResult answer) {
+                m_host.scheduleStep({}, [step, answer = std::move(answer)] { step(answer); });
+            });
     }
 
     void begin(const Transfer& transfer, Done done)
@@ -289,7 +290,8 @@ private:
         transaction.phase = commits ? Phase::Committing : Phase::Aborting;
         m_host.recordState();
         if (commits) {
-            m_host.recordWrite(node::makePayloadOf<Record>(CommitRecord{number}), node::Sync::Forced);
+            m_host.recordWrite(node::makePayloadOf<Record>(CommitRecord{number}),
+                               node::Sync::Forced);
         } else {
             m_host.log(fmt::format("T{} is aborted: {}", number, transaction.refusal));
         }
@@ -399,7 +401,8 @@ private:
         }
         call(m_sweepers.at(shard), sqlOf(AskPrepared{}), m_set.voteTimeout,
              [this, shard, open = std::move(open), newest = m_newest](const SqlResult& answer) {
-                 for (const auto& row : answer.results.empty() ? SqlRows() : answer.results.front()) {
+                 for (const auto& row :
+                      answer.results.empty() ? SqlRows() : answer.results.front()) {
                      const auto number = transactionNamed(row.at(0));
                      if (number != 0 && number <= newest && !open.contains(number)) {
                          presumeAbort(shard, number);
@@ -418,7 +421,7 @@ private:
         call(m_sweepers.at(shard), sqlOf(Abort{number}, true), m_set.voteTimeout,
              [this, shard](const SqlResult& answer) {
                  m_host.scheduleStep(answer.error.empty() ? Duration() : m_set.retry,
-                              [this, shard] { sweep(shard); });
+                                     [this, shard] { sweep(shard); });
              });
     }
 

@@ -71,7 +71,8 @@ private:
             return 1;
         }
         // The packets before the start-up is complete have no type.
-        const std::size_t headerSize = direction == StreamDirection::FromDialler && !m_hasStarted ? 4 : 5;
+        const std::size_t headerSize =
+            direction == StreamDirection::FromDialler && !m_hasStarted ? 4 : 5;
         if (side.header.size() < headerSize) {
             const auto piece = bytes.substr(0, headerSize - side.header.size());
             side.header += piece;
@@ -99,8 +100,8 @@ private:
     {
         const char type = side.header.front();
         auto message = direction == StreamDirection::ToDialler ? ofServer(type, side.body)
-            : m_hasStarted              ? ofClient(type, side.body)
-                                        : ofStartUp(side.body);
+            : m_hasStarted                                     ? ofClient(type, side.body)
+                                                               : ofStartUp(side.body);
         side.header.clear();
         side.body.clear();
         side.isComplete = false;

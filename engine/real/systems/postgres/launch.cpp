@@ -122,7 +122,7 @@ LaunchSpec serverLaunch(const ClusterLayout& layout, NodeId id, const std::strin
 {
     const auto& site = layout.siteOf(id);
     LaunchSpec launch{{"postgres", "-D", "data", "-c",
-                   "config_file=" + (site.folder / "postgresql.conf").string()}};
+                       "config_file=" + (site.folder / "postgresql.conf").string()}};
     launch.files["postgresql.conf"] = configurationOf(layout, site);
     launch.files["pgpass"] = fmt::format("*:*:*:*:{}\n", layout.secret);
     launch.identities = {site.member.name, Address{"127.0.0.1", site.proxyPort}.text()};
@@ -194,7 +194,8 @@ LaunchSpec launchOf(const ClusterLayout& layout, NodeId id)
     return launch;
 }
 
-LaunchSpec rejoiningLaunchOf(const ClusterLayout& layout, NodeId id, NodeId primary, std::uint64_t timeline)
+LaunchSpec rejoiningLaunchOf(const ClusterLayout& layout, NodeId id, NodeId primary,
+                             std::uint64_t timeline)
 {
     return serverLaunch(layout, id,
                         fmt::format("rm -rf old\n"
@@ -210,7 +211,8 @@ std::string conninfoOf(const ClusterLayout& layout, NodeId standby, NodeId prima
 {
     return fmt::format("host=127.0.0.1 port={} user={} application_name={} passfile=../pgpass "
                        "sslmode=disable gssencmode=disable",
-                       layout.siteOf(primary).proxyPort, superuser, layout.siteOf(standby).member.name);
+                       layout.siteOf(primary).proxyPort, superuser,
+                       layout.siteOf(standby).member.name);
 }
 
 ConnectionConfig contactAt(const ClusterLayout& layout, std::uint16_t port, std::string_view user)

@@ -88,7 +88,8 @@ std::optional<Store> storeIn(const SqlRows& rows)
 class ServerProbe final : public Probe
 {
 public:
-    ServerProbe(IoLoop& loop, const ConnectionConfig& contact, MemberResolver resolve, ProbeTarget probed)
+    ServerProbe(IoLoop& loop, const ConnectionConfig& contact, MemberResolver resolve,
+                ProbeTarget probed)
         : m_loop(loop)
         , m_address(contact.address)
         , m_connection(loop, contact)
@@ -155,15 +156,15 @@ private:
             timeout *= 10;
         }
         m_connection.execute(std::move(sql), timeout,
-                          [this, mayAskRights, end = m_loop.now() + timeout,
-                           done = std::move(done)](const SqlResult& answer) {
-                              constexpr std::string_view insufficientPrivilege = "42501";
-                              if (mayAskRights && answer.code == insufficientPrivilege) {
-                                  askRights(timeUntil(end), done);
-                              } else {
-                                  done(readingOf(answer));
-                              }
-                          });
+                             [this, mayAskRights, end = m_loop.now() + timeout,
+                              done = std::move(done)](const SqlResult& answer) {
+                                 constexpr std::string_view insufficientPrivilege = "42501";
+                                 if (mayAskRights && answer.code == insufficientPrivilege) {
+                                     askRights(timeUntil(end), done);
+                                 } else {
+                                     done(readingOf(answer));
+                                 }
+                             });
     }
 
     Result<MemberStatus> readingOf(const SqlResult& answer)
@@ -181,19 +182,20 @@ private:
         }
         const RowReader status(tables[Status].front());
         State state;
-        MemberStatus memberStatus{.state = {},
-                        .self = {m_address.text(), status.text(1), "", m_address},
-                        .instance =
-                            status.raw(3).empty() ? "" : status.text(2) + " " + status.text(3),
-                        .listsMembers = false};
+        MemberStatus memberStatus{
+            .state = {},
+            .self = {m_address.text(), status.text(1), "", m_address},
+            .instance = status.raw(3).empty() ? "" : status.text(2) + " " + status.text(3),
+            .listsMembers = false};
         readStatus(status, state, memberStatus);
         readStandbys(tables[Standbys], status.text(1), state);
         readSlots(tables[Slots], state);
         readPrepared(tables[PreparedOnes], state);
         if (isOurs) {
-            memberStatus.changes = {RowReader(tables[Third].front()).isTrue(0) ? 1U : 0U, "kv", true};
+            memberStatus.changes = {RowReader(tables[Third].front()).isTrue(0) ? 1U : 0U, "kv",
+                                    true};
             m_probed == ProbeTarget::Shard ? readShard(tables, state, memberStatus)
-                                      : readReplica(tables, state, memberStatus);
+                                           : readReplica(tables, state, memberStatus);
         } else {
             readSubscriptions(tables[Subscriptions], state, memberStatus);
             findSymptoms(status, state, memberStatus);
@@ -232,7 +234,8 @@ private:
         }
         if (m_sender.port != 0) {
             const bool isReachable = mayReuseLogin(m_connection.contact(), m_sender);
-            memberStatus.others.push_back({m_sender.text(), "", "", isReachable ? m_sender : Address()});
+            memberStatus.others.push_back(
+                {m_sender.text(), "", "", isReachable ? m_sender : Address()});
             state.primary = m_resolve(m_sender.text());
         }
     }
@@ -266,8 +269,9 @@ private:
         for (const auto& row : rows) {
             const RowReader cells(row);
             const auto from = cells.position(2);
-            const auto& slot = state.slots[cells.text(0)] = {
-                cells.isTrue(1), distanceBehind(from, state.offset), cells.text(3), cells.isTrue(4)};
+            const auto& slot =
+                state.slots[cells.text(0)] = {cells.isTrue(1), distanceBehind(from, state.offset),
+                                              cells.text(3), cells.isTrue(4)};
             state.slotBytes = std::max(state.slotBytes, slot.retainedBytes);
             // PostgreSQL or Patroni advance a standby's copies of slots, which nobody uses yet.
             constexpr std::uint64_t maxOfCopy = 64 << 20;
@@ -360,7 +364,8 @@ private:
             }
         }
         if (!status.isTrue(0) && status.isTrue(14) && !hasSynchronous) {
-            memberStatus.symptoms.push_back({"noSynchronous", "", "", "it has no synchronous standby"});
+            memberStatus.symptoms.push_back(
+                {"noSynchronous", "", "", "it has no synchronous standby"});
         }
     }
 
@@ -495,8 +500,8 @@ private:
 
 } // namespace
 
-std::unique_ptr<Probe> serverProbe(IoLoop& loop, const ConnectionConfig& contact, MemberResolver resolve,
-                                   ProbeTarget probed)
+std::unique_ptr<Probe> serverProbe(IoLoop& loop, const ConnectionConfig& contact,
+                                   MemberResolver resolve, ProbeTarget probed)
 {
     return std::make_unique<ServerProbe>(loop, contact, std::move(resolve), probed);
 }

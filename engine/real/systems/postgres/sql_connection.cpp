@@ -67,8 +67,7 @@ void SqlConnection::execute(std::string sql, Duration timeout, Done done)
     m_result = {};
     m_sent = false;
     m_alarm.set(timeout, [this, timeout] {
-        fail((m_sent ? "has not answered within " : "cannot be reached within ")
-             + toText(timeout));
+        fail((m_sent ? "has not answered within " : "cannot be reached within ") + toText(timeout));
     });
     m_session != nullptr ? send() : connect();
 }
@@ -157,7 +156,8 @@ void SqlConnection::receive()
             return;
         }
     }
-    m_readiness.await(pq().socket.call(m_session), DescriptorWatcher::Operation::Reading, [this] { receive(); });
+    m_readiness.await(pq().socket.call(m_session), DescriptorWatcher::Operation::Reading,
+                      [this] { receive(); });
 }
 
 void SqlConnection::addResult(void* result)

@@ -77,7 +77,7 @@ public:
 
     [[nodiscard]] std::optional<LaunchSpec>
     restartSpec(const ClusterLayout& layout, NodeId id,
-             std::span<const describe::Value> newest) const override
+                std::span<const describe::Value> newest) const override
     {
         std::optional<LaunchSpec> launch;
         std::uint64_t highest = 1;
@@ -108,19 +108,21 @@ public:
     }
 
     [[nodiscard]] std::unique_ptr<FaultProcedure> procedure(const ClusterLayout& layout,
-                                                       std::string_view) const override
+                                                            std::string_view) const override
     {
         return failoverProcedure(layout);
     }
 
     void adaptToWatching(node::Card& card) const override { adaptCardToWatching(card); }
 
-    [[nodiscard]] std::unique_ptr<Decoder> decoder(const ClusterLayout&, NodeId, NodeId) const override
+    [[nodiscard]] std::unique_ptr<Decoder> decoder(const ClusterLayout&, NodeId,
+                                                   NodeId) const override
     {
         return wireDecoder();
     }
 
-    [[nodiscard]] std::unique_ptr<Client> client(IoLoop& loop, const ConnectionConfig& contact) const override
+    [[nodiscard]] std::unique_ptr<Client> client(IoLoop& loop,
+                                                 const ConnectionConfig& contact) const override
     {
         return dataClient(loop, contact);
     }
@@ -137,12 +139,12 @@ public:
         return serverProbe(loop, contact, std::move(resolve), ProbeTarget::Foreign);
     }
 
-    [[nodiscard]] std::unique_ptr<Probe> probeAt(IoLoop& loop, const ClusterLayout& layout, NodeId id,
-                                                 MemberResolver resolve) const override
+    [[nodiscard]] std::unique_ptr<Probe> probeAt(IoLoop& loop, const ClusterLayout& layout,
+                                                 NodeId id, MemberResolver resolve) const override
     {
-        return serverProbe(loop, contactAt(layout, layout.siteOf(id).clientPort, superuser),
-                           std::move(resolve),
-                           parametersOf(layout).shards > 1 ? ProbeTarget::Shard : ProbeTarget::Replica);
+        return serverProbe(
+            loop, contactAt(layout, layout.siteOf(id).clientPort, superuser), std::move(resolve),
+            parametersOf(layout).shards > 1 ? ProbeTarget::Shard : ProbeTarget::Replica);
     }
 
     [[nodiscard]] std::unique_ptr<Checker> checker(const ClusterLayout& layout) const override
@@ -150,8 +152,9 @@ public:
         return tableChecker(layout);
     }
 
-    [[nodiscard]] describe::Value completeState(const describe::Value& state, NodeId,
-                                        std::span<const describe::Value> newest) const override
+    [[nodiscard]] describe::Value
+    completeState(const describe::Value& state, NodeId,
+                  std::span<const describe::Value> newest) const override
     {
         if (!hasRole(state, "primary") && !hasRole(state, "backup")
             && !hasRole(state, "subscriber")) {
@@ -163,7 +166,7 @@ public:
     }
 
     [[nodiscard]] std::string unwatchedPeers(NodeId id,
-                                        std::span<const describe::Value> newest) const override
+                                             std::span<const describe::Value> newest) const override
     {
         return unwatchedStreams(id, newest);
     }

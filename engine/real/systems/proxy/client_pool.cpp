@@ -123,7 +123,8 @@ void ClientPool::sendNext(PooledClient& caller)
 NodeId ClientPool::chooseMember(PooledClient& caller)
 {
     const auto& sites = m_layout->sites;
-    if (!std::ranges::all_of(sites, [](const MemberSite& each) { return each.member.takesRequests; })) {
+    if (!std::ranges::all_of(sites,
+                             [](const MemberSite& each) { return each.member.takesRequests; })) {
         if (const auto named = m_system->entryPoint(m_recorder->freshStates())) {
             return caller.member = named;
         }
@@ -167,9 +168,9 @@ void ClientPool::begin(PooledClient& caller, const QueuedRequest& wish)
     }
     client->setNextRequestId({caller.id, caller.sequence});
     client->sendRequest(*wish.body, m_settings->clientPatience,
-                [this, &caller](Answer answer, node::PayloadPtr reply) {
-                    end(caller, answer, std::move(reply));
-                });
+                        [this, &caller](Answer answer, node::PayloadPtr reply) {
+                            end(caller, answer, std::move(reply));
+                        });
 }
 
 void ClientPool::onLifeChanged()

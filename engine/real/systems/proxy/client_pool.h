@@ -28,7 +28,8 @@ public:
     using MakeClient = std::function<std::unique_ptr<Client>(NodeId)>;
 
     /// All must outlive it.
-    ClientPool(IoLoop&, const System&, const ClusterLayout&, const sim::Settings&, Recorder&, MakeClient);
+    ClientPool(IoLoop&, const System&, const ClusterLayout&, const sim::Settings&, Recorder&,
+               MakeClient);
 
     void request(const sim::Request&, EventId act);
 

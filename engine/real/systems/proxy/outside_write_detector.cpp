@@ -11,8 +11,8 @@ OutsideWriteDetector::OutsideWriteDetector(const System& system)
 {
 }
 
-std::vector<OutsideWriteDetector::OutsideWrite> OutsideWriteDetector::onEvent(EventId id,
-                                                                   const trace::Event& event)
+std::vector<OutsideWriteDetector::OutsideWrite>
+OutsideWriteDetector::onEvent(EventId id, const trace::Event& event)
 {
     using trace::Kind;
     std::vector<OutsideWrite> found;
@@ -119,7 +119,8 @@ bool OutsideWriteDetector::dependsOnPollsOf(NodeId member) const
     return !m_reportedAnyKey && account != m_accounts.end() && account->second.series;
 }
 
-std::optional<OutsideWriteDetector::OutsideWrite> OutsideWriteDetector::reportOnce(OutsideWrite found)
+std::optional<OutsideWriteDetector::OutsideWrite>
+OutsideWriteDetector::reportOnce(OutsideWrite found)
 {
     constexpr std::size_t maxReportedKeys = 100;
     if (m_reportedAnyKey || (found.key && !m_reportedKeys.insert(*found.key).second)) {

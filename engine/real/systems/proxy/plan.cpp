@@ -26,7 +26,7 @@ struct UnsupportedActionReason
     [[nodiscard]] std::string ofLoss() const
     {
         return system.traits().cuts == CutBehaviour::Lose ? ""
-                                                  : system.card().title
+                                                          : system.card().title
                 + " uses a byte stream, from which single messages cannot be dropped: expected cut "
                   "or a delay";
     }

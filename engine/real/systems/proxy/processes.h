@@ -36,7 +36,10 @@ public:
     }
 
     /// Replaces the member's launch for its next starts.
-    void setLaunchSpec(NodeId id, LaunchSpec launch) { m_members[id.value - 1].launch = std::move(launch); }
+    void setLaunchSpec(NodeId id, LaunchSpec launch)
+    {
+        m_members[id.value - 1].launch = std::move(launch);
+    }
 
     Result<void> start(NodeId);
     void kill(NodeId id) { m_members[id.value - 1].process.reset(); }

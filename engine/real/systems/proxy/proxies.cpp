@@ -93,7 +93,10 @@ private:
     {
         return frame.bytes.size() + sizeof(QueuedFrame);
     }
-    static StreamDirection directionOf(std::size_t side) { return side == 0 ? StreamDirection::FromDialler : StreamDirection::ToDialler; }
+    static StreamDirection directionOf(std::size_t side)
+    {
+        return side == 0 ? StreamDirection::FromDialler : StreamDirection::ToDialler;
+    }
 
     [[nodiscard]] Life lifeOf(std::size_t side) const
     {
@@ -122,7 +125,8 @@ private:
             || lifeOf(1) == Life::Paused) {
             return;
         }
-        const ConnectionConfig contact{{"127.0.0.1", m_owner.m_layout->siteOf(m_sides[1].node).peerPort}};
+        const ConnectionConfig contact{
+            {"127.0.0.1", m_owner.m_layout->siteOf(m_sides[1].node).peerPort}};
         m_sides[1].connection =
             std::make_unique<Connection>(*m_owner.m_loop, contact, handlersOf(1));
     }
@@ -403,8 +407,8 @@ void Proxies::countUnknown(NodeId from, NodeId to, std::size_t bytes)
     m_traffic.unknownBytes += bytes;
     if (bytes > 0 && m_noted.emplace(from, to).second) {
         m_recorder->addText(trace::Kind::Note, from, {},
-                        "sends bytes to " + m_recorder->trace()->about().nameOf(to)
-                            + " that are not understood; they pass unchanged");
+                            "sends bytes to " + m_recorder->trace()->about().nameOf(to)
+                                + " that are not understood; they pass unchanged");
     }
 }
 

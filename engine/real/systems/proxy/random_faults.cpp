@@ -7,9 +7,10 @@
 
 namespace lightcone::real::systems {
 
-RandomFaultInjector::RandomFaultInjector(IoLoop& loop, RandomFaults plan, std::vector<NodeId> nodes, const Dice& dice,
-                         std::function<bool(const sim::Action&)> cause,
-                         std::function<void(const std::string&)> beginProcedure)
+RandomFaultInjector::RandomFaultInjector(IoLoop& loop, RandomFaults plan, std::vector<NodeId> nodes,
+                                         const Dice& dice,
+                                         std::function<bool(const sim::Action&)> cause,
+                                         std::function<void(const std::string&)> beginProcedure)
     : m_loop(&loop)
     , m_plan(std::move(plan))
     , m_nodes(std::move(nodes))
@@ -85,12 +86,12 @@ void RandomFaultInjector::injectFault(RandomFaults::Kind kind)
         applyFault(sim::Cut{node, other, ways}, sim::Heal{node, other, ways});
     } else if (kind == Kind::Delay) {
         const milliseconds maximum(static_cast<std::int64_t>(50 + m_dice.below(451)));
-        applyFault(sim::ChangeNetwork{{.latency = faults::network::LatencyModel::uniform(milliseconds(1),
-                                                                                    maximum)}},
-              sim::ResetNetwork{});
+        applyFault(sim::ChangeNetwork{{.latency = faults::network::LatencyModel::uniform(
+                                           milliseconds(1), maximum)}},
+                   sim::ResetNetwork{});
     } else if (kind == Kind::Loss) {
         applyFault(sim::ChangeNetwork{{.loss = static_cast<double>(1 + m_dice.below(5)) / 10}},
-              sim::ResetNetwork{});
+                   sim::ResetNetwork{});
     }
 }
 

@@ -15,8 +15,8 @@ public:
     /// cause: does a fault if it can be done, and returns whether it could. beginProcedure: no
     /// other fault is drawn until goOn().
     RandomFaultInjector(IoLoop&, RandomFaults, std::vector<NodeId>, const Dice&,
-                std::function<bool(const sim::Action&)> cause,
-                std::function<void(const std::string&)> beginProcedure = {});
+                        std::function<bool(const sim::Action&)> cause,
+                        std::function<void(const std::string&)> beginProcedure = {});
 
     void begin();
     void resume() { scheduleNext(); }

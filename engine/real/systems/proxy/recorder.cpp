@@ -150,8 +150,8 @@ void Recorder::updateLife(const trace::Event& event)
     }
 }
 
-EventId Recorder::addText(Kind kind, NodeId node, EventId cause, std::string text, std::uint16_t tag,
-                      std::uint8_t detail)
+EventId Recorder::addText(Kind kind, NodeId node, EventId cause, std::string text,
+                          std::uint16_t tag, std::uint8_t detail)
 {
     return journal().addTextEvent(kind, node, cause, std::move(text), tag, detail);
 }
@@ -234,7 +234,7 @@ void Recorder::updateLane(NodeId id)
     const auto* role = state.findFacet(Facet::Role);
     const auto* epoch = state.findFacet(Facet::Epoch);
     m_journal.recordRole(id, role != nullptr ? *role : describe::Value(),
-                      epoch != nullptr ? *epoch : describe::Value());
+                         epoch != nullptr ? *epoch : describe::Value());
 }
 
 /// A change of who leads is an event. Any other waits for the next event; one that is more than a

@@ -32,7 +32,7 @@ public:
     /// Records the event now.
     EventId add(trace::Event);
     EventId addText(trace::Kind, NodeId, EventId cause, std::string text, std::uint16_t tag = 0,
-                std::uint8_t detail = 0);
+                    std::uint8_t detail = 0);
 
     /// Records a message between members, with the cause that the system guesses.
     EventId send(NodeId from, NodeId to, const node::PayloadPtr&);

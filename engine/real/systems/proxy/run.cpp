@@ -31,7 +31,10 @@ struct SystemRun::ActionApplier
     void operator()(const sim::Request& request) const { run.m_clients->request(request, act); }
     void operator()(const sim::Load& load) const { run.m_clients->load(load, act); }
     void operator()(const sim::StopLoad&) const { run.m_clients->stopLoad(); }
-    void operator()(const sim::CloseConnection& close) const { run.m_proxies->reset(close.from, close.to); }
+    void operator()(const sim::CloseConnection& close) const
+    {
+        run.m_proxies->reset(close.from, close.to);
+    }
     void operator()(const sim::Restart& restart) const { run.boot(restart.node, act); }
 
     void operator()(const sim::Crash& crash) const
@@ -175,8 +178,8 @@ void SystemRun::boot(NodeId id, EventId cause)
 {
     const auto& layout = m_processes->layout();
     auto* service = serviceOf(id);
-    if (auto launch =
-            cause ? m_plan->system->restartSpec(layout, id, m_recorder.freshStates()) : std::nullopt) {
+    if (auto launch = cause ? m_plan->system->restartSpec(layout, id, m_recorder.freshStates())
+                            : std::nullopt) {
         m_processes->setLaunchSpec(id, std::move(*launch));
     }
     m_recorder.add({cause, {}, id, {}, cause ? Kind::Restart : Kind::Start});
@@ -262,7 +265,7 @@ void SystemRun::tick()
         const auto text = about().nameOf(exit.node) + " has ended " + exit.how;
         m_report.problem = m_report.problem.empty() ? text : m_report.problem;
         recordCrash(exit.node, m_recorder.addText(Kind::Note, exit.node, {}, text),
-             trace::CrashReason::Stopped);
+                    trace::CrashReason::Stopped);
     }
     m_recorder.tick();
     for (const auto& member : about().members) {
@@ -297,7 +300,8 @@ void SystemRun::stepProcedure()
         return;
     }
     for (const auto& line : *lines) {
-        (void)perform(support::hosting::parseUserCommand(line).value()); // a person may have been faster
+        (void)perform(
+            support::hosting::parseUserCommand(line).value()); // a person may have been faster
     }
 }
 
@@ -368,7 +372,7 @@ void SystemRun::recordVerdicts()
             // The doubt may pass, so this is no record of a verdict.
             const auto node = verdict.event ? (*m_recorder.trace())[verdict.event].node : NodeId{};
             m_recorder.addText(Kind::Note, node, verdict.event,
-                           analysis::checkers::recordedText(verdict));
+                               analysis::checkers::recordedText(verdict));
         }
     }
 }
@@ -451,7 +455,8 @@ Result<void> SystemRun::perform(const scenario::parser::Statement& statement)
     if (!action) {
         return action.error();
     }
-    return applyAction(*action, std::holds_alternative<scenario::parser::Load>(act) ? toText(act) : "");
+    return applyAction(*action,
+                       std::holds_alternative<scenario::parser::Load>(act) ? toText(act) : "");
 }
 
 /// line: empty if it follows from the action.
@@ -473,7 +478,8 @@ Result<void> SystemRun::applyAction(const sim::Action& action, std::string line)
         line = sim::toLine(action, about().names(), {});
     }
     m_report.acts.push_back({m_loop.now() - m_begin, line});
-    std::visit(ActionApplier{*this, m_recorder.addText(Kind::Act, {}, {}, std::move(line))}, action);
+    std::visit(ActionApplier{*this, m_recorder.addText(Kind::Act, {}, {}, std::move(line))},
+               action);
     return {};
 }
 
@@ -489,7 +495,7 @@ void SystemRun::logNetwork()
         }
     }
     m_recorder.log()->recordNetwork(EventId(m_recorder.last().value + 1), links,
-                              support::hosting::ruleLinesOf(m_network, about().names()));
+                                    support::hosting::ruleLinesOf(m_network, about().names()));
 }
 
 bool SystemRun::knowsWritesUpTo(Instant time) const
@@ -508,7 +514,8 @@ std::optional<analysis::checkers::Verdict> SystemRun::checkHistory(EventId last)
             return std::nullopt;
         }
         m_checker = std::make_unique<session::LinearizabilityChecker>();
-        m_checker->setTrace(m_recorder.trace(), std::max(last, m_recorder.lastOutsideWrite()).value);
+        m_checker->setTrace(m_recorder.trace(),
+                            std::max(last, m_recorder.lastOutsideWrite()).value);
     }
     if (!m_checker->isUpToDate()) {
         return std::nullopt;

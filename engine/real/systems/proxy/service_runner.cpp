@@ -23,17 +23,18 @@ public:
             abandonRequest({}, node::Answer::Refused, "is down");
             return;
         }
-        abandonRequest(timeout, node::Answer::Unknown, "has not answered within " + toText(timeout));
+        abandonRequest(timeout, node::Answer::Unknown,
+                       "has not answered within " + toText(timeout));
         auto reply = [this, open = std::weak_ptr(m_open)](node::Answer how, node::PayloadPtr what) {
             if (!open.expired()) {
                 end(how, std::move(what));
             }
         };
-        m_runner.scheduleStep({},
-                       [&runner = m_runner, &request, id = m_request, reply = std::move(reply)] {
-                           runner.m_request = id;
-                           runner.m_service->handleRequest(request, reply);
-                       });
+        m_runner.scheduleStep(
+            {}, [&runner = m_runner, &request, id = m_request, reply = std::move(reply)] {
+                runner.m_request = id;
+                runner.m_service->handleRequest(request, reply);
+            });
     }
 
     void setNextRequestId(RequestId request) override { m_request = request; }
@@ -146,11 +147,11 @@ void ServiceRunner::recordWrite(node::PayloadPtr record, node::Sync sync)
 void ServiceRunner::recordNoResponse(RequestId request, NodeId peer)
 {
     m_dependencies.recorder.add({.node = m_id,
-                           .peer = peer,
-                           .kind = trace::Kind::Note,
-                           .request = request,
-                           .payload = node::makePayload(node::Text{
-                               "gets no answer from " + layout().siteOf(peer).member.name})});
+                                 .peer = peer,
+                                 .kind = trace::Kind::Note,
+                                 .request = request,
+                                 .payload = node::makePayload(node::Text{
+                                     "gets no answer from " + layout().siteOf(peer).member.name})});
 }
 
 void ServiceRunner::log(std::string_view line)

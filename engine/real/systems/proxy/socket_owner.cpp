@@ -1,7 +1,7 @@
 #include "engine/real/systems/proxy/socket_owner.h"
 
-#include "engine/real/support/process/process_tree.h"
 #include "engine/real/support/process/process.h"
+#include "engine/real/support/process/process_tree.h"
 
 #include <algorithm>
 #include <array>

@@ -107,7 +107,8 @@ private:
         return message;
     }
 
-    std::optional<Message> order(const std::string& name, const RespValue& words, ExpectedReply& awaited)
+    std::optional<Message> order(const std::string& name, const RespValue& words,
+                                 ExpectedReply& awaited)
     {
         using Is = ExpectedReply::Kind;
         if (name == "PING") {
@@ -142,7 +143,8 @@ private:
     }
 
     /// A change of the role. In a transaction it counts when EXEC is sent.
-    std::optional<Message> change(const std::string& name, const RespValue& words, ExpectedReply& awaited)
+    std::optional<Message> change(const std::string& name, const RespValue& words,
+                                  ExpectedReply& awaited)
     {
         if (name == "MULTI" || name == "EXEC") {
             m_inTransaction = name == "MULTI";
@@ -154,7 +156,8 @@ private:
         if (m_inTransaction || !m_change) {
             return std::nullopt;
         }
-        awaited = {ExpectedReply::Kind::Obeyed, {}, std::holds_alternative<Promote>(*m_change) ? 1U : 0U};
+        awaited = {
+            ExpectedReply::Kind::Obeyed, {}, std::holds_alternative<Promote>(*m_change) ? 1U : 0U};
         return std::exchange(m_change, std::nullopt);
     }
 
@@ -180,7 +183,7 @@ private:
             part = takeUntil(text, ',');
         }
         Hello message{memberAtPort(m_layout, parts[1]), countIn(parts[3]),
-                   memberAtPort(m_layout, parts[6]), countIn(parts[7])};
+                      memberAtPort(m_layout, parts[6]), countIn(parts[7])};
         const bool isNewer = message.primaryEpoch > m_primaryEpoch;
         m_primaryEpoch = std::max(m_primaryEpoch, message.primaryEpoch);
         message.news = isNewer && m_amongSentinels;
@@ -270,11 +273,14 @@ bool shipsRequest(const Ship& ship, const Request& request)
 /// The answers to commands.
 bool isAnswerTo(const Message& asked, const Message& text)
 {
-    return (isAnyOf<Ping>(asked) && isAnyOf<Pong>(text)) || (isAnyOf<AskInfo>(asked) && isAnyOf<Info>(text))
-        || (isAnyOf<AskDown>(asked) && isAnyOf<Opinion>(text)) || (isAnyOf<RequestVote>(asked) && isAnyOf<Vote>(text))
+    return (isAnyOf<Ping>(asked) && isAnyOf<Pong>(text))
+        || (isAnyOf<AskInfo>(asked) && isAnyOf<Info>(text))
+        || (isAnyOf<AskDown>(asked) && isAnyOf<Opinion>(text))
+        || (isAnyOf<RequestVote>(asked) && isAnyOf<Vote>(text))
         || (isAnyOf<Promote, Follow>(asked) && isAnyOf<Obeyed>(text))
         || (isAnyOf<AskSync>(asked) && isAnyOf<FullSync, PartialSync, Snapshot>(text))
-        || (isAnyOf<Ping, Login, Handshake, AskSync, Promote, Follow>(asked) && isAnyOf<Refused>(text));
+        || (isAnyOf<Ping, Login, Handshake, AskSync, Promote, Follow>(asked)
+            && isAnyOf<Refused>(text));
 }
 
 } // namespace
@@ -312,7 +318,8 @@ bool mayCauseMessage(const node::Payload& received, const node::Payload& sent, b
         const auto* hello = std::get_if<Hello>(after);
         return obeyed->isPrimary && (isAnyOf<Follow>(*after) || (hello != nullptr && hello->news));
     }
-    return back ? isAnswerTo(*before, *after) : isAnyOf<Follow>(*before) && isAnyOf<AskSync>(*after);
+    return back ? isAnswerTo(*before, *after)
+                : isAnyOf<Follow>(*before) && isAnyOf<AskSync>(*after);
 }
 
 } // namespace lightcone::real::systems::redis

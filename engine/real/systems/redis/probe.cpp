@@ -119,7 +119,8 @@ private:
         // It stays with its group, also while that has a primary of which nobody knows yet.
         if (m_group.empty() || info.find(":name=" + m_group + ",") == std::string::npos) {
             if (!m_requestedGroup.empty()) {
-                finish(fail(m_connection.address().text() + " watches no group " + m_requestedGroup));
+                finish(
+                    fail(m_connection.address().text() + " watches no group " + m_requestedGroup));
                 return;
             }
             m_group = groupIn(info, m_resolve);
@@ -152,19 +153,21 @@ private:
         const auto& address = m_connection.address();
         const auto role = status.state.role == Role::Monitor ? sentinelRole : "";
         MemberStatus memberStatus{describe::toValue(status.state),
-                        status.ready,
-                        ReportedMember{address.text(), "", std::string(role), address},
-                        std::move(status.others),
-                        m_instance,
-                        std::move(status.changes)};
+                                  status.ready,
+                                  ReportedMember{address.text(), "", std::string(role), address},
+                                  std::move(status.others),
+                                  m_instance,
+                                  std::move(status.changes)};
         for (const auto& alarm : status.state.alarms) {
             memberStatus.symptoms.push_back({"alarm", "", alarm, alarm});
         }
         if (status.state.role == Role::Joining) {
-            memberStatus.symptoms.push_back({"joining", "", "", "it is copying the data of its primary",
-                                        trace::Symptom::Level::Warning});
+            memberStatus.symptoms.push_back({"joining", "", "",
+                                             "it is copying the data of its primary",
+                                             trace::Symptom::Level::Warning});
         } else if (status.state.role == Role::Backup && status.state.link == Link::Down) {
-            memberStatus.symptoms.push_back({"noStream", "", "", "its link to its primary is down"});
+            memberStatus.symptoms.push_back(
+                {"noStream", "", "", "its link to its primary is down"});
         }
         finish(std::move(memberStatus));
     }
@@ -185,7 +188,8 @@ private:
 
 } // namespace
 
-std::unique_ptr<Probe> makeProbe(IoLoop& loop, const ConnectionConfig& contact, MemberResolver resolve)
+std::unique_ptr<Probe> makeProbe(IoLoop& loop, const ConnectionConfig& contact,
+                                 MemberResolver resolve)
 {
     return std::make_unique<StatusProbe>(loop, contact, std::move(resolve));
 }

@@ -91,7 +91,8 @@ std::optional<RespValue> RespReader::begin(char type, std::string_view rest)
     if (type == '+' || type == '-') {
         rest = rest.substr(0, std::min(m_limits.text, m_limits.texts - m_keptBytes));
         m_keptBytes += rest.size();
-        return RespValue{type == '+' ? RespValue::Kind::Status : RespValue::Kind::Error, std::string(rest)};
+        return RespValue{type == '+' ? RespValue::Kind::Status : RespValue::Kind::Error,
+                         std::string(rest)};
     }
     const auto number = trace::parsedNumber<std::int64_t>(rest);
     if (number && type == ':') {

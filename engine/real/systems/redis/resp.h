@@ -57,7 +57,10 @@ public:
     [[nodiscard]] bool hasFailed() const { return m_failed; }
 
     /// Whether it has taken a part of a value.
-    [[nodiscard]] bool hasPartialValue() const { return !m_line.empty() || m_text || !m_lists.empty(); }
+    [[nodiscard]] bool hasPartialValue() const
+    {
+        return !m_line.empty() || m_text || !m_lists.empty();
+    }
 
 private:
     struct OpenValue

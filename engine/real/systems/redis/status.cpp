@@ -17,8 +17,8 @@ constexpr std::size_t maxKnownMembers = 256;
 constexpr std::uint64_t clusterSlots = 16'384;
 
 /// Adds the member at that address to those that the status names.
-NodeId meet(ParsedStatus& status, std::string_view host, std::string_view port, std::string_view role,
-            const MemberResolver& resolve)
+NodeId meet(ParsedStatus& status, std::string_view host, std::string_view port,
+            std::string_view role, const MemberResolver& resolve)
 {
     const auto number = countIn(port);
     if (number > std::numeric_limits<std::uint16_t>::max() || host.size() > 255) {
@@ -215,7 +215,8 @@ bool isClusterNode(std::string_view info)
     return infoValue(info, "cluster_enabled") == "1";
 }
 
-void addCluster(ParsedStatus& status, const RespValue& info, const RespValue& nodes, const MemberResolver& resolve)
+void addCluster(ParsedStatus& status, const RespValue& info, const RespValue& nodes,
+                const MemberResolver& resolve)
 {
     auto& state = status.state;
     const auto valueOf = [&info](std::string_view name) {
@@ -259,7 +260,8 @@ Bytes sentinelQueries(std::string_view group)
     return commands;
 }
 
-ParsedStatus sentinelStatus(std::string_view info, std::span<const RespValue> answers, const MemberResolver& resolve)
+ParsedStatus sentinelStatus(std::string_view info, std::span<const RespValue> answers,
+                            const MemberResolver& resolve)
 {
     ParsedStatus status;
     auto& state = status.state;

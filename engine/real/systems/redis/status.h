@@ -27,7 +27,8 @@ ParsedStatus serverStatus(std::string_view info, NodeId self, const MemberResolv
 bool isClusterNode(std::string_view info);
 
 /// Adds its answers to CLUSTER INFO and CLUSTER NODES. Either may be an error.
-void addCluster(ParsedStatus&, const RespValue& info, const RespValue& nodes, const MemberResolver&);
+void addCluster(ParsedStatus&, const RespValue& info, const RespValue& nodes,
+                const MemberResolver&);
 
 /// Of the groups in a Sentinel's INFO, the first by name whose primary is a known member; or else
 /// the first of all. Empty if it watches none.
@@ -37,7 +38,8 @@ std::string groupIn(std::string_view info, const MemberResolver&);
 Bytes sentinelQueries(std::string_view group);
 
 /// From a Sentinel's INFO and its answers to those; none if it has no group.
-ParsedStatus sentinelStatus(std::string_view info, std::span<const RespValue> answers, const MemberResolver&);
+ParsedStatus sentinelStatus(std::string_view info, std::span<const RespValue> answers,
+                            const MemberResolver&);
 
 /// Adds what a server cannot know alone: its epoch, its lag, and whether it strays. `newest` has a
 /// place for each member, and in that of `self` its state before.

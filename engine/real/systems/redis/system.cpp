@@ -50,7 +50,8 @@ public:
         return makeDecoder(layout, dialler, listener);
     }
 
-    [[nodiscard]] std::unique_ptr<Client> client(IoLoop& loop, const ConnectionConfig& contact) const override
+    [[nodiscard]] std::unique_ptr<Client> client(IoLoop& loop,
+                                                 const ConnectionConfig& contact) const override
     {
         return makeClient(loop, contact);
     }
@@ -66,8 +67,9 @@ public:
         return std::make_unique<WriteTracker>(layout);
     }
 
-    [[nodiscard]] describe::Value completeState(const describe::Value& state, NodeId self,
-                                        std::span<const describe::Value> newest) const override
+    [[nodiscard]] describe::Value
+    completeState(const describe::Value& state, NodeId self,
+                  std::span<const describe::Value> newest) const override
     {
         if (hasRole(state, "monitor")) {
             return state;

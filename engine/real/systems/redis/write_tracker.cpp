@@ -129,8 +129,8 @@ void WriteTracker::checkRead(EventId id, const trace::Event& event, const std::s
     }
     const auto value = seen ? describe::asWord(*seen) : "none";
     reportLoss(id, 1,
-         fmt::format("{}; then {} read {}={} at {}", describeLoss(write), nameOf(event.node),
-                     describe::asWord(key), value, nameOf(reader)));
+               fmt::format("{}; then {} read {}={} at {}", describeLoss(write), nameOf(event.node),
+                           describe::asWord(key), value, nameOf(reader)));
     write.isOver = true;
     m_doubts.erase(*newest);
 }
@@ -277,7 +277,8 @@ std::string WriteTracker::describeLoss(const Write& write) const
 
 std::string WriteTracker::nameOf(NodeId id) const
 {
-    return isClient(id) ? fmt::format("c{}", id.value - firstClient) : m_layout.siteOf(id).member.name;
+    return isClient(id) ? fmt::format("c{}", id.value - firstClient)
+                        : m_layout.siteOf(id).member.name;
 }
 
 std::vector<analysis::checkers::Verdict> WriteTracker::verdicts() const

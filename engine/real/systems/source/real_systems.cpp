@@ -63,8 +63,8 @@ Result<SystemPlan> planSystem(scenario::parser::Scenario scenario)
 
 std::unique_ptr<session::Session> startSystem(const SystemPlan& plan)
 {
-    return std::make_unique<session::BranchingSession>(
-        session::InitialSessionState::withBranch("live", std::make_unique<SystemSource>(plan.plan)));
+    return std::make_unique<session::BranchingSession>(session::InitialSessionState::withBranch(
+        "live", std::make_unique<SystemSource>(plan.plan)));
 }
 
 Result<std::unique_ptr<session::Session>> recordSystem(const SystemPlan& plan,

@@ -74,8 +74,8 @@ Discovery::Discovery(IoLoop& loop, WatchPlan plan, std::vector<node::Member> mod
 Result<void> Discovery::begin(const std::vector<Endpoint>& endpoints, LoginPolicy logins)
 {
     m_logins = logins;
-    auto tls = loadTls(
-        {m_plan.caCertificate, m_plan.certificate, m_plan.key, m_plan.passphrase, m_plan.serverName});
+    auto tls = loadTls({m_plan.caCertificate, m_plan.certificate, m_plan.key, m_plan.passphrase,
+                        m_plan.serverName});
     if (!tls) {
         return tls.error();
     }
@@ -87,12 +87,12 @@ Result<void> Discovery::begin(const std::vector<Endpoint>& endpoints, LoginPolic
         const bool secure = each.tls.value_or(usually);
         m_insistsOnTls = m_insistsOnTls || secure;
         ConnectionConfig contact{.address = {each.host, each.port},
-                        .tls = secure ? m_tls : nullptr,
-                        .scheme = each.scheme,
-                        .resource = each.resource,
-                        .options = each.options};
-        dial(std::move(contact), loginsOf(each.credentials, m_plan.credentials, logins)).isFromUser =
-            true;
+                                 .tls = secure ? m_tls : nullptr,
+                                 .scheme = each.scheme,
+                                 .resource = each.resource,
+                                 .options = each.options};
+        dial(std::move(contact), loginsOf(each.credentials, m_plan.credentials, logins))
+            .isFromUser = true;
     }
     return {};
 }
@@ -100,7 +100,7 @@ Result<void> Discovery::begin(const std::vector<Endpoint>& endpoints, LoginPolic
 Discovery::PolledAddress& Discovery::dial(ConnectionConfig contact, std::vector<Credentials> first)
 {
     auto tries = m_logins == LoginPolicy::One ? std::vector{first.back()}
-                                         : credentialsToTry(std::move(first), m_plan);
+                                              : credentialsToTry(std::move(first), m_plan);
     auto& line = m_addresses.emplace_back();
     const auto makeProbe = [this](const ConnectionConfig& withLogin) {
         return m_makeProbe(withLogin, [this](std::string_view identity) {
@@ -127,7 +127,9 @@ void Discovery::close(PolledAddress& line)
 {
     line.closed = true;
     line.known = nullptr;
-    m_sweep.set({}, [this] { m_addresses.remove_if([](const PolledAddress& each) { return each.closed; }); });
+    m_sweep.set({}, [this] {
+        m_addresses.remove_if([](const PolledAddress& each) { return each.closed; });
+    });
 }
 
 bool Discovery::isSettled() const
@@ -335,8 +337,8 @@ void Discovery::discoverMember(const ReportedMember& other, const PolledAddress&
         dial(std::move(contact), std::move(first)).expected = other;
     } else if (auto* absent = known == nullptr ? add(other) : nullptr) {
         setUnreachable(*absent,
-                m_plan.findsMembers ? "it has no address of its own"
-                                    : std::string(trace::noAddressReason));
+                       m_plan.findsMembers ? "it has no address of its own"
+                                           : std::string(trace::noAddressReason));
     }
 }
 
@@ -362,7 +364,8 @@ std::string Discovery::distinctName(const TrackedMember& member) const
     bool sharesHost = false;
     bool hasOtherHost = false;
     for (const auto& other : m_known) {
-        if (other.firstReport.name == member.firstReport.name && other.firstReport.address != address && !other.left) {
+        if (other.firstReport.name == member.firstReport.name
+            && other.firstReport.address != address && !other.left) {
             (other.firstReport.address.host == address.host ? sharesHost : hasOtherHost) = true;
         }
     }
@@ -376,7 +379,8 @@ std::string Discovery::distinctName(const TrackedMember& member) const
 
 void Discovery::assignId(TrackedMember& trackedMember)
 {
-    const auto model = std::ranges::find(m_models, trackedMember.firstReport.role, &node::Member::role);
+    const auto model =
+        std::ranges::find(m_models, trackedMember.firstReport.role, &node::Member::role);
     auto member = model != m_models.end() ? *model : node::Member{{}, "n", {}};
     const auto isFree = [this](const std::string& name) {
         return !name.empty() && std::ranges::none_of(m_known, [&](const TrackedMember& each) {
@@ -396,8 +400,10 @@ void Discovery::assignId(TrackedMember& trackedMember)
 std::vector<node::Member> Discovery::numberMembers()
 {
     m_known.sort([](const TrackedMember& a, const TrackedMember& b) {
-        return std::tie(a.firstReport.role, a.firstReport.name, a.firstReport.address.host, a.firstReport.address.port)
-            < std::tie(b.firstReport.role, b.firstReport.name, b.firstReport.address.host, b.firstReport.address.port);
+        return std::tie(a.firstReport.role, a.firstReport.name, a.firstReport.address.host,
+                        a.firstReport.address.port)
+            < std::tie(b.firstReport.role, b.firstReport.name, b.firstReport.address.host,
+                       b.firstReport.address.port);
     });
     std::vector<node::Member> members;
     for (auto& known : m_known) {
@@ -453,19 +459,20 @@ void Discovery::findLeavers()
         if (!std::exchange(known.left, left) && left) {
             emitResult(PollResult::Kind::Left, known);
         }
-        if (auto* line = left ? polledAddressOf(known) : nullptr; line != nullptr && !line->isFromUser) {
+        if (auto* line = left ? polledAddressOf(known) : nullptr;
+            line != nullptr && !line->isFromUser) {
             close(*line);
         }
     }
 }
 
 void Discovery::emitResult(PollResult::Kind kind, const TrackedMember& member, std::string text,
-                     std::string reporter) const
+                           std::string reporter) const
 {
     if (m_onResult && (kind != PollResult::Kind::Overdue || member.state.exists())) {
         const auto now = m_loop.now();
         m_onResult({kind, now, member.member, member.state, now - member.asked, std::move(text),
-                std::move(reporter)});
+                    std::move(reporter)});
     }
 }
 
@@ -497,10 +504,11 @@ std::vector<session::LiveNode> Discovery::nodes() const
     std::vector<session::LiveNode> nodes;
     for (const auto& known : m_known) {
         const auto line = std::ranges::find(m_addresses, &known, &PolledAddress::known);
-        const auto& address = line != m_addresses.end() ? line->poller->address() : known.firstReport.address;
+        const auto& address =
+            line != m_addresses.end() ? line->poller->address() : known.firstReport.address;
         const bool overdue = m_loop.now() - known.asked > 2 * m_plan.interval;
         const auto state = known.left ? State::Ended
-            : !known.responds          ? State::Unreachable
+            : !known.responds         ? State::Unreachable
             : overdue                 ? State::Silent
                                       : State::Connected;
         nodes.push_back({known.member.id, known.member.name,

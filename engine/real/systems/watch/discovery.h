@@ -32,7 +32,8 @@ struct PollResult
 class Discovery
 {
 public:
-    using MakeProbe = std::function<std::unique_ptr<Probe>(const ConnectionConfig&, MemberResolver)>;
+    using MakeProbe =
+        std::function<std::unique_ptr<Probe>(const ConnectionConfig&, MemberResolver)>;
 
     /// models: members of a usual cluster; the first of each role gives names and tiers.
     Discovery(IoLoop&, WatchPlan, std::vector<node::Member> models, MakeProbe);
@@ -114,7 +115,7 @@ private:
     [[nodiscard]] std::set<const TrackedMember*> referencedMembers() const;
     void findLeavers();
     void emitResult(PollResult::Kind, const TrackedMember&, std::string text = {},
-              std::string reporter = {}) const;
+                    std::string reporter = {}) const;
     PolledAddress* polledAddressOf(const TrackedMember&);
     [[nodiscard]] TrackedMember* findByIdentity(std::string_view identity) const;
 

@@ -53,7 +53,8 @@ public:
     {
         if (text.starts_with('/') && m_conventions.hasSockets) {
             const auto address = addressIn(text);
-            return Endpoint{.host = address->host, .port = address->port, .displayText = address->text()};
+            return Endpoint{
+                .host = address->host, .port = address->port, .displayText = address->text()};
         }
         auto done = takeScheme(text);
         done = done ? takeCredentials(text) : done;
@@ -163,8 +164,8 @@ private:
         auto endpoint = m_endpoint;
         endpoint.host = address->host;
         endpoint.port = address->port;
-        endpoint.displayText = (endpoint.scheme.empty() ? "" : endpoint.scheme + "://") + address->text()
-            + (endpoint.resource.empty() ? "" : "/" + endpoint.resource);
+        endpoint.displayText = (endpoint.scheme.empty() ? "" : endpoint.scheme + "://")
+            + address->text() + (endpoint.resource.empty() ? "" : "/" + endpoint.resource);
         return endpoint;
     }
 
@@ -192,8 +193,9 @@ Result<std::vector<Endpoint>> readEachEndpoint(const SystemTraits& traits, std::
 WatchableSystem watchableOf(const System& system, const Environment& environment)
 {
     const auto& conventions = system.traits().conventions;
-    WatchableSystem made{system.card().id, system.card().title,
-                   fmt::format("{}://127.0.0.1:{}", conventions.scheme, system.traits().defaultPort)};
+    WatchableSystem made{
+        system.card().id, system.card().title,
+        fmt::format("{}://127.0.0.1:{}", conventions.scheme, system.traits().defaultPort)};
     made.example = conventions.example.empty() ? made.example : conventions.example;
     made.group = {conventions.group, conventions.groupHint};
     made.namesMembers = conventions.namesMembers;

@@ -28,8 +28,8 @@ std::string withoutSecrets(std::string text, const std::vector<Credentials>& all
     return text;
 }
 
-Poller::Poller(IoLoop& loop, const WatchPlan& plan, ConnectionConfig contact, std::vector<Credentials> tries,
-               MakeProbe makeProbe, Handlers handlers)
+Poller::Poller(IoLoop& loop, const WatchPlan& plan, ConnectionConfig contact,
+               std::vector<Credentials> tries, MakeProbe makeProbe, Handlers handlers)
     : m_loop(loop)
     , m_interval(plan.interval)
     , m_timeout(plan.timeout)

@@ -30,7 +30,8 @@ public:
     };
 
     /// tries: are tried in turn, until a poll succeeds. The first poll begins in the next turn.
-    Poller(IoLoop&, const WatchPlan&, ConnectionConfig, std::vector<Credentials> tries, MakeProbe, Handlers);
+    Poller(IoLoop&, const WatchPlan&, ConnectionConfig, std::vector<Credentials> tries, MakeProbe,
+           Handlers);
 
     /// The next poll is due now.
     void pollNow();

@@ -41,8 +41,9 @@ std::string changedValueText(const describe::Value& value, const describe::NodeN
 
 } // namespace
 
-std::vector<std::string> describeStateChanges(const trace::RunInfo& about, const describe::Value& before,
-                                     const describe::Value& after)
+std::vector<std::string> describeStateChanges(const trace::RunInfo& about,
+                                              const describe::Value& before,
+                                              const describe::Value& after)
 {
     using describe::Facet;
     using describe::ShapeKind;

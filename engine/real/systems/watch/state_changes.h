@@ -11,6 +11,6 @@ namespace lightcone::real::systems {
 /// Notes on what has changed between two polled states of a member: its role, its epoch, whom it
 /// follows, and badges such as alarms. `before` does not exist after a silence.
 std::vector<std::string> describeStateChanges(const trace::RunInfo&, const describe::Value& before,
-                                     const describe::Value& after);
+                                              const describe::Value& after);
 
 } // namespace lightcone::real::systems

@@ -16,8 +16,8 @@ namespace lightcone::real::systems {
 
 namespace {
 
-using session::readOnlyReason;
 using session::PollSample;
+using session::readOnlyReason;
 
 constexpr session::Abilities watchAbilities{
     .changePace = false, .fork = false, .simulate = false, .writeScenario = false, .repeat = false};
@@ -116,7 +116,8 @@ public:
         auto view = m_record.view(realTime());
         report(m_record.status(), run().trace());
         m_viewed = run().last();
-        m_nextView = realTime() + m_interval * (userActivity() == session::UserActivity::Away ? 4 : 2);
+        m_nextView =
+            realTime() + m_interval * (userActivity() == session::UserActivity::Away ? 4 : 2);
         view->nodes = m_discovery->nodes();
         for (auto& node : view->nodes) {
             node.whyNoFaults = node.whyNoRequests = readOnlyReason;

@@ -40,7 +40,8 @@ struct VerbCorrection
     std::size_t replaced = 0;
 };
 
-std::vector<VerbCorrection> rewordingsOf(std::string_view verb, const faults::actions::WordReader& words)
+std::vector<VerbCorrection> rewordingsOf(std::string_view verb,
+                                         const faults::actions::WordReader& words)
 {
     const auto& verbs = allVerbs();
     const auto isVerb = [&](std::string_view word) { return std::ranges::count(verbs, word) > 0; };

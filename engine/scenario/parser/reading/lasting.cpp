@@ -36,7 +36,8 @@ struct RepairOfForm
 
     Repair operator()(const ConfigureLink& act) const
     {
-        return act.settings.empty() ? std::nullopt : Repair(ConfigureLink{act.from, act.to, act.oneWay});
+        return act.settings.empty() ? std::nullopt
+                                    : Repair(ConfigureLink{act.from, act.to, act.oneWay});
     }
 
     Repair operator()(const AddRule& act) const

@@ -37,8 +37,8 @@ std::vector<sim::Packet> HeldElectionTactic::messagesOnOpenLinks(const sim::Simu
     return packets;
 }
 
-HeldElectionTactic::Move HeldElectionTactic::deliveryOf(EventId message, const sim::Simulation& world,
-                                            Duration pause)
+HeldElectionTactic::Move
+HeldElectionTactic::deliveryOf(EventId message, const sim::Simulation& world, Duration pause)
 {
     const auto packets = world.packets();
     const auto packet = std::ranges::find(packets, message, &sim::Packet::id);
@@ -57,7 +57,8 @@ bool HeldElectionTactic::isPossible(const scenario::parser::Plan& plan, const Fa
         && std::ranges::count(plan.setup->members, std::string(), &node::Member::role) >= 2;
 }
 
-HeldElectionTactic::HeldElectionTactic(const scenario::parser::Plan& plan, const RequestGenerator& requests)
+HeldElectionTactic::HeldElectionTactic(const scenario::parser::Plan& plan,
+                                       const RequestGenerator& requests)
     : m_requests(&requests)
     , m_roles(rolesOf(plan.protocol->card()))
     , m_roleField(plan.protocol->card().state->fieldWith(describe::Facet::Role).value())
@@ -116,7 +117,8 @@ bool HeldElectionTactic::awaits(const node::Observation& step)
     }
 }
 
-HeldElectionTactic::Move HeldElectionTactic::next(const sim::Simulation& world, FaultBudget& left, Dice& dice)
+HeldElectionTactic::Move HeldElectionTactic::next(const sim::Simulation& world, FaultBudget& left,
+                                                  Dice& dice)
 {
     switch (m_stage) {
     case Stage::Depose:
@@ -150,7 +152,8 @@ HeldElectionTactic::Move HeldElectionTactic::next(const sim::Simulation& world, 
 }
 
 /// Cuts off the leader, with as many others as still leave a majority, or alone.
-HeldElectionTactic::Move HeldElectionTactic::depose(const sim::Simulation& world, FaultBudget& left, Dice& dice)
+HeldElectionTactic::Move HeldElectionTactic::depose(const sim::Simulation& world, FaultBudget& left,
+                                                    Dice& dice)
 {
     const auto leader = m_role ? otherLeader(world) : NodeId{};
     if (left.cuts == 0 || left.late == 0) {
@@ -188,7 +191,8 @@ HeldElectionTactic::Move HeldElectionTactic::depose(const sim::Simulation& world
 }
 
 /// Holds one message of the first step, so that the other receivers answer, and all of later ones.
-HeldElectionTactic::Move HeldElectionTactic::hold(const sim::Simulation& world, FaultBudget& left, Dice& dice)
+HeldElectionTactic::Move HeldElectionTactic::hold(const sim::Simulation& world, FaultBudget& left,
+                                                  Dice& dice)
 {
     const auto everyone = world.membersAndClients();
     auto packets = messagesOnOpenLinks(world);
@@ -222,8 +226,9 @@ HeldElectionTactic::Move HeldElectionTactic::hold(const sim::Simulation& world, 
     return move;
 }
 
-HeldElectionTactic::Move HeldElectionTactic::holdBack(const sim::Packet& packet, const sim::Simulation& world,
-                                          FaultBudget& left)
+HeldElectionTactic::Move HeldElectionTactic::holdBack(const sim::Packet& packet,
+                                                      const sim::Simulation& world,
+                                                      FaultBudget& left)
 {
     --left.late;
     return {sim::DelayMessage{packet.id, longestHold},
@@ -266,8 +271,9 @@ HeldElectionTactic::Move HeldElectionTactic::release(const sim::Simulation& worl
 }
 
 /// Each request has another client, because the one before may still wait.
-HeldElectionTactic::Move HeldElectionTactic::sendRequest(NodeId node, bool reads, const sim::Simulation& world, FaultBudget& left,
-                                     Dice& dice)
+HeldElectionTactic::Move HeldElectionTactic::sendRequest(NodeId node, bool reads,
+                                                         const sim::Simulation& world,
+                                                         FaultBudget& left, Dice& dice)
 {
     const auto clients = world.settings().clients;
     const auto number = m_asked++;

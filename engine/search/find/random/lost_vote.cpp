@@ -23,7 +23,8 @@ LostVoteTactic::LostVoteTactic(const scenario::parser::Plan& plan, const Request
     m_votesField = state.fields[state.fieldWith(describe::Facet::Votes).value()].name;
 }
 
-LostVoteTactic::Move LostVoteTactic::next(const sim::Simulation& world, FaultBudget& left, Dice& dice)
+LostVoteTactic::Move LostVoteTactic::next(const sim::Simulation& world, FaultBudget& left,
+                                          Dice& dice)
 {
     constexpr std::uint32_t maxPolls = 600;
     auto move = moveIfDue(world, left, dice);
@@ -38,7 +39,8 @@ LostVoteTactic::Move LostVoteTactic::next(const sim::Simulation& world, FaultBud
     return std::move(*move);
 }
 
-std::optional<LostVoteTactic::Move> LostVoteTactic::moveIfDue(const sim::Simulation& world, FaultBudget& left, Dice& dice)
+std::optional<LostVoteTactic::Move> LostVoteTactic::moveIfDue(const sim::Simulation& world,
+                                                              FaultBudget& left, Dice& dice)
 {
     switch (m_stage) {
     case Stage::Depose:
@@ -69,7 +71,8 @@ std::optional<LostVoteTactic::Move> LostVoteTactic::moveIfDue(const sim::Simulat
     return std::nullopt;
 }
 
-std::optional<LostVoteTactic::Move> LostVoteTactic::depose(const sim::Simulation& world, FaultBudget& left, Dice& dice)
+std::optional<LostVoteTactic::Move> LostVoteTactic::depose(const sim::Simulation& world,
+                                                           FaultBudget& left, Dice& dice)
 {
     m_majority.clear();
     for (const auto& sight : world.sights()) {
@@ -97,7 +100,8 @@ std::optional<LostVoteTactic::Move> LostVoteTactic::depose(const sim::Simulation
 }
 
 /// Holds back one request of the first node that votes for itself in a later epoch.
-std::optional<LostVoteTactic::Move> LostVoteTactic::hold(const sim::Simulation& world, FaultBudget& left, Dice& dice)
+std::optional<LostVoteTactic::Move> LostVoteTactic::hold(const sim::Simulation& world,
+                                                         FaultBudget& left, Dice& dice)
 {
     const auto sights = world.sights();
     auto packets = HeldElectionTactic::messagesOnOpenLinks(world);
@@ -116,7 +120,8 @@ std::optional<LostVoteTactic::Move> LostVoteTactic::hold(const sim::Simulation& 
     return HeldElectionTactic::holdBack(packet, world, left);
 }
 
-std::optional<LostVoteTactic::Move> LostVoteTactic::pause(const sim::Simulation& world, FaultBudget& left, Dice& dice)
+std::optional<LostVoteTactic::Move> LostVoteTactic::pause(const sim::Simulation& world,
+                                                          FaultBudget& left, Dice& dice)
 {
     auto voters = votesOf(world, m_candidate);
     std::erase(voters, m_candidate);
@@ -129,7 +134,8 @@ std::optional<LostVoteTactic::Move> LostVoteTactic::pause(const sim::Simulation&
 }
 
 /// Each write has another client, because the one before may still wait.
-LostVoteTactic::Move LostVoteTactic::write(NodeId node, const sim::Simulation& world, FaultBudget& left, Dice& dice) const
+LostVoteTactic::Move LostVoteTactic::write(NodeId node, const sim::Simulation& world,
+                                           FaultBudget& left, Dice& dice) const
 {
     const auto kind = m_requests->firstKind(false);
     Move move{.pause = (15 + dice.below(15)) * 1ms};

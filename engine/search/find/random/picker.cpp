@@ -166,10 +166,12 @@ public:
         const auto from = anyMember();
         const auto to = anyMember();
         if (from == to) {
-            return connectionsOf({from}) <= maximum ? std::optional(sim::CloseConnection{from}) : std::nullopt;
+            return connectionsOf({from}) <= maximum ? std::optional(sim::CloseConnection{from})
+                                                    : std::nullopt;
         }
         const bool oneWay = m_dice.chance(0.5) || maximum < 2;
-        return sim::CloseConnection{from, to, oneWay ? trace::Direction::OneWay : trace::Direction::Both};
+        return sim::CloseConnection{from, to,
+                                    oneWay ? trace::Direction::OneWay : trace::Direction::Both};
     }
 
     [[nodiscard]] std::uint32_t connectionsOf(const sim::CloseConnection& close) const
@@ -315,7 +317,8 @@ SwarmProfile ActPicker::randomProfile(Dice& dice) const
 }
 
 std::optional<sim::Action> ActPicker::pick(const sim::Simulation& world, const RecentFlows& traffic,
-                                        const SwarmProfile& swarm, FaultBudget& left, Dice& dice) const
+                                           const SwarmProfile& swarm, FaultBudget& left,
+                                           Dice& dice) const
 {
     const auto& chosen = chooseKind(swarm, left, dice);
     ActFactory make(world, dice);
@@ -405,7 +408,8 @@ std::optional<sim::Action> ActPicker::pick(const sim::Simulation& world, const R
 }
 
 std::optional<sim::Action> ActPicker::requestTo(NodeId node, const sim::Simulation& world,
-                                             const SwarmProfile& swarm, FaultBudget& left, Dice& dice) const
+                                                const SwarmProfile& swarm, FaultBudget& left,
+                                                Dice& dice) const
 {
     const auto clients = world.settings().clients;
     if (left.requests == 0 || swarm.requests.empty() || clients == 0) {
@@ -421,8 +425,9 @@ std::optional<sim::Action> ActPicker::requestTo(NodeId node, const sim::Simulati
     return request;
 }
 
-std::optional<sim::Action> ActPicker::faultAt(NodeId node, const sim::Simulation& world, const SwarmProfile& swarm,
-                                           FaultBudget& left, Dice& dice)
+std::optional<sim::Action> ActPicker::faultAt(NodeId node, const sim::Simulation& world,
+                                              const SwarmProfile& swarm, FaultBudget& left,
+                                              Dice& dice)
 {
     if (left.cuts > 0 && (left.crashes == 0 || !dice.chance(swarm.aimedCrash))) {
         --left.cuts;

@@ -3,8 +3,8 @@
 #include "engine/core/dice.h"
 #include "engine/core/time.h"
 #include "engine/search/find/budget.h"
-#include "engine/search/find/request_generator.h"
 #include "engine/search/find/recent_flows.h"
+#include "engine/search/find/request_generator.h"
 #include "engine/sim/actions.h"
 #include "engine/sim/simulation.h"
 
@@ -43,16 +43,16 @@ public:
 
     /// Picks an act that is possible now and charges it to the budget. Returns nothing if the
     /// random choice is impossible.
-    std::optional<sim::Action> pick(const sim::Simulation&, const RecentFlows&, const SwarmProfile&, FaultBudget& left,
-                                    Dice&) const;
+    std::optional<sim::Action> pick(const sim::Simulation&, const RecentFlows&, const SwarmProfile&,
+                                    FaultBudget& left, Dice&) const;
 
     /// A crash of this node, or a cut around it.
-    static std::optional<sim::Action> faultAt(NodeId, const sim::Simulation&, const SwarmProfile&, FaultBudget& left,
-                                              Dice&);
+    static std::optional<sim::Action> faultAt(NodeId, const sim::Simulation&, const SwarmProfile&,
+                                              FaultBudget& left, Dice&);
 
     /// A request; without a node, to the one that the client chooses.
-    std::optional<sim::Action> requestTo(NodeId, const sim::Simulation&, const SwarmProfile&, FaultBudget& left,
-                                         Dice&) const;
+    std::optional<sim::Action> requestTo(NodeId, const sim::Simulation&, const SwarmProfile&,
+                                         FaultBudget& left, Dice&) const;
 
 private:
     RequestGenerator m_requests;

@@ -12,8 +12,9 @@ constexpr std::int64_t electionShare = 20;
 
 } // namespace
 
-DiskRollbackTactic::DiskRollbackTactic(const sim::Simulation& world, const RequestGenerator& requests, const FaultBudget& budget,
-                   Instant from, Instant until, Dice& dice)
+DiskRollbackTactic::DiskRollbackTactic(const sim::Simulation& world,
+                                       const RequestGenerator& requests, const FaultBudget& budget,
+                                       Instant from, Instant until, Dice& dice)
     : m_requests(&requests)
 {
     auto others = world.setup()->ids();
@@ -87,7 +88,8 @@ void DiskRollbackTactic::addAbsence(NodeId node, Dice& dice)
     }
 }
 
-DiskRollbackTactic::Move DiskRollbackTactic::next(const sim::Simulation& world, FaultBudget& left, Dice& dice)
+DiskRollbackTactic::Move DiskRollbackTactic::next(const sim::Simulation& world, FaultBudget& left,
+                                                  Dice& dice)
 {
     auto [action, cost, pause] = m_acts[m_next++];
     Move move{.pause = m_share * pause};

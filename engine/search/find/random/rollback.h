@@ -16,7 +16,8 @@ public:
     using Move = HeldElectionTactic::Move;
 
     /// Its acts lie between these two instants.
-    DiskRollbackTactic(const sim::Simulation&, const RequestGenerator&, const FaultBudget&, Instant from, Instant until, Dice&);
+    DiskRollbackTactic(const sim::Simulation&, const RequestGenerator&, const FaultBudget&,
+                       Instant from, Instant until, Dice&);
 
     /// Charges the move to the budget. It leaves out what is impossible or beyond the budget.
     Move next(const sim::Simulation&, FaultBudget& left, Dice&);

@@ -50,7 +50,8 @@ bool FaultTrigger::fires(const node::Observation& step, Dice& dice)
     }
     const auto leads = [&] {
         const auto& roles = m_state->fields[*m_role].shape->enumerators;
-        return roles[static_cast<std::size_t>(ScalarField(*sight->node, *m_role).readFrom(state))].tone
+        return roles[static_cast<std::size_t>(ScalarField(*sight->node, *m_role).readFrom(state))]
+                   .tone
             == describe::Tone::Strong;
     };
     if ((m_leadersOnly && !leads()) || !dice.chance(m_chance)) {

@@ -44,7 +44,8 @@ std::string lineOf(const sim::Action& action, const scenario::parser::Plan& plan
 }
 
 /// The scenario's acts with another seed; nothing if it does not do the same acts in time.
-std::optional<ScenarioActs> pastWith(const scenario::parser::PlanPtr& seeded, const SearchContext& context)
+std::optional<ScenarioActs> pastWith(const scenario::parser::PlanPtr& seeded,
+                                     const SearchContext& context)
 {
     const bool waits =
         std::ranges::any_of(seeded->lines, [](const scenario::parser::PlannedLine& line) {
@@ -106,7 +107,8 @@ Result<SearchContext> contextOf(const scenario::parser::PlanPtr& plan, const Sea
     std::optional<analysis::query::Query> question;
     if (!goal.question.empty()) {
         auto read = analysis::query::Query::parse(
-            goal.question, analysis::query::QueryContext::forRun(plan->about, analysis::query::Scope::Both));
+            goal.question,
+            analysis::query::QueryContext::forRun(plan->about, analysis::query::Scope::Both));
         if (!read) {
             return read.error();
         }
@@ -162,7 +164,8 @@ RunSnapshot::RunSnapshot(const SearchContext& context, std::shared_ptr<const See
     , paused(origin->plan->setup->members.size(), false)
 {
     if (!context.question && !needsTrace(context.anomaly)) {
-        monitor = analysis::checkers::InvariantMonitor(*origin->plan->protocol, origin->plan->setup);
+        monitor =
+            analysis::checkers::InvariantMonitor(*origin->plan->protocol, origin->plan->setup);
     }
 }
 
@@ -179,7 +182,7 @@ std::vector<TimedAct> RunSnapshot::lines() const
 }
 
 RandomWalk::RandomWalk(const SearchContext& context, RunSnapshot start, Dice dice,
-           const std::unordered_set<std::uint64_t>& known)
+                       const std::unordered_set<std::uint64_t>& known)
     : m_context(context)
     , m_state(std::move(start))
     , m_dice(dice)
@@ -209,8 +212,8 @@ WalkResult RandomWalk::run(Kind kind)
     } else if (kind == Kind::LosesVote) {
         m_lostVote.emplace(*m_context.plan, m_context.picker.requests());
     } else if (kind == Kind::RollsBack) {
-        m_rollback.emplace(m_state.world, m_context.picker.requests(), m_state.remainingBudget, m_nextAct,
-                           std::max(m_nextAct, m_context.end), m_dice);
+        m_rollback.emplace(m_state.world, m_context.picker.requests(), m_state.remainingBudget,
+                           m_nextAct, std::max(m_nextAct, m_context.end), m_dice);
     } else if (kind == Kind::Random && swarm.usesTrigger) {
         m_trigger.emplace(m_context.plan->protocol->card(), m_dice);
     }
@@ -253,7 +256,8 @@ std::optional<WalkResult> RandomWalk::runUntil(Instant until)
     while (!found && m_state.world.instant() < until) {
         const auto next = m_state.next < own.size() ? std::min(own[m_state.next].at, until) : until;
         m_result.steps = 0; // the scenario has run before, so it needs no limit
-        found = passTime(next) || (m_result.steps < maxStepsPerRun && next < until && performScenarioAct());
+        found = passTime(next)
+            || (m_result.steps < maxStepsPerRun && next < until && performScenarioAct());
     }
     return found ? std::optional(finish()) : std::nullopt;
 }
@@ -293,10 +297,12 @@ bool RandomWalk::performRandomAct(const SwarmProfile& swarm)
         action = picker.requestTo(m_target, m_state.world, swarm, m_state.remainingBudget, m_dice);
         m_nextAct = m_dice.chance(0.5) ? m_state.world.instant() : nextActTime(10ms);
     } else if (m_target) {
-        action = ActPicker::faultAt(std::exchange(m_target, {}), m_state.world, swarm, m_state.remainingBudget, m_dice);
+        action = ActPicker::faultAt(std::exchange(m_target, {}), m_state.world, swarm,
+                                    m_state.remainingBudget, m_dice);
     }
     for (int tries = 0; !action && tries < 4; ++tries) {
-        action = picker.pick(m_state.world, m_state.traffic, swarm, m_state.remainingBudget, m_dice);
+        action =
+            picker.pick(m_state.world, m_state.traffic, swarm, m_state.remainingBudget, m_dice);
     }
     if (!action) {
         m_nextAct = m_target ? m_nextAct : nextActTime(3 * swarm.gap);
@@ -343,12 +349,12 @@ void RandomWalk::awaitRecovery()
     const bool recovers = evaluateQuery({}) || passTime(deadline + 1ns);
     if (!recovers && m_result.steps < maxStepsPerRun) {
         m_result.violation = Symptom{"expect eventually " + m_context.question->text() + " within "
-                                      + toScenarioText(m_context.within),
-                                  false,
-                                  {},
-                                  deadline,
-                                  true,
-                                  m_context.repairs};
+                                         + toScenarioText(m_context.within),
+                                     false,
+                                     {},
+                                     deadline,
+                                     true,
+                                     m_context.repairs};
     }
 }
 
@@ -402,7 +408,8 @@ Result<sim::Action> RandomWalk::scenarioAction(std::size_t place)
     if (const auto& load = m_state.origin->own[place]) {
         return *load;
     }
-    const auto& act = std::get<scenario::parser::Act>(m_context.scenarioLines[place].line.statement);
+    const auto& act =
+        std::get<scenario::parser::Act>(m_context.scenarioLines[place].line.statement);
     return scenario::parser::actionOf(act, {m_context.plan.get(), &cluster({}), &m_state.world});
 }
 
@@ -499,7 +506,8 @@ bool RandomWalk::evaluateQuery(NodeId stepped)
     const bool awaited = m_context.within != Duration::zero();
     if (awaited && !m_repaired) {
         if (m_filter) {
-            m_filter->skipTo(m_state.world.last(), question.usesStates() ? &cluster(stepped) : nullptr);
+            m_filter->skipTo(m_state.world.last(),
+                             question.usesStates() ? &cluster(stepped) : nullptr);
         }
         return false;
     }

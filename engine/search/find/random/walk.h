@@ -6,15 +6,15 @@
 #include "engine/core/dice.h"
 #include "engine/kv/log.h"
 #include "engine/scenario/parser/plan.h"
+#include "engine/search/find/attempt.h"
 #include "engine/search/find/budget.h"
-#include "engine/search/find/scenario_acts.h"
 #include "engine/search/find/random/held_election.h"
 #include "engine/search/find/random/lost_vote.h"
 #include "engine/search/find/random/picker.h"
 #include "engine/search/find/random/rollback.h"
 #include "engine/search/find/random/state_hash.h"
 #include "engine/search/find/random/trigger.h"
-#include "engine/search/find/attempt.h"
+#include "engine/search/find/scenario_acts.h"
 #include "engine/sim/simulation.h"
 #include "engine/trace/trace.h"
 
@@ -36,7 +36,8 @@ struct SearchContext
 {
     scenario::parser::PlanPtr plan;
     ScenarioActs past;
-    std::vector<scenario::parser::PlannedLine> scenarioLines; ///< the scenario's own acts, from `past`
+    std::vector<scenario::parser::PlannedLine>
+        scenarioLines; ///< the scenario's own acts, from `past`
     std::vector<scenario::parser::PlannedLine> loads; ///< loads that a run can begin with
     std::optional<analysis::query::Query> question; ///< without one, the invariants are judged
     ActPicker picker;
@@ -110,7 +111,8 @@ struct WalkResult
 class RandomWalk
 {
 public:
-    RandomWalk(const SearchContext&, RunSnapshot start, Dice, const std::unordered_set<std::uint64_t>& known);
+    RandomWalk(const SearchContext&, RunSnapshot start, Dice,
+               const std::unordered_set<std::uint64_t>& known);
 
     enum class Kind : std::uint8_t {
         Undisturbed, ///< only the scenario itself

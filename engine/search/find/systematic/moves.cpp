@@ -14,7 +14,8 @@ void listDeliveries(const StateSpace& space, const SearchState& state, std::vect
         const bool overtakes = !flight.loose && i > 0 && state.flights[i - 1].to == flight.to
             && state.flights[i - 1].from == flight.from;
         const bool mayFail = flight.from != flight.to;
-        if (life == trace::Life::Paused || (overtakes && (!mayFail || state.remainingBudget.reordered == 0))) {
+        if (life == trace::Life::Paused
+            || (overtakes && (!mayFail || state.remainingBudget.reordered == 0))) {
             continue;
         }
         if (space.goal.anyNetwork && mayFail) {
@@ -49,7 +50,8 @@ bool mayTimePass(const SearchState& state)
 {
     std::uint32_t late = 0;
     return std::ranges::none_of(state.flights, [&](const InFlightMessage& flight) {
-        return becomesLate(state, flight) && (flight.from == flight.to || ++late > state.remainingBudget.late);
+        return becomesLate(state, flight)
+            && (flight.from == flight.to || ++late > state.remainingBudget.late);
     });
 }
 
@@ -62,7 +64,8 @@ bool becomesLate(const SearchState& state, const InFlightMessage& flight)
 
 std::optional<Instant> nextInstant(const StateSpace& space, const SearchState& state)
 {
-    auto next = state.ownActs < space.scenarioActs.size() ? space.scenarioActs[state.ownActs].at : Instant::max();
+    auto next = state.ownActs < space.scenarioActs.size() ? space.scenarioActs[state.ownActs].at
+                                                          : Instant::max();
     for (const auto* site : state.sites) {
         for (const auto& wake : site->wakes) {
             next = std::min(next, wake.at);
@@ -77,7 +80,8 @@ std::optional<Instant> nextInstant(const StateSpace& space, const SearchState& s
 void listMoves(const StateSpace& space, const SearchState& state, std::vector<Move>& moves)
 {
     moves.clear();
-    if (state.ownActs < space.scenarioActs.size() && space.scenarioActs[state.ownActs].at <= state.now) {
+    if (state.ownActs < space.scenarioActs.size()
+        && space.scenarioActs[state.ownActs].at <= state.now) {
         moves.emplace_back() = {Move::Kind::ScenarioAct, 0, state.ownActs};
         return;
     }

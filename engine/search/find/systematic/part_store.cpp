@@ -31,7 +31,7 @@ const MessagePart* PartStore::intern(sim::Packet packet)
 }
 
 const InvariantPart* PartStore::intern(const node::Invariant& invariant,
-                                  std::optional<std::uint64_t> hash)
+                                       std::optional<std::uint64_t> hash)
 {
     if (!hash) {
         m_byHash.erase(0);

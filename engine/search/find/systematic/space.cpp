@@ -21,7 +21,7 @@ std::optional<SpaceAct> spaceActOf(const sim::Action& action, const sim::Simulat
     const auto everyone = world.membersAndClients();
     const auto members = world.sights().size();
     const faults::network::Endpoints ends{std::span(everyone).first(members),
-                                     std::span(everyone).subspan(members)};
+                                          std::span(everyone).subspan(members)};
     const auto placeOf = [&](NodeId id) {
         return static_cast<sim::Slot>(std::ranges::find(everyone, id) - everyone.begin());
     };
@@ -186,9 +186,11 @@ Result<StateSpace> spaceOf(const SearchContext& context, const SearchGoal& goal)
         return onlyRandom("a query about responses to clients");
     }
     const std::unordered_set<std::uint64_t> none;
-    RandomWalk walk(context,
-              RunSnapshot(context, std::make_shared<const SeedSetup>(context, context.plan->settings.seed)),
-              Dice(), none);
+    RandomWalk walk(
+        context,
+        RunSnapshot(context,
+                    std::make_shared<const SeedSetup>(context, context.plan->settings.seed)),
+        Dice(), none);
     // The members boot at instant 0.
     auto early = walk.runUntil(std::max(context.from, Instant(1us)));
     StateSpace space{context, goal, walk.snapshot(), std::move(early)};

@@ -32,8 +32,8 @@ std::uint64_t SearchState::fingerprint() const
         network.add(flight.message->hash + (flight.loose ? 1 : 0));
         node::addFingerprint(times, flight.deadline);
     }
-    return node::fingerprintOf(now, remainingBudget, ownActs, deviations, waiting, cuts, nodes.value(),
-                               network.value(), times.value());
+    return node::fingerprintOf(now, remainingBudget, ownActs, deviations, waiting, cuts,
+                               nodes.value(), network.value(), times.value());
 }
 
 void SearchState::markUsed() const

@@ -86,7 +86,8 @@ struct SearchState
     SlotMask waiting = 0; ///< these make no step before they get another message
     std::vector<const SitePart*> sites{};
     std::vector<const InvariantPart*> memories{};
-    std::vector<InFlightMessage> flights{}; ///< by receiver and sender; a link's queue, then its loose ones
+    std::vector<InFlightMessage>
+        flights{}; ///< by receiver and sender; a link's queue, then its loose ones
     std::vector<SlotMask> cuts{}; ///< for each sender; empty if no link is cut
 
     void add(const InFlightMessage&);

@@ -70,15 +70,16 @@ bool Stepper::applyMove(const SearchState& from, const Move& move, SearchState& 
         break;
     case Move::Kind::Wake: {
         const auto& site = *to.sites[move.slot];
-        changes =
-            applySiteStep(to, move.slot, parts.step(site, to.now, site.wakes[move.index].action, key));
+        changes = applySiteStep(to, move.slot,
+                                parts.step(site, to.now, site.wakes[move.index].action, key));
         break;
     }
     case Move::Kind::Offered:
         changes = act(to, m_space.offered[move.index], key);
         break;
     case Move::Kind::ScenarioAct:
-        act(to, m_space.scenarioActs[to.ownActs++], key); // it is left out if it has become impossible
+        act(to, m_space.scenarioActs[to.ownActs++],
+            key); // it is left out if it has become impossible
         break;
     case Move::Kind::Wait:
         to.waiting |= SlotMask{1} << move.slot;
@@ -96,12 +97,14 @@ bool Stepper::applyMove(const SearchState& from, const Move& move, SearchState& 
 void Stepper::send(SearchState& state, const MessagePart* message) const
 {
     InFlightMessage flight{message, state.now, static_cast<std::uint8_t>(message->packet.to),
-                  static_cast<std::uint8_t>(message->packet.from)};
+                           static_cast<std::uint8_t>(message->packet.from)};
     if (flight.from != flight.to) {
         flight.loose = m_space.goal.anyNetwork;
         flight.deadline = flight.loose ? Instant::max() : state.now + m_space.goal.delay;
     }
-    const auto same = [&](const InFlightMessage& each) { return each.message->hash == message->hash; };
+    const auto same = [&](const InFlightMessage& each) {
+        return each.message->hash == message->hash;
+    };
     if (!flight.loose || std::ranges::none_of(state.flights, same)) {
         state.add(flight);
     }
@@ -127,7 +130,8 @@ bool Stepper::deliver(SearchState& state, const Move& move)
     }
     const auto& site = *state.sites[flight.to];
     const bool arrives = site.life == trace::Life::Up && !state.isCut(flight);
-    return (arrives && applySiteStep(state, flight.to, parts.step(site, state.now, *flight.message)))
+    return (arrives
+            && applySiteStep(state, flight.to, parts.step(site, state.now, *flight.message)))
         || !stays;
 }
 
@@ -139,7 +143,7 @@ bool Stepper::act(SearchState& state, const SpaceAct& act, std::uint64_t key)
     state.waiting = 0;
     if (act.slot) {
         return applySiteStep(state, *act.slot,
-                    parts.step(*state.sites[*act.slot], state.now, act.action, key));
+                             parts.step(*state.sites[*act.slot], state.now, act.action, key));
     }
     const auto before = state.cuts;
     state.cuts.resize(act.cuts.size());

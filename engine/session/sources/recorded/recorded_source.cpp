@@ -29,8 +29,8 @@ std::optional<LineResult> lessonOf(EventId number, const trace::Event& event)
     case trace::Kind::Expect:
         return LineResult{0, trace::textOf(event),
                           event.detail == trace::notCheckedDetail ? State::NotChecked
-                              : event.detail != 0          ? State::Passed
-                                                           : State::Failed,
+                              : event.detail != 0                 ? State::Passed
+                                                                  : State::Failed,
                           number};
     default:
         return std::nullopt;
@@ -61,8 +61,8 @@ Result<scenario::parser::PlanPtr> planOfRecorded(const std::string& text,
 
 /// Simulates a recorded run again. The error says where it differs.
 Result<std::unique_ptr<TracedSimulation>> repeatWithPlan(const trace::Trace& recorded,
-                                                   const scenario::parser::PlanPtr& plan,
-                                                   const Progress& progress)
+                                                         const scenario::parser::PlanPtr& plan,
+                                                         const Progress& progress)
 {
     auto simulation = std::make_unique<TracedSimulation>(plan);
     trace::TraceHasher theirs;
@@ -101,8 +101,8 @@ Result<std::unique_ptr<TracedSimulation>> repeatWithPlan(const trace::Trace& rec
 
 /// A recording does not name its release, so each one is tried. The error is that of today's steps.
 Result<std::unique_ptr<TracedSimulation>> repeatRecorded(const trace::Trace& recorded,
-                                                   const scenario::parser::PlanPtr& plan,
-                                                   const Progress& progress)
+                                                         const scenario::parser::PlanPtr& plan,
+                                                         const Progress& progress)
 {
     auto today = repeatWithPlan(recorded, plan, progress);
     if (today) {
@@ -183,7 +183,8 @@ public:
         if (const auto scenario = realScenarioOf(recording)) {
             std::erase_if(m_lessons,
                           [](const auto& each) { return each.kind != LineResult::Kind::Expect; });
-            std::ranges::move(recordedLessonLines(recording, *scenario), std::back_inserter(m_lessons));
+            std::ranges::move(recordedLessonLines(recording, *scenario),
+                              std::back_inserter(m_lessons));
             std::ranges::stable_sort(m_lessons, {}, [](const LineResult& each) {
                 return each.at ? each.at : trace::newestEvent;
             });
@@ -204,8 +205,8 @@ public:
         if (!simulation) {
             return simulation.error();
         }
-        const SimulatedSource::InheritedState inherited{.acts =
-                                                       (*simulation)->run().interventionsDone()};
+        const SimulatedSource::InheritedState inherited{
+            .acts = (*simulation)->run().interventionsDone()};
         return SourcePtr(
             std::make_unique<SimulatedSource>(std::move(*simulation), inherited, true));
     }
@@ -228,7 +229,7 @@ private:
 } // namespace
 
 Result<std::unique_ptr<TracedSimulation>> repeatRecording(const trace::Trace& trace,
-                                                    const Progress& progress)
+                                                          const Progress& progress)
 {
     const auto plan = planOfRecorded(trace.about().scenario, node::catalog());
     return plan ? repeatRecorded(trace, *plan, progress) : plan.error();
@@ -238,7 +239,8 @@ std::unique_ptr<Session> recordedSession(const Recording& recording,
                                          scenario::parser::Protocols known)
 {
 
-    auto opening = InitialSessionState::withBranch("recorded", std::make_unique<RecordedSource>(recording, known));
+    auto opening = InitialSessionState::withBranch(
+        "recorded", std::make_unique<RecordedSource>(recording, known));
     opening.problem = recording.damage.value_or("");
     return std::make_unique<BranchingSession>(std::move(opening));
 }

@@ -29,7 +29,8 @@ RestoredTree treeOf(std::vector<RestoredBranch> branches)
                 SimulatedSource::InheritedState{{}, inherited, answers, finder}),
             tree.branches.find(BranchId(static_cast<std::uint32_t>(saved.parent))), forkedAt);
         track.scenarioRoot = branch.hasOwnScenario ? track.id : track.scenarioRoot;
-        track.isCreatedByAct = track.parent && inherited < acts.size() && acts[inherited].text == saved.name;
+        track.isCreatedByAct =
+            track.parent && inherited < acts.size() && acts[inherited].text == saved.name;
         // A variant shares no event with its parent.
         track.isCreatedByEdit = branch.hasOwnScenario && forkedAt && !track.isCreatedByAct;
         if (saved.current) {

@@ -41,8 +41,8 @@ void waitForRoundTime(TracedSimulation& simulation)
 
 } // namespace
 
-SimulatedSource::SimulatedSource(std::unique_ptr<TracedSimulation> simulation, InheritedState inherited,
-                                 bool recorded)
+SimulatedSource::SimulatedSource(std::unique_ptr<TracedSimulation> simulation,
+                                 InheritedState inherited, bool recorded)
     : Source(recorded                     ? recordingAbilities(true)
                  : inherited.prior.states ? whatIfAbilities
                                           : Abilities{})
@@ -84,7 +84,7 @@ Duration SimulatedSource::advance(Playback& playback)
     for (int count = 0; count < stepsAtOnce; ++count) {
         if (playback.isAtLessonPace()) {
             playback.adjustSpeed(m_simulation->trace(), last(), now(),
-                              m_simulation->nextAt().value_or(now()));
+                                 m_simulation->nextAt().value_or(now()));
             limit = playback.limit();
         }
         const bool stepped = step(playback, limit);
@@ -124,7 +124,7 @@ bool SimulatedSource::step(Playback& playback, Instant limit)
         stop(playback, Kind::WaitingForReader);
     } else if (playback.goal().query) {
         playback.checkBreakpoint(m_simulation->trace(), last(),
-                       playback.needsStates() ? &run().cluster() : nullptr);
+                                 playback.needsStates() ? &run().cluster() : nullptr);
     } else {
         playback.countStep();
     }
@@ -132,7 +132,8 @@ bool SimulatedSource::step(Playback& playback, Instant limit)
         playback.setPassedEnd(true);
         if (!run().failures().empty()) {
             stop(playback, Kind::OverWithFailure);
-        } else if (playback.goal().kind != PlaybackGoal::Kind::Play || !onlyStartsLoads(run().plan())) {
+        } else if (playback.goal().kind != PlaybackGoal::Kind::Play
+                   || !onlyStartsLoads(run().plan())) {
             stop(playback, Kind::Over);
         }
     }
@@ -189,8 +190,8 @@ Result<Source::Fork> SimulatedSource::fork(EventId at, const std::string& /*name
     const auto view = m_simulation->view();
     auto there = view.replayTo(std::clamp(at, m_inherited.prior.end, last()));
     InheritedState inherited{.prior = m_inherited.prior,
-                        .acts = there->interventionsDone(),
-                        .finder = m_inherited.finder};
+                             .acts = there->interventionsDone(),
+                             .finder = m_inherited.finder};
     for (const auto& [line, choice] : *m_inherited.answers) {
         if (there->lines()[line].at) { // otherwise it is asked again
             inherited.answers->emplace(line, choice);
@@ -214,7 +215,8 @@ std::size_t SimulatedSource::undoableActCount() const
 SourcePtr SimulatedSource::beforeLastAct() const
 {
     const auto view = m_simulation->view();
-    auto before = view.replayTo((*view.interventions)[run().interventionsDone() - 1].line.when->event);
+    auto before =
+        view.replayTo((*view.interventions)[run().interventionsDone() - 1].line.when->event);
     closeAnswered(*before, *m_inherited.answers);
     return std::make_unique<SimulatedSource>(
         std::make_unique<TracedSimulation>(view, std::move(before), view.trace->about().origin),

@@ -79,7 +79,8 @@ private:
     std::unique_ptr<TracedSimulation> m_simulation;
     InheritedState m_inherited;
     mutable analysis::checkers::InvariantCoverage m_evidence;
-    std::shared_ptr<const ScenarioRunner> m_runCopy; ///< a slightly older copy of the run, for the view
+    std::shared_ptr<const ScenarioRunner>
+        m_runCopy; ///< a slightly older copy of the run, for the view
     std::chrono::steady_clock::time_point m_runCopiedAt{};
 };
 

@@ -46,7 +46,8 @@ std::string eventLine(const Trace& trace, EventId id, const EventTextFormatter& 
 {
     const auto& event = trace[id];
     auto what = kindName(event.kind);
-    for (const auto& part : {formatter.detail(event), formatter.tag(event), formatter.payloadText(event)}) {
+    for (const auto& part :
+         {formatter.detail(event), formatter.tag(event), formatter.payloadText(event)}) {
         what += part.empty() ? "" : " " + part;
     }
     what += evidenceOf(trace, event);

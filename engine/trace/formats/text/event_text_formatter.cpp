@@ -51,7 +51,7 @@ std::string EventTextFormatter::detail(const Event& event) const
     case Kind::Duplicate:
         return named<Channel>(event.detail);
     case Kind::Drop:
-        return isDeliveryUnknown(event)            ? std::string(unknownDeliveryWord)
+        return isDeliveryUnknown(event)         ? std::string(unknownDeliveryWord)
             : event.detail == droppedUnsent     ? std::string(unsentWord)
             : event.detail == droppedByOverflow ? std::string(overflowWord)
                                                 : named<DropReason>(event.detail);
@@ -67,7 +67,9 @@ std::string EventTextFormatter::detail(const Event& event) const
     case Kind::Rule:
         return event.detail == 1 ? "came" : "went";
     case Kind::Expect:
-        return event.detail == notCheckedDetail ? "not judged" : event.detail == 1 ? "held" : "failed";
+        return event.detail == notCheckedDetail ? "not judged"
+            : event.detail == 1                 ? "held"
+                                                : "failed";
     case Kind::Note:
         return isNotChecked(event) ? "not judged" : "";
     default:
@@ -167,8 +169,8 @@ std::string EventTextFormatter::describeOtherEvent(const Event& event) const
         // Exports keep the words of detail(), because importers read them back.
         return fmt::format("expectation {}: {}",
                            event.detail == notCheckedDetail ? "not checked"
-                               : event.detail == 1   ? "passed"
-                                                     : "failed",
+                               : event.detail == 1          ? "passed"
+                                                            : "failed",
                            what);
     case Kind::Violation:
         return fmt::format("violates {}: {}", tag(event), what);

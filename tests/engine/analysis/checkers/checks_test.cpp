@@ -35,7 +35,8 @@ TEST(RecordedChecks, NeedSomethingThatWasExamined)
 {
     EXPECT_EQ(checkAfter("simulated", {}).verdict.status(), VerdictStatus::NotChecked);
     EXPECT_EQ(checkAfter("simulated", {aStart}).verdict.examined(), 1U);
-    EXPECT_EQ(checkAfter(trace::programsOrigin, {aStart}).verdict.status(), VerdictStatus::NotChecked)
+    EXPECT_EQ(checkAfter(trace::programsOrigin, {aStart}).verdict.status(),
+              VerdictStatus::NotChecked)
         << "a workload needs answers";
 }
 
@@ -72,7 +73,8 @@ TEST(Evidence, FollowsTheSettings)
               1U);
     EXPECT_EQ(freshReadsAfter(1, node::Answer::Done, "text!=lease").text,
               "the invariant does not apply with these settings");
-    EXPECT_EQ(freshReadsAfter(1, node::Answer::Done, "text=leas").status(), VerdictStatus::NotChecked);
+    EXPECT_EQ(freshReadsAfter(1, node::Answer::Done, "text=leas").status(),
+              VerdictStatus::NotChecked);
 }
 
 TEST(RecordedChecks, KeepTheFirstOfTheWorstRecords)

@@ -42,7 +42,10 @@ public:
         history.end(operation, OperationStatus::Ok, tick(), std::move(value));
     }
     void failed(std::size_t operation) { history.end(operation, OperationStatus::Failed, tick()); }
-    void unknown(std::size_t operation) { history.end(operation, OperationStatus::Unknown, tick()); }
+    void unknown(std::size_t operation)
+    {
+        history.end(operation, OperationStatus::Unknown, tick());
+    }
     void miss(std::size_t operation, Datum found)
     {
         history.endMismatched(operation, tick(), std::move(found));
@@ -117,8 +120,8 @@ std::string faultOf(const History& history, const KeyResult& key, std::uint64_t 
     }
     for (std::size_t place = 0; place < history.operations().size(); ++place) {
         const auto& operation = history.operations()[place];
-        if (operation.ending == OperationStatus::Ok && operation.closed <= until && operation.key == key.key
-            && !placed.contains(place)) {
+        if (operation.ending == OperationStatus::Ok && operation.closed <= until
+            && operation.key == key.key && !placed.contains(place)) {
             return "missing: " + history::describe(operation);
         }
     }
@@ -339,7 +342,8 @@ TEST(Linearizability, FindsWhatTheKeyCouldHaveHeld)
         const auto end = history.operations()[*key.culprit].closed;
         for (const auto& value : {Datum(), Datum("0"), Datum("1"), Datum("2")}) {
             history.operation(*key.culprit).value = value;
-            const bool listed = std::ranges::find(key.possibleValues, value) != key.possibleValues.end();
+            const bool listed =
+                std::ranges::find(key.possibleValues, value) != key.possibleValues.end();
             ASSERT_EQ(EveryOrder(history, end).exists(), listed) << "round " << round;
         }
     }
@@ -387,7 +391,8 @@ TEST(Linearizability, SequentialConsistencyIsNotEnough)
     const auto stale = scribe.read(2, std::nullopt);
     const auto key = checked(scribe.history);
     EXPECT_EQ(key.culprit, stale);
-    EXPECT_EQ(violationText(scribe.history, key), "read x gave nothing, where x could only have held 1");
+    EXPECT_EQ(violationText(scribe.history, key),
+              "read x gave nothing, where x could only have held 1");
 }
 
 // Knossos: a write that crashed may take effect much later.
@@ -507,8 +512,8 @@ TEST(Linearizability, GivesUpWhenItIsToldTo)
     EXPECT_EQ(result->status, VerdictStatus::NotChecked);
     EXPECT_LE(result->steps, 5'100U);
     int asked = 0;
-    const auto stopped =
-        checkLinearizability(history, ObjectModel::CasRegister, {.stop = [&] { return ++asked == 3; }});
+    const auto stopped = checkLinearizability(history, ObjectModel::CasRegister,
+                                              {.stop = [&] { return ++asked == 3; }});
     EXPECT_EQ(stopped->status, VerdictStatus::NotChecked);
     EXPECT_EQ(asked, 3);
 }

@@ -62,7 +62,8 @@ bool perform(const Operation& operation, bool reported, Held& held)
     auto& object = held[""];
     switch (operation.action) {
     case Action::Read:
-        return !reported || plainTextOf(object.value_or("")) == plainTextOf(operation.value.value_or(""));
+        return !reported
+            || plainTextOf(object.value_or("")) == plainTextOf(operation.value.value_or(""));
     case Action::Write:
         object = operation.value;
         return true;
@@ -301,7 +302,8 @@ TEST(AppendModel, AgreesWithTryingEveryOrder)
         },
         [&](Dice& dice, Operation& operation) {
             if (operation.action == Action::Read) {
-                const auto text = plainTextOf(operation.value.value_or("")) + plainTextOf(*piece(dice));
+                const auto text =
+                    plainTextOf(operation.value.value_or("")) + plainTextOf(*piece(dice));
                 operation.value = "\"" + text.substr(dice.below(2)) + "\"";
             }
         });
@@ -422,10 +424,10 @@ TEST(MutexModel, TwoProcessesCannotHoldTheMutex)
 {
     const History* history = nullptr;
     const auto result = checkedText("{:process 0 :type :invoke :f :acquire}\n"
-                                      "{:process 0 :type :ok :f :acquire}\n"
-                                      "{:process 1 :type :invoke :f :acquire}\n"
-                                      "{:process 1 :type :ok :f :acquire}\n",
-                                      &history);
+                                    "{:process 0 :type :ok :f :acquire}\n"
+                                    "{:process 1 :type :invoke :f :acquire}\n"
+                                    "{:process 1 :type :ok :f :acquire}\n",
+                                    &history);
     ASSERT_EQ(result.status, VerdictStatus::Violated);
     EXPECT_EQ(violationText(*history, result.keys.front()),
               "acquire, where the mutex could only have been held");
@@ -436,12 +438,12 @@ TEST(MultiRegisterModel, RegistersThatNoTransactionJoinsAreJudgedAlone)
     const History* history = nullptr;
     const auto result =
         checkedText("{:process 0 :type :invoke :f :txn :value [[:write :x 1] [:write :y 1]]}\n"
-                   "{:process 0 :type :ok :f :txn :value [[:write :x 1] [:write :y 1]]}\n"
-                   "{:process 1 :type :invoke :f :txn :value [[:write :z 1]]}\n"
-                   "{:process 1 :type :ok :f :txn :value [[:write :z 1]]}\n"
-                   "{:process 2 :type :invoke :f :txn :value [[:read :x nil] [:read :y nil]]}\n"
-                   "{:process 2 :type :ok :f :txn :value [[:read :x 1] [:read :y nil]]}\n",
-                   &history);
+                    "{:process 0 :type :ok :f :txn :value [[:write :x 1] [:write :y 1]]}\n"
+                    "{:process 1 :type :invoke :f :txn :value [[:write :z 1]]}\n"
+                    "{:process 1 :type :ok :f :txn :value [[:write :z 1]]}\n"
+                    "{:process 2 :type :invoke :f :txn :value [[:read :x nil] [:read :y nil]]}\n"
+                    "{:process 2 :type :ok :f :txn :value [[:read :x 1] [:read :y nil]]}\n",
+                    &history);
     ASSERT_EQ(result.keys.size(), 2U);
     EXPECT_EQ(result.keys[0].key, ":x :y");
     EXPECT_EQ(result.keys[0].status, VerdictStatus::Violated);

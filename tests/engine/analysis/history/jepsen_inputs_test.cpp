@@ -119,7 +119,8 @@ TEST(JepsenInputs, OperationsThatSayNothingNeedNoKey)
     const auto history = readJepsen(keyed + silent);
     ASSERT_TRUE(history) << history.error().text();
     EXPECT_TRUE(history->keyed());
-    const auto result = checkers::checkLinearizability(*history, checkers::simplestModelFor(*history));
+    const auto result =
+        checkers::checkLinearizability(*history, checkers::simplestModelFor(*history));
     EXPECT_EQ(result->status, checkers::VerdictStatus::Holds);
     EXPECT_EQ(result->keys.size(), 2U);
     std::ostringstream out;

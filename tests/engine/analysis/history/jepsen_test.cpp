@@ -25,8 +25,8 @@ std::string fileText(const std::string& name)
 
 checkers::LinearizabilityResult resultOf(const History& history)
 {
-    auto result =
-        checkers::checkLinearizability(history, checkers::simplestModelFor(history), {.steps = 1'000'000});
+    auto result = checkers::checkLinearizability(history, checkers::simplestModelFor(history),
+                                                 {.steps = 1'000'000});
     EXPECT_TRUE(result);
     return *result;
 }

@@ -98,7 +98,7 @@ protected:
         for (const auto& operation : history.operations()) {
             const auto* end = operation.ending == OperationStatus::Ok ? ""
                 : operation.ending == OperationStatus::Failed         ? " failed"
-                                                             : " unknown";
+                                                                      : " unknown";
             all.push_back(describe(operation) + end);
         }
         return all;

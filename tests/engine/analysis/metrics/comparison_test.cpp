@@ -98,7 +98,8 @@ TEST(Comparison, FailuresAreDoneButCountedApart)
     EXPECT_EQ(compared(fine, fine).size() + 2, comparison.size());
     std::map<std::string, double> rates;
     for (const auto& line :
-         plotOf(failing.meter(), Chart::Throughput, TimeBuckets::covering({at(0ms), at(11ms)}, 1)).lines) {
+         plotOf(failing.meter(), Chart::Throughput, TimeBuckets::covering({at(0ms), at(11ms)}, 1))
+             .lines) {
         rates[line.name] = line.values.at(0);
     }
     EXPECT_EQ(

@@ -101,7 +101,7 @@ std::vector<std::string> textsOf(const std::vector<Gauge>& gauges)
                         + (gauge.kind == Gauge::Kind::Lag         ? " lag"
                                : gauge.kind == Gauge::Kind::Size  ? " size"
                                : gauge.kind == Gauge::Kind::Share ? " share"
-                                                              : "")
+                                                                  : "")
                         + (gauge.isDuration ? " time" : ""));
     }
     return texts;
@@ -249,7 +249,8 @@ TEST_F(ReadingsTest, TheMostThatALevelWasIsKnownAndAtWhom)
     EXPECT_THAT(levels,
                 ElementsAre(PeakLevel{"queue.depth", false, 4, n2},
                             PeakLevel{"queue.waiting", false, 3, n1},
-                            PeakLevel{"behind", true, 5e6, n2}, PeakLevel{"retries", false, 64, n1}))
+                            PeakLevel{"behind", true, 5e6, n2},
+                            PeakLevel{"retries", false, 64, n1}))
         << "what n2 was before it crashed counts";
     EXPECT_EQ(stateMetricsOf(*wholeTrace, *knownStates, {}).levels[0].node, NodeId());
 }

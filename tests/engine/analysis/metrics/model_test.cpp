@@ -14,7 +14,8 @@ using requests::RequestModel;
 
 session::Recording recordingOf(const std::string& text)
 {
-    return session::recordScenario(preparePlan(scenario::parser::parseScenario(text).value()).value())
+    return session::recordScenario(
+               preparePlan(scenario::parser::parseScenario(text).value()).value())
         .value();
 }
 
@@ -101,8 +102,8 @@ TEST(Measures, OfAnyRangeEqualTheTally)
             }
             const auto totals =
                 totalsBetween(run.trace, trace::eventAt(*run.trace, from - 1ns), from, to, {}, end);
-            const OutcomeCounts counted{totals.succeeded(), totals.failed, totals.refused, totals.unknown,
-                                totals.outageTime};
+            const OutcomeCounts counted{totals.succeeded(), totals.failed, totals.refused,
+                                        totals.unknown, totals.outageTime};
             ASSERT_TRUE(counted == countOutcomes(requests, from, to, end))
                 << toText(from) << " to " << toText(to);
         }

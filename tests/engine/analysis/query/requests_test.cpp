@@ -119,7 +119,8 @@ protected:
 
     std::string error(std::string_view text) const
     {
-        const auto query = Query::parse(text, QueryContext::forRun(recorded->about(), Scope::Events));
+        const auto query =
+            Query::parse(text, QueryContext::forRun(recorded->about(), Scope::Events));
         return query ? "understood" : query.error().text();
     }
 

@@ -60,8 +60,9 @@ TEST(SenselessMarks, LeavePathsWholeAndOutagesAsTheyAre)
             ASSERT_EQ(reached - request.submittedAt, request.latency(Trial::end));
         }
         const auto story = explain::episodes::episodeLogOf(trace, real.states, last, Trial::end);
-        EXPECT_EQ(story.outages,
-                  explain::episodes::episodeLogOf(real.trace, real.states, last, Trial::end).outages);
+        EXPECT_EQ(
+            story.outages,
+            explain::episodes::episodeLogOf(real.trace, real.states, last, Trial::end).outages);
         for (const auto& episode : story.episodes) {
             EXPECT_NE(explain::episodes::formatEpisode(episode, trace->about(), {}).title, "");
         }

@@ -68,7 +68,8 @@ TEST_P(ConsensusCauses, ASnapshotIsToldWithTheRestart)
 {
     const auto run =
         underLeader(GetParam() + " snapshotThreshold=20", "crash n3\nrun 2s\nrestart n3\ncrash n5");
-    const auto restart = std::ranges::find(run.story.episodes, EpisodeType::Restart, &Episode::type);
+    const auto restart =
+        std::ranges::find(run.story.episodes, EpisodeType::Restart, &Episode::type);
     ASSERT_NE(restart, run.story.episodes.end());
     EXPECT_THAT(namesOf(restart->consequences), testing::Contains("snapshot"));
 }

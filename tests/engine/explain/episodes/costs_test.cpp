@@ -25,12 +25,12 @@ ExplainedRun overlapping(const std::string& protocol, const std::string& first,
     };
     const auto proposal =
         newRunDefaultsFor(scenario::parser::parseScenario("cluster " + protocol).value().cluster);
-    return ExplainedRun(fmt::format("cluster {} {} {} clients={}\n{}\nrun 1600ms\n{}\nrun "
-                                    "1100ms\n{}\nrun 2100ms\n{}\nrun 1s\n{}\nrun 3s\n",
-                                    protocol, toText(proposal.parameters), toText(proposal.simulationSettings),
-                                    proposal.clientsFor(proposal.rate),
-                                    proposal.loadLine(proposal.rate), first, second, endOf(first),
-                                    endOf(second)));
+    return ExplainedRun(
+        fmt::format("cluster {} {} {} clients={}\n{}\nrun 1600ms\n{}\nrun "
+                    "1100ms\n{}\nrun 2100ms\n{}\nrun 1s\n{}\nrun 3s\n",
+                    protocol, toText(proposal.parameters), toText(proposal.simulationSettings),
+                    proposal.clientsFor(proposal.rate), proposal.loadLine(proposal.rate), first,
+                    second, endOf(first), endOf(second)));
 }
 
 std::vector<test::Asked> plainRequestsOf(const ExplainedRun& run)

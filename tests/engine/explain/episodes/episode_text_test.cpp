@@ -14,7 +14,8 @@ render::Vocabulary chineseWords(const std::string& protocol)
     auto phrases =
         language::phrasesOf(LIGHTCONE_SOURCE_DIR "/resources/scenarios", protocol, "zh_CN", errors);
     EXPECT_TRUE(errors.empty());
-    return render::Vocabulary::forLanguage(std::make_shared<const language::Phrases>(std::move(phrases)));
+    return render::Vocabulary::forLanguage(
+        std::make_shared<const language::Phrases>(std::move(phrases)));
 }
 
 std::set<std::string> matchesIn(const std::string& text, const std::regex& pattern)
@@ -42,9 +43,10 @@ TEST(EpisodeWording, EachPatternHasItsChinese)
     const auto words = chineseWords("raft");
     std::size_t patterns = 0;
     for (const auto* file :
-         {"episodes/formatter/episode_text", "episodes/formatter/effects", "episodes/formatter/faults",
-          "episodes/formatter/request", "episodes/formatter/logs", "episodes/formatter/symptoms",
-          "episodes/formatter/causes", "incidents/incident_text", "incidents/cost_table_text"}) {
+         {"episodes/formatter/episode_text", "episodes/formatter/effects",
+          "episodes/formatter/faults", "episodes/formatter/request", "episodes/formatter/logs",
+          "episodes/formatter/symptoms", "episodes/formatter/causes", "incidents/incident_text",
+          "incidents/cost_table_text"}) {
         const auto source =
             readFile(fmt::format("{}/engine/explain/{}.cpp", LIGHTCONE_SOURCE_DIR, file));
         const auto code = std::regex_replace(std::regex_replace(source, comment, ""), joint, "");

@@ -63,7 +63,9 @@ inline std::string textOf(const EpisodeLog& episodeLog, const trace::RunInfo& ab
             text += "        " + line + "\n";
         }
     }
-    return text + fmt::format("Now: {}\n", fmt::join(formatClusterStatus(episodeLog, about, vocabulary), " "));
+    return text
+        + fmt::format("Now: {}\n",
+                      fmt::join(formatClusterStatus(episodeLog, about, vocabulary), " "));
 }
 
 inline std::string textOf(const ExplainedRun& run)

@@ -98,7 +98,8 @@ TEST_P(FiguresOfEach, FitAPageInBothLanguages)
             const auto drawing = drawFigures({&figure, 1}, {}, render::SvgMeasure());
             expectReadableFigure(drawing);
             EXPECT_LE(drawing.height, 1300);
-            const auto inWindow = drawSequenceDiagram(figure.diagram, {880, 330}, render::SvgMeasure());
+            const auto inWindow =
+                drawSequenceDiagram(figure.diagram, {880, 330}, render::SvgMeasure());
             EXPECT_THAT(diagnosticsOf(inWindow, render::SvgMeasure()), testing::IsEmpty());
             expectCutsOfTheStates(figure.diagram, run);
             EXPECT_LE(std::ranges::count(mermaid, '\n'), 90);
@@ -173,8 +174,8 @@ TEST(FigureOfEpisode, ASlowBackendHasABar)
 {
     const ExplainedRun run("cluster load_balancer clients=60\nload loop=open rate=100/s\nrun "
                            "1s\nrequest slow 10 from c60 to b1\nrun 2s\n");
-    EXPECT_THAT(expectReadableFigure(drawFigures(figuresOfRun(run).figuresByName("", "1s").value(), {},
-                                                 render::SvgMeasure())),
+    EXPECT_THAT(expectReadableFigure(drawFigures(figuresOfRun(run).figuresByName("", "1s").value(),
+                                                 {}, render::SvgMeasure())),
                 testing::Contains("b1 is 10 times slower"));
 }
 
@@ -184,8 +185,10 @@ TEST(FigureOfEpisode, PrefersARequestThatMetNoOtherFault)
         "cluster partitioning clientTimeout=200ms clientPatience=500ms clients=42\n"
         "load loop=open rate=80/s arrivals=even keys=64\nat 1s pause s1\nat 2s crash r2\nrun 2s\n");
     const auto diagram = figuresOfRun(run).figuresByName("", "1s").value().front().diagram;
-    EXPECT_EQ(std::ranges::count(diagram.bars, "paused", &render::SequenceDiagram::StateBar::text), 1);
-    EXPECT_EQ(std::ranges::count(diagram.bars, "crashed", &render::SequenceDiagram::StateBar::text), 0);
+    EXPECT_EQ(std::ranges::count(diagram.bars, "paused", &render::SequenceDiagram::StateBar::text),
+              1);
+    EXPECT_EQ(std::ranges::count(diagram.bars, "crashed", &render::SequenceDiagram::StateBar::text),
+              0);
 }
 
 TEST(FigureOfEpisode, ShowsTheTimeBetweenTwoFaults)
@@ -202,8 +205,8 @@ TEST(FigureOfEpisode, AWaitGoesOnAfterTheElectionWithinIt)
         "cluster raft clientTimeout=900ms\nload rate=30/s\nat 1s pause leader\nrun 2s\n");
     const auto rows = figuresOfRun(run).figuresByName("", "1s").value().front().diagram.rows;
     EXPECT_TRUE(std::ranges::any_of(rows, [](const render::SequenceDiagram::Row& row) {
-        return row.kind == render::SequenceDiagram::Row::Kind::Wait && row.color == render::ColorRole::Bad
-            && row.followsGap;
+        return row.kind == render::SequenceDiagram::Row::Kind::Wait
+            && row.color == render::ColorRole::Bad && row.followsGap;
     }));
 }
 
@@ -216,19 +219,20 @@ TEST(FigureOfEpisode, NoLineEndsBetweenANumberAndItsUnit)
 
 TEST(FigureOfRequest, ARetryLeavesAfterTheFirstTryWasLost)
 {
-    const auto drawing = render::drawSequenceDiagram({{{NodeId(1), "a"}, {NodeId(2), "b"}, {NodeId(3), "c"}},
-                                             {{.node = NodeId(1),
-                                               .peer = NodeId(2),
-                                               .text = "put",
-                                               .outcome = render::SequenceDiagram::Row::DeliveryOutcome::Lost,
-                                               .event = EventId(1),
-                                               .end = EventId(2)},
-                                              {.node = NodeId(1),
-                                               .peer = NodeId(3),
-                                               .text = "put",
-                                               .event = EventId(90),
-                                               .end = EventId(91)}}},
-                                            {}, render::SvgMeasure());
+    const auto drawing = render::drawSequenceDiagram(
+        {{{NodeId(1), "a"}, {NodeId(2), "b"}, {NodeId(3), "c"}},
+         {{.node = NodeId(1),
+           .peer = NodeId(2),
+           .text = "put",
+           .outcome = render::SequenceDiagram::Row::DeliveryOutcome::Lost,
+           .event = EventId(1),
+           .end = EventId(2)},
+          {.node = NodeId(1),
+           .peer = NodeId(3),
+           .text = "put",
+           .event = EventId(90),
+           .end = EventId(91)}}},
+        {}, render::SvgMeasure());
     std::map<EventId, render::LineItem> arrows;
     for (const auto& item : drawing.items) {
         if (const auto* line = std::get_if<render::LineItem>(&item.shape)) {

@@ -27,15 +27,16 @@ struct QueuedRun : render::FreeRun
     [[nodiscard]] std::string storyOf(const std::string& request) const
     {
         const auto story = explainRequest(trace, request, state.event, state.now).value();
-        return fmt::to_string(fmt::join(formatRequest(story, *trace, options.vocabulary).lines(), "\n"));
+        return fmt::to_string(
+            fmt::join(formatRequest(story, *trace, options.vocabulary).lines(), "\n"));
     }
 
     void expectShown(const std::string& text)
     {
         EXPECT_THAT(allTexts(nodes()), Contains(ContainsRegex(text)));
         EXPECT_THAT(allTexts(whole()), Contains(ContainsRegex("peak: " + text)));
-        options.vocabulary =
-            render::Vocabulary::forLanguage(std::make_shared<const language::Phrases>(session::chinese("raft")));
+        options.vocabulary = render::Vocabulary::forLanguage(
+            std::make_shared<const language::Phrases>(session::chinese("raft")));
         for (const auto& drawing : {nodes(), whole({.vocabulary = options.vocabulary})}) {
             EXPECT_THAT(diagnosticsOf(drawing, render::SvgMeasure()), IsEmpty());
             EXPECT_THAT(allTexts(drawing), Not(Contains(ContainsRegex("peak|CPU|link"))));

@@ -20,8 +20,9 @@ protected:
 
     void standStill(Duration at)
     {
-        run.trace->record(EventId(run.trace->size() + 1),
-                          {{}, Instant(at), NodeId(1), {}, trace::Kind::Pause, trace::measuredPause});
+        run.trace->record(
+            EventId(run.trace->size() + 1),
+            {{}, Instant(at), NodeId(1), {}, trace::Kind::Pause, trace::measuredPause});
     }
 
     WrittenRun run{trace::realNodesOrigin};

@@ -60,7 +60,8 @@ struct ReportedRun : render::FreeRun
 
     [[nodiscard]] std::string text(const RequestExplanation& story) const
     {
-        return fmt::to_string(fmt::join(formatRequest(story, *trace, options.vocabulary).lines(), "\n"));
+        return fmt::to_string(
+            fmt::join(formatRequest(story, *trace, options.vocabulary).lines(), "\n"));
     }
 
     render::Drawing boardOf(const RequestExplanation& story, std::size_t which = 0)
@@ -134,7 +135,8 @@ TEST_P(RequestStories, HaveReadablePicturesInBothLanguages)
         for (const bool inChinese : {false, true}) {
             run.options.vocabulary = render::Vocabulary::forLanguage(inChinese ? chinese : nullptr);
             SCOPED_TRACE(analysis::requests::nameOf(story.request.id, run.trace->about()));
-            const auto diagram = sequenceDiagramOf(*run.trace, story.diagramEvents, run.options.vocabulary);
+            const auto diagram =
+                sequenceDiagramOf(*run.trace, story.diagramEvents, run.options.vocabulary);
             const auto drawing = drawSequenceDiagram(diagram, {880, 330}, measure);
             EXPECT_THAT(diagnosticsOf(drawing, measure), IsEmpty());
             EXPECT_LE(drawing.width, 880);
@@ -220,10 +222,11 @@ TEST(ARequestsStory, CallsNoLongTravelRoutineAndNamesASilentReceiver)
                       .node = NodeId(2),
                       .event = EventId(7),
                       .from = Instant(2s)});
-    const analysis::requests::PathSegment segment{.kind = analysis::requests::PathSegment::Kind::Travel,
-                                      .node = NodeId(1),
-                                      .peer = NodeId(2),
-                                      .to = Instant(3s)};
+    const analysis::requests::PathSegment segment{.kind =
+                                                      analysis::requests::PathSegment::Kind::Travel,
+                                                  .node = NodeId(1),
+                                                  .peer = NodeId(2),
+                                                  .to = Instant(3s)};
     const auto stage = groupSegments({&segment, 1}, conditions, 100ms).at(0);
     EXPECT_EQ(stage.kind, SegmentGroup::Kind::Waiting);
     EXPECT_EQ(stage.faults, analysis::requests::FaultIds{EventId(7)});
@@ -255,12 +258,13 @@ struct NewRunStories : ReportedRun
 
     static std::string scenarioOf(const std::string& cluster, const Acts& acts)
     {
-        const auto proposal = newRunDefaultsFor(scenario::parser::parseScenario(cluster).value().cluster);
+        const auto proposal =
+            newRunDefaultsFor(scenario::parser::parseScenario(cluster).value().cluster);
         return fmt::format("{} {} {} clients={}\n{}\nrun 1600ms\n{}\nrun 1100ms\n{}\n"
                            "run 2100ms\n{}\nrun 1s\n{}\nrun 2s\n",
-                           cluster, toText(proposal.parameters), toText(proposal.simulationSettings),
-                           proposal.clientsFor(proposal.rate), proposal.loadLine(proposal.rate),
-                           acts[0], acts[1], acts[2], acts[3]);
+                           cluster, toText(proposal.parameters),
+                           toText(proposal.simulationSettings), proposal.clientsFor(proposal.rate),
+                           proposal.loadLine(proposal.rate), acts[0], acts[1], acts[2], acts[3]);
     }
 
     [[nodiscard]] std::string textOf(const std::string& name) const
@@ -355,10 +359,11 @@ TEST(AStoryOfNewRun, SaysThatAnUnansweredWriteWasExecutedIfAndOnlyIfADiskHasIt)
 TEST(ARequestsStory, DoesNotCallAWriteExecutedThatACrashHasLost)
 {
     for (const bool crashes : {false, true}) {
-        const ReportedRun run(fmt::format("cluster partitioning tokens=6 clientPatience=500ms\nrun 1s\n"
-                                      "disk s2 slow=1s\nrequest put k22 7\nrun 50ms\n{}\nrun "
-                                      "5s\n{}\ndisk s2 ok\nrun 1s\nrequest get k22\nrun 1s\n",
-                                      crashes ? "crash s2" : "", crashes ? "restart s2" : ""));
+        const ReportedRun run(
+            fmt::format("cluster partitioning tokens=6 clientPatience=500ms\nrun 1s\n"
+                        "disk s2 slow=1s\nrequest put k22 7\nrun 50ms\n{}\nrun "
+                        "5s\n{}\ndisk s2 ok\nrun 1s\nrequest get k22\nrun 1s\n",
+                        crashes ? "crash s2" : "", crashes ? "restart s2" : ""));
         EXPECT_THAT(run.text(run.tell({.name = "c1#2"})),
                     HasSubstr(crashes ? "notFound" : "value 7"));
         EXPECT_THAT(
@@ -404,7 +409,8 @@ TEST(AStoryOfNewRun, NamesTheCrashOfTheNewPrimaryThoughTheOldOneRefusesToo)
         EXPECT_THAT(run.textOf(name),
                     ContainsRegex("(The cause:|Meanwhile,) [^.]*n3 had gone down"));
     }
-    EXPECT_LE(run.tell({.name = "c3#1"}).segmentGroups.size(), 3U) << "three equal refusals are one";
+    EXPECT_LE(run.tell({.name = "c3#1"}).segmentGroups.size(), 3U)
+        << "three equal refusals are one";
 }
 
 TEST(AStoryOfNewRun, NamesEjectedBackendsBesideADrainedOne)
@@ -522,8 +528,9 @@ TEST(AStoryOfNewRun, TellsNoBeliefOfAnEarlierAttempt)
 
 TEST(AStoryOfNewRun, TellsNoSlowStartThatEndedWhileAQueueFilled)
 {
-    const ReportedRun run(R"(cluster load_balancer release=0.5 seed=1 service=logNormal spread=0.5 )"
-                      R"(clientTimeout=1s clientPatience=1s clients=242
+    const ReportedRun run(
+        R"(cluster load_balancer release=0.5 seed=1 service=logNormal spread=0.5 )"
+        R"(clientTimeout=1s clientPatience=1s clients=242
 load loop=open rate=240/s keys=64
 at #3141 +832.612us crash b1
 at #6319 +358.498us pause b3
@@ -572,7 +579,8 @@ TEST(ARequestsBoard, ShowsItsKeyOrBackends)
 
 TEST(ARequestsBoard, ShowsItsEntryAndSlotAfterLaterOnes)
 {
-    ReportedRun run("cluster paxos nodes=3\nrun 1s\nrequest put x 7\nrun 1s\nload rate=50/s\nrun 1s\n");
+    ReportedRun run(
+        "cluster paxos nodes=3\nrun 1s\nrequest put x 7\nrun 1s\nload rate=50/s\nrun 1s\n");
     for (std::size_t i = 0; i < render::boardsOf(run.trace->about()).size(); ++i) {
         run.options.request.reset();
         EXPECT_THAT(allTexts(run.board(i)), Not(Contains("x=7")));
@@ -584,8 +592,9 @@ TEST(ARequestsBoard, ShowsItsEntryAndSlotAfterLaterOnes)
 
 TEST(ARequestsBoard, ATermOfAnOldElectionDoesNotBringItsFaultsBack)
 {
-    const ReportedRun run(R"(cluster raft seed=55 clientTimeout=300ms clientPatience=2s clients=62 )"
-                      R"(electionTimeoutLow=300ms electionTimeoutHigh=600ms
+    const ReportedRun run(
+        R"(cluster raft seed=55 clientTimeout=300ms clientPatience=2s clients=62 )"
+        R"(electionTimeoutLow=300ms electionTimeoutHigh=600ms
 until perhaps any(up and role == leader) within 26.12618759s
 load loop=open rate=30/s arrivals=even keys=8 mix="put:2 get:1"
 at 26.12618759s let leader_1 = leader

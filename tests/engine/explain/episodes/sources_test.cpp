@@ -62,7 +62,8 @@ TEST(EpisodeSources, AWatchWithoutALeaderNamesTheAddressesThatDoNotAnswer)
     EXPECT_THAT(run.narration(),
                 HasSubstr("No member responds at [::1]:2\n        The reason: a: refused.\n"));
     run.add(2s, trace::Kind::Note, 0, trace::addressNoteText({"[::1]:2"}));
-    EXPECT_THAT(run.narration(), HasSubstr("Now: No leader is known. No member responds at b:3.\n"));
+    EXPECT_THAT(run.narration(),
+                HasSubstr("Now: No leader is known. No member responds at b:3.\n"));
 }
 
 TEST(EpisodeSources, ASilentRealLeaderStopsAnsweringAndBelievesNothing)
@@ -154,7 +155,8 @@ TEST(EpisodeSources, ALogIsNobodysActAndProvesNoSilence)
     run.add(5s, trace::Kind::Crash, 1, {}, run.add(5s, trace::Kind::Act, 0, "nemesis kill"));
     run.report(6s, 2, true, 5);
     run.report(500s, 3, true, 6);
-    EXPECT_THAT(run.narration(), HasSubstr("5.0 s n1 went down\n        n2 took over in term 5.\n"));
+    EXPECT_THAT(run.narration(),
+                HasSubstr("5.0 s n1 went down\n        n2 took over in term 5.\n"));
     EXPECT_THAT(run.narration(),
                 HasSubstr("n3 is elected\n        n3 leads in term 6. The previous leader was n2.\n"
                           "        The cause is not known.\n"));
@@ -299,11 +301,12 @@ TEST(EpisodeSources, OfTwoSilentNodesTheOneThatARequestMetGetsTheOutage)
     for (const auto met : {1U, 2U}) {
         std::vector<Episode> all;
         for (const auto node : {1U, 2U}) {
-            all.push_back(episodeAt(EpisodeKind::Fault, EpisodeType::Silence, EventId(node), Instant(5s),
-                                    Instant(node * 9s)));
+            all.push_back(episodeAt(EpisodeKind::Fault, EpisodeType::Silence, EventId(node),
+                                    Instant(5s), Instant(node * 9s)));
             all.back().nodes = {NodeId(node)};
         }
-        all.push_back(episodeAt(EpisodeKind::Outage, EpisodeType::Outage, EventId(3), Instant(3s), Instant(9s)));
+        all.push_back(episodeAt(EpisodeKind::Outage, EpisodeType::Outage, EventId(3), Instant(3s),
+                                Instant(9s)));
         all.back().reasons.emplace_back().cause.waits = {{.node = NodeId(met)}};
         explainByLateFaults(all, Instant(9s));
         EXPECT_EQ(all.back().follows, all[met - 1].id());
@@ -313,11 +316,14 @@ TEST(EpisodeSources, OfTwoSilentNodesTheOneThatARequestMetGetsTheOutage)
 TEST(EpisodeSources, ASilenceTakesNoFailuresFromBeforeTheLastStep)
 {
     for (const auto lastStep : {1U, 7U}) {
-        std::vector all{
-            episodeAt(EpisodeKind::Fault, EpisodeType::Silence, EventId(9), Instant(5s), Instant(9s)),
-            episodeAt(EpisodeKind::Outage, EpisodeType::Outage, EventId(2), Instant(3s), Instant(9s)),
-            episodeAt(EpisodeKind::Outage, EpisodeType::Failed, EventId(3), Instant(3s), Instant(4s)),
-            episodeAt(EpisodeKind::OfProtocol, EpisodeType::Labelled, EventId(4), Instant(3s), Instant(4s))};
+        std::vector all{episodeAt(EpisodeKind::Fault, EpisodeType::Silence, EventId(9), Instant(5s),
+                                  Instant(9s)),
+                        episodeAt(EpisodeKind::Outage, EpisodeType::Outage, EventId(2), Instant(3s),
+                                  Instant(9s)),
+                        episodeAt(EpisodeKind::Outage, EpisodeType::Failed, EventId(3), Instant(3s),
+                                  Instant(4s)),
+                        episodeAt(EpisodeKind::OfProtocol, EpisodeType::Labelled, EventId(4),
+                                  Instant(3s), Instant(4s))};
         all[0].evidence = {EventId(lastStep), EventId(9)};
         all[0].nodes = all[2].nodes = all[3].nodes = {NodeId(1)};
         all[2].impact.failed = 6;
@@ -352,7 +358,8 @@ TEST(EpisodeSources, ANodeThatOnlyTheObserverMissesCostsNothing)
         run.add(16s, trace::Kind::Note, 1, std::string(trace::heardAgainNote));
         run.serveLate(16s, 13s);
         run.serve(16010ms);
-        EXPECT_EQ(testing::Value(run.narration(), HasSubstr("heard by other nodes")), heardFrom == 5s);
+        EXPECT_EQ(testing::Value(run.narration(), HasSubstr("heard by other nodes")),
+                  heardFrom == 5s);
         EXPECT_NE(testing::Value(run.narration(), testing::ContainsRegex("Outage of|No responses")),
                   heardFrom == 5s)
             << run.narration();
@@ -381,7 +388,7 @@ TEST(EpisodeSources, OfRealNodesItIsOnlyKnownThatMessagesDidNotArrive)
     const WrittenRun run(trace::realNodesOrigin);
     const analysis::requests::CauseChain cause{
         .rootCauses = {{analysis::requests::RootCause::Kind::Cut, NodeId(1), NodeId(2)},
-                      {analysis::requests::RootCause::Kind::Lost, NodeId(1), NodeId(3)}}};
+                       {analysis::requests::RootCause::Kind::Lost, NodeId(1), NodeId(3)}}};
     EXPECT_EQ(causeText(cause, run.trace->about(), {}),
               "messages from n1 to n2 and n3 did not arrive");
 }

@@ -173,14 +173,15 @@ TEST(Incidents, TheTableSaysWhenARunIsTooLongOrCannotBeRepeated)
     const ReportedRun run(busyRaft + "at 1s crash n1\nrun 1s\n");
     const auto& incident = run.incidents.at(0);
     const auto table =
-        CostTableBuilder(session::RunPrefix::from(run.recording), fail("it differs"), incident).table();
+        CostTableBuilder(session::RunPrefix::from(run.recording), fail("it differs"), incident)
+            .table();
     EXPECT_THAT(run.printed(incident, &table),
                 HasSubstr("cannot be repeated to measure the impact of each fault: it differs."));
 
     const ReportedRun busy("cluster raft nodes=5 clients=60\nload rate=max\nat 1s clock n1 "
-                       "skew=+1ns\nat 1s clock n2 skew=+1ns\n"
-                       "at 1s clock n3 skew=+1ns\nat 1s clock n4 skew=+1ns\nat 1s clock n5 "
-                       "skew=+1ns\nat 1s disk n1 slow=2\nat #600000 stop\n");
+                           "skew=+1ns\nat 1s clock n2 skew=+1ns\n"
+                           "at 1s clock n3 skew=+1ns\nat 1s clock n4 skew=+1ns\nat 1s clock n5 "
+                           "skew=+1ns\nat 1s disk n1 slow=2\nat #600000 stop\n");
     const auto tooLong = busy.tableOf(busy.incidents.at(0));
     EXPECT_THAT(busy.printed(busy.incidents.at(0), &tooLong), HasSubstr("too long to measure"));
 }
@@ -203,7 +204,8 @@ TEST(Incidents, ClientsAreServedFromTheEndOfTheHarmAndNotOfTheFault)
 {
     const ReportedRun run(busyRaft + "at 1s crash n1\nat 4s restart n1\nat 7s stop\n");
     const auto& lines = run.incidents.at(0).lines;
-    const auto recovered = std::ranges::find(lines, IncidentEvent::Kind::Recovered, &IncidentEvent::kind);
+    const auto recovered =
+        std::ranges::find(lines, IncidentEvent::Kind::Recovered, &IncidentEvent::kind);
     ASSERT_NE(recovered, lines.end());
     EXPECT_LT(recovered->at, run.incidents.at(0).range.to - std::chrono::seconds(1));
 }
@@ -219,9 +221,10 @@ TEST(Incidents, TheConclusionIsAboutTheHeadline)
 
 TEST(Incidents, AFoldedOneSaysHowManyLinesItHides)
 {
-    const ReportedRun run(busyRaft
-                      + "at 1s crash n1\nat 1200ms pause n2\nat 1400ms cut n2 n3\nat 2s restart "
-                        "n1\nat 2200ms resume n2\nat 2400ms heal\nrun 3s\n");
+    const ReportedRun run(
+        busyRaft
+        + "at 1s crash n1\nat 1200ms pause n2\nat 1400ms cut n2 n3\nat 2s restart "
+          "n1\nat 2200ms resume n2\nat 2400ms heal\nrun 3s\n");
     const auto text = textOf(run.incidents.at(0), run.trace().about(), {});
     const auto hidden = std::ranges::count(text.lines, true, &IncidentText::Row::isFolded);
     EXPECT_GT(hidden, 1);

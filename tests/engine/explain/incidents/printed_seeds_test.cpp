@@ -46,7 +46,8 @@ void checkRanges(const ReportedRun& run)
         const bool hasAborts = std::ranges::any_of(all, [&](const test::Asked& each) {
             return each.outcome == "failed" && each.ended >= outage.from && each.ended <= outage.to;
         });
-        EXPECT_TRUE(hasAborts || isReported(outage.to, outage.to)) << lightcone::toText(outage.from);
+        EXPECT_TRUE(hasAborts || isReported(outage.to, outage.to))
+            << lightcone::toText(outage.from);
     }
     for (std::size_t i = 1; i < run.incidents.size(); ++i) {
         EXPECT_LT(run.incidents[i - 1].range.to, run.incidents[i].range.from);
@@ -64,8 +65,8 @@ std::size_t wordsIn(const std::string& text)
 std::size_t wordsOfStory(const ReportedRun& run)
 {
     const auto& about = run.trace().about();
-    auto text =
-        fmt::format("At the end, at 6.0 s: {}", fmt::join(formatClusterStatus(run.story, about, {}), " "));
+    auto text = fmt::format("At the end, at 6.0 s: {}",
+                            fmt::join(formatClusterStatus(run.story, about, {}), " "));
     for (const auto& entry : run.outline.entries) {
         const auto* episode = std::get_if<episodes::Episode>(&entry);
         const auto formatter = episode != nullptr
@@ -121,7 +122,8 @@ TEST_P(PrintedNumbers, AnOpenIncidentOnlyGainsLines)
                      incident != nullptr ? incident->lines : std::vector<IncidentEvent>()) {
                     EXPECT_LE(line.at, now);
                     // A state is a figure, and new harm can take back that clients are served.
-                    if (line.kind != IncidentEvent::Kind::State && line.kind != IncidentEvent::Kind::Recovered) {
+                    if (line.kind != IncidentEvent::Kind::State
+                        && line.kind != IncidentEvent::Kind::Recovered) {
                         lines.insert(fmt::format("{} {}", toText(line.kind), line.episode.name()));
                     }
                 }

@@ -14,8 +14,9 @@ protected:
         return summarizeRange(facts, run.story.last, run.story.now, Instant(from), Instant(to), {});
     }
 
-    const ReportedRun run{"cluster saga clients=30\nload loop=open rate=10/s\n"
-                      "at 1s pause hotels for 600ms\nat 3s pause flights for 600ms\nat 5s stop\n"};
+    const ReportedRun run{
+        "cluster saga clients=30\nload loop=open rate=10/s\n"
+        "at 1s pause hotels for 600ms\nat 3s pause flights for 600ms\nat 5s stop\n"};
     analysis::requests::RequestAnalysis facts{run.trace()};
 };
 

@@ -2,8 +2,8 @@
 
 #include "engine/trace/duration_text.h"
 #include "engine/trace/event_text.h"
-#include "tests/engine/explain/incidents/plain_impact.h"
 #include "tests/engine/explain/incidents/explained_run.h"
+#include "tests/engine/explain/incidents/plain_impact.h"
 
 #include <regex>
 
@@ -76,7 +76,8 @@ public:
                 ? rerun(row, text.rows.size(), otherSeed)
                 : test::Figures{};
             for (std::size_t i = 0; i < allImpactMetrics.size() && !other.empty(); ++i) {
-                EXPECT_EQ(table.seeds[otherSeed][row].valueOf(allImpactMetrics[i]), other.at(columnNames[i]))
+                EXPECT_EQ(table.seeds[otherSeed][row].valueOf(allImpactMetrics[i]),
+                          other.at(columnNames[i]))
                     << "seed " << otherSeed << ", " << text.rows[row].label << ": "
                     << columnNames[i];
             }
@@ -189,7 +190,8 @@ private:
         } else if (std::regex_match(sentence, found, aftermath)) {
             Instant repair{};
             for (const auto& line : m_incident.lines) {
-                repair = line.kind == IncidentEvent::Kind::Change ? m_run.trace()[line.event].at : repair;
+                repair = line.kind == IncidentEvent::Kind::Change ? m_run.trace()[line.event].at
+                                                                  : repair;
             }
             EXPECT_EQ(found[2],
                       shown((found[1] == "Service" ? m_incident.range.to : lastError) - repair));
@@ -246,7 +248,8 @@ private:
     }
 
     /// Each number stands in the line of its act, or counts the events that this act has made.
-    void checkQuotes(const std::string& text, const IncidentText::Row& row, const IncidentEvent& line) const
+    void checkQuotes(const std::string& text, const IncidentText::Row& row,
+                     const IncidentEvent& line) const
     {
         static const std::regex number(R"((?:^|[^a-z0-9.])([0-9]+(?:\.[0-9]+)?)(%?))");
         const auto numbersIn = [](const std::string& words) {

@@ -69,7 +69,8 @@ const SampleLine sampleLines[]{
 
 scenario::parser::PlanPtr clusterOf(const std::string& words)
 {
-    return scenario::parser::preparePlan(scenario::parser::parseScenario("cluster " + words).value())
+    return scenario::parser::preparePlan(
+               scenario::parser::parseScenario("cluster " + words).value())
         .value();
 }
 
@@ -169,7 +170,8 @@ TEST(Acts, MenusFollowTheLifeOfANode)
         }
         return all;
     };
-    EXPECT_EQ(labels(MenuSection::NodeBar, trace::Life::Paused), "Crash: crash n1;Resume: resume n1;");
+    EXPECT_EQ(labels(MenuSection::NodeBar, trace::Life::Paused),
+              "Crash: crash n1;Resume: resume n1;");
     EXPECT_EQ(labels(MenuSection::NodeBar, trace::Life::Crashed), "Restart: restart n1;");
     EXPECT_EQ(labels(MenuSection::Life, trace::Life::NotStarted),
               "Start Ann: start n1;Pause Ann: pause n1;");
@@ -187,7 +189,7 @@ TEST(Acts, EveryEntryIsALineAndHasItsChinese)
         for (const auto& entry : card.entries) {
             std::string target = entry.menu == MenuSection::Link ? "n1 n2 "
                 : entry.menu == MenuSection::Message             ? "#7 "
-                                                          : "n1 ";
+                                                                 : "n1 ";
             EXPECT_TRUE(parseAct(lineOf(card.verb, target.append(entry.arguments)))) << entry.label;
             for (const auto label : {entry.label, entry.pageLabel}) {
                 EXPECT_TRUE(label.empty()
@@ -197,7 +199,8 @@ TEST(Acts, EveryEntryIsALineAndHasItsChinese)
         }
     }
     EXPECT_EQ(
-        menuActions(MenuSection::Life, {"n1", trace::Life::Up, "n1"}, Frontend::Window, &phrases)[0].label,
+        menuActions(MenuSection::Life, {"n1", trace::Life::Up, "n1"}, Frontend::Window, &phrases)[0]
+            .label,
         "让 n1 崩溃");
 }
 

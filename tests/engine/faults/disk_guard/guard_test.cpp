@@ -64,10 +64,14 @@ private:
 TEST_F(GuardOfThree, ACopyThatLacksRecordsStaysRefusedWhenItHasMore)
 {
     fork();
-    EXPECT_THAT(first.whyRefused("n2", n2, copy.ownAncestry()), HasSubstr("it had 20, and it has 10"));
+    EXPECT_THAT(first.whyRefused("n2", n2, copy.ownAncestry()),
+                HasSubstr("it had 20, and it has 10"));
     boot(copy, 500);
-    EXPECT_THAT(first.whyRefused("n2", n2, copy.ownAncestry()), HasSubstr("it had 20, and it has 10"));
-    EXPECT_EQ(whyOutdated("n2", LegacyDiskCounters{"d", 0, 1, 2, 20}, LegacyDiskCounters{"d", 0, 3, 5, 500}), "");
+    EXPECT_THAT(first.whyRefused("n2", n2, copy.ownAncestry()),
+                HasSubstr("it had 20, and it has 10"));
+    EXPECT_EQ(whyOutdated("n2", LegacyDiskCounters{"d", 0, 1, 2, 20},
+                          LegacyDiskCounters{"d", 0, 3, 5, 500}),
+              "");
     boot(second, 20);
     EXPECT_EQ(first.whyRefused("n2", n2, second.ownAncestry()), "");
 }
@@ -133,7 +137,8 @@ TEST_F(GuardOfThree, ReplacingTheDiskLeavesTwoHistoriesApart)
     EXPECT_EQ(first.merge(third.knowledge()).forked, n2);
     EXPECT_FALSE(blank.merge(first.knowledge()).forked);
     EXPECT_EQ(blank.merge(third.knowledge()).forked, n2);
-    EXPECT_THAT(third.whyRefused("n2", n2, copy.ownAncestry()), HasSubstr("another data directory"));
+    EXPECT_THAT(third.whyRefused("n2", n2, copy.ownAncestry()),
+                HasSubstr("another data directory"));
 }
 
 TEST_F(GuardOfThree, ReadmittingACopyJoinsThem)
@@ -190,7 +195,8 @@ TEST(Ancestry, DescendsExactlyFromWhatItContains)
     for (const auto& known : moments) {
         for (const auto& now : moments) {
             // One process keeps its records, so its reports may arrive in any order.
-            const bool isSameBoot = now.guard.ownAncestry().boots == known.guard.ownAncestry().boots;
+            const bool isSameBoot =
+                now.guard.ownAncestry().boots == known.guard.ownAncestry().boots;
             ASSERT_EQ(now.guard.ownAncestry().descendsFrom(known.guard.ownAncestry()),
                       isSameBoot || std::ranges::includes(now.has, known.has));
         }

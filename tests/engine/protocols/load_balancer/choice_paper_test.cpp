@@ -69,7 +69,9 @@ TEST(SmoothWeightedPaper, CreditInRequestsGivesTheSameChoices)
     Turn ours;
     Turn theirs;
     for (int i = 0; i < 2100; ++i) {
-        ASSERT_EQ(chooseSmoothWeighted(from, ours), chooseSmoothWeighted(from, theirs, CreditUnit::Weights)) << i;
+        ASSERT_EQ(chooseSmoothWeighted(from, ours),
+                  chooseSmoothWeighted(from, theirs, CreditUnit::Weights))
+            << i;
     }
 }
 

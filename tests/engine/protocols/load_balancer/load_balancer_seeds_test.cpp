@@ -130,7 +130,8 @@ std::optional<std::string> everyRequestHasEnded(const sim::Simulation& world,
             if (its.version != newest->version || its.weights != newest->weights
                 || its.drained != newest->drained) {
                 return fmt::format("{} works by version {}, another balancer by version {}",
-                                   machine.topology().nameOf(sight.id), its.version, newest->version);
+                                   machine.topology().nameOf(sight.id), its.version,
+                                   newest->version);
             }
         }
         for (const auto& [serial, open] : machine.openRequests()) {

@@ -185,13 +185,14 @@ analysis::history::History historyOf(const test::History& seen)
             part.operation.at = one.begun;
             places[happening.part] = history.invoke(part.operation);
         } else if (part.found) {
-            history.end(places[happening.part], analysis::history::OperationStatus::Ok, happening.at,
-                        *part.found);
+            history.end(places[happening.part], analysis::history::OperationStatus::Ok,
+                        happening.at, *part.found);
         } else if (one.answer == node::Answer::Done && one.ended) {
             analysis::history::completeFromReply(history, places[happening.part], happening.at,
-                                           one.reply->describe());
+                                                 one.reply->describe());
         } else {
-            history.end(places[happening.part], analysis::history::OperationStatus::Unknown, happening.at);
+            history.end(places[happening.part], analysis::history::OperationStatus::Unknown,
+                        happening.at);
         }
     }
     return history;
@@ -202,8 +203,8 @@ std::optional<std::string> linearizable(const test::History& seen)
     const auto history = historyOf(seen);
     analysis::checkers::SearchLimits timeout;
     timeout.steps = 3'000'000;
-    const auto result =
-        analysis::checkers::checkLinearizability(history, analysis::checkers::ObjectModel::Kv, timeout);
+    const auto result = analysis::checkers::checkLinearizability(
+        history, analysis::checkers::ObjectModel::Kv, timeout);
     if (!result) {
         return result.error().text();
     }

@@ -146,7 +146,8 @@ void Rebellion::begin(const sim::Simulation& world, Dice& dice, NodeId leader)
 }
 
 /// Transfers leadership to another node and back while messages of the first term are delayed.
-void Rebellion::transferAndReturn(const sim::Simulation& world, Dice& dice, NodeId leader, NodeId other)
+void Rebellion::transferAndReturn(const sim::Simulation& world, Dice& dice, NodeId leader,
+                                  NodeId other)
 {
     sim::Rule late{sim::RuleAction::Delay, dice.chance(0.7) ? "AppendEntries" : "Appended"};
     (late.message == "AppendEntries" ? late.from : late.to) = leader;

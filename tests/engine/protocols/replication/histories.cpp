@@ -199,8 +199,8 @@ Problem whyNotLinearizable(const test::History& operations)
     const auto history = historyOf(operations);
     analysis::checkers::SearchLimits timeout;
     timeout.steps = 300'000;
-    const auto result =
-        analysis::checkers::checkLinearizability(history, analysis::checkers::ObjectModel::Kv, timeout);
+    const auto result = analysis::checkers::checkLinearizability(
+        history, analysis::checkers::ObjectModel::Kv, timeout);
     if (!result) {
         return result.error().message;
     }

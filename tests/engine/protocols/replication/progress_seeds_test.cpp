@@ -13,7 +13,8 @@ bool isBackInTheView(const test::Rejoin& back)
 {
     const auto& monitor = back.machine<Replication>(back.now.sights().back().id);
     const auto replica = back.node == monitor.self() ? monitor.view().front() : back.node;
-    return monitor.view().contains(replica) && back.machine<Replication>(replica).view().contains(replica)
+    return monitor.view().contains(replica)
+        && back.machine<Replication>(replica).view().contains(replica)
         && test::Rejoin{back.then, back.now, replica}.hasPassedAll("applied");
 }
 

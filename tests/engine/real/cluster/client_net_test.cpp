@@ -75,7 +75,8 @@ protected:
     {
         std::optional<OperationResult> answered;
         client.submit(
-            client.addClient(), body, [&](const OperationResult& given) { answered = given; }, only);
+            client.addClient(), body, [&](const OperationResult& given) { answered = given; },
+            only);
         EXPECT_TRUE(cluster.runUntil([&] { return answered.has_value(); }));
         return answered.value_or(OperationResult{});
     }
@@ -175,7 +176,8 @@ TEST_F(ClientTest, NoCallbackFollowsItsDestruction)
 {
     auto client = opened(plan());
     bool reported = false;
-    client->submit(client->addClient(), request("put x 1"), [&](const OperationResult&) { reported = true; });
+    client->submit(client->addClient(), request("put x 1"),
+                   [&](const OperationResult&) { reported = true; });
     client.reset();
     cluster.runUntil([] { return false; }, std::chrono::milliseconds(50));
     EXPECT_FALSE(reported);

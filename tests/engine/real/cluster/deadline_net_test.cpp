@@ -50,8 +50,8 @@ TEST(Deadlines, TravelFromARealClientThroughItsNodeIntoTheInputLog)
     ASSERT_TRUE(cluster.runUntil([&] {
         if (std::exchange(isIdle, false)) {
             client.submit(
-                client.addClient(), forwardedRequest(), [&](const OperationResult&) { isIdle = true; },
-                NodeId(1));
+                client.addClient(), forwardedRequest(),
+                [&](const OperationResult&) { isIdle = true; }, NodeId(1));
         }
         return timeLeftAt(host.node()) > Duration::zero();
     }));

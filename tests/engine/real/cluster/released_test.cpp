@@ -312,7 +312,8 @@ TEST(ReleasedSteps, AreNotGuessedFromInvalidParameters)
     Bytes bytes;
     describe::encode(parametersOf("raft", ""), bytes);
     for (const auto& wrong : {Bytes(), bytes.substr(0, bytes.size() / 2), bytes + "more"}) {
-        EXPECT_FALSE(replayParametersOf(*node::findProtocol("raft"), pinnedOf("raft").watched, wrong));
+        EXPECT_FALSE(
+            replayParametersOf(*node::findProtocol("raft"), pinnedOf("raft").watched, wrong));
     }
 }
 

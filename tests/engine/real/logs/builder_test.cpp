@@ -18,7 +18,7 @@ class ImportBuilder : public testing::Test
 {
 protected:
     EventLine at(std::string_view node, std::optional<Duration> time, std::string_view text = "x",
-            Duration grain = 1ns)
+                 Duration grain = 1ns)
     {
         return {builder.node(node),
                 {0, ++lines},
@@ -34,10 +34,11 @@ protected:
 
     static Texts timesOf(const logs::ImportedRun& run)
     {
-        return narrationOf(run, [](EventId, const trace::Event& event, const trace::Logged& logged) {
-            return fmt::format("{} at {} by {}", logged.line, toText(event.at),
-                               toText(logged.moved));
-        });
+        return narrationOf(run,
+                           [](EventId, const trace::Event& event, const trace::Logged& logged) {
+                               return fmt::format("{} at {} by {}", logged.line, toText(event.at),
+                                                  toText(logged.moved));
+                           });
     }
 
     std::vector<InputFile> inputs = logFiles({"a.log", "text"});

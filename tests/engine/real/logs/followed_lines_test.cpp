@@ -158,7 +158,8 @@ TEST_F(FollowedLines, TriggersAndChecksFireOnceWhileTheUserReadsThePast)
     watch().setUserActivity(session::UserActivity::InThePast);
     ASSERT_TRUE(watch().setTrigger({"count(role == leader) > 0", Duration{}, Duration{}}));
     send("a", routineLines(2, 300) + winLines(5, 'A', 2) + routineLines(6, 1));
-    ASSERT_TRUE(test::comesTrue([&] { return watch().recorderStatus().capturedFiles.size() == 1; }));
+    ASSERT_TRUE(
+        test::comesTrue([&] { return watch().recorderStatus().capturedFiles.size() == 1; }));
     EXPECT_EQ(shown(), past);
     watch().setUserActivity(session::UserActivity::Present);
     ASSERT_TRUE(test::comesTrue([&] { return shown() != past; }));
@@ -166,7 +167,8 @@ TEST_F(FollowedLines, TriggersAndChecksFireOnceWhileTheUserReadsThePast)
     show("b", m_second + winLines(4, 'B', 2));
     EXPECT_EQ(analysis::checkers::worstStatusOf(m_session->snapshot().checks),
               analysis::checkers::VerdictStatus::Violated);
-    ASSERT_TRUE(test::comesTrue([&] { return watch().recorderStatus().capturedFiles.size() == 2; }));
+    ASSERT_TRUE(
+        test::comesTrue([&] { return watch().recorderStatus().capturedFiles.size() == 2; }));
     show("b", routineLines(7, 1));
     Texts reasons;
     for (const auto& kept : recorded(session::FlightRecordingFile::Kind::Captured)) {
@@ -214,8 +216,8 @@ TEST(LogRevisions, AnOnsetIsNewOnceThoughALateLineMovesIt)
 TEST(LogRevisions, TheLastValueOfAFieldOutlastsTheLinesAroundIt)
 {
     const ImportOptions options{parseMapping("line ^(?<node>n\\d) (?<text>.*)\n"
-                                       "match commit (?<commit>\\d+)\nrun ^Test")
-                              .value()};
+                                             "match commit (?<commit>\\d+)\nrun ^Test")
+                                    .value()};
     std::string idle;
     for (int i = 0; i < 400; ++i) {
         idle += "n1 idle\n";
@@ -223,8 +225,8 @@ TEST(LogRevisions, TheLastValueOfAFieldOutlastsTheLinesAroundIt)
     auto revision = LogRevision::empty().next({}, {{"a", {"a banner\n"}}}, options);
     EXPECT_THAT(revision.problem, testing::HasSubstr("no line"));
     const auto lines = "Test\nn2 old\nTest\nn1 commit 1\n" + idle + "n1 commit 77\n" + idle;
-    revision =
-        revision.next({}, {{"a", {lines}}}, options).next(RetainedLines::Selection{150}, {}, options);
+    revision = revision.next({}, {{"a", {lines}}}, options)
+                   .next(RetainedLines::Selection{150}, {}, options);
     EXPECT_EQ(revision.problem, "");
     EXPECT_LT(revision.lines.weight(), 300U);
     EXPECT_THAT(lastStateOf({revision.run->trace, revision.run->states}, "n1"),

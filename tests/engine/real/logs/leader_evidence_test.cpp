@@ -22,7 +22,7 @@ std::string statusOnLeaders(const std::string& log)
     return run.run.trace->about().card.invariants.empty() || names(run.unchecked(false))
         ? "not judged"
         : names(run.unchecked(true)) ? "suspect"
-                                    : "holds";
+                                     : "holds";
 }
 
 /// The forms have the winner and its term.
@@ -63,8 +63,8 @@ TEST(LeaderEvidence, AWinCountsWithoutAColumnOfNodes)
 TEST(LeaderEvidence, ALineWithoutTheLogsFormCountsToo)
 {
     EXPECT_EQ(statusOnLeaders("2026/03/01 12:00:01 2 begins vote, term: 2\n"
-                                "2026/03/01 12:00:01 2 calls 0\n2026/03/01 12:00:01 2 calls 1\n"
-                                "2 became leader\n"),
+                              "2026/03/01 12:00:01 2 calls 0\n2026/03/01 12:00:01 2 calls 1\n"
+                              "2 became leader\n"),
               "holds");
 }
 
@@ -88,8 +88,8 @@ TEST(LeaderEvidence, ALeaderWithoutATermHasThatOfItsCampaign)
 TEST(LeaderEvidence, ALateHeartbeatOfAFormerLeaderAccusesNobody)
 {
     EXPECT_EQ(statusOnLeaders(threeLeads("[2] has a RequestVote from [{0}] at term {1}",
-                                           "[2] has AppendEntries from [{0}] at term {1}", 3)
-                                + "2026/03/01 12:00:02 [2] has AppendEntries from [0] at term 3\n"),
+                                         "[2] has AppendEntries from [{0}] at term {1}", 3)
+                              + "2026/03/01 12:00:02 [2] has AppendEntries from [0] at term 3\n"),
               "holds");
 }
 

@@ -87,7 +87,7 @@ Mapping markedIn(const Mapping& mapping, const std::string& before, const std::s
                  const std::string& after, const std::string& meaning)
 {
     const auto marked = assignWordMeaning(mapping, before + word + after,
-                                 {meaning, before.size(), before.size() + word.size()})
+                                          {meaning, before.size(), before.size() + word.size()})
                             .value();
     return parseMapping(mappingText(marked)).value();
 }

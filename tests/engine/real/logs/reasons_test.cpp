@@ -115,7 +115,8 @@ TEST(ElectionReasons, LinesThatCannotBeTheReasonAreNotTakenForIt)
         {{}, {"19 removed member C from cluster 77"}},
     };
     for (const auto& each : cases) {
-        EXPECT_THAT(each.narration(), HasSubstr("\nThe heartbeats of n1, the leader of term 2, stopped"))
+        EXPECT_THAT(each.narration(),
+                    HasSubstr("\nThe heartbeats of n1, the leader of term 2, stopped"))
             << testing::PrintToString(each.ofLeader) << testing::PrintToString(each.ofWinner);
     }
 }
@@ -246,9 +247,11 @@ TEST(ElectionReasons, TheStoryTellsEachSummaryOnceInTheSameWords)
     const auto& trace = etcd.run.trace;
     Text reported;
     for (const auto& each :
-         explain::episodes::episodeLogOf(trace, etcd.run.states, EventId(trace->size()), {}).episodes) {
+         explain::episodes::episodeLogOf(trace, etcd.run.states, EventId(trace->size()), {})
+             .episodes) {
         const auto formatter = explain::episodes::formatEpisode(each, trace->about(), {});
-        reported.push_back(fmt::format("{}\n{}", formatter.title, fmt::join(formatter.lines, "\n")));
+        reported.push_back(
+            fmt::format("{}\n{}", formatter.title, fmt::join(formatter.lines, "\n")));
     }
     EXPECT_EQ(reported.size(), 2U);
     EXPECT_EQ(reported, etcd.summaries());

@@ -86,7 +86,8 @@ Text factsOfElections(const ForeignRun& run)
         std::istringstream lines(ForeignRun::textOf(event));
         std::string reported;
         for (std::string line; std::getline(lines, line);) {
-            reported += line.find("“") == line.npos ? line.substr(0, line.find(" ends at")) + "\n" : "";
+            reported +=
+                line.find("“") == line.npos ? line.substr(0, line.find(" ends at")) + "\n" : "";
         }
         return reported + std::to_string(event.at.time_since_epoch() / std::chrono::seconds(1));
     });
@@ -174,7 +175,8 @@ TEST(SameFacts, DroppingRoutineLinesOfFollowedLogsChangesNone)
         const auto facts = factsOfElections(run);
         auto revision = LogRevision::empty();
         while (!files.empty()) {
-            revision = revision.next(RetainedLines::Selection{1'500}, takeRandomPiece(files, dice), {});
+            revision =
+                revision.next(RetainedLines::Selection{1'500}, takeRandomPiece(files, dice), {});
         }
         ASSERT_LT(revision.run->trace->size(), run.run.trace->size());
         run.run.trace = revision.run->trace;

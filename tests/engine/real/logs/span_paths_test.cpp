@@ -1,7 +1,7 @@
 #include "engine/analysis/requests/request_analysis.h"
 #include "engine/explain/episodes/episode_finder.h"
-#include "engine/explain/episodes/request/request_explanation.h"
 #include "engine/explain/episodes/episode_text.h"
+#include "engine/explain/episodes/request/request_explanation.h"
 #include "engine/trace/formats/lightcone_file.h"
 #include "tests/engine/real/logs/foreign_run.h"
 
@@ -76,8 +76,9 @@ struct SpanPath
                 isPlain ? "" : fmt::format("{} ", toText(segment.kind)), about.nameOf(segment.node),
                 segment.peer ? ">" + about.nameOf(segment.peer) : "",
                 segment.length() / std::chrono::milliseconds(1), segment.isOfFailedTry ? "!" : "");
-            known += segment.kind != analysis::requests::PathSegment::Kind::Unknown ? segment.length()
-                                                                        : Duration::zero();
+            known += segment.kind != analysis::requests::PathSegment::Kind::Unknown
+                ? segment.length()
+                : Duration::zero();
         }
         EXPECT_EQ(reached, request.ended);
         EXPECT_EQ(request.outcome == analysis::requests::Outcome::Succeeded, !path.failure);
@@ -128,7 +129,8 @@ TEST(SpanPaths, TheStoryTellsTheFailedCallAndTheTimeAtEachService)
     const EventId last(run.trace->size());
     const auto story =
         explain::episodes::episodeLogOf(run.trace, run.states, last, (*run.trace)[last].at);
-    const auto reported = explain::episodes::formatEpisode(story.episodes.back(), run.trace->about(), {});
+    const auto reported =
+        explain::episodes::formatEpisode(story.episodes.back(), run.trace->about(), {});
     EXPECT_EQ(reported.title, "The request “order” failed");
     EXPECT_THAT(
         reported.lines,

@@ -26,7 +26,8 @@ inline std::vector<InputFile> logFiles(const Texts& namesAndTexts)
 }
 
 /// Without a mapping, by content.
-inline std::vector<ImportedRun> runsOfText(const std::vector<InputFile>& inputs, std::string_view mapping = {})
+inline std::vector<ImportedRun> runsOfText(const std::vector<InputFile>& inputs,
+                                           std::string_view mapping = {})
 {
     ImportOptions options;
     options.mapping = mapping.empty() ? std::nullopt : std::optional(parseMapping(mapping).value());
@@ -66,14 +67,15 @@ inline Texts linesOfRun(const ImportedRun& run)
 inline Texts arrowsOfRun(const ImportedRun& run)
 {
     const auto& trace = *run.trace;
-    return narrationOf(run, [&](EventId id, const trace::Event& event, const trace::Logged& logged) {
-        return event.kind != trace::Kind::Deliver
-            ? ""
-            : fmt::format("{}:{} {} {}:{}", trace.about().nameOf(event.peer),
-                          trace::logSourceOf(trace[event.cause])->line,
-                          trace::isInferred(trace, id) ? '~' : '>',
-                          trace.about().nameOf(event.node), logged.line);
-    });
+    return narrationOf(run,
+                       [&](EventId id, const trace::Event& event, const trace::Logged& logged) {
+                           return event.kind != trace::Kind::Deliver
+                               ? ""
+                               : fmt::format("{}:{} {} {}:{}", trace.about().nameOf(event.peer),
+                                             trace::logSourceOf(trace[event.cause])->line,
+                                             trace::isInferred(trace, id) ? '~' : '>',
+                                             trace.about().nameOf(event.node), logged.line);
+                       });
 }
 
 inline Texts nodesOfRun(const ImportedRun& run)

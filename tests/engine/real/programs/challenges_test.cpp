@@ -70,10 +70,11 @@ TEST(Challenges, ATargetIsMetBelowItsLimitAndMissedAtIt)
 TEST(Challenges, ARecordingOfRelease03HasItsOwnTargetsAndNamesItsBrokenRule)
 {
     Journal journal({});
-    journal.addTextEvent(trace::Kind::Expect, {}, {}, "keep every rule: broken: no aborted read (G1a)", 1,
-                0);
+    journal.addTextEvent(trace::Kind::Expect, {}, {},
+                         "keep every rule: broken: no aborted read (G1a)", 1, 0);
     journal.addTextEvent(trace::Kind::Expect, {}, {}, "answer every request: 100%", 2, 1);
-    const auto targets = targetOutcomesOf(*findChallenge("6c").value(), *journal.trace(), journal.last());
+    const auto targets =
+        targetOutcomesOf(*findChallenge("6c").value(), *journal.trace(), journal.last());
     ASSERT_EQ(targets.size(), 2U);
     EXPECT_EQ(targets[0].violatedRule, "no aborted read (G1a)");
     EXPECT_EQ(targets[1].status, TargetOutcome::Status::Met);
@@ -117,7 +118,8 @@ TEST(Challenges, SpeakChinese)
     for (const auto& each : challenges()) {
         EXPECT_TRUE(chinese.find(each.title) && chinese.find(each.text)) << each.id;
         for (const auto& target : each.targets) {
-            EXPECT_TRUE(chinese.find(targetDisplayText(target.text)) && chinese.find(target.text + ": 1"))
+            EXPECT_TRUE(chinese.find(targetDisplayText(target.text))
+                        && chinese.find(target.text + ": 1"))
                 << target.text;
         }
     }

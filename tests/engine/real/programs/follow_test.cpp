@@ -54,7 +54,8 @@ protected:
         for (std::size_t i = 1; i < story.steps.size(); ++i) {
             const auto& step = story.steps[i];
             text += (i > 1 ? ", " : "") + story.steps[step.parent].label
-                + ">x."[static_cast<std::size_t>(step.delivery)] + step.label + (step.guess ? "?" : "");
+                + ">x."[static_cast<std::size_t>(step.delivery)] + step.label
+                + (step.guess ? "?" : "");
         }
         return text;
     }
@@ -76,7 +77,8 @@ TEST_F(Following, ShowsWhoGotAValueFromWhomAndWhereItStopped)
     EXPECT_THAT(story.evidence, testing::EndsWith("tell.values."));
     ASSERT_EQ(ended.verdict.violations.size(), 1U);
     EXPECT_EQ(ended.verdict.violations[0].event, cause().event);
-    EXPECT_THAT(ended.verdict.violations[0].text, testing::EndsWith("it stopped between n2 and n3"));
+    EXPECT_THAT(ended.verdict.violations[0].text,
+                testing::EndsWith("it stopped between n2 and n3"));
 
     std::vector<trace::Kind> about;
     trace::forEach(*ended.trace, EventId(1), EventId(ended.trace->size()),

@@ -25,7 +25,7 @@ std::string unmetTargetsOf(const std::string& challenge, const std::string& sett
     std::string unmet;
     bool isMissed = false;
     for (const auto& each : targetOutcomesOf(*findChallenge(challenge).value(), *result.trace,
-                                      EventId(result.trace->size()))) {
+                                             EventId(result.trace->size()))) {
         if (!each.isExtra) {
             continue;
         }

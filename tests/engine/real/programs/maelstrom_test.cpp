@@ -220,7 +220,8 @@ TEST(AsMaelstrom, NumbersStayExact)
     for (int i = 0; i < 1000; ++i) {
         const auto number = dice.unit();
         const auto value = "[" + jsonText(json::value(number)) + ",-18446744073709551617,1.0]";
-        services.handleRequest(0, "n1", bodyOf(R"({"type":"write","key":1,"value":)" + value + "}"));
+        services.handleRequest(0, "n1",
+                               bodyOf(R"({"type":"write","key":1,"value":)" + value + "}"));
         const auto read =
             services.handleRequest(0, "n1", bodyOf(R"({"type":"read","key":1})")).at("value");
         ASSERT_EQ(read.at(0).as_double(), number);
@@ -242,8 +243,8 @@ TEST(AsMaelstrom, ACardShowsTheLastRead)
     options.width = 900;
     options.height = 600;
     std::string written;
-    const auto drawn = render::drawTopology(result.trace->about(), state, result.trace.get(), options,
-                                        render::SvgMeasure());
+    const auto drawn = render::drawTopology(result.trace->about(), state, result.trace.get(),
+                                            options, render::SvgMeasure());
     for (const auto& item : drawn.items) {
         const auto* text = std::get_if<render::TextItem>(&item.shape);
         written += text != nullptr ? text->text + " " : "";

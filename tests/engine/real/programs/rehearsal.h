@@ -51,7 +51,8 @@ public:
     {
         const auto line = R"({"src":")" + from + R"(","dest":")" + to + R"(","body":)" + body + "}";
         const auto node = m_settings.workloadSettings.names.find(from, m_settings.nodes);
-        m_lines.emplace(m_now + after, RunInput{RunInput::Kind::Line, node.value_or(NodeId(1)), line});
+        m_lines.emplace(m_now + after,
+                        RunInput{RunInput::Kind::Line, node.value_or(NodeId(1)), line});
     }
 
     /// `fields` begins with a comma.
@@ -92,7 +93,8 @@ public:
 private:
     void give(RunInput input)
     {
-        if (input.kind == RunInput::Kind::Line && m_world.cluster().processOf(input.node) == nullptr) {
+        if (input.kind == RunInput::Kind::Line
+            && m_world.cluster().processOf(input.node) == nullptr) {
             return; // it was killed before it wrote the line
         }
         input.at = m_now;

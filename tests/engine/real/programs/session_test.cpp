@@ -226,8 +226,8 @@ TEST_F(OwnNodes, GetOnlyWhatIsPickedByHand)
     EXPECT_TRUE(hears("b"));
     EXPECT_TRUE(all(Kind::Reply).empty()) << "no client gives up while the person thinks";
     session->act("pick " + reported, last()).value();
-    EXPECT_TRUE(
-        test::comesTrue([&] { return now().problem == "message " + reported + " is not in flight"; }));
+    EXPECT_TRUE(test::comesTrue(
+        [&] { return now().problem == "message " + reported + " is not in flight"; }));
     session->step(1);
     EXPECT_TRUE(flies(1));
 }

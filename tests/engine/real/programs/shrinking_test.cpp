@@ -111,8 +111,8 @@ TEST(ShrinkingPrograms, StoppingGivesTheRunSoFarAndClaimsNothing)
 
 TEST(ShrinkingPrograms, FewerNodesKeepThoseOfTheFailureUnderNewNames)
 {
-    RunSchedule whole{5,
-                 {{{}, "partition {n1 n2} {n3 n4 n5}"}, {{}, "crash n1"}, {{}, "read", NodeId(5)}}};
+    RunSchedule whole{
+        5, {{{}, "partition {n1 n2} {n3 n4 n5}"}, {{}, "crash n1"}, {{}, "read", NodeId(5)}}};
     FailureSignature failure;
     failure.nodes = {NodeId(5), NodeId(2)};
     const auto two = withFewerNodes(whole, failure, {}).at(1);

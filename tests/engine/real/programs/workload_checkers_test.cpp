@@ -145,7 +145,8 @@ TEST(Services, KeepValues)
 {
     MaelstromServices services{Dice(1)};
     const auto ask = [&](std::size_t service, const std::string& request) {
-        const auto answer = services.handleRequest(service, "n1", boost::json::parse(request).as_object());
+        const auto answer =
+            services.handleRequest(service, "n1", boost::json::parse(request).as_object());
         const auto* code = answer.if_contains("code");
         return code != nullptr ? std::to_string(code->as_int64())
                                : std::string(answer.at("type").as_string());

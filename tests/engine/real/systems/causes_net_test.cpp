@@ -13,9 +13,10 @@ void expectAllFailuresUnder(const std::string& cluster, const std::string& fault
     const auto report = runToEnd(planOf(parsed.value()).value(), [] { return false; });
     ASSERT_EQ(report.problem, "");
     const auto trace = report.states->trace();
-    const auto story = explain::episodes::episodeLogOf(trace, report.states, EventId(trace->size()), {});
+    const auto story =
+        explain::episodes::episodeLogOf(trace, report.states, EventId(trace->size()), {});
     const auto reported = std::ranges::find(story.episodes, explain::episodes::EpisodeKind::Fault,
-                                        &explain::episodes::Episode::kind);
+                                            &explain::episodes::Episode::kind);
     ASSERT_NE(reported, story.episodes.end());
     const auto failures = report.requests.refused + report.requests.unknown;
     EXPECT_GT(failures, 0U);

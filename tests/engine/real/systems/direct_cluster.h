@@ -18,7 +18,8 @@ public:
             site.proxyPort = site.peerPort;
         }
         for (const auto& site : layout.sites) {
-            processes->setLaunchSpec(site.member.id, m_plan->system->launchSpec(layout, site.member.id));
+            processes->setLaunchSpec(site.member.id,
+                                     m_plan->system->launchSpec(layout, site.member.id));
             processes->start(site.member.id).value();
         }
     }

@@ -8,8 +8,8 @@ namespace {
 
 TEST(News, IsReadAsItWasWritten)
 {
-    const auto text = leaderAnnouncement("n3", true, "term", 2) + leaderAnnouncement("n1", false, "view", 0)
-        + roleAnnouncement("p1", "prepared")
+    const auto text = leaderAnnouncement("n3", true, "term", 2)
+        + leaderAnnouncement("n1", false, "view", 0) + roleAnnouncement("p1", "prepared")
         + "n2 is leader now, with term 3. n3 crashes. n1 is elected. So.";
     EXPECT_THAT(splitAnnouncements(text),
                 testing::ElementsAre("n3 is elected.", "leads in term 2.", "n1 takes over.",

@@ -25,9 +25,10 @@ TEST(PictureFlaws, ShippedProtocolsHaveNone)
 TEST(PictureFlaws, ABoardNamesTheNearestWord)
 {
     EXPECT_THAT(
-        diagnosticsOfRaftWith({.boards = {{"replicass",
-                                     "node=3",
-                                     {{"store", "stoer"}, {"epoc", "term"}, {"write", "Apend"}}}}}),
+        diagnosticsOfRaftWith(
+            {.boards = {{"replicass",
+                         "node=3",
+                         {{"store", "stoer"}, {"epoc", "term"}, {"write", "Apend"}}}}}),
         ElementsAre(
             "the pictures of raft refer to an unknown board 'replicass' in the boards: did you "
             "mean 'replicas'?",
@@ -37,22 +38,22 @@ TEST(PictureFlaws, ABoardNamesTheNearestWord)
 
 TEST(PictureFlaws, WordsAndLinesAreCheckedAgainstTheirTypes)
 {
-    EXPECT_THAT(
-        diagnosticsOfRaftWith({.messages = {{"Votes", "", "yes"}, {"Vote", "grantd", "term {term}"}},
-                         .facts = {{"", "role=leeder", "{log.last.trem} {votes.size}"}},
-                         .lines = {{"role=leader", "!rol"}}}),
-        ElementsAre(EndsWith("'Vote'?"), EndsWith("'granted'?"), EndsWith("'leader'?"),
-                    EndsWith("'term'?"), EndsWith("'role'?")));
+    EXPECT_THAT(diagnosticsOfRaftWith(
+                    {.messages = {{"Votes", "", "yes"}, {"Vote", "grantd", "term {term}"}},
+                     .facts = {{"", "role=leeder", "{log.last.trem} {votes.size}"}},
+                     .lines = {{"role=leader", "!rol"}}}),
+                ElementsAre(EndsWith("'Vote'?"), EndsWith("'granted'?"), EndsWith("'leader'?"),
+                            EndsWith("'term'?"), EndsWith("'role'?")));
 }
 
 TEST(PictureFlaws, RulesAndMeaningsAreChecked)
 {
     const node::RuleCard rule{"votes",       "", "", "", "{nod} {1} {after.trem}", "preVot",
                               {"forgetsVot"}};
-    EXPECT_THAT(
-        diagnosticsOfRaftWith({.algorithm = {{"Votes", {rule}}}, .meanings = {{"Votes", "", "{to}"}}}),
-        ElementsAre(EndsWith("'Vote'?"), EndsWith("'preVote'?"), EndsWith("'node'?"),
-                    EndsWith("'term'?"), EndsWith("'forgetsVote'?")));
+    EXPECT_THAT(diagnosticsOfRaftWith(
+                    {.algorithm = {{"Votes", {rule}}}, .meanings = {{"Votes", "", "{to}"}}}),
+                ElementsAre(EndsWith("'Vote'?"), EndsWith("'preVote'?"), EndsWith("'node'?"),
+                            EndsWith("'term'?"), EndsWith("'forgetsVote'?")));
 }
 
 TEST(PictureFlaws, NeedsNameParametersAndFixedRoles)

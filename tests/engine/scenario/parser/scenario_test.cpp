@@ -228,8 +228,9 @@ public:
             line.when = LineTiming{LineTiming::Kind::After, time(), {}};
             break;
         case 2:
-            line.when = LineTiming{LineTiming::Kind::Event, m_dice.chance(0.5) ? time() : Duration{},
-                             EventId(m_dice.below(100000))};
+            line.when =
+                LineTiming{LineTiming::Kind::Event, m_dice.chance(0.5) ? time() : Duration{},
+                           EventId(m_dice.below(100000))};
             break;
         default:
             break;

@@ -7,8 +7,8 @@ namespace {
 
 TEST(Narration, TranslatesOnlyKnownTexts)
 {
-    const auto narration =
-        ScenarioTranslation::parse("# by hand\nNobody leads.\n= 没有领导者。\n\nWho leads?\n= 谁领导？\n");
+    const auto narration = ScenarioTranslation::parse(
+        "# by hand\nNobody leads.\n= 没有领导者。\n\nWho leads?\n= 谁领导？\n");
     ASSERT_TRUE(narration) << narration.error().text();
     EXPECT_EQ((*narration)("Nobody leads."), "没有领导者。");
     EXPECT_EQ((*narration)("Who leads?"), "谁领导？");

@@ -14,8 +14,8 @@
 namespace lightcone::scenario::parser {
 namespace {
 
-using render::Gauge;
 using render::ColorRole;
+using render::Gauge;
 using testing::Contains;
 using testing::ElementsAre;
 using testing::HasSubstr;
@@ -29,18 +29,20 @@ std::string stagedStory(const std::string& first, const std::string& after = {},
                         const std::string& with = {}, const std::string& last = {})
 {
     return stagedCluster
-        + render::fillPlaceholders("{}\nrun 10ms\nfire n1 election\nuntil all(leader == n1) within 1s\n"
-                       "say \"One.\"\n{}\nrequest put x 1\nuntil kind == send and size(msg.entries)"
-                       " > 0 and anyKey == x within 1s\nsay \"Two.\"\nuntil all(store.x == 1) "
-                       "within 1s\n{}\nexpect n1.up\nsay \"Three.\"\n{}\n",
-                       {first, after, with, last});
+        + render::fillPlaceholders(
+               "{}\nrun 10ms\nfire n1 election\nuntil all(leader == n1) within 1s\n"
+               "say \"One.\"\n{}\nrequest put x 1\nuntil kind == send and size(msg.entries)"
+               " > 0 and anyKey == x within 1s\nsay \"Two.\"\nuntil all(store.x == 1) "
+               "within 1s\n{}\nexpect n1.up\nsay \"Three.\"\n{}\n",
+               {first, after, with, last});
 }
 
 class StagedStory
 {
 public:
     explicit StagedStory(const std::string& text, StageDirector::Translate translate = {})
-        : recording(session::recordScenario(preparePlan(parseScenario(text).value()).value()).value())
+        : recording(
+            session::recordScenario(preparePlan(parseScenario(text).value()).value()).value())
         , director(recording.trace, std::move(translate))
     {
         trace::forEach(*recording.trace, EventId(1), EventId(recording.trace->size()),
@@ -203,7 +205,9 @@ TEST(StageLines, RenameAWordByItsTextOfRelease06)
     StagedStory story(stagedStory(R"(rename word "{} gives no answer" "{} is away")",
                                   R"(rename word "{} gives no answer")"));
     const auto drawnAt = [&](EventId event) {
-        return render::Vocabulary().withStaging(story.director.stagingAt(event)).translate("n2 is unresponsive");
+        return render::Vocabulary()
+            .withStaging(story.director.stagingAt(event))
+            .translate("n2 is unresponsive");
     };
     EXPECT_EQ(drawnAt(story.texts.front()), "n2 is away");
     EXPECT_EQ(drawnAt(story.texts.back()), "n2 is unresponsive");
@@ -214,9 +218,9 @@ TEST(StageLines, KeepHiddenTermsOutOfTheLegend)
     StagedStory story(stagedStory("hide roles\nhide fields\nhide timers heartbeats"));
     const auto legendWith = [&](const render::StagingPtr& staging) {
         std::string all;
-        for (const auto& entry :
-             render::legendEntries(story.recording.trace->about(),
-                            {.terms = render::Vocabulary().withStaging(staging)}, render::SvgMeasure())) {
+        for (const auto& entry : render::legendEntries(
+                 story.recording.trace->about(),
+                 {.terms = render::Vocabulary().withStaging(staging)}, render::SvgMeasure())) {
             all += entry.text + "\n";
         }
         return all;

@@ -31,7 +31,8 @@ std::string clickedSession(const std::string& start, const std::map<int, std::st
 MitigationResults mitigationsOf(const explain::incidents::ReportedRun& run)
 {
     return findMitigations(session::RunPrefix::from(run.recording),
-                        run.incidents.at(run.incidents.size() - 1), {}, [](const MitigationResults&) {})
+                           run.incidents.at(run.incidents.size() - 1), {},
+                           [](const MitigationResults&) {})
         .value();
 }
 
@@ -45,8 +46,8 @@ explain::incidents::Impact plainImpactOf(const std::string& scenario,
 
 const Mitigation* mitigationIn(const MitigationResults& found, const std::string& name)
 {
-    const auto each = std::ranges::find(found.ranked, name,
-                                        [](const Mitigation& one) { return one.variable.card.name; });
+    const auto each = std::ranges::find(
+        found.ranked, name, [](const Mitigation& one) { return one.variable.card.name; });
     return each != found.ranked.end() ? &*each : nullptr;
 }
 
@@ -94,7 +95,8 @@ TEST_P(MitigationsIn, AClickedFaultHaveTheFiguresOfPlainRuns)
     ASSERT_NE(found.winner(), nullptr);
     for (const auto& each : found.ranked) {
         EXPECT_EQ(plainImpactOf(each.scenario, found.range), each.impact) << each.scenario;
-        EXPECT_LT(each.impact.valueOf(found.impactMetric), found.baseline.impact.valueOf(found.impactMetric));
+        EXPECT_LT(each.impact.valueOf(found.impactMetric),
+                  found.baseline.impact.valueOf(found.impactMetric));
     }
 }
 
@@ -195,7 +197,8 @@ TEST(Remedy, ARetryStormIsEnded)
         "stop\n"));
     ASSERT_NE(found.winner(), nullptr);
     const auto helped = plainImpactOf(found.winner()->scenario, found.range);
-    EXPECT_LT(2 * helped.valueOf(found.impactMetric), found.baseline.impact.valueOf(found.impactMetric));
+    EXPECT_LT(2 * helped.valueOf(found.impactMetric),
+              found.baseline.impact.valueOf(found.impactMetric));
     for (const auto& each : found.tried) {
         EXPECT_THAT(each.card.name,
                     testing::Not(testing::AnyOf("serviceTime", "release", "mistake")));
@@ -206,7 +209,7 @@ TEST(Remedy, OverlappingFaultsFollowRolesAndTheirRepairsFollowNodes)
 {
     const auto run =
         session::RunPrefix::from(recorded("cluster raft\nat 1s pause follower for 500ms\nat 1100ms "
-                                       "crash leader for 200ms\nat 1600ms stop\n"));
+                                          "crash leader for 200ms\nat 1600ms stop\n"));
     const auto timed = timedRunOf(run, run.end, {}).value();
     const std::regex lines(R"(pause (n\d)\n.* crash (n\d)\n.* restart \2\n.* resume \1\n)");
     std::set<std::string> leaders;
@@ -246,7 +249,8 @@ TEST(Remedy, IsTheSmallestSufficientChangeInTheOwnText)
     auto slight = found;
     slight.ranked.front().impact = found.baseline.impact;
     EXPECT_THAT(mitigationsText(found, {}).conclusion, testing::EndsWith("that it helps."));
-    EXPECT_THAT(mitigationsText(slight, {}).conclusion, testing::EndsWith("most of the impact remains."));
+    EXPECT_THAT(mitigationsText(slight, {}).conclusion,
+                testing::EndsWith("most of the impact remains."));
 }
 
 TEST(Remedy, StartingOnlyAfterTheFaultIsNoHelp)

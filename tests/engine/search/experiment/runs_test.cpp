@@ -13,7 +13,8 @@ class Clicked
 {
 public:
     explicit Clicked(const std::string& text)
-        : m_plan(scenario::parser::preparePlan(scenario::parser::parseScenario(text).value()).value())
+        : m_plan(
+            scenario::parser::preparePlan(scenario::parser::parseScenario(text).value()).value())
         , m_simulation(m_plan)
     {
     }
@@ -136,7 +137,8 @@ TEST(Experiment, AFailedExpectationSaysWhatWasFound)
 TEST(Experiment, NamesTheDistancesThatItAssumes)
 {
     EXPECT_THAT(
-        summaryTextOf(studied("cluster saga\nrun 1ms\nvary geography=oneSite,twoRegions\nseeds 1"), {})
+        summaryTextOf(studied("cluster saga\nrun 1ms\nvary geography=oneSite,twoRegions\nseeds 1"),
+                      {})
             .assumptions,
         testing::AllOf(HasSubstr("eu-us 40 ms"), HasSubstr("keep their values for one site")));
 }
@@ -311,7 +313,8 @@ TEST(Experiment, EachProtocolProposesValuesThatRun)
             if (!variable.card.words.empty()) {
                 const auto cases = prepare(design).value().cases;
                 EXPECT_GE(cases.size(), 2U) << textOf(design);
-                EXPECT_EQ(std::ranges::count(cases, true, &ExperimentCase::isBaseline), 1) << textOf(design);
+                EXPECT_EQ(std::ranges::count(cases, true, &ExperimentCase::isBaseline), 1)
+                    << textOf(design);
                 EXPECT_TRUE(std::ranges::none_of(cases, std::logical_not(), &ExperimentCase::plan))
                     << textOf(design);
             }
@@ -390,9 +393,9 @@ TEST(Transfer, AWhatIfRunsOverManySeedsFromItsFork)
     run.click(1300ms, "disk n3 ok");
     run.runTo(2s);
     const auto past = recorded(run.saved());
-    auto design =
-        designOfFork(run.saved(), session::runWithout(session::RunPrefix::from(past), cut).value(), {})
-            .value();
+    auto design = designOfFork(run.saved(),
+                               session::runWithout(session::RunPrefix::from(past), cut).value(), {})
+                      .value();
     design.seeds = 12;
     EXPECT_THAT(textOf(design), HasSubstr("if act=with at 1.2s heal\nat 1.3s disk n3 ok\n"));
     const auto study = studied(textOf(design));

@@ -8,8 +8,8 @@ namespace {
 
 /// Three cases with made-up figures.
 ExperimentResults madeUp(std::size_t seeds,
-             const std::function<double(std::size_t which, std::size_t seed)>& figure,
-             const char* measure = "p99")
+                         const std::function<double(std::size_t which, std::size_t seed)>& figure,
+                         const char* measure = "p99")
 {
     ExperimentResults results{
         prepare(parseDesign(
@@ -33,7 +33,8 @@ TEST(Statistics, IntervalsHaveTheirKnownValues)
     EXPECT_FALSE(intervalOfMedian(std::span(ranks).first(5)));
     EXPECT_THAT(intervalOfMedian(std::span(ranks).first(6)).value(), testing::FieldsAre(1, 6));
     EXPECT_NEAR(intervalOfMean(ranks, false).value().high, 50.5 + 1.98422 * 2.90115, 1e-3);
-    EXPECT_NEAR(intervalOfShare(0, 200, significanceLevel).high, 1 - std::pow(0.025, 1.0 / 200), 1e-6);
+    EXPECT_NEAR(intervalOfShare(0, 200, significanceLevel).high, 1 - std::pow(0.025, 1.0 / 200),
+                1e-6);
     EXPECT_NEAR(intervalOfShare(5, 10, significanceLevel).low, 0.187086, 1e-6);
     ranks.resize(1'000'000);
     std::iota(ranks.begin(), ranks.end(), 1);
@@ -81,7 +82,8 @@ TEST(Statistics, RareDisastersAndBrokenChecksKeepAValueFromWinning)
     auto study = madeUp(40, figure);
     EXPECT_TRUE(study.outcome.hasWinner);
     EXPECT_FALSE(outcomeOf(study.experiment, study.samples, CompareCases::NotYet).hasWinner);
-    study.samples[6].trouble = std::make_shared<const Sample::Problems>(Sample::Problems{"a check"});
+    study.samples[6].trouble =
+        std::make_shared<const Sample::Problems>(Sample::Problems{"a check"});
     study.outcome = outcomeOf(study.experiment, study.samples, CompareCases::Now);
     EXPECT_FALSE(study.outcome.hasWinner);
     EXPECT_EQ(study.outcome.worst, 6U);
@@ -136,7 +138,8 @@ TEST(FalseWinners, StayRareWithALookAfterEachSeed)
             gains.push_back(dice.below(2) == 0 ? 1 : -1);
             const auto test = signTest(gains, significanceLevel);
             differs = test.gain && test.gain->low == test.gain->high;
-            const auto share = sequentialIntervalOfShare(test.wins, gains.size(), significanceLevel);
+            const auto share =
+                sequentialIntervalOfShare(test.wins, gains.size(), significanceLevel);
             ASSERT_EQ(differs, share.low > 0.5 || share.high < 0.5);
         }
         winners += differs ? 1 : 0;

@@ -29,8 +29,9 @@ inline session::Recording recorded(const std::string& text)
 
 inline auto hasRemark(const std::string& part)
 {
-    return testing::ResultOf([](const ExperimentResults& results) { return summaryTextOf(results, {}).remarks; },
-                             testing::Contains(testing::HasSubstr(part)));
+    return testing::ResultOf(
+        [](const ExperimentResults& results) { return summaryTextOf(results, {}).remarks; },
+        testing::Contains(testing::HasSubstr(part)));
 }
 
 } // namespace lightcone::search::experiment

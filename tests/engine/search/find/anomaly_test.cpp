@@ -28,9 +28,10 @@ void expectFinds(std::string_view line, const std::string& cluster, const std::s
     EXPECT_THAT(found.violation.details, HasSubstr(how));
     EXPECT_THAT(found.scenario, EndsWith(std::string(line) + "\n"));
     const auto failures = session::recordScenario(planOf(found.scenario)).value().run->failures();
-    EXPECT_THAT(failures,
-                testing::Contains(testing::Field(&analysis::checkers::Verdict::text,
-                                                 HasSubstr("does not hold (" + found.violation.details))));
+    EXPECT_THAT(
+        failures,
+        testing::Contains(testing::Field(&analysis::checkers::Verdict::text,
+                                         HasSubstr("does not hold (" + found.violation.details))));
     EXPECT_EQ(needlessLine(found.scenario, found.violation), "") << found.scenario;
 }
 

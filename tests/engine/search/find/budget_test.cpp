@@ -42,7 +42,8 @@ std::set<std::string> faultsWithin(std::uint32_t FaultBudget::*kind, std::uint32
 
 TEST(Budget, OneNarrowLinkIsOneLinkBetweenMembers)
 {
-    EXPECT_THAT(faultsWithin(&FaultBudget::narrow, 1), Each(MatchesRegex("link n. n. bandwidth=.*")));
+    EXPECT_THAT(faultsWithin(&FaultBudget::narrow, 1),
+                Each(MatchesRegex("link n. n. bandwidth=.*")));
 }
 
 TEST(Budget, EachClosedConnectionCounts)

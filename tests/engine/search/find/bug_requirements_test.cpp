@@ -56,11 +56,12 @@ TEST(MistakeNeeds, EveryCardNamesWhatExists)
         for (const auto& mistake : card.mistakes) {
             SCOPED_TRACE(mistake.name);
             const auto cluster = card.id + " mistake=" + mistake.name + " ";
-            const auto plan = planOf("cluster " + cluster + addedTo(cluster, BugSettings::Necessary));
+            const auto plan =
+                planOf("cluster " + cluster + addedTo(cluster, BugSettings::Necessary));
             EXPECT_EQ(injectedBugOf(*plan), &mistake);
             EXPECT_EQ(whyBugCannotTrigger(*plan), std::nullopt);
-            EXPECT_NO_THROW(planOf("cluster " + cluster + addedTo(cluster, BugSettings::Necessary) + " "
-                                   + mistake.helpfulSettings));
+            EXPECT_NO_THROW(planOf("cluster " + cluster + addedTo(cluster, BugSettings::Necessary)
+                                   + " " + mistake.helpfulSettings));
             for (const auto& fault : mistake.faults) {
                 EXPECT_EQ(std::ranges::count(budgetCards(), fault, &BudgetCard::name), 1);
             }
@@ -72,8 +73,8 @@ TEST(MistakeNeeds, ASearchAddsFaultsUnlessAPersonHasChosen)
 {
     const std::string scenario = "cluster raft mistake=heartbeatsWithoutDisk\n";
     EXPECT_THAT(needsOf(scenario).faults, ElementsAre("disks"));
-    for (const auto& goal :
-         {SearchGoal{.explicitBudgets = {"disks"}}, SearchGoal{.budget = noBudget, .strategy = Strategy::All}}) {
+    for (const auto& goal : {SearchGoal{.explicitBudgets = {"disks"}},
+                             SearchGoal{.budget = noBudget, .strategy = Strategy::All}}) {
         EXPECT_THAT(needsOf(scenario, goal).faults, IsEmpty());
         EXPECT_THAT(needsOf(scenario, goal).missingFaults, ElementsAre("disks"));
     }

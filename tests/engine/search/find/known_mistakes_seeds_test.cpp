@@ -52,7 +52,8 @@ TEST(HeldElection, FindsAVoteThatBreaksALease)
         EXPECT_THAT(found.scenario, testing::HasSubstr(" delay "));
         const auto lesson = scenario::parser::parseScenario(found.scenario).value();
         EXPECT_TRUE(runUntilViolation(preparePlan(lesson).value()).violation);
-        EXPECT_FALSE(runUntilViolation(preparePlan(lesson, {{"mistake", "none"}}).value()).violation);
+        EXPECT_FALSE(
+            runUntilViolation(preparePlan(lesson, {{"mistake", "none"}}).value()).violation);
     }
 }
 
@@ -68,7 +69,8 @@ TEST(HeldElection, BreaksNoCorrectLease)
 
 TEST(LostVote, BreaksOnlyACandidateThatCountsIt)
 {
-    const SearchGoal goal{.budget = {.replaced = 1}, .steps = 300'000, .shrinks = false, .threads = 1};
+    const SearchGoal goal{
+        .budget = {.replaced = 1}, .steps = 300'000, .shrinks = false, .threads = 1};
     for (const std::string cluster : {"cluster raft", "cluster paxos"}) {
         const auto broken = search(planOf(cluster + " mistake=countsLostVotes\n"), goal).value();
         EXPECT_THAT(broken.list.at(0).scenario, testing::HasSubstr(" replace"));

@@ -20,7 +20,8 @@ std::string narrationOf(const std::string& lines)
 std::string lastSentenceOf(const std::string& lines)
 {
     const auto reported = scenario::parser::parseScenario(narrationOf(lines)).value();
-    return std::get<scenario::parser::Say>(reported.lines.at(reported.lines.size() - 2).statement).text;
+    return std::get<scenario::parser::Say>(reported.lines.at(reported.lines.size() - 2).statement)
+        .text;
 }
 
 TEST(Narration, TheNetworkIsRepairedOnlyWhenItIs)

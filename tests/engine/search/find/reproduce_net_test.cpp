@@ -19,7 +19,8 @@ TEST(Reenact, ShrinksALiveRunThatWasContinuedAsASimulation)
     };
     ASSERT_TRUE(soon([&] { return !run->whyNot("isolate leader"); }));
     run->fork(last(), "what if");
-    ASSERT_TRUE(soon([&] { return run->snapshot().branch().abilities == session::whatIfAbilities; }));
+    ASSERT_TRUE(
+        soon([&] { return run->snapshot().branch().abilities == session::whatIfAbilities; }));
     ASSERT_TRUE(run->act("rule duplicate Put", last()));
     ASSERT_TRUE(run->act("request put x 1", last()));
     run->runFor(std::chrono::seconds(2));

@@ -32,7 +32,8 @@ TEST(Reenact, FindsASeedWithWhichTheSameActsFail)
     EXPECT_EQ(needlessLine(lesson.scenario, lesson.violation), "") << lesson.scenario;
     EXPECT_THAT(lesson.scenario, HasSubstr("isolate n2"));
     EXPECT_THAT(lesson.scenario, Not(HasSubstr("pause")));
-    EXPECT_LT(lesson.violation.at, Instant(std::chrono::seconds(15))) << "long pauses are shortened";
+    EXPECT_LT(lesson.violation.at, Instant(std::chrono::seconds(15)))
+        << "long pauses are shortened";
 }
 
 TEST(Reenact, SearchesForFaultsThatNoActShows)

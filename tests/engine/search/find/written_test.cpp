@@ -24,9 +24,9 @@ TEST(AsWritten, EveryStrategyFindsWhatAPlainRunShows)
     for (const auto strategy :
          {Strategy::Automatic, Strategy::Random, Strategy::Orders, Strategy::All}) {
         const SearchGoal goal{.question = "count(inDoubt) == 2 and tm1.crashed",
-                          .budget = noBudget,
-                          .steps = 1000,
-                          .strategy = strategy};
+                              .budget = noBudget,
+                              .steps = 1000,
+                              .strategy = strategy};
         const auto findings = search(planOf(blockedCommit), goal).value();
         ASSERT_EQ(findings.list.size(), 1U);
         EXPECT_TRUE(findings.list.front().asWritten);
@@ -49,8 +49,8 @@ bool undisturbedRunReaches(const std::string& scenario, const std::string& quest
 {
     const auto context = contextOf(planOf(scenario), {.question = question, .settle = 0s}).value();
     const std::unordered_set<std::uint64_t> none;
-    RandomWalk walk(context, RunSnapshot(context, std::make_shared<const SeedSetup>(context, seed)), Dice(),
-              none);
+    RandomWalk walk(context, RunSnapshot(context, std::make_shared<const SeedSetup>(context, seed)),
+                    Dice(), none);
     return walk.run(RandomWalk::Kind::Undisturbed).violation.has_value();
 }
 
@@ -69,10 +69,11 @@ TEST(AsWritten, AnActStaysBehindTheEventThatItWaitedFor)
 
 TEST(AsWritten, AnActWithATimeKeepsIt)
 {
-    const auto past = recordActs(planOf("cluster raft nodes=3 latency=1ms\nat 5ms fire n1 election\n"
-                                    "until n1.role == leader\ncrash n2\ncrash n3\n"
-                                    "at 90ms restart n2\n"))
-                          .value();
+    const auto past =
+        recordActs(planOf("cluster raft nodes=3 latency=1ms\nat 5ms fire n1 election\n"
+                          "until n1.role == leader\ncrash n2\ncrash n3\n"
+                          "at 90ms restart n2\n"))
+            .value();
     ASSERT_EQ(past.acts.size(), 4U);
     EXPECT_EQ(past.acts[0].at, Instant(5ms));
     EXPECT_EQ(past.acts[1].at.time_since_epoch() % 1us, 1ns);
@@ -84,7 +85,8 @@ TEST(AsWritten, AMessageWithANumberGetsAName)
 {
     const std::string start = "cluster raft nodes=2\nsay \"One event more.\"\n"
                               "at 5ms fire n1 election\n";
-    const auto sent = session::recordScenario(planOf(start)).value().run->simulation().packets().at(0);
+    const auto sent =
+        session::recordScenario(planOf(start)).value().run->simulation().packets().at(0);
     const auto past = recordActs(planOf(start + "drop #" + std::to_string(sent.id.value))).value();
     EXPECT_EQ(past.acts.back().text, "drop RequestPreVote from n1 to n2 number 1");
 }

@@ -1,6 +1,6 @@
 #include "engine/node/effects.h"
-#include "views/common/run/protocol_translations.h"
 #include "views/common/run/event_formatter.h"
+#include "views/common/run/protocol_translations.h"
 
 #include <QDir>
 #include <QFile>
@@ -21,7 +21,8 @@ protected:
     GlossaryTest()
     {
         QLocale::setDefault(QLocale(QStringLiteral("zh_CN")));
-        ProtocolTranslations::setFolder(QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources/scenarios"));
+        ProtocolTranslations::setFolder(
+            QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources/scenarios"));
     }
     ~GlossaryTest() override
     {
@@ -60,7 +61,8 @@ TEST_F(GlossaryTest, TranslatesNotesAndKeepsTheTrace)
     EXPECT_EQ(EventFormatter::sentence(trace, other), QStringLiteral("n1 · n2 没有回应"));
     EXPECT_TRUE(EventFormatter::sentence(trace, broken).contains(QStringLiteral("选举安全性")));
     EXPECT_TRUE(EventFormatter::sentence(trace, broken).contains(QStringLiteral("n3 也是")));
-    EXPECT_EQ(EventFormatter::payloadText(trace.about(), trace[act]), QStringLiteral("crash leader"))
+    EXPECT_EQ(EventFormatter::payloadText(trace.about(), trace[act]),
+              QStringLiteral("crash leader"))
         << "a line of a scenario is code";
     EXPECT_EQ(textOf(trace[note]), "becomes leader of term 3") << "queries match this text";
 }
@@ -79,12 +81,14 @@ TEST_F(GlossaryTest, TranslatesReasonsAndPictures)
     EXPECT_EQ(vocabulary.displayName("ownField"), "own-field");
     EXPECT_EQ(vocabulary.translate("something new"), "something new");
     EXPECT_EQ(ProtocolTranslations::fieldLabel("load_balancer", "queue"), QStringLiteral("队列"));
-    EXPECT_EQ(ProtocolTranslations::fieldLabel("load_balancer", "queue.ownField"), QStringLiteral("queue.ownField"));
+    EXPECT_EQ(ProtocolTranslations::fieldLabel("load_balancer", "queue.ownField"),
+              QStringLiteral("queue.ownField"));
 }
 
 TEST_F(GlossaryTest, LeavesEnglishWhereThereIsNoTranslation)
 {
-    EXPECT_EQ(ProtocolTranslations::text("newcomer", "turns the token"), QStringLiteral("turns the token"));
+    EXPECT_EQ(ProtocolTranslations::text("newcomer", "turns the token"),
+              QStringLiteral("turns the token"));
     QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates));
     EXPECT_EQ(ProtocolTranslations::forProtocol("raft"), nullptr);
     EXPECT_EQ(ProtocolTranslations::text("raft", "leader"), QStringLiteral("leader"));

@@ -57,16 +57,19 @@ constexpr double readable = 4.5;
 
 TEST_P(Themed, TextHasEnoughContrast)
 {
-    for (const auto color : {ColorRole::Text, ColorRole::Muted, ColorRole::Faint, ColorRole::Cursor, ColorRole::Calm, ColorRole::Good,
-                           ColorRole::Bad, ColorRole::Strong, ColorRole::Busy}) {
-        for (const auto surface : {ColorRole::Background, ColorRole::Panel, ColorRole::Raised, ColorRole::Selected}) {
+    for (const auto color :
+         {ColorRole::Text, ColorRole::Muted, ColorRole::Faint, ColorRole::Cursor, ColorRole::Calm,
+          ColorRole::Good, ColorRole::Bad, ColorRole::Strong, ColorRole::Busy}) {
+        for (const auto surface :
+             {ColorRole::Background, ColorRole::Panel, ColorRole::Raised, ColorRole::Selected}) {
             EXPECT_GE(contrast(theme.colorOf(color), theme.colorOf(surface)), readable)
                 << Palette::tokenOf(color).toStdString() << " on "
                 << Palette::tokenOf(surface).toStdString();
         }
     }
     // Text on these fill colours, as in messages and the main button, uses the background colour.
-    for (const auto fill : {ColorRole::Cursor, ColorRole::Calm, ColorRole::Good, ColorRole::Bad, ColorRole::Strong, ColorRole::Busy}) {
+    for (const auto fill : {ColorRole::Cursor, ColorRole::Calm, ColorRole::Good, ColorRole::Bad,
+                            ColorRole::Strong, ColorRole::Busy}) {
         EXPECT_GE(contrast(theme.colorOf(ColorRole::Background), theme.colorOf(fill)), readable)
             << Palette::tokenOf(fill).toStdString();
     }
@@ -78,14 +81,21 @@ TEST_P(Themed, TextOnTintsHasEnoughContrast)
     const auto tinted = [&](ColorRole under, ColorRole over, double share) {
         return mix(theme.colorOf(under), theme.colorOf(over), share);
     };
-    EXPECT_GE(contrast(theme.colorOf(ColorRole::Calm), tinted(ColorRole::Raised, ColorRole::Calm, 0.16)), readable);
-    EXPECT_GE(contrast(theme.colorOf(ColorRole::Faint), tinted(ColorRole::Raised, ColorRole::Faint, 0.16)), readable);
+    EXPECT_GE(
+        contrast(theme.colorOf(ColorRole::Calm), tinted(ColorRole::Raised, ColorRole::Calm, 0.16)),
+        readable);
+    EXPECT_GE(contrast(theme.colorOf(ColorRole::Faint),
+                       tinted(ColorRole::Raised, ColorRole::Faint, 0.16)),
+              readable);
     for (const auto color : {ColorRole::Cursor, ColorRole::Muted}) {
-        EXPECT_GE(contrast(theme.colorOf(color), tinted(ColorRole::Panel, ColorRole::Cursor, 0.13)), readable);
+        EXPECT_GE(contrast(theme.colorOf(color), tinted(ColorRole::Panel, ColorRole::Cursor, 0.13)),
+                  readable);
     }
     for (const auto tint : {ColorRole::Calm, ColorRole::Good, ColorRole::Bad}) {
-        EXPECT_GE(contrast(theme.colorOf(ColorRole::Text), tinted(ColorRole::Panel, tint, 0.2)), readable);
-        EXPECT_GE(contrast(theme.colorOf(ColorRole::Muted), tinted(ColorRole::Panel, tint, 0.15)), readable);
+        EXPECT_GE(contrast(theme.colorOf(ColorRole::Text), tinted(ColorRole::Panel, tint, 0.2)),
+                  readable);
+        EXPECT_GE(contrast(theme.colorOf(ColorRole::Muted), tinted(ColorRole::Panel, tint, 0.15)),
+                  readable);
     }
 }
 
@@ -116,7 +126,8 @@ TEST_P(Themed, OwnersStandOutAndDiffer)
         const auto here = static_cast<ColorRole>(static_cast<std::size_t>(ColorRole::Owner0) + i);
         EXPECT_GE(contrast(theme.colorOf(here), theme.colorOf(ColorRole::Background)), 3.0) << i;
         for (std::size_t j = 0; j < i; ++j) {
-            const auto other = static_cast<ColorRole>(static_cast<std::size_t>(ColorRole::Owner0) + j);
+            const auto other =
+                static_cast<ColorRole>(static_cast<std::size_t>(ColorRole::Owner0) + j);
             EXPECT_NE(theme.colorOf(here), theme.colorOf(other));
         }
     }
@@ -231,7 +242,8 @@ TEST(Theme, PaintsARoundedBoxAsQtDoes)
     render::Drawing drawing;
     drawing.width = 200;
     drawing.height = 90;
-    drawing.add(render::RectItem{{10, 12, 170, 60}, 9, {ColorRole::Calm}, true, {ColorRole::Bad, 2}, true});
+    drawing.add(
+        render::RectItem{{10, 12, 170, 60}, 9, {ColorRole::Calm}, true, {ColorRole::Bad, 2}, true});
     for (const double ratio : {1.0, 1.5, 2.0}) {
         const auto painted = painter.renderImage(drawing, ratio);
         auto plain = painted;
@@ -245,8 +257,8 @@ TEST(Theme, PaintsARoundedBoxAsQtDoes)
         int maximum = 0;
         for (int y = 0; y < plain.height(); ++y) {
             for (int x = 0; x < plain.width(); ++x) {
-                maximum = std::max(maximum,
-                                std::abs(qGreen(plain.pixel(x, y)) - qGreen(painted.pixel(x, y))));
+                maximum = std::max(
+                    maximum, std::abs(qGreen(plain.pixel(x, y)) - qGreen(painted.pixel(x, y))));
             }
         }
         EXPECT_LE(maximum, 8) << ratio;

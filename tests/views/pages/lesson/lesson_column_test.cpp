@@ -1,8 +1,8 @@
 #include "tests/support/waiting.h"
 #include "tests/views/pages/lesson/played_lesson.h"
 #include "views/pages/lesson/answer_buttons.h"
-#include "views/pages/lesson/lesson_heading.h"
 #include "views/pages/lesson/lesson_column.h"
+#include "views/pages/lesson/lesson_heading.h"
 #include "views/pages/lesson/narration_bar.h"
 
 #include <QApplication>

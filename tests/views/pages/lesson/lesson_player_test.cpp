@@ -16,12 +16,12 @@ TEST(Story, HasAPlaceForEachTextQuestionAndVerdict)
     LineResult expected;
     expected.at = EventId(8);
     const LessonOutline::Lines lines{sayLine(2, "One.", EventId(4)), asked, expected,
-                             sayLine(9, "Two.", EventId(10)), sayLine(11, "Three.")};
+                                     sayLine(9, "Two.", EventId(10)), sayLine(11, "Three.")};
     const LessonOutline outline(lines, 20);
     const std::vector<StopPoint> stops{{StopPoint::Kind::Text, 0, EventId(4)},
-                                  {StopPoint::Kind::Question, 1, EventId(7)},
-                                  {StopPoint::Kind::Text, 3, EventId(10)},
-                                  {StopPoint::Kind::Verdict, 1, EventId(12)}};
+                                       {StopPoint::Kind::Question, 1, EventId(7)},
+                                       {StopPoint::Kind::Text, 3, EventId(10)},
+                                       {StopPoint::Kind::Verdict, 1, EventId(12)}};
     EXPECT_EQ(outline.stops(), stops);
     EXPECT_EQ(outline.texts(), (std::vector<std::size_t>{0, 1, 3, 4}));
     EXPECT_TRUE(outline.hasMore());
@@ -50,7 +50,8 @@ TEST(Story, CountsAnswersThatWereDecided)
 
 TEST(Story, SkippedTimeHasTwoDigits)
 {
-    EXPECT_EQ(roundedToTwoDigits(std::chrono::microseconds(162'820)), std::chrono::milliseconds(160));
+    EXPECT_EQ(roundedToTwoDigits(std::chrono::microseconds(162'820)),
+              std::chrono::milliseconds(160));
     EXPECT_EQ(roundedToTwoDigits(std::chrono::microseconds(11'988)), std::chrono::milliseconds(12));
     EXPECT_EQ(roundedToTwoDigits(Duration(7)), Duration(7));
 }
@@ -58,7 +59,7 @@ TEST(Story, SkippedTimeHasTwoDigits)
 TEST(Story, TimeLeftShrinksWithEachText)
 {
     const LessonOutline::Lines lines{sayLine(1, "One two three four.", EventId(1)),
-                             sayLine(2, "One two three four."), askLine(3, "Who leads?")};
+                                     sayLine(2, "One two three four."), askLine(3, "Who leads?")};
     const LessonOutline outline(lines, 9);
     const lessons::Translate same = [](const std::string& text) { return text; };
     EXPECT_GT(timeLeft(outline, lines, 0, same), timeLeft(outline, lines, 1, same));
@@ -205,7 +206,8 @@ TEST_F(Reported, AutomaticPaceGivesATextItsTime)
     player.startOrResume();
     EXPECT_EQ(player.readingProgress(), 0);
     player.setAutomatic(true);
-    EXPECT_TRUE(QTest::qWaitFor([&] { return player.readingProgress() > 0; }, test::longestWait.count()));
+    EXPECT_TRUE(
+        QTest::qWaitFor([&] { return player.readingProgress() > 0; }, test::longestWait.count()));
     EXPECT_EQ(player.phase(), Phase::Reading);
     EXPECT_TRUE(QTest::qWaitFor([&] { return player.phase() == Phase::Moving; },
                                 test::longestWait.count()));

@@ -48,7 +48,7 @@ protected:
         session = made.get();
         session->change([](session::Snapshot& snapshot) {
             snapshot.lineResults = {sayLine(2, "Three nodes wait.", EventId(4)),
-                                askLine(5, "Who leads next?"), sayLine(9, "That was all.")};
+                                    askLine(5, "Who leads next?"), sayLine(9, "That was all.")};
         });
         // Like the window's transport.
         const auto follow = [this] {
@@ -101,8 +101,8 @@ protected:
             auto& lesson = snapshot.lineResults[line];
             lesson.userAnswer = given;
             lesson.decidedAt = at;
-            lesson.state =
-                given == lesson.correctAnswer ? LineResult::State::Passed : LineResult::State::Failed;
+            lesson.state = given == lesson.correctAnswer ? LineResult::State::Passed
+                                                         : LineResult::State::Failed;
         });
         settle();
         return at;

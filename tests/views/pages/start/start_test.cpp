@@ -187,7 +187,7 @@ TEST(StartPage, TheIndexListsTheTopicsInTheLanguageOfTheWindow)
 TEST(NewRunDialog, RemembersTheSettingsOfEachProtocol)
 {
     const std::vector<ProtocolInfo> protocols{{"raft", "Raft", {{"nodes", "", "5", ""}}, {}},
-                                          {"paxos", "Paxos", {{"nodes", "", "5", ""}}, {}}};
+                                              {"paxos", "Paxos", {{"nodes", "", "5", ""}}, {}}};
     NewRunDialog dialog(protocols);
     dialog.setAttribute(Qt::WA_DeleteOnClose, false);
     dialog.restoreSettings(

@@ -103,7 +103,7 @@ TEST_F(ChartsTest, DefaultsAreShownUntilTheUserChooses)
     EXPECT_TRUE(usual.contains(QStringLiteral("latency")));
     EXPECT_TRUE(usual.contains(QStringLiteral("gauge/commitIndex/lag"))) << "a protocol's own";
     itsCharts.selectCharts({QStringLiteral("bytes"), QStringLiteral("gauge/term"),
-                      QStringLiteral("distribution"), QStringLiteral("of another protocol")});
+                            QStringLiteral("distribution"), QStringLiteral("of another protocol")});
     EXPECT_EQ(itsCharts.selectedCharts(),
               (QStringList{QStringLiteral("bytes"), QStringLiteral("gauge/term"),
                            QStringLiteral("distribution")}));
@@ -124,7 +124,8 @@ TEST_F(ChartsTest, LinesWithoutValuesAreHidden)
 {
     open("cluster replication acknowledge=async nodes=3 seed=4 latency=5ms\nrun 100ms\n"
          "load rate=200/s mix=put duration=1s\nrun 1s");
-    itsCharts.selectCharts({QStringLiteral("gauge/lagEntries"), QStringLiteral("gauge/staleReads")});
+    itsCharts.selectCharts(
+        {QStringLiteral("gauge/lagEntries"), QStringLiteral("gauge/staleReads")});
     itsCharts.hide();
     itsCharts.show();
     settle();
@@ -397,7 +398,8 @@ TEST_F(ChartsTest, FollowAGrowingRun)
     itsCharts.resize(500, 400);
     itsCharts.show();
     itsRun.session().play({session::Pace::Kind::Scaled, 2});
-    ASSERT_TRUE(waitUntil([&] { return itsCharts.measurements() && itsCharts.measurements()->events > 200; }));
+    ASSERT_TRUE(waitUntil(
+        [&] { return itsCharts.measurements() && itsCharts.measurements()->events > 200; }));
     const auto seen = itsCharts.measurements()->events;
     ASSERT_TRUE(waitUntil([&] { return itsCharts.measurements()->events > seen + 200; }));
     itsRun.session().pause();
@@ -427,9 +429,10 @@ TEST_F(ChartsTest, LooksRightInBothThemes)
         const auto image = panel(plot(Chart::Latency)).plot()->grab().toImage();
         int ofTheme = 0;
         for (int x = 0; x < image.width(); ++x) {
-            ofTheme +=
-                image.pixel(x, image.height() / 2) == itsTheme.colorOf(render::ColorRole::Panel).rgb() ? 1
-                                                                                                : 0;
+            ofTheme += image.pixel(x, image.height() / 2)
+                    == itsTheme.colorOf(render::ColorRole::Panel).rgb()
+                ? 1
+                : 0;
         }
         EXPECT_GT(ofTheme, image.width() / 2);
     }
@@ -441,7 +444,8 @@ TEST(TopicWordsTest, NumbersAreShort)
     EXPECT_EQ(ChartFormatter::value(ValueUnit::Time, 999), QStringLiteral("999 ns"));
     EXPECT_EQ(ChartFormatter::value(ValueUnit::PerSecond, 811.4), QStringLiteral("811 /s"));
     EXPECT_EQ(ChartFormatter::value(ValueUnit::Count, 3), QStringLiteral("3"));
-    EXPECT_EQ(ChartFormatter::value(ValueUnit::BytesPerSecond, 15'300), QStringLiteral("15.3 kB/s"));
+    EXPECT_EQ(ChartFormatter::value(ValueUnit::BytesPerSecond, 15'300),
+              QStringLiteral("15.3 kB/s"));
     EXPECT_EQ(ChartFormatter::value(ValueUnit::Count, std::nan("")), QStringLiteral("–"));
 }
 

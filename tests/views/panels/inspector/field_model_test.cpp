@@ -129,7 +129,8 @@ TEST(FieldModel, RevealsHiddenEntries)
     ASSERT_EQ(shown.model.rowCount(log), FieldModel::visibleElements + 1);
     const auto rest = shown.model.index(0, 0, log);
     EXPECT_EQ(rest.data(FieldModel::HiddenRole).toULongLong(), 1000U - FieldModel::visibleElements);
-    EXPECT_EQ(shown.text(1, FieldModel::Name, log), QString::number(1001 - FieldModel::visibleElements));
+    EXPECT_EQ(shown.text(1, FieldModel::Name, log),
+              QString::number(1001 - FieldModel::visibleElements));
     shown.model.reveal(rest);
     EXPECT_EQ(shown.model.rowCount(log), FieldModel::visibleElements + FieldModel::revealStep + 1);
     EXPECT_EQ(rest.data(FieldModel::HiddenRole).toULongLong(),
@@ -155,7 +156,7 @@ TEST(FieldModel, ALongLineOfNumbersShowsItsNewestEnd)
     std::vector<int> numbers(50);
     std::iota(numbers.begin(), numbers.end(), 1);
     model.setValues(describe::toValue(std::vector<std::vector<int>>{numbers}), {},
-               describe::plainNames());
+                    describe::plainNames());
     EXPECT_EQ(model.index(0, FieldModel::Now).data().toString(), "[50] …, 48, 49, 50");
 }
 

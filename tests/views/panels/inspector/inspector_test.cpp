@@ -1,8 +1,8 @@
 #include "tests/support/views/fake_session.h"
 #include "tests/views/real_run.h"
 #include "views/panels/inspector/checks_view.h"
-#include "views/panels/inspector/pending_events_view.h"
 #include "views/panels/inspector/inspector.h"
+#include "views/panels/inspector/pending_events_view.h"
 
 #include <QAbstractItemModelTester>
 #include <QCoreApplication>
@@ -157,7 +157,8 @@ TEST_F(Watched, ChecksLeadToTheBreakingEvent)
     // Narration and guesses of users are not checks.
     session->change([](auto& snapshot) {
         using Lesson = session::LineResult;
-        snapshot.lineResults.push_back({7, "soon", Lesson::State::NotReached, {}, Lesson::Kind::Say});
+        snapshot.lineResults.push_back(
+            {7, "soon", Lesson::State::NotReached, {}, Lesson::Kind::Say});
         snapshot.lineResults.push_back(
             {8, "who?", Lesson::State::Failed, EventId(3), Lesson::Kind::Ask});
     });
@@ -174,7 +175,8 @@ TEST_F(Watched, ChecksLeadToTheBreakingEvent)
     const auto broken = checks.model().index(0, 0);
     EXPECT_TRUE(broken.data(Qt::ToolTipRole).toString().contains("n1 and n2 both lead"));
     EXPECT_EQ(broken.data(CheckModel::EventRole).toULongLong(), 12U);
-    EXPECT_EQ(broken.data(Qt::ForegroundRole).value<QColor>(), theme.colorOf(render::ColorRole::Bad));
+    EXPECT_EQ(broken.data(Qt::ForegroundRole).value<QColor>(),
+              theme.colorOf(render::ColorRole::Bad));
 }
 
 TEST_F(Watched, UnjudgedChecksHaveTheirOwnState)
@@ -195,7 +197,8 @@ TEST_F(Watched, UnjudgedChecksHaveTheirOwnState)
     EXPECT_EQ(line.siblingAtColumn(CheckModel::Outcome).data().toString(),
               "not checked from event 9");
     EXPECT_TRUE(line.data(Qt::ToolTipRole).toString().startsWith("n2 was killed\n"));
-    EXPECT_EQ(line.data(Qt::ForegroundRole).value<QColor>(), theme.colorOf(render::ColorRole::Muted));
+    EXPECT_EQ(line.data(Qt::ForegroundRole).value<QColor>(),
+              theme.colorOf(render::ColorRole::Muted));
     const auto pictureOf = [](const QVariant& icon) {
         return icon.value<QIcon>().pixmap(14, 14).toImage();
     };

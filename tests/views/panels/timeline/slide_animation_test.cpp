@@ -23,7 +23,7 @@ RenderedTimelinePtr stepsFrom(int first, int spacing)
     }
     for (int i = -20; i < glideWidth / spacing + 20; ++i) {
         axis.positions.push_back({EventId(first + i), Instant(Duration(first + i)),
-                              static_cast<double>(glideGutter + i * spacing)});
+                                  static_cast<double>(glideGutter + i * spacing)});
     }
     made->scale = {.width = glideWidth, .height = 1, .gutter = glideGutter};
     made->scale.steps = std::make_shared<render::StepAxis>(std::move(axis));

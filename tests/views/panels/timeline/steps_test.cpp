@@ -116,9 +116,10 @@ TEST_F(StepsInTheWindow, AClickOnARefusalSelectsItsStepAndSaysWhy)
 TEST_F(StepsInTheWindow, TheButtonClocksStampsTheEventsAndBringsTheStepsBack)
 {
     const auto hasVector = [&] {
-        return std::ranges::any_of(allTexts(canvas.renderedTimeline()->drawing), [](const auto& text) {
-            return QString::fromStdString(text).contains(QRegularExpression("^\\d+,\\d+,\\d+"));
-        });
+        return std::ranges::any_of(
+            allTexts(canvas.renderedTimeline()->drawing), [](const auto& text) {
+                return QString::fromStdString(text).contains(QRegularExpression("^\\d+,\\d+,\\d+"));
+            });
     };
     button("time").click();
     settle();
@@ -157,7 +158,7 @@ TEST_F(StepsInTheWindow, ALessonShowsWhatItsExportShows)
     render::TimelineIndex index(run.trace());
     index.grow();
     const render::RecentStepsOptions recent{double(canvas.width()), double(canvas.height()), send,
-                                       cursor.instant(), highlight};
+                                            cursor.instant(), highlight};
     const auto exported = render::drawRecentSteps(index, recent, common::theme::FontMeasure(theme));
     EXPECT_EQ(allTexts(canvas.renderedTimeline()->drawing), allTexts(exported));
     EXPECT_FALSE(timeline.findChild<Minimap*>()->isVisible());

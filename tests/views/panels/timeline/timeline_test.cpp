@@ -296,7 +296,8 @@ TEST_F(Shown, ImpossibleOperationShowsItsCausalPast)
     EXPECT_EQ(dimmed(), 0);
     const auto bar = find(render::HitTarget::Kind::Operation, request);
     ASSERT_GE(bar.x(), 0);
-    const auto words = canvas().tooltipOf({render::HitTarget::Kind::Operation, request, clientId(1)});
+    const auto words =
+        canvas().tooltipOf({render::HitTarget::Kind::Operation, request, clientId(1)});
     EXPECT_TRUE(words.contains("no order of the operations explains this response: get x gave 1"))
         << words.toStdString();
     QTest::mouseClick(&canvas(), Qt::LeftButton, {}, bar);
@@ -343,10 +344,11 @@ protected:
 
     [[nodiscard]] bool hasArrows()
     {
-        return std::ranges::any_of(canvas().renderedTimeline()->drawing.items, [](const auto& item) {
-            return item.hitTarget.kind == render::HitTarget::Kind::Message
-                || item.hitTarget.kind == render::HitTarget::Kind::Bundle;
-        });
+        return std::ranges::any_of(
+            canvas().renderedTimeline()->drawing.items, [](const auto& item) {
+                return item.hitTarget.kind == render::HitTarget::Kind::Message
+                    || item.hitTarget.kind == render::HitTarget::Kind::Bundle;
+            });
     }
 };
 

@@ -76,8 +76,9 @@ TEST(Viewport, TheTimeAxisShowsTheIntervalOfTheSteps)
     auto viewport = viewportOf100Milliseconds();
     auto rendered = viewport.scale();
     rendered.first = atMillisecond(300);
-    rendered.steps = std::make_shared<render::StepAxis>(render::StepAxis{
-        .positions = {{EventId(1), atMillisecond(300), 50}, {EventId(2), atMillisecond(900), 1050}}});
+    rendered.steps = std::make_shared<render::StepAxis>(
+        render::StepAxis{.positions = {{EventId(1), atMillisecond(300), 50},
+                                       {EventId(2), atMillisecond(900), 1050}}});
     viewport.adoptStepAxis(rendered);
     viewport.convertToTimeAxis();
     EXPECT_FALSE(viewport.scale().steps);

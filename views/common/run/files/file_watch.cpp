@@ -15,7 +15,8 @@ FileWatch::FileWatch(QObject* parent)
     m_debounceTimer.setSingleShot(true);
     m_debounceTimer.setInterval(std::chrono::milliseconds(200));
     connect(&m_debounceTimer, &QTimer::timeout, this, &FileWatch::reloadFile);
-    connect(&m_watcher, &QFileSystemWatcher::fileChanged, &m_debounceTimer, qOverload<>(&QTimer::start));
+    connect(&m_watcher, &QFileSystemWatcher::fileChanged, &m_debounceTimer,
+            qOverload<>(&QTimer::start));
     // Many editors replace the file, which ends the watch of the old one.
     connect(&m_watcher, &QFileSystemWatcher::directoryChanged, this, [this] {
         if (!m_watcher.files().contains(m_path) && QFileInfo::exists(m_path)) {

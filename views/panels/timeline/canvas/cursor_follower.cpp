@@ -92,8 +92,8 @@ NodeId CursorFollower::takeSelectedNode(DragMode drag)
     }
     // While time passes, the cursor stands between events, and the lanes keep still.
     const auto event = m_cursor.event();
-    if (m_run.hasEvent(event) && event != m_lastEvent && !m_cursor.followsEnd() && drag != DragMode::Scrub
-        && (*m_run.trace())[event].at == m_cursor.instant()) {
+    if (m_run.hasEvent(event) && event != m_lastEvent && !m_cursor.followsEnd()
+        && drag != DragMode::Scrub && (*m_run.trace())[event].at == m_cursor.instant()) {
         return (*m_run.trace())[event].node;
     }
     return {};

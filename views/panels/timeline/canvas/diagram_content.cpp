@@ -1,8 +1,8 @@
 #include "views/panels/timeline/canvas/diagram_content.h"
 
 #include "engine/explain/episodes/overview.h"
-#include "views/common/run/selection.h"
 #include "views/common/run/event_formatter.h"
+#include "views/common/run/selection.h"
 
 #include <algorithm>
 #include <utility>
@@ -44,8 +44,8 @@ void DiagramContent::setPreview(trace::TracePtr trace,
 render::Vocabulary DiagramContent::vocabulary() const
 {
     render::Vocabulary translated{};
-    common::run::EventFormatter::translateVocabulary(translated,
-                                    m_run.trace() ? m_run.trace()->about().card.id : std::string());
+    common::run::EventFormatter::translateVocabulary(
+        translated, m_run.trace() ? m_run.trace()->about().card.id : std::string());
     return translated.withStaging(m_run.staging());
 }
 
@@ -57,7 +57,8 @@ render::TimelineOptions DiagramContent::timelineOptions() const
     options.clients = m_folding.clients();
     options.groups = m_folding.groups();
     options.cursor = m_cursor.instant();
-    options.linearization = m_run.linearizability() ? m_run.linearizability()->linearization : nullptr;
+    options.linearization =
+        m_run.linearizability() ? m_run.linearizability()->linearization : nullptr;
     // For an impossible operation, its causal past shows what it could have known.
     options.pastOnly = !m_run.staging() && options.linearization
         && options.linearization->impossibleAt(options.selected) != nullptr;

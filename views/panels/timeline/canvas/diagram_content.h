@@ -36,7 +36,8 @@ public:
     void setAboveStrip(bool above) { m_isAboveStrip = above; }
 
     /// The overview draws this trace in place of the current branch.
-    void setPreview(trace::TracePtr trace, std::shared_ptr<const explain::episodes::EpisodeLog> episodeLog);
+    void setPreview(trace::TracePtr trace,
+                    std::shared_ptr<const explain::episodes::EpisodeLog> episodeLog);
     void endPreview() { m_previewTrace.reset(); }
 
     /// Returns the diagram's vocabulary, translated and adapted to a lesson.

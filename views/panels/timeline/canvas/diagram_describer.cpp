@@ -6,9 +6,9 @@
 #include "engine/trace/capabilities.h"
 #include "engine/trace/late_record.h"
 #include "engine/trace/logged.h"
+#include "views/common/run/event_formatter.h"
 #include "views/common/run/event_provenance.h"
 #include "views/common/run/local_time.h"
-#include "views/common/run/event_formatter.h"
 
 namespace lightcone::panels::timeline {
 
@@ -54,7 +54,8 @@ QString DiagramDescriber::describePosition(EventId event) const
 {
     const auto& trace = *m_run.trace();
     return tr("event %1 at %2")
-        .arg(EventFormatter::countText(event.value), common::run::runTimeText(trace, trace[event].at));
+        .arg(EventFormatter::countText(event.value),
+             common::run::runTimeText(trace, trace[event].at));
 }
 
 QString DiagramDescriber::describeEvent(EventId event) const
@@ -78,8 +79,8 @@ QString DiagramDescriber::describeReason(EventId event) const
     if (!reason || !render::stagingOf(m_content.vocabulary()).shows("reasons")) {
         return {};
     }
-    const auto text =
-        nodeInTip(m_run, trace[event].node) + " · " + render::textOf(*reason, m_content.vocabulary());
+    const auto text = nodeInTip(m_run, trace[event].node) + " · "
+        + render::textOf(*reason, m_content.vocabulary());
     return QStringLiteral("<br><b>%1</b>").arg(QString::fromStdString(text).toHtmlEscaped());
 }
 
@@ -125,11 +126,13 @@ QString DiagramDescriber::describeMessage(EventId send, EventId end) const
     if (end && end.value <= m_run.eventCount()) {
         const auto& ended = trace[end];
         const auto took = EventFormatter::durationText(ended.at - sent.at);
-        text += trace::isDeliveryUnknown(ended) ? QStringLiteral(", ") + EventFormatter::dropReason(ended)
-            : ended.kind == trace::Kind::Drop
-            ? QStringLiteral(", ")
-                + tr("dropped %1 (%2)").arg(EventFormatter::instantText(ended.at), EventFormatter::dropReason(ended))
-            : QStringLiteral(", ") + tr("arrived %1 (%2 later)").arg(EventFormatter::instantText(ended.at), took);
+        text += trace::isDeliveryUnknown(ended)
+            ? QStringLiteral(", ") + EventFormatter::dropReason(ended)
+            : ended.kind == trace::Kind::Drop ? QStringLiteral(", ")
+                + tr("dropped %1 (%2)")
+                      .arg(EventFormatter::instantText(ended.at), EventFormatter::dropReason(ended))
+                                              : QStringLiteral(", ")
+                + tr("arrived %1 (%2 later)").arg(EventFormatter::instantText(ended.at), took);
     } else {
         text += QStringLiteral(", ") + tr("in flight");
     }
@@ -149,10 +152,12 @@ QString DiagramDescriber::describeOperation(EventId request) const
         text += QStringLiteral("<br>") + tr("no order of the operations explains this response");
         if (request == linearizability->verdict.earlier) {
             text += QStringLiteral(": ")
-                + EventFormatter::protocolText(trace.about(), linearizability->verdict.text).toHtmlEscaped();
+                + EventFormatter::protocolText(trace.about(), linearizability->verdict.text)
+                      .toHtmlEscaped();
         }
     } else if (const auto point = linearizability->linearization->pointOf(request)) {
-        text += QStringLiteral("<br>") + tr("may have taken effect %1").arg(EventFormatter::instantText(*point));
+        text += QStringLiteral("<br>")
+            + tr("may have taken effect %1").arg(EventFormatter::instantText(*point));
     }
     return text;
 }

@@ -39,8 +39,8 @@ bool Folding::ungroup(NodeId lane, const RenderedTimeline* rendered)
 
 void Folding::toggleClients()
 {
-    m_clients =
-        m_clients == render::ClientLaneMode::Together ? render::ClientLaneMode::Apart : render::ClientLaneMode::Together;
+    m_clients = m_clients == render::ClientLaneMode::Together ? render::ClientLaneMode::Apart
+                                                              : render::ClientLaneMode::Together;
 }
 
 void Folding::unfoldAll()

@@ -7,8 +7,9 @@ namespace lightcone::panels::timeline {
 
 using render::HitTarget;
 
-HitTester::HitTester(const common::run::RunView& run, const Viewport& viewport, const SlideAnimation& glide,
-                     const ModeSelector& mode, const PictureStore& pictures)
+HitTester::HitTester(const common::run::RunView& run, const Viewport& viewport,
+                     const SlideAnimation& glide, const ModeSelector& mode,
+                     const PictureStore& pictures)
     : m_run(run)
     , m_viewport(viewport)
     , m_glide(glide)

@@ -11,8 +11,8 @@ namespace lightcone::panels::timeline {
 class HitTester
 {
 public:
-    HitTester(const common::run::RunView& run, const Viewport& viewport, const SlideAnimation& glide,
-              const ModeSelector& mode, const PictureStore& pictures);
+    HitTester(const common::run::RunView& run, const Viewport& viewport,
+              const SlideAnimation& glide, const ModeSelector& mode, const PictureStore& pictures);
 
     /// Returns an empty subject while the picture does not match the viewport.
     [[nodiscard]] render::HitTarget subjectAt(QPointF at) const;

@@ -84,9 +84,9 @@ void InputHandler::mouseMove(const QMouseEvent& event)
 void InputHandler::hover(QPointF at)
 {
     const auto kind = m_hitTester.subjectAt(at).kind;
-    m_widget.setCursor(m_isPicking                       ? Qt::CrossCursor
+    m_widget.setCursor(m_isPicking                         ? Qt::CrossCursor
                            : kind == HitTarget::Kind::None ? Qt::ArrowCursor
-                                                         : Qt::PointingHandCursor);
+                                                           : Qt::PointingHandCursor);
 }
 
 void InputHandler::mouseRelease(const QMouseEvent& event)

@@ -36,7 +36,8 @@ double reachBeyond(const render::TimeScale& newest, bool left, const RenderedTim
     const auto& knots = newest.steps->positions;
     const auto first =
         std::ranges::lower_bound(knots, newest.gutter, {}, &render::StepAxis::EventPosition::x);
-    const auto& seam = left && first != knots.end() ? *first : newest.steps->positionAt(newest.width);
+    const auto& seam =
+        left && first != knots.end() ? *first : newest.steps->positionAt(newest.width);
     const double away = earlier->scale.x(seam.event, seam.at) - seam.x;
     const double reach = left ? away : -away;
     return reach > 0 && reach < newest.plotWidth() ? reach : 0;
@@ -64,7 +65,8 @@ void SlideAnimation::start(const RenderedTimelinePtr& from, const RenderedTimeli
     const double width = to.scale.plotWidth();
     const auto common = shiftBetween(from->scale, to.scale);
     const double shift = common.value_or(width);
-    m_recentDistance = m_recentDistance * std::exp(static_cast<double>(m_sincePicture.restart()) / -1000)
+    m_recentDistance =
+        m_recentDistance * std::exp(static_cast<double>(m_sincePicture.restart()) / -1000)
         + std::min(width, std::abs(shift));
     const bool rushes = m_recentDistance > 1.5 * width && to.events > from->events;
     if (rushes || !common || std::abs(m_offset - shift) >= width) {

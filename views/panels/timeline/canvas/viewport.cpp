@@ -72,7 +72,8 @@ bool Viewport::setGutter(double gutter)
     return std::exchange(m_scale.gutter, gutter) != gutter;
 }
 
-render::TimeScale Viewport::scaleWithFolds(std::vector<render::FoldedInterval> folds, Instant now) const
+render::TimeScale Viewport::scaleWithFolds(std::vector<render::FoldedInterval> folds,
+                                           Instant now) const
 {
     const auto first = std::max(m_scale.first, Instant{});
     const auto last = std::min(m_scale.last(), now);

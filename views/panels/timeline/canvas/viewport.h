@@ -48,7 +48,8 @@ public:
 
     /// Returns a scale with the given folds that shows the same time, so that the unfolded time
     /// gets more room. The run ends at `now`.
-    [[nodiscard]] render::TimeScale scaleWithFolds(std::vector<render::FoldedInterval> folds, Instant now) const;
+    [[nodiscard]] render::TimeScale scaleWithFolds(std::vector<render::FoldedInterval> folds,
+                                                   Instant now) const;
     void clearFolds() { m_scale.folds.clear(); }
 
     /// Takes the step axis from the scale of a rendered picture, which may have none.

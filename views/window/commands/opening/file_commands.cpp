@@ -396,14 +396,14 @@ bool FileCommands::saveSession(bool askName)
     const bool several = m_shared.run.snapshot().branches.size() > 1;
     if (m_shared.run.abilities().repeat) {
         reportSaved(path,
-                 several ? tr("Saved as %1, with all branches.")
-                         : tr("Saved as %1. The scenario replays this run exactly."));
+                    several ? tr("Saved as %1, with all branches.")
+                            : tr("Saved as %1. The scenario replays this run exactly."));
     } else {
-        reportSaved(path,
-                 several
-                     ? tr("Saved as %1. The scenario injects this branch's faults at the same "
-                          "times. Other branches can only be saved as traces.")
-                     : tr("Saved as %1. The scenario injects the same faults at the same times."));
+        reportSaved(
+            path,
+            several ? tr("Saved as %1. The scenario injects this branch's faults at the same "
+                         "times. Other branches can only be saved as traces.")
+                    : tr("Saved as %1. The scenario injects the same faults at the same times."));
     }
     return true;
 }
@@ -418,7 +418,7 @@ bool FileCommands::saveBranch(const session::Branch& branch)
     const auto name = suggestedFile(m_path)
         + (isCurrent ? QString() : QStringLiteral("-%1").arg(branch.id.value));
     const auto path = dialogs::exports::askSavePath(&m_window, title, name + ".lightcone",
-                                                 tr("Traces (*.lightcone)"));
+                                                    tr("Traces (*.lightcone)"));
     if (path.isEmpty()) {
         return false;
     }

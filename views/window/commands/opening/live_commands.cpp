@@ -20,8 +20,8 @@
 
 namespace lightcone::window {
 
-LiveCommands::LiveCommands(const WindowContext& shared, ActionRegistry& actions, FileCommands& files,
-                           QWidget& window)
+LiveCommands::LiveCommands(const WindowContext& shared, ActionRegistry& actions,
+                           FileCommands& files, QWidget& window)
     : QObject(&window)
     , m_shared(shared)
     , m_actions(actions)
@@ -189,9 +189,10 @@ void LiveCommands::showRecorder()
 void LiveCommands::offerInterruptedRecording()
 {
     using session::FlightRecordingFile;
-    const auto entries = session::listFlightRecordings(m_shared.services.recorderFolder.toStdString());
-    const auto entry =
-        std::ranges::find(entries, FlightRecordingFile::Kind::Interrupted, &FlightRecordingFile::kind);
+    const auto entries =
+        session::listFlightRecordings(m_shared.services.recorderFolder.toStdString());
+    const auto entry = std::ranges::find(entries, FlightRecordingFile::Kind::Interrupted,
+                                         &FlightRecordingFile::kind);
     if (entry == entries.end()) {
         return;
     }
@@ -221,7 +222,8 @@ void LiveCommands::askStartCluster()
                 m_shared.settings.setCluster({.system = line});
                 startSystem(plan);
             });
-    connect(dialog, &dialogs::connect::StartClusterDialog::clusterRequested, this, &LiveCommands::startCluster);
+    connect(dialog, &dialogs::connect::StartClusterDialog::clusterRequested, this,
+            &LiveCommands::startCluster);
     dialog->show();
 }
 

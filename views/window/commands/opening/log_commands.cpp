@@ -5,8 +5,8 @@
 #include "engine/trace/capabilities.h"
 #include "engine/trace/formats/blocks.h"
 #include "views/common/run/error_text.h"
-#include "views/common/run/files/file_set.h"
 #include "views/common/run/event_formatter.h"
+#include "views/common/run/files/file_set.h"
 #include "views/common/theme/text.h"
 #include "views/dialogs/general/logs_dialog.h"
 #include "views/dialogs/general/mapping_dialog.h"
@@ -145,7 +145,8 @@ void LogCommands::refresh()
                : tr("Open the original log, not a trace saved from it."))
         : tr("Open a log first.");
     m_actions.setEnabled("mapping", true, why);
-    m_actions.setEnabled("chooseRun", true, runCount() == 1 ? tr("These files contain only one run.") : why);
+    m_actions.setEnabled("chooseRun", true,
+                         runCount() == 1 ? tr("These files contain only one run.") : why);
 }
 
 void LogCommands::askLogs()
@@ -293,7 +294,8 @@ void LogCommands::openText(const QString& text)
         if (!input) {
             return input.error();
         }
-        logs.inputs = std::make_shared<const std::vector<real::logs::InputFile>>(1, std::move(*input));
+        logs.inputs =
+            std::make_shared<const std::vector<real::logs::InputFile>>(1, std::move(*input));
         return detectFormat(logs);
     });
 }
@@ -312,7 +314,8 @@ Result<void> LogCommands::openWithoutDialogs(const QString& set)
     return done;
 }
 
-void LogCommands::beginImport(LogImport logs, const std::function<Result<void>(LogImport&, const Progress&)>& read)
+void LogCommands::beginImport(LogImport logs,
+                              const std::function<Result<void>(LogImport&, const Progress&)>& read)
 {
     if (m_busy) {
         return;
@@ -326,7 +329,8 @@ void LogCommands::beginImport(LogImport logs, const std::function<Result<void>(L
     const auto requested = m_open && !logs.set.isEmpty() && m_open->set == logs.set
         ? m_open->runs[m_open->shown].report.name
         : std::string();
-    if (runTask(logs, [&](const Progress& progress) { return read(logs, progress); }) == TaskOutcome::Done
+    if (runTask(logs, [&](const Progress& progress) { return read(logs, progress); })
+            == TaskOutcome::Done
         && (!logs.unknown || askMapping(logs))) {
         finishImport(std::move(logs), requested);
     }
@@ -335,7 +339,8 @@ void LogCommands::beginImport(LogImport logs, const std::function<Result<void>(L
 void LogCommands::finishImport(LogImport logs, const std::string& wantedRun)
 {
     const auto read = [&](const Progress& progress) { return importRuns(logs, progress); };
-    for (auto outcome = runTask(logs, read); outcome != TaskOutcome::Done; outcome = runTask(logs, read)) {
+    for (auto outcome = runTask(logs, read); outcome != TaskOutcome::Done;
+         outcome = runTask(logs, read)) {
         if (outcome == TaskOutcome::Aborted || !askMapping(logs)) {
             return;
         }
@@ -351,8 +356,9 @@ void LogCommands::finishImport(LogImport logs, const std::string& wantedRun)
     }
 }
 
-LogCommands::TaskOutcome LogCommands::runTask(const LogImport& logs,
-                                       const std::function<Result<void>(const Progress&)>& task)
+LogCommands::TaskOutcome
+LogCommands::runTask(const LogImport& logs,
+                     const std::function<Result<void>(const Progress&)>& task)
 {
     const auto name = nameOf(logs);
     Result<void> done;
@@ -409,7 +415,8 @@ bool LogCommands::askRun(LogImport& logs)
         auto* row = new QTreeWidgetItem(
             list,
             {each.report.name.empty() ? tr("Run %1").arg(number) : q(each.report.name),
-             EventFormatter::countText(each.report.lines), EventFormatter::countText(each.trace->about().members.size()),
+             EventFormatter::countText(each.report.lines),
+             EventFormatter::countText(each.trace->about().members.size()),
              verdict == analysis::checkers::VerdictStatus::Holds
                  ? tr("no findings")
                  : panels::logs::LogFindingsView::nameOf(verdict)});

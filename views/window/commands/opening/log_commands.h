@@ -63,10 +63,12 @@ private:
     [[nodiscard]] static Result<void> readFiles(LogImport& logs, const Progress& progress);
     [[nodiscard]] static Result<void> detectFormat(LogImport& logs);
     [[nodiscard]] static Result<void> importRuns(LogImport& logs, const Progress& progress);
-    void beginImport(LogImport logs, const std::function<Result<void>(LogImport&, const Progress&)>& read);
+    void beginImport(LogImport logs,
+                     const std::function<Result<void>(LogImport&, const Progress&)>& read);
     void finishImport(LogImport logs, const std::string& wantedRun);
     enum class TaskOutcome : std::uint8_t { Done, Aborted, NeedsMapping };
-    TaskOutcome runTask(const LogImport& logs, const std::function<Result<void>(const Progress&)>& task);
+    TaskOutcome runTask(const LogImport& logs,
+                        const std::function<Result<void>(const Progress&)>& task);
     bool askMapping(LogImport& logs);
     bool askRun(LogImport& logs);
     void openImportedRun(LogImport logs);

@@ -21,8 +21,8 @@ const real::programs::Challenge* challengeNamed(const QString& id)
     return found != all.end() ? &*found : nullptr;
 }
 
-ProgramCommands::ProgramCommands(const WindowContext& shared, ActionRegistry& actions, FileCommands& files,
-                                 NoticeBar& notice, QWidget& window)
+ProgramCommands::ProgramCommands(const WindowContext& shared, ActionRegistry& actions,
+                                 FileCommands& files, NoticeBar& notice, QWidget& window)
     : QObject(&window)
     , m_shared(shared)
     , m_actions(actions)

@@ -51,8 +51,8 @@ pages::start::LessonPathInfo pathOfChallenges(const Settings& settings)
 
 } // namespace
 
-StartCommands::StartCommands(const WindowContext& shared, ActionRegistry& actions, FileCommands& files,
-                             QMainWindow& window)
+StartCommands::StartCommands(const WindowContext& shared, ActionRegistry& actions,
+                             FileCommands& files, QMainWindow& window)
     : QObject(&window)
     , m_shared(shared)
     , m_actions(actions)

@@ -2,8 +2,8 @@
 
 #include "engine/describe/text.h"
 #include "engine/real/cluster/clocks.h"
-#include "engine/trace/card_rows.h"
 #include "engine/trace/card_evaluator.h"
+#include "engine/trace/card_rows.h"
 
 #include <utility>
 
@@ -70,8 +70,8 @@ void CardAlarms::evaluateRule(AlarmRule& row, const node::Node& node, Instant no
         cases += now - since >= row.after ? 1 : 0;
         if (now - since >= row.after
             && std::ranges::count(m_found, card.name, &trace::Symptom::name) == 0) {
-            m_found.push_back(
-                {.name = card.name, .text = filledAlarm(fieldPathOf(card, "alarm"), scope, subject)});
+            m_found.push_back({.name = card.name,
+                               .text = filledAlarm(fieldPathOf(card, "alarm"), scope, subject)});
         }
     };
     const auto none = fieldPathOf(card, "none");

@@ -1,7 +1,7 @@
 #include "engine/real/cluster/host/alarms/needs.h"
 
-#include "engine/trace/card_rows.h"
 #include "engine/trace/card_evaluator.h"
+#include "engine/trace/card_rows.h"
 #include "engine/trace/parsed_number.h"
 
 #include <boost/json/value.hpp>
@@ -21,7 +21,8 @@ boost::json::array quorumRequirementsJson(const node::Card& card, const node::Se
         }
         boost::json::array among;
         for (const auto& member : setup.members) {
-            if (trace::CardEvaluator(about, nullptr, member.id).holds(trace::fieldPathOf(row, "among"))) {
+            if (trace::CardEvaluator(about, nullptr, member.id)
+                    .holds(trace::fieldPathOf(row, "among"))) {
                 among.emplace_back(member.name);
             }
         }

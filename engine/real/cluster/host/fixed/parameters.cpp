@@ -33,10 +33,11 @@ std::vector<node::Reconfiguration> harmfulChanges(const node::Protocol& protocol
         }
         auto change = node::rescueOf(protocol).reconfiguration(old, requested, disk);
         if (change.kind != node::Reconfiguration::Kind::Works) {
-            change.text = fmt::format(
-                "a change of {} from \"{}\" to {}, because {}", parameterText(old),
-                printable(old.value),
-                requested != nullptr ? '"' + printable(requested->value) + '"' : "nothing", change.text);
+            change.text = fmt::format("a change of {} from \"{}\" to {}, because {}",
+                                      parameterText(old), printable(old.value),
+                                      requested != nullptr ? '"' + printable(requested->value) + '"'
+                                                           : "nothing",
+                                      change.text);
             changes.push_back(std::move(change));
         }
     }

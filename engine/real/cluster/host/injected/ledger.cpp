@@ -133,11 +133,11 @@ struct FaultLedger::FaultRecorder
 };
 
 void FaultLedger::recordFault(const Fault& fault, FaultInForce reported,
-                        const faults::network::Network& network, const node::Setup& setup)
+                              const faults::network::Network& network, const node::Setup& setup)
 {
     constexpr std::size_t longestLine = 2000; // all of them must fit into the frame of a status
-    reported.line = printable(reported.line.empty()
-                              ? "a fault without a line"
+    reported.line = printable(
+        reported.line.empty() ? "a fault without a line"
                               : describe::asUtf8(describe::utf8Prefix(reported.line, longestLine)));
     FaultRecorder entering{*this, network, setup, {std::move(reported)}};
     std::visit(entering, fault);
@@ -152,8 +152,9 @@ void FaultLedger::recordFault(const Fault& fault, FaultInForce reported,
 
 std::optional<Fault> FaultLedger::undoFaultFor(const std::string& line) const
 {
-    const auto found = std::ranges::find_if(
-        m_activeFaults, [&](const ActiveFault& row) { return row.reported.rule.empty() && row.reported.line == line; });
+    const auto found = std::ranges::find_if(m_activeFaults, [&](const ActiveFault& row) {
+        return row.reported.rule.empty() && row.reported.line == line;
+    });
     return found != m_activeFaults.end() ? std::optional(found->end) : std::nullopt;
 }
 
@@ -184,7 +185,8 @@ void FaultLedger::addTo(NodeStatus& status, const faults::network::Network& netw
     for (std::size_t rules = 0; const auto& row : m_activeFaults) {
         auto& reported = status.faults.emplace_back(row.reported);
         if (!reported.rule.empty()) {
-            reported.ending = sim::toLine(faults::network::RemoveRule{std::to_string(++rules)}, {}, {});
+            reported.ending =
+                sim::toLine(faults::network::RemoveRule{std::to_string(++rules)}, {}, {});
         }
     }
     for (const auto& peer : setup.members) {

@@ -24,7 +24,7 @@ public:
 
     /// The node has applied this fault, and its network is now as given. `told` has no ending yet.
     void recordFault(const Fault&, FaultInForce reported, const faults::network::Network&,
-               const node::Setup&);
+                     const node::Setup&);
 
     /// What ends the fault that has this line, unless it is a message rule.
     [[nodiscard]] std::optional<Fault> undoFaultFor(const std::string& line) const;

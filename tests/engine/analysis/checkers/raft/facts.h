@@ -21,7 +21,7 @@ inline NodeFact takes(NodeId node, Role role, std::uint64_t term)
 }
 
 inline NodeFact does(NodeId node, Action action, NodeId peer = {},
-                 std::optional<std::uint64_t> ballot = {})
+                     std::optional<std::uint64_t> ballot = {})
 {
     return {.node = node, .action = action, .peer = peer, .ballot = ballot};
 }

@@ -57,8 +57,8 @@ TEST(RaftRules, TheSecondLeaderOfATermIsTheCulprit)
 TEST(RaftRules, ALeaderThatPrintsItsNewTermBeforeItStepsDownIsNotConvicted)
 {
     EXPECT_EQ(checked(Rule::OneLeader,
-                     {takes(n1, Role::Candidate, 2), takes(n1, Role::Leader, 2),
-                      takes(n2, Role::Leader, 3), takes(n1, Role::Leader, 3)})
+                      {takes(n1, Role::Candidate, 2), takes(n1, Role::Leader, 2),
+                       takes(n2, Role::Leader, 3), takes(n1, Role::Leader, 3)})
                   .status(),
               VerdictStatus::Suspect);
 }
@@ -90,8 +90,9 @@ TEST(RaftRules, ATermFromAnotherLineServesOneVote)
 
 TEST(RaftRules, TwoCandidatesThatHeardOneVoterConvictIt)
 {
-    const auto verdict = checked(
-        Rule::OneVote, {does(n2, Action::ReceiveGrant, n1, 4), does(n3, Action::ReceiveGrant, n1, 4)});
+    const auto verdict =
+        checked(Rule::OneVote,
+                {does(n2, Action::ReceiveGrant, n1, 4), does(n3, Action::ReceiveGrant, n1, 4)});
     EXPECT_EQ(verdict.status(), VerdictStatus::Violated);
     EXPECT_EQ(verdict.nodes.at(0), n1);
 }
@@ -124,10 +125,14 @@ TEST(RaftRules, ATermFallsOnlyInOneNodesOwnOrder)
 
 TEST(RaftRules, LogsAreComparedByTermAndThenByIndex)
 {
-    EXPECT_EQ(checked(Rule::NoOlderLog, {grantWith({2, 7}, {3, 1})}).status(), VerdictStatus::Holds);
-    EXPECT_EQ(checked(Rule::NoOlderLog, {grantWith({2, 7}, {2, 7})}).status(), VerdictStatus::Holds);
-    EXPECT_EQ(checked(Rule::NoOlderLog, {grantWith({2, 7}, {2, 6})}).status(), VerdictStatus::Violated);
-    EXPECT_EQ(checked(Rule::NoOlderLog, {grantWith({2, 7}, {1, 9})}).status(), VerdictStatus::Violated);
+    EXPECT_EQ(checked(Rule::NoOlderLog, {grantWith({2, 7}, {3, 1})}).status(),
+              VerdictStatus::Holds);
+    EXPECT_EQ(checked(Rule::NoOlderLog, {grantWith({2, 7}, {2, 7})}).status(),
+              VerdictStatus::Holds);
+    EXPECT_EQ(checked(Rule::NoOlderLog, {grantWith({2, 7}, {2, 6})}).status(),
+              VerdictStatus::Violated);
+    EXPECT_EQ(checked(Rule::NoOlderLog, {grantWith({2, 7}, {1, 9})}).status(),
+              VerdictStatus::Violated);
     EXPECT_EQ(checked(Rule::NoOlderLog, {grantWith({{}, 7}, {{}, 6})}).status(),
               VerdictStatus::NotChecked);
     const NodeFact earlier{.node = n1, .log = {2, 7}};

@@ -242,7 +242,9 @@ TEST(ListSeeds, AreExplainedOnlyByOrdersThatAReadShows)
 /// The definitions of the models, on the steps of one cycle. They are told by their names.
 bool forbids(Isolation models, const std::vector<DependencyEdge>& cycle)
 {
-    const auto has = [&](Dependency why) { return std::ranges::count(cycle, why, &DependencyEdge::why) > 0; };
+    const auto has = [&](Dependency why) {
+        return std::ranges::count(cycle, why, &DependencyEdge::why) > 0;
+    };
     bool inARow = false;
     for (std::size_t i = 0; i < cycle.size(); ++i) {
         inARow |= cycle[i].why == Dependency::ReadWrite
@@ -264,7 +266,8 @@ bool forbids(Isolation models, const std::vector<DependencyEdge>& cycle)
 }
 
 /// Tries every way to go on from the path, whose first transaction is its lowest.
-bool closesForbidden(Isolation model, const std::vector<DependencyEdge>& edges, std::vector<DependencyEdge>& path)
+bool closesForbidden(Isolation model, const std::vector<DependencyEdge>& edges,
+                     std::vector<DependencyEdge>& path)
 {
     if (!path.empty() && path.back().to == path.front().from) {
         return forbids(model, path);
@@ -323,7 +326,8 @@ struct RandomGraph
     std::vector<DependencyEdge> edges;
 };
 
-void expectCycleOf(const std::vector<DependencyEdge>& edges, const std::vector<DependencyEdge>& cycle)
+void expectCycleOf(const std::vector<DependencyEdge>& edges,
+                   const std::vector<DependencyEdge>& cycle)
 {
     std::set<std::uint32_t> passed;
     for (std::size_t i = 0; i < cycle.size(); ++i) {
@@ -370,7 +374,8 @@ TEST(GraphSeeds, JunctionsLeadFromEachReaderToEveryWriterButItself)
             writers.push_back({i, i});
         }
         const DependencyEdge back{static_cast<std::uint32_t>(dice.below(size)),
-                        static_cast<std::uint32_t>(dice.below(size)), Dependency::WriteRead};
+                                  static_cast<std::uint32_t>(dice.below(size)),
+                                  Dependency::WriteRead};
         DependencyGraph graph(size);
         graph.addAntiDependencies(0, readers, writers);
         graph.add(back);
@@ -380,7 +385,8 @@ TEST(GraphSeeds, JunctionsLeadFromEachReaderToEveryWriterButItself)
         ASSERT_EQ(cycles.size(), closes ? 1U : 0U);
         for (const auto& cycle : cycles) {
             ASSERT_EQ(cycle.edges.size(), 2U);
-            const auto missed = std::ranges::find(cycle.edges, Dependency::ReadWrite, &DependencyEdge::why);
+            const auto missed =
+                std::ranges::find(cycle.edges, Dependency::ReadWrite, &DependencyEdge::why);
             EXPECT_EQ(missed->later, back.from);
         }
     });

@@ -46,8 +46,8 @@ TEST(Kafka, AcceptsGapsAndSendsWithAnUnknownEnd)
 {
     const auto checked =
         checkedAs(soundLog() + sent(1, 40, 0, "info") + sent(2, 50, 0, "info") + polled(9, "[9 50]")
-                     + polled(3, "[5 20]") + polled(3, "[7 30]"),
-                 {});
+                      + polled(3, "[5 20]") + polled(3, "[7 30]"),
+                  {});
     EXPECT_EQ(checked.workload, "kafka");
     EXPECT_EQ(anomaliesOf(checked), "");
     EXPECT_EQ(checked.verdict.summary, "checked 5 sends against 4 polls");
@@ -100,9 +100,9 @@ TEST(Kafka, AClientForgetsOnlyTheKeysThatItGivesUp)
     const auto again = polled(9, "[0 10]");
     EXPECT_EQ(anomaliesOf(checkedAs(soundLog() + assigned(9, "\"k\"") + again, {})),
               "nonmonotonic-poll");
-    EXPECT_EQ(
-        anomaliesOf(checkedAs(soundLog() + assigned(9, "\"j\"") + assigned(9, "\"k\"") + again, {})),
-        "");
+    EXPECT_EQ(anomaliesOf(
+                  checkedAs(soundLog() + assigned(9, "\"j\"") + assigned(9, "\"k\"") + again, {})),
+              "");
 }
 
 TEST(Kafka, FindsMessagesThatShouldNotBeThere)

@@ -234,7 +234,8 @@ TEST(Transactions, WithAnUnknownEndMayHappenLateOrNever)
 {
     const auto strict = Isolation::StrictSerializable;
     const WrittenTransaction unknown{"[:append 1 10] [:r 2 nil]", "info"};
-    EXPECT_EQ(anomaliesOf(checkedUnder(strict, {"[:append 2 5]", unknown, "[:r 1 nil]"}, true)), "");
+    EXPECT_EQ(anomaliesOf(checkedUnder(strict, {"[:append 2 5]", unknown, "[:r 1 nil]"}, true)),
+              "");
     EXPECT_EQ(anomaliesOf(checkedUnder(strict, {unknown, "[:r 1 nil]", "[:r 1 [10]]"}, true)), "");
     EXPECT_EQ(anomaliesOf(checkedUnder(strict, {unknown, "[:r 1 [10]]", "[:r 1 nil]"}, true)),
               "G-single-realtime");
@@ -261,8 +262,8 @@ TEST(Transactions, BeginWithTheSimplestAnomalyAndInferNoOrderFromReadsThatDisagr
               "another anomaly can hide its breach");
     EXPECT_EQ(anomaliesOf(checkedUnder(Isolation::ReadUncommitted, diverged, true)), "");
     const auto two = checkedUnder(Isolation::Serializable,
-                                 {"[:w 1 1] [:r 2 1]", "[:w 2 1] [:r 3 1]", "[:w 3 1] [:r 1 1]",
-                                  "[:r 4 nil] [:w 5 1]", "[:r 5 nil] [:w 4 1]"});
+                                  {"[:w 1 1] [:r 2 1]", "[:w 2 1] [:r 3 1]", "[:w 3 1] [:r 1 1]",
+                                   "[:r 4 nil] [:w 5 1]", "[:r 5 nil] [:w 4 1]"});
     EXPECT_EQ(anomaliesOf(two), "G1c G2");
     EXPECT_EQ(two.verdict.violations.at(0).explanation.anomaly, "G2");
 }

@@ -59,7 +59,8 @@ inline CheckedHistory checkedAs(const std::string& text, const HistoryOptions& o
     for (const auto& violation : checked->verdict.violations) {
         EXPECT_THAT(checked->rules,
                     testing::Contains(testing::Field(&node::InvariantCard::name, violation.rule)));
-        EXPECT_TRUE(violation.rule == WorkloadChecker::formRule || !violation.explanation.steps.empty());
+        EXPECT_TRUE(violation.rule == WorkloadChecker::formRule
+                    || !violation.explanation.steps.empty());
     }
     expectChinese(*checked);
     return std::move(*checked);
@@ -70,7 +71,8 @@ inline std::string anomaliesOf(const CheckedHistory& checked)
 {
     std::set<std::string> names;
     for (const auto& violation : checked.verdict.violations) {
-        names.insert(violation.rule == WorkloadChecker::formRule ? "form" : violation.explanation.anomaly);
+        names.insert(violation.rule == WorkloadChecker::formRule ? "form"
+                                                                 : violation.explanation.anomaly);
     }
     std::string text;
     for (const auto& name : names) {

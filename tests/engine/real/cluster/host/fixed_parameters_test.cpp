@@ -16,7 +16,8 @@ using Harm = node::Reconfiguration::Kind;
 Harm harmOfChange(const std::string& before, const std::string& now)
 {
     const auto planOf = [](const std::string& text) {
-        return preparePlan(scenario::parser::parseScenario("cluster " + text + "\n").value()).value();
+        return preparePlan(scenario::parser::parseScenario("cluster " + text + "\n").value())
+            .value();
     };
     const auto first = planOf(before);
     const auto& protocol = *first->protocol;
@@ -90,7 +91,8 @@ std::vector<std::string> refusersAfterUpgrade(const std::string& before,
                                               const std::vector<std::string>& starts)
 {
     const auto planOf = [](const std::string& text) {
-        return preparePlan(scenario::parser::parseScenario("cluster " + text + "\n").value()).value();
+        return preparePlan(scenario::parser::parseScenario("cluster " + text + "\n").value())
+            .value();
     };
     const auto first = planOf(before);
     const auto recording = session::recordScenario(first).value();

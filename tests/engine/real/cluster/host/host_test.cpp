@@ -344,8 +344,8 @@ TEST_F(HostTest, PauseDelaysAllInput)
     std::vector<std::string> answered;
     Bytes body;
     node::makePayload(Puppet::Request(test::puppet::Do{"reply waited"}))->encode(body);
-    ASSERT_TRUE(host->submitOrQueue({clientId(9), 1}, body,
-                                 [&](node::Answer, Bytes) { answered.emplace_back("answered"); }));
+    ASSERT_TRUE(host->submitOrQueue(
+        {clientId(9), 1}, body, [&](node::Answer, Bytes) { answered.emplace_back("answered"); }));
     disk.open();
     rest(40ms);
     EXPECT_THAT(puppet().heard, ElementsAre("started with 0"));

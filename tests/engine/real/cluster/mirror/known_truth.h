@@ -75,7 +75,7 @@ public:
     [[nodiscard]] explain::episodes::EpisodeLog story() const
     {
         return explain::episodes::episodeLogOf(record.mirrored().trace(), nullptr,
-                                          EventId(shown().size()), watcher.quietUntil());
+                                               EventId(shown().size()), watcher.quietUntil());
     }
 
     [[nodiscard]] std::string narration() const

@@ -206,7 +206,8 @@ TEST_F(LateInputs, ATriggerFiresOnceForEachEvent)
     run.record.captures().setTrigger(
         {text, 100ms, 100ms},
         analysis::query::Query::parse(
-            text, analysis::query::QueryContext::forRun(run.plan->about, analysis::query::Scope::Both))
+            text,
+            analysis::query::QueryContext::forRun(run.plan->about, analysis::query::Scope::Both))
             .value());
     for (const auto paused : {follower, leader}) {
         run.watcher.setStalled(leader, true);

@@ -1,9 +1,9 @@
 #pragma once
 
 #include "engine/real/cluster/host/control_port.h"
+#include "engine/real/cluster/mirror/cluster_mirror.h"
 #include "engine/real/cluster/mirror/input_merge.h"
 #include "engine/real/cluster/mirror/node_subscription.h"
-#include "engine/real/cluster/mirror/cluster_mirror.h"
 #include "engine/real/cluster/recorder/live_record.h"
 #include "engine/trace/silence.h"
 #include "engine/trace/trace.h"

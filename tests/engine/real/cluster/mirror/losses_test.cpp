@@ -12,7 +12,8 @@ namespace {
 TEST(LiveLosses, StandBesideTheEventsOfTheirPart)
 {
     const auto plan =
-        preparePlan(scenario::parser::parseScenario("cluster replication acknowledge=async\n").value())
+        preparePlan(
+            scenario::parser::parseScenario("cluster replication acknowledge=async\n").value())
             .value();
     LiveCluster cluster(*plan->protocol, plan->setup, 7);
     for (auto& node : cluster.nodes) {

@@ -131,7 +131,8 @@ private:
         }
         for (const auto& [term, id] : shownLeaders()) {
             const auto [place, at] = leaders.at(term);
-            ASSERT_TRUE(shows(id, {shown()[id].kind, place, at})) << toText(at) << "\n" << narration();
+            ASSERT_TRUE(shows(id, {shown()[id].kind, place, at})) << toText(at) << "\n"
+                                                                  << narration();
         }
         for (const auto id : all(Kind::Reply)) {
             const auto& reply = shown()[id];
@@ -173,7 +174,8 @@ private:
                 << narration();
         }
         for (const auto& [term, won] : leaders) {
-            ASSERT_TRUE(shownLeaders().contains(term) || !hasCome(won.first, won.second)) << narration();
+            ASSERT_TRUE(shownLeaders().contains(term) || !hasCome(won.first, won.second))
+                << narration();
         }
         std::set<RequestId> answered;
         for (const auto id : all(trace::Kind::Reply)) {

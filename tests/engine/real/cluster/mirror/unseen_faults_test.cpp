@@ -34,7 +34,8 @@ protected:
         for (const auto& input : watcher->inputs) {
             run.applyInput(input);
         }
-        return explain::episodes::episodeLogOf(run.trace(), nullptr, EventId(run.trace()->size()), {});
+        return explain::episodes::episodeLogOf(run.trace(), nullptr, EventId(run.trace()->size()),
+                                               {});
     }
 
     [[nodiscard]] std::string narration() const
@@ -95,7 +96,8 @@ TEST_P(UnseenFaults, TheTimeOfALeaderWithoutARecordIsNoOutage)
     const auto late = story();
     for (const auto& each : explain::episodes::flattened(late.episodes)) {
         EXPECT_LT(each.impact.outage, 1s) << narration();
-        EXPECT_FALSE(each.is(explain::episodes::EpisodeType::Elected) && (each.formerLeader || each.follows))
+        EXPECT_FALSE(each.is(explain::episodes::EpisodeType::Elected)
+                     && (each.formerLeader || each.follows))
             << narration();
     }
     EXPECT_THAT(narration(), ::testing::HasSubstr("did before is not recorded"));

@@ -29,8 +29,8 @@ class PartlySeen : public ::testing::Test
 protected:
     void start(const std::string& settings)
     {
-        plan =
-            preparePlan(scenario::parser::parseScenario("cluster " + settings + "\n").value()).value();
+        plan = preparePlan(scenario::parser::parseScenario("cluster " + settings + "\n").value())
+                   .value();
         auto real = std::make_shared<scenario::parser::Plan>(*plan);
         real->about.origin = trace::realNodesOrigin;
         plan = real;
@@ -135,10 +135,12 @@ protected:
     {
         const auto reported = storyIn(trace);
         EXPECT_TRUE(reported.status.removed == std::vector{id});
-        EXPECT_EQ(
-            reported.status.down.size() + reported.status.silent.size() + reported.status.unseen.size(), 0U);
+        EXPECT_EQ(reported.status.down.size() + reported.status.silent.size()
+                      + reported.status.unseen.size(),
+                  0U);
         for (const auto& each : reported.findings) {
-            EXPECT_FALSE(each.kind == explain::episodes::EpisodeKind::Fault && each.open) << each.name();
+            EXPECT_FALSE(each.kind == explain::episodes::EpisodeKind::Fault && each.open)
+                << each.name();
         }
         EXPECT_EQ(render::unstartedLabel(trace->about(), trace.get(), id, reported.last, {}),
                   "removed");
@@ -192,7 +194,8 @@ TEST_F(PartlySeen, AMemberThatStopsForItsRemovalIsNotDownInAnyPart)
     pass(10);
     member(3).crash();
     pass(300);
-    EXPECT_EQ(found(EpisodeType::Stop) + found(EpisodeType::Crash) + found(EpisodeType::Silence), 0);
+    EXPECT_EQ(found(EpisodeType::Stop) + found(EpisodeType::Crash) + found(EpisodeType::Silence),
+              0);
     EXPECT_EQ(found(EpisodeType::Removed), 1);
     expectRemoved(run->trace(), NodeId(3));
     EXPECT_TRUE(watcher->world.isConsistentCut());
@@ -252,10 +255,10 @@ TEST_F(PartlySeen, AWriteThatIsGoneAfterAGapIsTold)
         ask("put b 1");
         EXPECT_GE(found(EpisodeType::MissedWrite), 1);
         const bool hasSiblings = settings.ends_with("quorum"); // such answers are never judged
-        EXPECT_EQ(session::linearizabilityOf(run->trace(), run->world().last(), 100'000)
-                      .verdict.status(),
-                  hasSiblings ? analysis::checkers::VerdictStatus::NotChecked
-                              : analysis::checkers::VerdictStatus::Suspect);
+        EXPECT_EQ(
+            session::linearizabilityOf(run->trace(), run->world().last(), 100'000).verdict.status(),
+            hasSiblings ? analysis::checkers::VerdictStatus::NotChecked
+                        : analysis::checkers::VerdictStatus::Suspect);
         if (!check.empty()) {
             EXPECT_THAT(broken(), Contains(check));
         }
@@ -307,8 +310,9 @@ TEST_F(PartlySeen, AReadIsNotStaleIfItsWriteMayHaveDiedWithARecord)
     ask("get x");
     EXPECT_EQ(found(EpisodeType::MissedWrite), 1);
     EXPECT_EQ(found(EpisodeType::Stale), 0);
-    EXPECT_EQ(analysis::requests::RequestModel(*run->trace(), run->world().last()).staleReads().size(),
-              0U);
+    EXPECT_EQ(
+        analysis::requests::RequestModel(*run->trace(), run->world().last()).staleReads().size(),
+        0U);
     EXPECT_THAT(broken(), IsEmpty());
 }
 
@@ -324,8 +328,9 @@ TEST_F(PartlySeen, StaleReadsAreCountedAgainAfterAGap)
     ask("get x");
     EXPECT_EQ(found(EpisodeType::MissedWrite), 0);
     EXPECT_EQ(found(EpisodeType::Stale), 1);
-    EXPECT_EQ(analysis::requests::RequestModel(*run->trace(), run->world().last()).staleReads().size(),
-              1U);
+    EXPECT_EQ(
+        analysis::requests::RequestModel(*run->trace(), run->world().last()).staleReads().size(),
+        1U);
 }
 
 TEST_F(PartlySeen, AFailoverLosesAWriteFromBeforeAGap)

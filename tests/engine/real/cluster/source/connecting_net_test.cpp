@@ -154,7 +154,8 @@ TEST_F(Connecting, TheNextOperatorSeesAndEndsEachFault)
     EXPECT_TRUE(comes([&] { return state().links.empty() && state().rules.empty(); }));
     nodes->run([&] {
         for (const auto& each : nodes->cluster.daemons) {
-            EXPECT_TRUE(each.second->host().linkFaults().isEmpty() && !each.second->host().paused());
+            EXPECT_TRUE(each.second->host().linkFaults().isEmpty()
+                        && !each.second->host().paused());
         }
     });
 }
@@ -251,7 +252,8 @@ TEST_F(Connecting, ALargeStateFollowsTheStatusAndIsDrawnInPart)
 TEST_F(Connecting, ALargeNodeOfTheLastReleaseIsOnlyPolled)
 {
     real::cluster::ClusterHealth health{.members = {{.status = {.dataBytes = 35'000'000}}}};
-    EXPECT_EQ(real::cluster::chooseFollowMode(health, plan.maxStateBytes, true).kind, Follows::Steps);
+    EXPECT_EQ(real::cluster::chooseFollowMode(health, plan.maxStateBytes, true).kind,
+              Follows::Steps);
     health.members[0].status.dataBytes *= 3;
     EXPECT_EQ(real::cluster::chooseFollowMode(health, plan.maxStateBytes, true).kind,
               Follows::PollsOnly);

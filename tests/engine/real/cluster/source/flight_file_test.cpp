@@ -297,8 +297,8 @@ TEST_F(LargeFlight, AnswersQueriesFromItsStoredStates)
             .value();
     const auto periodsIn = [&](const Recording& run) {
         std::vector<analysis::query::MatchInterval> periods;
-        EXPECT_TRUE(
-            analysis::query::extendMatchIntervals(asked, {run.trace, run.states.get(), last}, {}, periods));
+        EXPECT_TRUE(analysis::query::extendMatchIntervals(
+            asked, {run.trace, run.states.get(), last}, {}, periods));
         return periods;
     };
     const auto periods = periodsIn(stored);

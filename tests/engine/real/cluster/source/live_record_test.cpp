@@ -80,7 +80,8 @@ protected:
         record.captures().setTrigger(
             {text, around, around},
             analysis::query::Query::parse(
-                text, analysis::query::QueryContext::forRun(plan->about, analysis::query::Scope::Both))
+                text,
+                analysis::query::QueryContext::forRun(plan->about, analysis::query::Scope::Both))
                 .value());
     }
 
@@ -126,7 +127,8 @@ TEST_F(LongRun, SaysInEachPartWhichNodeIsSilent)
 TEST_F(LongRun, KeepsItsEventsAndItsRecordingWhenAMemberIsAdded)
 {
     const auto grown =
-        preparePlan(scenario::parser::parseScenario("cluster raft nodes=3 spares=1\n").value()).value();
+        preparePlan(scenario::parser::parseScenario("cluster raft nodes=3 spares=1\n").value())
+            .value();
     for (const bool shortened : {false, true}) {
         settings.maxEvents = shortened ? 1000 : 1'000'000;
         {

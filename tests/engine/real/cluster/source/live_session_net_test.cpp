@@ -486,8 +486,8 @@ TEST(LiveSession, SimulationKeepsLinkAndDiskFaults)
         return reported(Kind::Cut) == 2 && reported(Kind::Link) == 1 && reported(Kind::Disk) == 1
             && reported(Kind::Rule) == 1;
     })) << run.snapshot().problem
-        << fmt::format(" {} cuts, {} links, {} disks, {} rules", reported(Kind::Cut), reported(Kind::Link),
-                       reported(Kind::Disk), reported(Kind::Rule));
+        << fmt::format(" {} cuts, {} links, {} disks, {} rules", reported(Kind::Cut),
+                       reported(Kind::Link), reported(Kind::Disk), reported(Kind::Rule));
     run.fork(EventId(run.snapshot().branch().events), "what if");
     ASSERT_TRUE(eventually([&] { return run.snapshot().branches.size() == 2; }))
         << run.snapshot().problem;

@@ -87,8 +87,8 @@ TEST_F(LoadHistoryTest, RecordsRequestsAndAnswers)
     EXPECT_TRUE(last().deleted);
     end(begin(kv::Get{"x"}, 0), node::Answer::Done, {kv::Outcome::NotFound, {}});
     EXPECT_EQ(last().value, std::nullopt);
-    const auto checked =
-        analysis::checkers::checkLinearizability(history.history(), analysis::checkers::ObjectModel::Kv);
+    const auto checked = analysis::checkers::checkLinearizability(
+        history.history(), analysis::checkers::ObjectModel::Kv);
     ASSERT_TRUE(checked);
     EXPECT_EQ(checked->status, analysis::checkers::VerdictStatus::Holds);
 }
@@ -103,8 +103,8 @@ TEST_F(LoadHistoryTest, RevealsAStaleRead)
 {
     end(begin(put("5"), 0), node::Answer::Done);
     end(begin(kv::Get{"x"}, 1), node::Answer::Done, {kv::Outcome::Found, "4"});
-    const auto checked =
-        analysis::checkers::checkLinearizability(history.history(), analysis::checkers::ObjectModel::Kv);
+    const auto checked = analysis::checkers::checkLinearizability(
+        history.history(), analysis::checkers::ObjectModel::Kv);
     ASSERT_TRUE(checked);
     EXPECT_EQ(checked->status, analysis::checkers::VerdictStatus::Violated);
 }

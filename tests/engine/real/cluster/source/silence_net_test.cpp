@@ -20,7 +20,8 @@ std::string narrationBy(const Session& session)
 bool comesToTell(const Session& session, const char* text)
 {
     return real::cluster::testing::eventually(
-        [&] { return narrationBy(session).find(text) != std::string::npos; }, std::chrono::seconds(60));
+        [&] { return narrationBy(session).find(text) != std::string::npos; },
+        std::chrono::seconds(60));
 }
 
 TEST(SilentNodes, AreRecordedWhileTheirConnectionsStayOpen)

@@ -126,7 +126,8 @@ protected:
         Bytes body;
         node::makePayload(test::puppet::Puppet::Request(test::puppet::Do{"say 2 hi"}))
             ->encode(body);
-        ASSERT_TRUE(host(from).submitOrQueue({clientId(1), ++sent}, body, [](node::Answer, Bytes) {}));
+        ASSERT_TRUE(
+            host(from).submitOrQueue({clientId(1), ++sent}, body, [](node::Answer, Bytes) {}));
         runLoopFor(io, 100ms);
     }
 

@@ -32,7 +32,8 @@ public:
     TlsFiles files(const CertificateSubject& certificateSubject, const Validity& validity = {},
                    const Credentials* by = nullptr)
     {
-        const auto credentials = issueCertificate(by == nullptr ? authority : *by, certificateSubject, validity);
+        const auto credentials =
+            issueCertificate(by == nullptr ? authority : *by, certificateSubject, validity);
         const auto base = directory.path / std::to_string(++m_count);
         const auto write = [&](const char* end, const std::string& text) {
             const auto path = base.string() + end;
@@ -48,7 +49,8 @@ public:
     TlsPtr unchecked(const TlsFiles& files)
     {
         namespace ssl = boost::asio::ssl;
-        auto tls = std::make_shared<TlsContext>(TlsContext{ssl::context(ssl::context::tls), {}, {}, "test"});
+        auto tls = std::make_shared<TlsContext>(
+            TlsContext{ssl::context(ssl::context::tls), {}, {}, "test"});
         tls->context.load_verify_file(files.authority);
         tls->context.use_certificate_chain_file(files.certificate);
         tls->context.use_private_key_file(files.key, ssl::context::pem);
@@ -252,7 +254,8 @@ TEST_F(Port, RejectsConnectionsWithoutACertificate)
 {
     open(serverTls());
     namespace ssl = boost::asio::ssl;
-    auto tls = std::make_shared<TlsContext>(TlsContext{ssl::context(ssl::context::tls), {}, {}, "test"});
+    auto tls =
+        std::make_shared<TlsContext>(TlsContext{ssl::context(ssl::context::tls), {}, {}, "test"});
     tls->context.set_verify_mode(ssl::verify_none);
     EXPECT_THAT(visit(tls).why, HasSubstr("requires a certificate"));
     EXPECT_TRUE(journal.has("it sent no certificate")) << journal.text();

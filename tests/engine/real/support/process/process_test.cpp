@@ -1,5 +1,5 @@
-#include "engine/real/support/process/process_tree.h"
 #include "engine/real/support/process/process.h"
+#include "engine/real/support/process/process_tree.h"
 #include "tests/support/waiting.h"
 
 #include <gmock/gmock.h>

@@ -49,7 +49,8 @@ TEST_P(EtcdLesson, HoldsOnTheRealThing)
 std::vector<std::string> etcdLessonNames()
 {
     std::vector<std::string> names;
-    for (const auto& entry : session::loadLibrary(LIGHTCONE_SOURCE_DIR "/resources/scenarios/etcd")) {
+    for (const auto& entry :
+         session::loadLibrary(LIGHTCONE_SOURCE_DIR "/resources/scenarios/etcd")) {
         names.push_back(entry.file.stem().string());
     }
     return names;

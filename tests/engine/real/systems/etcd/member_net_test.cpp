@@ -120,10 +120,11 @@ protected:
         client = client ? std::move(client) : etcdSystem().client(loop, contact);
         const auto payload = node::makePayload(std::move(request));
         std::optional<std::string> text;
-        client->sendRequest(*payload, timeout, [&text](node::Answer answer, const node::PayloadPtr& body) {
-            text = describe::toText(describe::toValue(answer)) + " "
-                + describe::brief(body->describe());
-        });
+        client->sendRequest(*payload, timeout,
+                            [&text](node::Answer answer, const node::PayloadPtr& body) {
+                                text = describe::toText(describe::toValue(answer)) + " "
+                                    + describe::brief(body->describe());
+                            });
         return await(text);
     }
 

@@ -79,7 +79,8 @@ struct Passed
 };
 
 /// `lost`: the number of the message that is lost, from 1.
-Passed pass(Decoder& decoder, StreamDirection direction, BytesView bytes, std::size_t piece = 1, std::size_t lost = 0)
+Passed pass(Decoder& decoder, StreamDirection direction, BytesView bytes, std::size_t piece = 1,
+            std::size_t lost = 0)
 {
     std::vector<Frame> frames;
     for (; !bytes.empty(); bytes.remove_prefix(std::min(piece, bytes.size()))) {
@@ -103,7 +104,8 @@ Passed passAnswer(std::string_view kind, const Bytes& answer, std::size_t piece 
                   std::size_t lost = 0)
 {
     const auto decoder = rafthttpDecoder();
-    EXPECT_EQ(pass(*decoder, StreamDirection::FromDialler, streamRequest(kind)).out, streamRequest(kind));
+    EXPECT_EQ(pass(*decoder, StreamDirection::FromDialler, streamRequest(kind)).out,
+              streamRequest(kind));
     return pass(*decoder, StreamDirection::ToDialler, answer, piece, lost);
 }
 

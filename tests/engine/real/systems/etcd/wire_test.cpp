@@ -296,7 +296,8 @@ TEST(EtcdCauses, FollowAWriteAndAnElection)
 
 TEST(EtcdSystem, SetsWhatDiffersByVersionAndKnowsItsLimits)
 {
-    ClusterLayout layout{{{{NodeId(1), "n1", ""}, 1, 2, 12381}}, describe::toValue(Parameters{1, false})};
+    ClusterLayout layout{{{{NodeId(1), "n1", ""}, 1, 2, 12381}},
+                         describe::toValue(Parameters{1, false})};
     EXPECT_THAT(etcdSystem().launchSpec(layout, NodeId(1)).command,
                 testing::Contains("--pre-vote=false"));
     const auto hasty = etcdSystem().setup(

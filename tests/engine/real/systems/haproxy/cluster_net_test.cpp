@@ -79,7 +79,8 @@ request fetch x
 until kind == reply and msg.value == 1 within 20s
 )",
             setting, answer));
-        EXPECT_EQ(report.verdicts.at(0).status(), analysis::checkers::VerdictStatus::Holds) << setting;
+        EXPECT_EQ(report.verdicts.at(0).status(), analysis::checkers::VerdictStatus::Holds)
+            << setting;
     }
 }
 

@@ -34,14 +34,15 @@ TEST(HaproxyDecoder, AResponseBelongsToTheRequestBeforeIt)
                                         + "content-length: 2\r\n\r\n{}"));
     EXPECT_EQ(std::tie(forward.request, forward.key, forward.writes),
               std::tuple(id, "a%20b", true));
-    const auto response =
-        std::get<Response>(messageOf(*decoder, StreamDirection::ToDialler, responseText({{}, 200, 3, 12ms})));
+    const auto response = std::get<Response>(
+        messageOf(*decoder, StreamDirection::ToDialler, responseText({{}, 200, 3, 12ms})));
     EXPECT_EQ(std::tie(response.request, response.value, response.waited),
               std::tuple(id, 3U, 12ms));
 
     messageOf(*decoder, StreamDirection::FromDialler, "OPTIONS / HTTP/1.0\r\n\r\n");
-    EXPECT_FALSE(
-        std::get<CheckAnswer>(messageOf(*decoder, StreamDirection::ToDialler, responseText({{}, 503}))).passed);
+    EXPECT_FALSE(std::get<CheckAnswer>(
+                     messageOf(*decoder, StreamDirection::ToDialler, responseText({{}, 503})))
+                     .passed);
 }
 
 TEST(HaproxyDecoder, OtherBytesPassAsUnknown)

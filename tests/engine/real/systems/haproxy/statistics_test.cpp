@@ -60,7 +60,8 @@ TEST(HaproxyStatistics, CallNoServerHealthyThatIsNotChecked)
           std::pair("MAINT(via)", Standing::Maintenance), std::pair("", Standing::Unchecked)}) {
         const auto csv =
             fmt::format("# pxname,svname,type,status,check_status\r\na,b,2,{}\r\n", status);
-        EXPECT_EQ(readStatistics(csv).value().servers.at(0).metrics.standing, verdictStatus) << status;
+        EXPECT_EQ(readStatistics(csv).value().servers.at(0).metrics.standing, verdictStatus)
+            << status;
     }
 }
 
@@ -69,7 +70,7 @@ TEST(HaproxyStatistics, SharesForgetOldRequestsAndSurviveAReload)
     RecentShares shares;
     const auto shareOfFirst = [&](std::uint64_t first, std::uint64_t second) {
         std::vector<ServerStatistics> servers{{"web", "a", "", {.chosen = first}},
-                                    {"web", "b", "", {.chosen = second}}};
+                                              {"web", "b", "", {.chosen = second}}};
         shares.updateShares(servers);
         return servers[0].metrics.share;
     };

@@ -111,7 +111,7 @@ TEST_F(PostgresAddresses, AFoundMemberHasItsOwnHostAndNoWayAroundTls)
 {
     const Variables set("PGHOSTADDR=127.0.0.1");
     ConnectionConfig contact{.address = {"127.0.0.1", 1},
-                    .options = resolved("host=a sslmode=verify-full").at(0).options};
+                             .options = resolved("host=a sslmode=verify-full").at(0).options};
     EXPECT_EQ(keywordsOf(contact).at("host"), "a");
     EXPECT_TRUE(mayReuseLogin(contact, {"b", 1}));
     for (const auto* host : {"/run", "@abstract", "b,/run"}) {

@@ -132,7 +132,8 @@ protected:
         SqlConnection connection(cluster->loop,
                                  contactAt(layout, layout.sites[server].clientPort, superuser));
         std::optional<SqlResult> answer;
-        connection.execute(sql, std::chrono::seconds(30), [&](auto got) { answer = std::move(got); });
+        connection.execute(sql, std::chrono::seconds(30),
+                           [&](auto got) { answer = std::move(got); });
         until([&] { return answer.has_value(); });
         EXPECT_EQ(answer.value().error, "");
         return answer->cell();

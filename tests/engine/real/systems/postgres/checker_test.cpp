@@ -35,7 +35,7 @@ protected:
     {
         ++last.value;
         checker->onEvent(last,
-                     {.node = node, .peer = peer, .kind = kind, .payload = std::move(payload)});
+                         {.node = node, .peer = peer, .kind = kind, .payload = std::move(payload)});
     }
 
     void acknowledge(const WriteReceipt& receipt)
@@ -125,7 +125,7 @@ TEST(PostgresFailover, PromotesTheStandbyWithTheMostWalWhenNoMoreCanArrive)
     const auto procedure = postgresSystem().procedure(layout, "failover");
     const auto standby = [](Link link, std::uint64_t received) {
         return FaultProcedure::Member{true,
-                                 describe::toValue(State{.link = link, .received = received})};
+                                      describe::toValue(State{.link = link, .received = received})};
     };
     const auto linesOfRounds = [&](const std::vector<FaultProcedure::Member>& members) {
         std::vector<std::string> all;

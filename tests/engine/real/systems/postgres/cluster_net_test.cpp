@@ -24,8 +24,8 @@ using testing::HasSubstr;
 std::string episodesIn(const std::shared_ptr<const trace::StateSource>& states,
                        const trace::TracePtr& trace, std::uint64_t events)
 {
-    return explain::episodes::textOf(explain::episodes::episodeLogOf(trace, states, EventId(events), {}),
-                                     trace->about());
+    return explain::episodes::textOf(
+        explain::episodes::episodeLogOf(trace, states, EventId(events), {}), trace->about());
 }
 
 std::string episodesIn(const RunReport& report)
@@ -75,7 +75,8 @@ protected:
         SqlConnection connection(cluster.loop,
                                  contactAt(layout, layout.sites[place].clientPort, superuser));
         std::optional<SqlResult> answer;
-        connection.execute(sql, std::chrono::seconds(30), [&](auto got) { answer = std::move(got); });
+        connection.execute(sql, std::chrono::seconds(30),
+                           [&](auto got) { answer = std::move(got); });
         while (!answer) {
             cluster.turn();
         }
@@ -191,9 +192,10 @@ TEST_F(PostgresCluster, IsWatchedWithARoleThatCanOnlyMonitor)
     execute(cluster, "SELECT pg_create_physical_replication_slot('forgotten', true)");
     execute(cluster, "BEGIN; INSERT INTO kv VALUES ('x', 'private'); PREPARE TRANSACTION 'order'");
     const auto pollAs = [&](std::size_t place, const std::string& password) {
-        const ConnectionConfig contact{.address = {"127.0.0.1", cluster.layout.sites[place].clientPort},
-                              .user = "watcher",
-                              .password = password};
+        const ConnectionConfig contact{
+            .address = {"127.0.0.1", cluster.layout.sites[place].clientPort},
+            .user = "watcher",
+            .password = password};
         return cluster.poll(
             *postgresSystem().probe(cluster.loop, contact, [](auto) { return NodeId(1); }));
     };
@@ -343,8 +345,9 @@ TEST_F(PostgresCluster, AWatchFollowsTheStreamsThatServersReport)
     EXPECT_EQ(arrowsIn(described, state),
               fmt::format("n1_{0}>n1_{1} n1_{0}>n2 n2>n3 ", ports[0], ports[3]));
     for (const auto& node : state.nodes) {
-        EXPECT_THAT(trace::CardEvaluator(described, node).firstMatching(described.card.pictures.facts, ""),
-                    testing::Field(&node::WordsCard::words, ContainsRegex("sends|follows")));
+        EXPECT_THAT(
+            trace::CardEvaluator(described, node).firstMatching(described.card.pictures.facts, ""),
+            testing::Field(&node::WordsCard::words, ContainsRegex("sends|follows")));
     }
     follow(Foreign::ports(1).front());
     EXPECT_TRUE(tells("Now:.*Alarm: n2: its stream to n3 has ended"));

@@ -92,7 +92,8 @@ protected:
 
     void logIn()
     {
-        feed(StreamDirection::FromDialler, packet("", networkOrder(196608, 4) + "user\0sesame\0\0"s));
+        feed(StreamDirection::FromDialler,
+             packet("", networkOrder(196608, 4) + "user\0sesame\0\0"s));
         feed(StreamDirection::FromDialler, packet("p", "open sesame"));
         feed(StreamDirection::ToDialler, packet("Z", "I"));
         ASSERT_THAT(std::exchange(names, {}), ElementsAre("Login", "Ready"));
@@ -169,7 +170,8 @@ TEST_F(PostgresWire, AnAcknowledgementIsNewsOnlyAfterACommit)
     EXPECT_EQ(ship.commits, 1U);
     for (const bool news : {true, false}) {
         const auto end = networkOrder(wal.size(), 8);
-        feed(StreamDirection::FromDialler, packet("d", fmt::format("r{0}{0}{1}", end, Bytes(17, '\0'))));
+        feed(StreamDirection::FromDialler,
+             packet("d", fmt::format("r{0}{0}{1}", end, Bytes(17, '\0'))));
         EXPECT_EQ(std::get<Ack>(messages.back()).flushed, ship.offset);
         EXPECT_EQ(std::get<Ack>(messages.back()).news, news);
     }

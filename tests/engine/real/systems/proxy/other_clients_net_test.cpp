@@ -42,8 +42,10 @@ protected:
     void sees(const std::string& text)
     {
         SCOPED_TRACE(text);
-        const auto asked = analysis::query::Query::parse(
-            text, analysis::query::QueryContext::forRun(events().about(), analysis::query::Scope::Cluster));
+        const auto asked =
+            analysis::query::Query::parse(text,
+                                          analysis::query::QueryContext::forRun(
+                                              events().about(), analysis::query::Scope::Cluster));
         ASSERT_TRUE(asked) << asked.error().text();
         await([&] {
             const auto state = run->states()->at(last());

@@ -15,22 +15,22 @@ protected:
     EventId ask(Request request)
     {
         detector.onEvent(EventId(++events),
-                     {.node = clientId(1),
-                      .peer = one,
-                      .kind = trace::Kind::Request,
-                      .payload = node::makePayload(std::move(request))});
+                         {.node = clientId(1),
+                          .peer = one,
+                          .kind = trace::Kind::Request,
+                          .payload = node::makePayload(std::move(request))});
         return EventId(events);
     }
 
     void answer(EventId request, Answer how, kv::Outcome outcome = kv::Outcome::Done)
     {
         detector.onEvent(EventId(++events),
-                     {.cause = request,
-                      .kind = trace::Kind::Reply,
-                      .detail = static_cast<std::uint8_t>(how),
-                      .payload = how == Answer::Done
-                          ? node::makePayloadOf<Reply>(kv::Result{outcome})
-                          : nullptr});
+                         {.cause = request,
+                          .kind = trace::Kind::Reply,
+                          .detail = static_cast<std::uint8_t>(how),
+                          .payload = how == Answer::Done
+                              ? node::makePayloadOf<Reply>(kv::Result{outcome})
+                              : nullptr});
     }
 
     /// The key that is found; "any" or "none".

@@ -110,8 +110,14 @@ public:
     {
         return std::make_unique<LineDecoder>();
     }
-    std::unique_ptr<Client> client(IoLoop&, const ConnectionConfig&) const override { return nullptr; }
-    std::unique_ptr<Probe> probe(IoLoop&, const ConnectionConfig&, MemberResolver) const override { return nullptr; }
+    std::unique_ptr<Client> client(IoLoop&, const ConnectionConfig&) const override
+    {
+        return nullptr;
+    }
+    std::unique_ptr<Probe> probe(IoLoop&, const ConnectionConfig&, MemberResolver) const override
+    {
+        return nullptr;
+    }
     bool mayCause(const node::Payload& received, const node::Payload& sent,
                   bool back) const override
     {

@@ -183,13 +183,14 @@ TEST(RealRun, RandomFaultsFollowTheSeedAndEndHealed)
         std::vector<std::size_t> kinds;
         using Drawn = RandomFaults::Kind;
         RandomFaultInjector drawer(loop,
-                           {.kinds = {Drawn::Crash, Drawn::Pause, Drawn::Cut, Drawn::Delay},
-                            .interval = Duration(2)},
-                           {NodeId(1), NodeId(2), NodeId(3)},
-                           Dice(static_cast<std::uint64_t>(seed)), [&](const sim::Action& action) {
-                               kinds.push_back(action.index());
-                               return true;
-                           });
+                                   {.kinds = {Drawn::Crash, Drawn::Pause, Drawn::Cut, Drawn::Delay},
+                                    .interval = Duration(2)},
+                                   {NodeId(1), NodeId(2), NodeId(3)},
+                                   Dice(static_cast<std::uint64_t>(seed)),
+                                   [&](const sim::Action& action) {
+                                       kinds.push_back(action.index());
+                                       return true;
+                                   });
         drawer.begin();
         while (kinds.size() < 41) {
             loop.runOnce(std::chrono::seconds(1));

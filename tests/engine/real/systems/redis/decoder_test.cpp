@@ -46,7 +46,10 @@ protected:
         return pass(StreamDirection::FromDialler, commandOf(words));
     }
 
-    std::vector<std::string> answer(BytesView bytes) { return pass(StreamDirection::ToDialler, bytes); }
+    std::vector<std::string> answer(BytesView bytes)
+    {
+        return pass(StreamDirection::ToDialler, bytes);
+    }
 
     void continueAt(std::string_view next)
     {
@@ -190,7 +193,8 @@ TEST_P(RedisDecoder, KeepsPasswordsOutOfMessages)
 TEST_P(RedisDecoder, PassesAndCountsWhatItCannotRead)
 {
     dial(4, 1);
-    EXPECT_THAT(pass(StreamDirection::FromDialler, commandOf({"PING"}) + "AUTH sesame\r\n"), ElementsAre("Ping"));
+    EXPECT_THAT(pass(StreamDirection::FromDialler, commandOf({"PING"}) + "AUTH sesame\r\n"),
+                ElementsAre("Ping"));
     EXPECT_EQ(unknown, 13U);
     EXPECT_THAT(ask({"PING"}), IsEmpty());
     EXPECT_EQ(unknown, 27U);

@@ -97,10 +97,11 @@ protected:
         const auto client = redisSystem().client(loop, contact);
         const auto payload = node::makePayload(request);
         std::optional<std::string> outcome;
-        client->sendRequest(*payload, timeout, [&](node::Answer answer, const node::PayloadPtr& reply) {
-            outcome = describe::toText(describe::toValue(answer)) + ": "
-                + describe::toText(reply->describe());
-        });
+        client->sendRequest(*payload, timeout,
+                            [&](node::Answer answer, const node::PayloadPtr& reply) {
+                                outcome = describe::toText(describe::toValue(answer)) + ": "
+                                    + describe::toText(reply->describe());
+                            });
         return awaited(outcome);
     }
 

@@ -51,7 +51,7 @@ TEST(RedisStatus, ReadsAReplicaWithoutItsPrimary)
 }
 
 ParsedStatus clusterStatusOf(const std::string& info, const std::string& nodes,
-                       RespValue::Kind kind = RespValue::Kind::Text)
+                             RespValue::Kind kind = RespValue::Kind::Text)
 {
     ParsedStatus status;
     addCluster(status, {kind, info}, {kind, nodes}, memberOfHostH);
@@ -127,7 +127,8 @@ std::vector<describe::Value> statesOfASplit()
         {.role = Role::Monitor, .epoch = 1, .primary = NodeId(2)}};
     std::vector<describe::Value> newest(polled.size());
     for (const auto id : {6U, 5U, 4U, 2U, 3U, 1U}) {
-        newest[id - 1] = redisSystem().completeState(describe::toValue(polled[id - 1]), NodeId(id), newest);
+        newest[id - 1] =
+            redisSystem().completeState(describe::toValue(polled[id - 1]), NodeId(id), newest);
     }
     return newest;
 }
@@ -189,7 +190,8 @@ protected:
 
 TEST_F(RedisPictures, FillTheBoardOfReplicas)
 {
-    const auto texts = textsOf(render::drawBoard(about, cluster, nullptr, options, measure).drawing);
+    const auto texts =
+        textsOf(render::drawBoard(about, cluster, nullptr, options, measure).drawing);
     EXPECT_THAT(texts,
                 testing::IsSupersetOf({"differs", "up to date", "60 bytes behind", "old", "replica",
                                        "n1 has another history"}));

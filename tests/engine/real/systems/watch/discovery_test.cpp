@@ -46,10 +46,10 @@ protected:
                 status = server.password != m_contact.password
                     ? Result<MemberStatus>(fail("refuses '" + m_contact.password + "'"))
                     : MemberStatus{describe::toValue(1),
-                              true,
-                              {server.identity, "", "", m_contact.address},
-                              server.others,
-                              server.instance};
+                                   true,
+                                   {server.identity, "", "", m_contact.address},
+                                   server.others,
+                                   server.instance};
             }
             m_alarm.set({}, [done, status] { done(status); });
         }

@@ -36,9 +36,9 @@ constexpr auto facets(describe::Tag<State>)
 
 namespace {
 
-using session::PollSample;
-using session::PollRecorder;
 using session::PolledRun;
+using session::PollRecorder;
+using session::PollSample;
 
 using namespace std::chrono_literals;
 
@@ -63,11 +63,12 @@ protected:
     {
         for (int i = 0; i < rounds; ++i) {
             const Instant at(1s * ++second);
-            record->addPoll(leaderAnswers ? PollSample{at, about.members[0],
-                                              describe::toValue(State{Role::Leader, 7, second})}
-                                       : PollSample{at, about.members[0], {}, "gives no answer"});
+            record->addPoll(leaderAnswers
+                                ? PollSample{at, about.members[0],
+                                             describe::toValue(State{Role::Leader, 7, second})}
+                                : PollSample{at, about.members[0], {}, "gives no answer"});
             record->addPoll({at, about.members[1],
-                          describe::toValue(State{Role::Follower, 7, second, alarms})});
+                             describe::toValue(State{Role::Follower, 7, second, alarms})});
             record->dropOldEvents(needed);
             record->flush(at);
             maxBytes = std::max(maxBytes, record->run().bytes());
@@ -87,7 +88,8 @@ protected:
         }
     }
 
-    [[nodiscard]] std::vector<session::FlightRecordingFile> files(session::FlightRecordingFile::Kind kind) const
+    [[nodiscard]] std::vector<session::FlightRecordingFile>
+    files(session::FlightRecordingFile::Kind kind) const
     {
         auto entries = session::listFlightRecordings(settings.folder);
         std::erase_if(entries, [&](const auto& each) { return each.kind != kind; });
@@ -209,8 +211,9 @@ TEST_F(PolledForLong, OnlyRolesEpochsAndAlarmsAreNews)
     EXPECT_THAT(
         news({Role::Follower, 1, 1, {"full"}}, {Role::Leader, 2, 1}),
         testing::ElementsAre("reports role: leader", "reports term: 2", "reports alarms: none"));
-    EXPECT_THAT(describeStateChanges(about, {}, describe::toValue(State{Role::Leader, 2, 1, {"a", "b"}})),
-                testing::ElementsAre("reports alarms: a, b"));
+    EXPECT_THAT(
+        describeStateChanges(about, {}, describe::toValue(State{Role::Leader, 2, 1, {"a", "b"}})),
+        testing::ElementsAre("reports alarms: a, b"));
 }
 
 } // namespace

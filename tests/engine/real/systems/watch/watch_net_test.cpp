@@ -57,9 +57,10 @@ protected:
         std::string why;
         const auto holds = until([&] {
             const auto trace = run->snapshot().branch().trace;
-            const auto asked = analysis::query::Query::parse(
-                text,
-                analysis::query::QueryContext::forRun(trace->about(), analysis::query::Scope::Cluster));
+            const auto asked =
+                analysis::query::Query::parse(text,
+                                              analysis::query::QueryContext::forRun(
+                                                  trace->about(), analysis::query::Scope::Cluster));
             const auto now = state();
             why = asked ? asked->explain(analysis::query::RecordedCluster(now))
                         : asked.error().text();
@@ -75,9 +76,9 @@ protected:
         std::string reported;
         const auto holds = until([&] {
             const auto branch = run->snapshot().branch();
-            reported = textOf(
-                explain::episodes::episodeLogOf(branch.trace, branch.states, EventId(branch.events), {}),
-                branch.trace->about());
+            reported = textOf(explain::episodes::episodeLogOf(branch.trace, branch.states,
+                                                              EventId(branch.events), {}),
+                              branch.trace->about());
             return reported.find(text, reported.find(from)) != std::string::npos;
         });
         return testing::AssertionResult(holds) << reported;
@@ -169,7 +170,8 @@ TEST_F(WatchedElsewhere, EtcdWithTlsAndAPasswordElectsAnotherLeader)
     EXPECT_THAT(wordsIn(*run->snapshot().branch().trace),
                 testing::AllOf(testing::HasSubstr("gives no answer"),
                                testing::HasSubstr("reports role: leader")));
-    EXPECT_TRUE(until([&] { return run->liveWatch()->recorderStatus().capturedFiles.size() == 1; }));
+    EXPECT_TRUE(
+        until([&] { return run->liveWatch()->recorderStatus().capturedFiles.size() == 1; }));
     expectNoSecretAnywhere();
 }
 

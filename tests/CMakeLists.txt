@@ -103,6 +103,18 @@ foreach(release IN LISTS releases)
     set_tests_properties("released: ${name}" PROPERTIES LABELS net COST 512)
 endforeach()
 
+# What a release printed, except for prose.
+file(GLOB outputs CONFIGURE_DEPENDS data/released/*.outputs/*.json)
+foreach(output IN LISTS outputs)
+    cmake_path(GET output STEM part)
+    cmake_path(GET output PARENT_PATH folder)
+    cmake_path(GET folder STEM LAST_ONLY name)
+    add_test(NAME "released: ${name} ${part}" WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}"
+             COMMAND python3 -B released/outputs_test.py "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}"
+                     data/released/${name}.tar.xz ${part})
+    set_tests_properties("released: ${name} ${part}" PROPERTIES LABELS net COST 512)
+endforeach()
+
 # The manual, against all three programs.
 if(LIGHTCONE_WINDOW)
     foreach(name commands pages reference)

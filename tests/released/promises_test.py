@@ -150,7 +150,8 @@ class Promises(unittest.TestCase):
                 self.assertIn(answer, done.stdout, protocol)
 
 
-if sys.argv[3:] == ["--record"]:
-    record()
-else:
-    unittest.main(argv=sys.argv[:1] + sys.argv[3:])
+if __name__ == "__main__":
+    if sys.argv[3:] == ["--record"]:
+        record()
+    else:
+        unittest.main(argv=sys.argv[:1] + sys.argv[3:])

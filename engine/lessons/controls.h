@@ -35,7 +35,8 @@ struct MetricValue
 /// What came of one choice.
 struct ChoiceMetrics
 {
-    std::vector<MetricValue> values{}; ///< one for each of measuresOf(); none after a failure
+    std::vector<MetricValue>
+        values{}; ///< one for each of metricDefinitionsOf(); none after a failure
     std::string failure{}; ///< why the choice could not be run or measured
     bool missesAWait = false; ///< something that the lesson waits for did not happen
 };

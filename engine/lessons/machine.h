@@ -332,7 +332,7 @@ private:
     [[nodiscard]] Instant timeOf(EventId) const;
     [[nodiscard]] bool hasFinished() const { return !m_waits && !m_snapshot.running; }
 
-    // machine_aside.cpp: leaving the story, and coming back
+    // machine_suspend.cpp: leaving the story, and coming back
     void saveResumePoint();
     void suspendLesson();
     void showVariant(std::string scenario, std::string name, PendingVariant);

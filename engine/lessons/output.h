@@ -61,7 +61,7 @@ struct LessonJob
     enum class Kind : std::uint8_t { Checking, Comparing };
     using Outcome = std::variant<TaskStatus, std::array<ChoiceMetrics, 2>>;
     Kind kind = Kind::Checking;
-    std::uint64_t number = 0; ///< it can be cancelled once LessonMachine::wantedJob() is another
+    std::uint64_t number = 0; ///< it can be cancelled once LessonMachine::requestedJob() is another
     std::function<Outcome(const Progress&)> run{};
 };
 

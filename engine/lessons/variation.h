@@ -53,8 +53,8 @@ std::optional<scenario::parser::Setting> settingIn(std::string_view line);
 std::string scenarioOf(const scenario::parser::Scenario& lesson, const LessonEnd&,
                        const LessonVariation&);
 
-/// Where the lesson ends in a run of it, of lessonWith() or of scenarioOf(). `own` is the end in
-/// the lesson's own run. Nothing if a line has failed before that.
+/// Where the lesson ends in a run of it, of lessonWithLines() or of scenarioOf(). `own` is the end
+/// in the lesson's own run. Nothing if a line has failed before that.
 std::optional<LessonEnd> lessonEndIn(const scenario::parser::Scenario& lesson, const LessonEnd& own,
                                      const trace::Trace&, EventId last);
 

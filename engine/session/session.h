@@ -173,7 +173,7 @@ struct Snapshot
     Status status{};
     std::string problem{}; ///< why the last act could not be done; empty if it was
     std::uint64_t variants = 0; ///< the number of the last runVariant() that is done
-    std::uint64_t commands = 0; ///< how many of Session::commandsGiven() have been executed
+    std::uint64_t commands = 0; ///< how many of Session::commandsQueued() have been executed
     std::uint64_t revision = 0; ///< changes with every other member and with the size of any branch
 
     [[nodiscard]] const Branch& branch() const;

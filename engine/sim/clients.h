@@ -78,7 +78,7 @@ public:
     /// Ends the client's timeout or pause now, even if its alarm is not due yet.
     void wake(const ClientPort&, Slot);
 
-    /// Agenda::confirmTop() for the client's alarm.
+    /// Agenda::validateTop() for the client's alarm.
     bool validateTop(EventQueue& agenda, Slot slot)
     {
         return agenda.validateTop(mutableAt(slot).alarm);
@@ -92,7 +92,7 @@ public:
     void stopClosedLoops(const ClientPort&);
     void reseed(std::uint64_t seed);
 
-    /// Overwrites a client with a state that at() has returned. For SiteRunner.
+    /// Overwrites a client with a state that at() has returned. For DetachedNodeRunner.
     void restoreState(Slot slot, const SimulatedClient& state) { mutableAt(slot) = state; }
 
 private:

@@ -51,7 +51,7 @@ struct Processor
     Instant freeSince{};
     std::uint64_t order = 0; ///< of the agenda entry for the end of that work; 0: none
     BusyTime busy{};
-    Instant overloadedUntil{}; ///< see World::sheds()
+    Instant overloadedUntil{}; ///< see World::shouldShed()
 };
 
 } // namespace lightcone::sim

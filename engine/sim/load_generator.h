@@ -61,7 +61,7 @@ public:
     /// without one it is queued.
     void startNextArrival(const ClientPort&, Clients&, std::size_t loop);
 
-    /// Agenda::confirmTop() for the loop's alarm.
+    /// Agenda::validateTop() for the loop's alarm.
     bool validateTop(EventQueue& agenda, std::size_t loop)
     {
         return agenda.validateTop(m_openLoops[loop].alarm);

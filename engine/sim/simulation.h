@@ -259,7 +259,7 @@ private:
     bool validateTop();
     std::uint64_t nextOrder() { return ++m_order; }
 
-    // Members: world_members.cpp
+    // Members: simulation_members.cpp
     template <class Handler>
     void makeStep(Slot, EventId event, bool boots, trace::EventSink*, Handler);
     void stepOnMessage(const Packet&, EventId, trace::EventSink*);
@@ -281,7 +281,7 @@ private:
     [[nodiscard]] std::uint32_t takeTimerSlot();
     [[nodiscard]] std::optional<std::uint32_t> findTimer(NodeId, node::TimerId) const;
 
-    // Messages: world_messages.cpp
+    // Messages: simulation_messages.cpp
     EventId sendPacket(Packet, EventId cause, trace::EventSink*);
     void addInFlight(Packet);
     void schedule(std::uint32_t slot, Instant due);
@@ -292,7 +292,7 @@ private:
     void releaseHeldPackets(std::uint32_t rule);
     [[nodiscard]] std::optional<std::uint32_t> findPacket(EventId name) const;
 
-    // Queues and connections: world_links.cpp
+    // Queues and connections: simulation_links.cpp
     faults::network::DeliveryOutcome transmit(Packet&);
     void markLinkBusy(Slot from, Slot to, Instant until);
     void dropUnsent(Slot, trace::EventSink*);
@@ -301,7 +301,7 @@ private:
     void closeConnection(Slot from, Slot to, EventId cause, trace::EventSink*);
     void notifyLeaderLost(Slot, NodeId lost, EventId cause);
 
-    // Processors, and the marks of all queues: world_limits.cpp
+    // Processors, and the marks of all queues: simulation_limits.cpp
     void addProcessors();
     void setCpu(const SetCpu&);
     [[nodiscard]] bool needsCpu(Slot, const QueueEntry&) const;
@@ -318,7 +318,7 @@ private:
     void startReports();
     void reportUtilisation(trace::EventSink*);
 
-    // Actions: world_acts.h
+    // Actions: simulation_acts.h
     struct ActionValidator;
     struct ActionHandler;
 

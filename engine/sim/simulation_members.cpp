@@ -340,7 +340,7 @@ std::optional<std::uint32_t> Simulation::findTimer(NodeId node, node::TimerId id
                                                        : std::nullopt;
 }
 
-// Called by deliver() in world_messages.cpp.
+// Called by deliver() in simulation_messages.cpp.
 void Simulation::stepOnMessage(const Packet& packet, EventId event, trace::EventSink* sink)
 {
     const auto place = packet.to;

@@ -31,7 +31,7 @@ enum class Kind : std::uint8_t {
     Request, ///< a client (node) begins an operation on peer; payload: the request
     Reply, ///< the client's operation ended; cause: its Request; peer: the node that answered;
            ///< detail: node::Answer
-    Note, ///< a node explains a decision; payload: node::Text; detail: waitsInLine, notJudged or
+    Note, ///< a node explains a decision; payload: node::Text; detail: queuedDetail, notJudged or
           ///< nothing
     Cut, ///< the link node → peer is cut; detail: Direction
     Heal, ///< the link node → peer is healed; detail: Direction

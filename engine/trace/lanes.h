@@ -56,7 +56,7 @@ public:
     /// The first index whose event is after `event`.
     [[nodiscard]] std::uint64_t firstIndexAfter(EventId event) const;
 
-    /// Events must not decrease. Changes beyond mostChanges are dropped.
+    /// Events must not decrease. Changes beyond maxChanges are dropped.
     void append(const LaneChange& change);
 
     /// Copies the changes of `from` up to and including `last` to this empty track.

@@ -67,7 +67,7 @@ struct ImportReport
     std::vector<std::string> files{};
     std::uint64_t lines = 0; ///< without empty ones
     std::uint64_t notUnderstood = 0;
-    std::vector<UnreadLine> unread{}; ///< the first `mostUnread` of those
+    std::vector<UnreadLine> unread{}; ///< the first `maxUnread` of those
     std::vector<ClockCorrection> corrections{};
     std::vector<std::string> remarks{}; ///< one sentence each: a file was left out, or is cut
 

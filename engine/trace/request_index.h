@@ -11,7 +11,7 @@
 
 namespace lightcone::trace {
 
-/// The latest answers of wasMadeFor(). They save the walk through an event's causes.
+/// The latest answers of belongsToRequest(). They save the walk through an event's causes.
 struct RequestMatchCache
 {
     struct Entry
@@ -32,7 +32,7 @@ struct RequestMatchCache
 /// elections) was made for nobody, unless it names a request.
 bool belongsToRequest(const Trace&, EventId, RequestId, RequestMatchCache* = nullptr);
 
-/// Which requests each event was made for. For many events, it is faster than wasMadeFor().
+/// Which requests each event was made for. For many events, it is faster than belongsToRequest().
 class RequestIndex
 {
 public:

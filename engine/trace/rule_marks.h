@@ -67,7 +67,7 @@ private:
         AppendOnlyArray<std::uint32_t> steps;
     };
 
-    /// mostRules if there is no room for it.
+    /// maxRules if there is no room for it.
     std::uint8_t numberOf(std::string_view rule);
     void push(std::uint32_t step, std::uint8_t rule, std::span<const node::RuleValue>);
     void finish(std::uint32_t step, std::uint8_t rule);

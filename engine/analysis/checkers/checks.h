@@ -21,7 +21,7 @@ struct Check
     bool pending = false; ///< it is not judged yet, but can be later in the run
 };
 
-/// The worst standing; NotJudged if there are no checks.
+/// The worst standing; NotChecked if there are no checks.
 VerdictStatus worstStatusOf(const std::vector<Check>&);
 
 /// The event that records a verdict that does not hold. rule: its place on the card.

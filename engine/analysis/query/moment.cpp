@@ -141,7 +141,7 @@ private:
     Instant m_now{};
 };
 
-/// Keeps a ToldCluster up to date with what a StateSource reports.
+/// Keeps a ReplayedCluster up to date with what a StateSource reports.
 class ClusterRecorder : public trace::StateRecorder, public trace::FieldFilter
 {
 public:

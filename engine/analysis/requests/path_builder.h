@@ -62,10 +62,10 @@ public:
     {
     }
 
-    /// From when a client began it. tries.cpp
+    /// From when a client began it. attempts.cpp
     CriticalPath pathOf(const Request&, Instant now);
 
-    /// Why a topic waits, has failed or is believed after that event. grounds.cpp
+    /// Why a topic waits, has failed or is believed after that event. failure_reasons.cpp
     CausePtr findCause(const NodeSubject&, EventId, Instant now);
 
     /// Fills the way with what kept the peers from answering. stalls.cpp
@@ -80,7 +80,7 @@ private:
     struct PeerBlockage;
     class VisitGuard;
 
-    // tries.cpp
+    // attempts.cpp
     void followAttempt(PartialPath&, const RequestAttempt&, CriticalPath&);
     void followHolder(PartialPath&, const RequestAttempt&, NodeId holder);
     void followResponse(PartialPath&, const RequestAttempt&, EventId sent, CriticalPath&);
@@ -106,7 +106,7 @@ private:
     [[nodiscard]] Stall stallOf(const NodeSubject&, Entries) const;
     [[nodiscard]] bool isCircularWait(const NodeSubject&, Entries) const;
 
-    // grounds.cpp
+    // failure_reasons.cpp
     CausePtr findCause(const NodeSubject&, Entries, Instant now);
     CausePtr whyWaiting(const NodeSubject&, Entries, Instant now, bool hasFailed);
     CausePtr causeOfReason(const NodeSubject&, Entries);

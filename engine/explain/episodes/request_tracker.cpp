@@ -69,7 +69,8 @@ void RequestTracker::handleEvent(EventId id, const trace::Event& event, const Re
 {
     if (event.kind == trace::Kind::Crash || event.kind == trace::Kind::Pause
         || event.kind == trace::Kind::Cut) {
-        m_untestedFault = id; // seeChange() hears of it only once another event has followed
+        m_untestedFault =
+            id; // handleFaultOrRecovery() hears of it only once another event has followed
     }
     for (const auto& outages = m_requests->outageDetector().ended(); m_outages < outages.size();
          ++m_outages) {

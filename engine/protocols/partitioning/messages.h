@@ -68,7 +68,7 @@ BOOST_DESCRIBE_STRUCT(Gather, (), (request, spans, from, to, columns))
 struct Gathered
 {
     RequestId request{};
-    Spans covered{}; ///< none: the cells exceed mostScanBytes
+    Spans covered{}; ///< none: the cells exceed maxScanBytes
     Cells cells{};
 };
 BOOST_DESCRIBE_STRUCT(Gathered, (), (request, covered, cells))

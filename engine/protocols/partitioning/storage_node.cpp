@@ -162,7 +162,7 @@ void StorageNode::serveHeldRequests(const Moment& moment, ShardId id, Out& out)
     }
 }
 
-/// Appends the wanted cells of a span and adds up their bytes. Stops above mostScanBytes.
+/// Appends the wanted cells of a span and adds up their bytes. Stops above maxScanBytes.
 void StorageNode::collectCells(const Shard& shard, const Span& span, const Gather& requested,
                                Cells& cells, std::size_t& bytes) const
 {

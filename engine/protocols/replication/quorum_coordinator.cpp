@@ -106,7 +106,7 @@ void QuorumCoordinator::ask(const Moment& moment, std::uint64_t number, Coordina
 {
     operation.asked.insert(node);
     if (node == self()) {
-        return; // no message: answerMyself()
+        return; // no message: executeLocally()
     }
     if (Pacer(m_node).hasWindowSpace(node)) {
         sendToReplica(moment, number, operation, node, owner, out);

@@ -143,7 +143,7 @@ Result<Script> parseScript(std::string_view text);
 /// Whether a word can name a number.
 bool isScriptName(std::string_view word);
 
-/// The value of a number word, within mostAmount.
+/// The value of a number word, within maxAmount.
 std::optional<Amount> amountOf(std::string_view word);
 
 } // namespace lightcone::protocols::saga

@@ -38,7 +38,7 @@ struct AnomalyCounts
     std::uint32_t fuzzyReads = 0;
 };
 
-/// The nearest value within mostAmount.
+/// The nearest value within maxAmount.
 Amount clampAmount(Amount value);
 
 /// The number after that entry of a version file.

@@ -198,7 +198,7 @@ void TwoPhaseCommit::acknowledge(TransactionId id, Outcome outcome, Out& out) co
 }
 
 /// If a node asks about a transaction that the coordinator has forgotten, it gets the presumed
-/// outcome; see answerAsPeer(). If the coordinator forgot a transaction before it asked for votes,
+/// outcome; see replyAsPeer(). If the coordinator forgot a transaction before it asked for votes,
 /// the transaction is aborted.
 void TwoPhaseCommit::forgetBelow(const Moment& moment, NodeId coordinator, TransactionId below,
                                  Out& out)

@@ -59,7 +59,8 @@ struct ReplayParameters
     bool exact = true; ///< if not, some steps may differ from the node's
 };
 
-/// From what the node announces, for which hasOurTypes() must hold, and its encoded parameters.
+/// From what the node announces, for which hasCompatibleTypes() must hold, and its encoded
+/// parameters.
 Result<ReplayParameters> replayParametersOf(const node::Protocol&, std::uint64_t shapes,
                                             BytesView parameters);
 

@@ -28,7 +28,7 @@ struct ImportJob
     /// false if the work was cancelled: then return cancelled().
     [[nodiscard]] bool reportProgress(std::size_t input, std::size_t offset) const;
 
-    /// For Builder::finish(): the second half.
+    /// For RunBuilder::finish(): the second half.
     [[nodiscard]] Progress finishProgress() const;
 };
 

@@ -156,7 +156,7 @@ public:
     /// Queues the bytes, also before the connection is open.
     void send(BytesView);
 
-    /// Ends the connection unless relax() or the next expect() comes within that time.
+    /// Ends the connection unless clearDeadline() or the next expect() comes within that time.
     void setDeadline(Duration within);
     void clearDeadline();
 

@@ -31,7 +31,7 @@ struct MemberSite
     std::uint16_t clientPort = 0; ///< and for our clients and probes, which meet no fault
     std::uint16_t proxyPort = 0; ///< what it announces, and what the others must dial
     std::filesystem::path folder{}; ///< exists, is private, and is its working directory
-    std::vector<std::uint16_t> sparePorts{}; ///< Traits::sparePorts of them
+    std::vector<std::uint16_t> sparePorts{}; ///< SystemTraits::sparePorts of them
 };
 
 /// A cluster that we start.
@@ -47,14 +47,14 @@ struct ClusterLayout
 /// How a member is started, and restarted.
 struct LaunchSpec
 {
-    /// A name from Traits::programs, then its arguments. Empty: the member is a Service.
+    /// A name from SystemTraits::programs, then its arguments. Empty: the member is a Service.
     std::vector<std::string> command;
 
     std::map<std::string, std::string> files{}; ///< written to its folder before the first start
     std::vector<std::string> identities{}; ///< all that the probes' Resolve may get for it
 
     /// Commands of /bin/sh that run before the program, in the member's folder and as part of the
-    /// member. They find Traits::programs by name. The first that fails ends the member.
+    /// member. They find SystemTraits::programs by name. The first that fails ends the member.
     std::string setupScript{};
 };
 

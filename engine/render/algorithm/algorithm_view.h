@@ -15,7 +15,7 @@ struct RuleControl
 
     struct Key
     {
-        std::size_t row = 0; ///< in algorithmOf(); for Scroll: the new first one
+        std::size_t row = 0; ///< in algorithmRowsOf(); for Scroll: the new first one
         Kind kind = Kind::Rule;
         friend auto operator<=>(const Key&, const Key&) = default;
     };
@@ -37,7 +37,7 @@ struct AlgorithmViewState
     bool showsFocus = false;
     EventId last{}; ///< the newest event to which a link may lead
 
-    // By the rows of algorithmOf().
+    // By the rows of algorithmRowsOf().
     std::vector<bool> isShown{};
     std::size_t first = 0;
     std::optional<std::size_t> opened{}; ///< it shows its purpose and its links

@@ -62,7 +62,7 @@ struct ExplanationContext
     EventId last; ///< later events are not told
     const Vocabulary& vocabulary;
     std::function<StepRootCause(EventId step)>
-        rootCauseOf{}; ///< see explain::episodes::groundOfStep()
+        rootCauseOf{}; ///< see explain::episodes::rootCauseOfStep()
 };
 
 /// What the node did and by which rule, what led to it, what changed, and what it sent.

@@ -90,7 +90,7 @@ struct KeyMoves
 };
 KeyMoves movesOf(const BoardContext&, const KeyMap&);
 
-/// A dot for each key, filled for those that move, below movesInWords().
+/// A dot for each key, filled for those that move, below keyMovesText().
 void drawKeyMoves(BoardContext&, const KeyMap&, const Rect& room);
 
 /// "s4 joins" and "7 of 30 keys move", as far as they apply.

@@ -55,7 +55,7 @@ private:
     std::uint64_t m_size = 0;
     std::map<NodeId, Process> m_processes;
     std::vector<std::uint32_t> m_events; ///< the sends and arrivals, in order
-    std::vector<std::uint32_t> m_rows; ///< for each of them: Stamp::event, then its counters
+    std::vector<std::uint32_t> m_rows; ///< for each of them: Timestamp::event, then its counters
 };
 
 } // namespace lightcone::render

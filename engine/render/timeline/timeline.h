@@ -30,7 +30,7 @@ struct FoldedInterval
 /// change of role. In order.
 std::vector<FoldedInterval> quietIntervals(const trace::Trace&, EventId last);
 
-/// The axis "Steps" around one picture: see timelineSteps().
+/// The axis "Steps" around one picture: see drawStepTimeline().
 struct StepAxis
 {
     /// An event that has room of its own. Other events stand between the knots, by their time.

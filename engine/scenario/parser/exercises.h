@@ -6,7 +6,7 @@
 #include <vector>
 
 /// What a lesson offers after its last text. The opening comments say it, so these types hold the
-/// text as it was written. lessons::flawsOfOffers() checks it.
+/// text as it was written. lessons::diagnoseOffers() checks it.
 namespace lightcone::scenario::parser {
 
 /// Something to try. With lines it is a button, without them only a text.

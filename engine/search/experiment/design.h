@@ -36,7 +36,8 @@ struct RunLine
 {
     scenario::parser::Line line;
     std::optional<Setting> condition{}; ///< of an `if` line
-    bool isProposed = false; ///< a fault for a run that had none; see Design::takesProposal
+    bool isProposed =
+        false; ///< a fault for a run that had none; see ExperimentDesign::takesProposal
 };
 
 /// A figure from the literature.

@@ -78,7 +78,7 @@ struct MitigationsText
     std::string impactHeading{}; ///< above the first columns
     std::string costHeading{}; ///< above those of the costMeasures
     std::vector<std::string> columns{};
-    std::vector<Row> rows{}; ///< the baseline, and then Remedies::ranked
+    std::vector<Row> rows{}; ///< the baseline, and then MitigationResults::ranked
     std::vector<std::string> remarks{};
 };
 

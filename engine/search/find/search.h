@@ -105,7 +105,7 @@ struct Findings
     std::uint64_t unreproduced = 0;
     Coverage coverage{};
     std::uint64_t events = 0; ///< of the random runs
-    std::uint64_t unfinished = 0; ///< runs that were stopped at `mostStepsOfRun`
+    std::uint64_t unfinished = 0; ///< runs that were stopped at `maxStepsPerRun`
     BugRequirements needs{};
     FaultBudget budget{}; ///< with the faults that the mistake needs
     std::optional<Error> unreached{}; ///< the first act of the scenario that the runs lack

@@ -16,7 +16,7 @@ struct EditBranchOptions
     std::string name;
     EventId forkedAt{};
     bool hasOwnScenario = false;
-    bool amends = false; ///< see keepEdit()
+    bool amends = false; ///< see addEditAsBranch()
 };
 
 /// A session without threads: the branches, the playback, stepping and undo. Its owner calls

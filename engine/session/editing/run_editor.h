@@ -41,7 +41,7 @@ public:
     /// the fault is impossible there, or that this was cancelled.
     [[nodiscard]] Result<EditedRun> preview(const FaultEdit&, const Progress& = {}) const;
 
-    /// The same events with all their states, for keepEdit().
+    /// The same events with all their states, for addEditAsBranch().
     [[nodiscard]] Result<EditedRun> apply(const FaultEdit&, const Progress& = {}) const;
 
 private:

@@ -10,7 +10,8 @@
 
 namespace lightcone::session {
 
-/// The pace without a factor of its own: scenario::pacing::factorAt() finds one for each moment.
+/// The pace without a factor of its own: scenario::pacing::speedFactorAt() finds one for each
+/// moment.
 constexpr Pace lessonPace{Pace::Kind::Scaled, 0};
 
 /// How far a run goes on.
@@ -39,7 +40,7 @@ public:
     /// Whether a question has interrupted playing, which goes on after the answer.
     [[nodiscard]] bool resumesAfterAnswer() const { return m_resumes; }
 
-    /// The pace of Goal::Kind::Play. Other goals are reached as fast as possible.
+    /// The pace of PlaybackGoal::Kind::Play. Other goals are reached as fast as possible.
     [[nodiscard]] Pace pace() const { return m_pace; }
     void setPace(Pace pace) { m_pace = pace; }
 

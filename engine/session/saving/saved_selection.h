@@ -27,7 +27,7 @@ struct SavedSelection
 /// Lines that it cannot read count as plain comments.
 SavedSelection readSelection(std::string_view scenario);
 
-/// Appends the selection to a text from Session::asSession(), which has none.
+/// Appends the selection to a text from Session::toSessionText(), which has none.
 std::string withSelection(std::string scenario, const SavedSelection&);
 
 } // namespace lightcone::session

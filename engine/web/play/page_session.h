@@ -81,7 +81,7 @@ private:
     void startPlayback();
     void stopPlayback();
     void replay(Duration);
-    /// Says so if the run has reached mostPageEvents.
+    /// Says so if the run has reached maxPageEvents.
     bool checkEventLimit();
 
     session::SessionCore m_core;

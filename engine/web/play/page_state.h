@@ -21,7 +21,7 @@ struct PageState
     render::HitTarget selected{};
     std::optional<std::size_t> mistake{}; ///< that the current branch shows, of the card's
     bool hasTraffic = false;
-    explain::episodes::EpisodeLog episodeLog{}; ///< only while showsStory()
+    explain::episodes::EpisodeLog episodeLog{}; ///< only while showsEpisodes()
     explain::incidents::RunOutline outline{}; ///< of `story`
     std::optional<explain::incidents::CostTableBuilder>
         costs{}; ///< of the newest incident, while the run stands

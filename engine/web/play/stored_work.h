@@ -17,8 +17,8 @@ std::string attemptLineOf(const lessons::AttemptState&);
 /// Takes that line from the front of what the browser kept, if it is there.
 std::string_view takeAttemptLine(std::string_view& stored);
 
-/// The session is one of lessons::begunAgain() that has kept its current branch. Returns the number
-/// of the lesson's stops.
+/// The session is one of lessons::restartedSession() that has kept its current branch. Returns the
+/// number of the lesson's stops.
 std::size_t resumeAttempt(PageSession&, std::string_view line);
 
 /// "read" at the lesson's end, and "solved" once all its tasks are.

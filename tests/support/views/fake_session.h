@@ -53,7 +53,7 @@ public:
     std::vector<std::string> log; ///< "act crash n3 @18", "play", "fork @4 what if"
     std::map<std::string, std::string> refused; ///< by line: the answer of whyNot
     std::string syntaxError; ///< if not empty, act() and runUntil() fail with it
-    std::string scenario = "cluster pair nodes=3 seed=42\n"; ///< what asScenario() returns
+    std::string scenario = "cluster pair nodes=3 seed=42\n"; ///< what toScenarioText() returns
     bool undoable = false;
     bool redoable = false;
     session::BranchId hold{}; ///< requests for states of that branch are never answered

@@ -38,7 +38,7 @@ class EpisodeWorker;
 ///
 /// The trace, the states and the cursor always belong together: when the branch or its past
 /// changes, all of them change before the first signal. Views keep what they derive from the trace
-/// in an OfTrace.
+/// in an TraceScoped.
 class RunView final : public QObject
 {
     Q_OBJECT

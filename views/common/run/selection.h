@@ -56,7 +56,7 @@ public:
     [[nodiscard]] std::optional<TimeRange> range() const;
     /// The time of the selected request or episode, or else range().
     [[nodiscard]] std::optional<TimeRange> innerRange() const;
-    /// Valid until RunView::storyChanged().
+    /// Valid until RunView::episodeLogChanged().
     [[nodiscard]] const explain::incidents::Incident* incident() const;
 
     /// Another thread finds the request and its story. Then the cursor goes to its end, and

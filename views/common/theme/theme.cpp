@@ -22,7 +22,7 @@ namespace {
 using render::ColorRole;
 
 /// Qt guesses whether a label's text is HTML, also in its own dialogs. People's text stays text, so
-/// a label shows HTML only if it asks for that. Tooltips have plainTip().
+/// a label shows HTML only if it asks for that. Tooltips have plainTooltip().
 class PlainLabelStyle final : public QProxyStyle
 {
 public:

@@ -160,7 +160,7 @@ void MitigationPage::showMitigations(const Result<search::experiment::Mitigation
     table->setAutoFillBackground(false);
 }
 
-/// `remedy` is nullptr for the baseline.
+/// `mitigation` is nullptr for the baseline.
 void MitigationPage::addRow(QGridLayout& grid, const search::experiment::MitigationsText::Row& text,
                             const search::experiment::Mitigation* mitigation)
 {

@@ -87,7 +87,7 @@ private:
     void followLink(const QString& link);
     [[nodiscard]] QString emphasised(const QString& text) const;
 
-    // panel_pages.cpp
+    // lesson_column_pages.cpp
     [[nodiscard]] PageContent pageContent() const;
     void appendEntry(const lessons::SidebarEntry&, const lessons::LessonSidebar&,
                      PageContent&) const;

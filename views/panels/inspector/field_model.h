@@ -30,7 +30,7 @@ public:
     };
 
     /// The number of visible elements of a large container: its newest. Another row shows the
-    /// number of hidden ones and can reveal them, `revealed` at a time.
+    /// number of hidden ones and can reveal them, `revealStep` at a time.
     static constexpr int visibleElements = 5;
     static constexpr int revealStep = 40;
 

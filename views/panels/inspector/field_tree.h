@@ -31,7 +31,7 @@ signals:
     /// The user wants to filter by that field: "term", "==", "3".
     void filterRequested(const QString& path, const QString& value);
 
-    /// minorFields() may have changed.
+    /// minorFieldCount() may have changed.
     void minorFieldsChanged();
 
 protected:

@@ -6,7 +6,7 @@
 
 namespace lightcone::window {
 
-/// The strip of faults. It has no tab: StripPane places itself below the pictures.
+/// The strip of faults. It has no tab: FaultStripPane places itself below the pictures.
 class FaultStripPanel final : public WindowPanel
 {
     Q_OBJECT

@@ -24,7 +24,7 @@ public:
 
     struct Content
     {
-        std::string session{}; ///< from Session::asSession()
+        std::string session{}; ///< from Session::toSessionText()
         QString name{}; ///< what the user knows the run by
         QString path{}; ///< the file that was opened; may be empty
         SessionFile sessionFile{};
@@ -37,7 +37,7 @@ public:
     /// Makes an empty copy in that folder, and the folder if it is missing.
     static Result<std::shared_ptr<UnsavedCopy>> create(const QString& folder);
 
-    /// Takes all copies that have no owner, the newest first. Removes those beyond `mostKept`.
+    /// Takes all copies that have no owner, the newest first. Removes those beyond `maxKept`.
     static std::vector<std::shared_ptr<UnsavedCopy>> takeAbandoned(const QString& folder);
 
     /// Replaces the content atomically.

@@ -78,7 +78,7 @@ struct KeyResult
     /// as they were searched.
     std::vector<Datum> possibleValues;
 
-    /// For an Impossible key, after findStarts(): initial values of keys that would explain
+    /// For an Impossible key, after findInitialValues(): initial values of keys that would explain
     /// everything.
     std::vector<std::pair<std::string, Datum>> possibleInitialValues;
     std::size_t operations = 0;
@@ -120,7 +120,7 @@ inline constexpr std::string_view nothingWasRead =
 Result<LinearizabilityResult> checkLinearizability(const History&, ObjectModel,
                                                    const SearchLimits& = {});
 
-/// Searches KeyJudgement::couldStart for the impossible keys.
+/// Searches KeyResult::couldStart for the impossible keys.
 void findInitialValues(const History&, ObjectModel, const SearchLimits&, LinearizabilityResult&);
 
 /// The keys of the operations, and the registers of transactions, as EDN texts.

@@ -51,7 +51,7 @@ struct AnomalyReport
 {
     static constexpr std::size_t maxPerName = 10;
 
-    std::vector<Anomaly> anomalies{}; ///< at most mostOfAName of each name
+    std::vector<Anomaly> anomalies{}; ///< at most maxPerName of each name
     std::map<std::string, std::size_t, std::less<>> counts{}; ///< all of them, by name
     std::vector<std::string> remarks{}; ///< what is odd, and breaks no rule
     std::string undecided{}; ///< why the history proves nothing; empty if it does

@@ -97,7 +97,7 @@ std::string EpisodeFormatter::clauseOfLinks(std::span<const RootCause> all) cons
 
 std::string EpisodeFormatter::causeClause(std::span<const RootCause> rootCauses) const
 {
-    // By Obstacle::Kind: of one node, and of several. Those of links are empty.
+    // By RootCause::Kind: of one node, and of several. Those of links are empty.
     constexpr std::array<std::pair<const char*, const char*>, 12> patterns{
         {{"{who} had gone down", "{who} had gone down"},
          {"{who} was paused", "{who} were paused"},

@@ -44,7 +44,7 @@ struct ClusterHealth
 };
 
 /// Derives the leader, each member's lag and vote, the problems and the checks from the members'
-/// answers. `needs` is a member's needsJson(), or any other value.
+/// answers. `needs` is a member's quorumRequirementsJson(), or any other value.
 void evaluateHealth(ClusterHealth&, const boost::json::value& needs = {});
 
 /// "12 s", "3 min", "5 h", "40 d"; "-" if not known.

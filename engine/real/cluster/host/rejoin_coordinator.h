@@ -119,7 +119,7 @@ private:
     bool m_wasAccepted = false; ///< by any peer, in this boot
     bool m_hasCaughtUp = false;
     std::string m_whyWithdrawn;
-    std::string m_withdrawalCause; ///< perhaps an alarm too, which m_whyAside replaces
+    std::string m_withdrawalCause; ///< perhaps an alarm too, which m_whyWithdrawn replaces
     std::string m_storeError; ///< the last error of keep()
 };
 

@@ -13,7 +13,7 @@ namespace lightcone::real::cluster {
 /// `addServer` and `removeServer`, and the parameter `spares`.
 bool supportsMembershipChanges(const node::Card&);
 
-/// For a protocol that changesMembers().
+/// For a protocol that supportsMembershipChanges().
 Result<node::SetupPtr> withOneMoreSpare(const node::Protocol&, const describe::Value& parameters);
 
 /// The members that a node knows: those of its configuration, changed by a roster.

@@ -121,8 +121,8 @@ public:
     /// The time of the newest input. Unlike now(), it goes on from one part to the next.
     [[nodiscard]] Instant inputTime() const { return m_now + m_origin; }
 
-    /// A copy without events, for a part that begins now. Its first input must be partBegins(). The
-    /// invariants keep their memory.
+    /// A copy without events, for a part that begins now. Its first input must be partStartInput().
+    /// The invariants keep their memory.
     [[nodiscard]] ClusterMirror withoutPast() const;
     [[nodiscard]] Input partStartInput() const;
 

@@ -45,7 +45,7 @@ struct SalvagedData
     std::optional<Error> damage{};
 
     /// The log can be read, but it may have lost its end: its witness is damaged or gone, and the
-    /// node did not stop in order. recover() fails with this until acceptEnd().
+    /// node did not stop in order. recover() fails with this until acceptLogEnd().
     std::optional<Error> unprovenEnd{};
 };
 Result<SalvagedData> salvage(Filesystem& files, const std::string& directory,

@@ -53,7 +53,7 @@ bool isKeyLocked(const std::string& keyFile, const std::string& passphrase = {})
 /// Returns a warning from 30 days before the certificate expires, and an empty text before that.
 std::string expiryWarning(const TlsContext&);
 
-/// The identity in the other side's certificate. Call certifiedBy() after the handshake.
+/// The identity in the other side's certificate. Call peerIdentityOf() after the handshake.
 struct CertifiedIdentity
 {
     Role role = Role::Observer;

@@ -29,7 +29,7 @@ struct JepsenEventIndex
 {
     std::string_view text; ///< the history, without a last line that is cut
     std::map<std::uint64_t, EventRef>
-        events{}; ///< by their numbers in analysis::checkers::JudgedHistory
+        events{}; ///< by their numbers in analysis::checkers::CheckedHistory
     std::vector<std::pair<EventRef, EventRef>>
         operations{}; ///< beginning and end, in the order of the first
     std::optional<std::pair<Duration, Duration>>

@@ -51,7 +51,7 @@ struct Field
     Scalar value;
 };
 
-/// The body of a message, request or reply, from Builder::content(). It can be used many times.
+/// The body of a message, request or reply, from RunBuilder::content(). It can be used many times.
 using ContentId = Id<struct ContentTag, std::uint32_t>;
 
 /// One end of a message.
@@ -222,7 +222,7 @@ public:
     /// trace. The builder is used up.
     Result<ImportedRun> finish(const Progress& = {});
 
-    // For judgeRaft() and summariseLog(), while finish() runs.
+    // For checkRaftRules() and summariseLog(), while finish() runs.
     struct EventFacts
     {
         EventRef event;

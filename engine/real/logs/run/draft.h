@@ -8,7 +8,7 @@
 #include <unordered_map>
 #include <vector>
 
-/// The inside of Builder, and the steps of Builder::finish().
+/// The inside of Builder, and the steps of RunBuilder::finish().
 namespace lightcone::real::logs {
 
 /// Numbers texts in the order of their first use, from 0.
@@ -49,7 +49,7 @@ private:
 struct DraftEvent
 {
     std::string_view text{};
-    Duration stamp{}; ///< what its line says; after placeInTime() from the run's beginning
+    Duration stamp{}; ///< what its line says; after normaliseTimestamps() from the run's beginning
     Duration at{}; ///< corrected
     LineLocation location{};
     NodeId node{};
@@ -230,7 +230,7 @@ void setRaftFields(RunDraft&);
 
 Result<ImportedRun> writeRun(RunDraft&, const Progress&);
 
-/// As trace::loggedOf(), but fast, for an event that writeRun() has made. Summaries have none.
+/// As trace::logSourceOf(), but fast, for an event that writeRun() has made. Summaries have none.
 std::pair<std::string_view, std::uint32_t> fileAndLineOf(const trace::Event&);
 
 /// The shape of the payloads with these fields and a trace::Logged.

@@ -60,7 +60,7 @@ void pairWithNewest(const RunDraft& runDraft, const EndGroup& group)
 void pairBy(const RunDraft& runDraft, bool bySender, bool byReceiver)
 {
     using Key = std::tuple<std::uint32_t, NodeId, NodeId>;
-    std::vector<std::pair<Key, std::uint32_t>> ends; // with the index in looseEnds
+    std::vector<std::pair<Key, std::uint32_t>> ends; // with the index in unpairedEnds
     for (std::uint32_t i = 0; i < runDraft.unpairedEnds.size(); ++i) {
         const auto& end = runDraft.unpairedEnds[i];
         const auto& entry = runDraft[end.event];

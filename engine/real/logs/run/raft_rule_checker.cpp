@@ -252,7 +252,7 @@ private:
     RunBuilder& m_builder;
     analysis::checkers::raft::RaftRuleChecker m_checker;
     bool m_onlyCampaignsHaveTerms;
-    std::uint64_t m_factCount = 0; ///< Fact::place is the number in Builder::facts(), from 1
+    std::uint64_t m_factCount = 0; ///< Fact::place is the number in RunBuilder::facts(), from 1
     std::map<NodeId, Member> m_members;
 };
 

@@ -13,7 +13,7 @@ struct ImportedRun
 {
     trace::TracePtr trace;
     std::shared_ptr<const trace::StateSource> states;
-    trace::ImportReport report{}; ///< as trace::reportOf() gives it
+    trace::ImportReport report{}; ///< as trace::importReportOf() gives it
 };
 
 } // namespace lightcone::real::logs

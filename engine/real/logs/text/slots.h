@@ -42,7 +42,7 @@ enum class MeaningSlot : std::uint8_t {
 constexpr std::size_t slotCount = static_cast<std::size_t>(MeaningSlot::Other);
 constexpr std::string_view messageField = "msg_";
 
-/// A field of the state, which markWord() and the inference also make Mapping::groups.
+/// A field of the state, which assignWordMeaning() and the inference also make Mapping::groups.
 constexpr std::string_view groupMeaning = "group";
 
 /// It also knows ShiViz' names: host, event, date and timestamp.

@@ -9,7 +9,7 @@ namespace lightcone::real::programs {
 /// Messages per operation, rounded down: what is shown is under a limit whenever the figure is.
 std::string messagesText(const RunMetrics&);
 
-// These record what resultIn() and targetsIn() read, at the instant of the verdict.
+// These record what recordedResultOf() and targetsIn() read, at the instant of the verdict.
 void recordChallenge(const ProgramSettings&, Journal&);
 void recordMetrics(const RunMetrics&, Journal&);
 EventId recordOutcome(const TargetOutcome&, std::uint16_t number, Journal&);

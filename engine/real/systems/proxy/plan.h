@@ -28,7 +28,8 @@ struct RunPlan
 {
     const System* system = nullptr;
     scenario::parser::PlanPtr bound{};
-    std::map<std::string, std::filesystem::path> files{}; ///< by the names in Traits::programs
+    std::map<std::string, std::filesystem::path>
+        files{}; ///< by the names in SystemTraits::programs
     RandomFaults faults{};
 };
 

@@ -27,7 +27,7 @@ public:
 
     [[nodiscard]] const ClusterLayout& layout() const { return m_layout; }
 
-    /// The member of which this is one of Launch::identities; none if there is no such member.
+    /// The member of which this is one of LaunchSpec::identities; none if there is no such member.
     [[nodiscard]] NodeId resolve(std::string_view identity) const;
 
     [[nodiscard]] bool isService(NodeId id) const

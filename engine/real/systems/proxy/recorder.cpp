@@ -219,7 +219,7 @@ void Recorder::recordState(NodeId id)
     Bytes bytes;
     if (member.state.exists()) {
         encode(member.state, bytes);
-        ByteWriter(bytes).zigzag(member.age.count()); // System::aged() without a copy
+        ByteWriter(bytes).zigzag(member.age.count()); // System::withAge() without a copy
     }
     m_log->recordState(EventId(last().value + 1), id, std::move(bytes));
 }

@@ -214,6 +214,6 @@ inline constexpr auto plainVerb<Cut> = faults::actions::Verb::Cut;
 template <>
 inline constexpr auto plainVerb<Heal> = faults::actions::Verb::Heal;
 template <>
-inline constexpr auto plainVerb<Close> = faults::actions::Verb::Close;
+inline constexpr auto plainVerb<CloseConnection> = faults::actions::Verb::Close;
 
 } // namespace lightcone::sim

@@ -217,13 +217,13 @@ void shivizSample(benchmark::State& state, const std::string& sample)
     state.counters["shareOfShiviz"] = ours * 1000 / std::stod(theirs);
 }
 
-BENCHMARK_CAPTURE(shivizSample, mostEvents, "tsviz_shared_var_4_threads.log")
+BENCHMARK_CAPTURE(shivizSample, maxEvents, "tsviz_shared_var_4_threads.log")
     ->Iterations(9)
     ->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(shivizSample, mostHosts, "tsviz_fslock_24t_4sp.log")
+BENCHMARK_CAPTURE(shivizSample, maxHosts, "tsviz_fslock_24t_4sp.log")
     ->Iterations(9)
     ->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(shivizSample, mostBytes, "ewd998.log")
+BENCHMARK_CAPTURE(shivizSample, maxBytes, "ewd998.log")
     ->Iterations(9)
     ->Unit(benchmark::kMillisecond);
 

@@ -172,7 +172,7 @@ TEST(ChineseErrors, CoverTheLiteralsOfTheParsers)
     const auto phrases = chineseErrors({});
     const std::regex continued("\"\n +\"");
     const std::regex message(
-        R"re(\b(?:fail|wrong|failAt|stop)\([^";]{0,60}"([^"\\{ ]+ [^"\\{]+)"[,)])re");
+        R"re(\b(?:fail|wrong|failAt|throwError)\([^";]{0,60}"([^"\\{ ]+ [^"\\{]+)"[,)])re");
     std::size_t count = 0;
     for (const auto* folder :
          {"scenario/parser", "faults/actions", "faults/network", "analysis/query"}) {

@@ -165,11 +165,13 @@ std::vector<Finding> checkSourceNeutrality(const Source& source)
     static const std::array<std::pair<Pattern, const char*>, 3> banned{{
         {Pattern(R"([aA]bout(\(\))?(\.|->)origin\b|engine/trace/origins\.h)"),
          "views and pictures know no source: ask trace::capabilitiesOf()"},
-        {Pattern(R"(\b(actOf|writtenActOf|parseAct|istringstream|getline|sscanf)\b)"),
+        {Pattern(R"(\b(actOf|parseActEvent|parseAct|istringstream|getline|sscanf)\b)"),
          "views and pictures parse no act and no parameter: ask engine/analysis/requests"},
-        {Pattern(R"(\brequests::(Requests|StaleReads|Availability)\b(?!::)|\bAnswer::Done\b)"
-                 R"(|(\+=|\+\+|count_if).*\bKind::(Request|Reply)\b)"),
-         "views and pictures neither pair nor count requests: ask analysis::requests::Model"},
+        {Pattern(
+             R"(\brequests::(RequestTracker|StaleReadDetector|OutageDetector)\b(?!::)|\bAnswer::Done\b)"
+             R"(|(\+=|\+\+|count_if).*\bKind::(Request|Reply)\b)"),
+         "views and pictures neither pair nor count requests: ask "
+         "analysis::requests::RequestModel"},
     }};
     for (std::size_t i = 0; i < source.directives.size(); ++i) {
         for (const auto& [pattern, sentence] : banned) {
@@ -203,7 +205,7 @@ std::vector<Finding> checkOwnSentences(const Source& source)
     }
     // A literal with #, < or = is markup or a setting.
     static const Pattern search(
-        R"(\b((starts|ends)(_with|With)|r?find|contains|indexOf|lastIndexOf|split|hasPart|textAfter))"
+        R"(\b((starts|ends)(_with|With)|r?find|contains|indexOf|lastIndexOf|split|containsText|textAfter))"
         R"(\(([\w.>-]+, )?(QStringLiteral\(|tr\(|u)?"(?![^"]*[#<=])([^"]*[a-z]:? |[,;:.]? ([a-z]|·)))"
         R"(|[=!]= *(QStringLiteral\(|tr\(|u)?"[^"]*[a-z] [a-z])");
     static const Pattern twoWords(R"(".*[a-z]{2} [a-z]{2}.*")");

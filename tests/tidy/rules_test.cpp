@@ -90,7 +90,7 @@ INSTANTIATE_TEST_SUITE_P(
         Sample{"views/panels/charts/a.cpp", "bool a = name == \"in line\";\n"},
         Sample{"engine/real/logs/run/a.cpp", "auto a = text.find(\", but \");\n"},
         Sample{"engine/render/a.cpp", "auto a = label.find(\" · \");\n"},
-        Sample{"engine/web/a.cpp", "bool a = hasPart(why, \"is down\");\n"},
+        Sample{"engine/web/a.cpp", "bool a = containsText(why, \"is down\");\n"},
         Sample{"views/common/run/a.cpp", "QRegularExpression a(\n\"^.* is elected\");\n"},
         Sample{"engine/search/find/a.cpp", "std::regex a(R\"(.* takes over)\");\n"},
         Sample{"app/cli/a.cpp", "auto a = fmt::join(names, comma);\n"},
@@ -101,7 +101,7 @@ INSTANTIATE_TEST_SUITE_P(
 INSTANTIATE_TEST_SUITE_P(
     OneModel, Broken,
     testing::Values(
-        Sample{"engine/render/a.cpp", "analysis::requests::Requests requests(trace);\n"},
+        Sample{"engine/render/a.cpp", "analysis::requests::RequestTracker requests(trace);\n"},
         Sample{"engine/render/a.cpp", "n += event.kind == Kind::Request ? 1 : 0;\n"},
         Sample{"engine/render/a.cpp", "std::istringstream words(script);\n"},
         Sample{"views/window/a.cpp", "bool ok = answer == node::Answer::Done;\n"},

@@ -1,5 +1,6 @@
 // Checks all sources of the project against the rules.
 
+#include "tests/tidy/retired_words.h"
 #include "tests/tidy/rules.h"
 
 #include <gtest/gtest.h>
@@ -70,6 +71,20 @@ TEST(Sources, FollowTheProjectsRules)
 {
     for (const auto& path : allPaths()) {
         for (const Finding& finding : checkAll(sourceAt(path))) {
+            ADD_FAILURE() << finding.path << ":" << finding.line << ": " << finding.sentence;
+        }
+    }
+}
+
+TEST(Sources, HaveNoRetiredWordInAnIdentifier)
+{
+    std::vector<Source> sources;
+    FrozenNames frozen;
+    for (const auto& path : allPaths()) {
+        addFrozenNames(sources.emplace_back(sourceAt(path)), frozen);
+    }
+    for (const auto& source : sources) {
+        for (const Finding& finding : checkRetiredWords(source, frozen)) {
             ADD_FAILURE() << finding.path << ":" << finding.line << ": " << finding.sentence;
         }
     }

@@ -7,15 +7,15 @@
 namespace lightcone::protocols::saga {
 namespace {
 
-template <class Judge>
-concept ChecksOneService = Judge::isOfOneService;
+template <class Check>
+concept ChecksOneService = Check::isOfOneService;
 
 /// Calls a judge for each local transaction that has an effect.
-template <class Judge>
+template <class Check>
 class PerEffectChecker
 {
 public:
-    static constexpr bool needsWholeRun = Judge::needsWholeRun;
+    static constexpr bool needsWholeRun = Check::needsWholeRun;
 
     Finding observe(const node::Observation& observation)
     {
@@ -27,13 +27,13 @@ public:
         for (const auto& [fact, commit] : m_ledger.observe(step)) {
             const auto* plan = step.plan().script.find(fact.type);
             if (!finding && plan != nullptr && fact.effect != Effect::None) {
-                finding = Judge::checkEffect(step, m_ledger, fact, *commit, *plan);
+                finding = Check::checkEffect(step, m_ledger, fact, *commit, *plan);
             }
         }
         return finding;
     }
 
-    void afterGap() requires ChecksOneService<Judge> { m_ledger.afterGap(); }
+    void afterGap() requires ChecksOneService<Check> { m_ledger.afterGap(); }
     [[nodiscard]] auto remembered() const { return std::tie(m_ledger); }
 
 private:

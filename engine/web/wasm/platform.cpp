@@ -116,7 +116,7 @@ Result<void> trace::formats::saveLightcone(const std::string&, const Trace&, Eve
 
 std::optional<std::uint64_t> session::memoryLeft(const std::filesystem::path&)
 {
-    return mostMemory - static_cast<std::size_t>(mallinfo().uordblks);
+    return maxMemoryBytes - static_cast<std::size_t>(mallinfo().uordblks);
 }
 
 namespace scenario::parser {

@@ -389,7 +389,7 @@ TEST(Player, HasAllItsWordsInChinese)
     source.language = "zh_CN";
     EXPECT_THAT(Reader(source).texts("keys"), HasSubstr("继续"));
     const auto own = PageTranslations::load(source, "raft").value().pageTexts;
-    const std::regex call(R"re(\bown\(\s*((?:"[^"]*"\s*)+)[,)])re");
+    const std::regex call(R"re(\bpageTexts?\(\s*((?:"[^"]*"\s*)+)[,)])re");
     int count = 0;
     for (const auto& file :
          std::filesystem::directory_iterator(LIGHTCONE_SOURCE_DIR "/engine/web/play")) {

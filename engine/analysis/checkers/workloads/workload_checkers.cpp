@@ -457,10 +457,10 @@ private:
     std::map<std::uint64_t, std::size_t> m_open; ///< by process
 };
 
-template <class Judge>
+template <class ConcreteChecker>
 std::unique_ptr<WorkloadChecker> newChecker(const WorkloadSettings& terms)
 {
-    return std::make_unique<Judge>(terms);
+    return std::make_unique<ConcreteChecker>(terms);
 }
 
 std::unique_ptr<WorkloadChecker> makeBroadcastChecker(const WorkloadSettings& terms)

@@ -66,7 +66,7 @@ TEST(ShippedExperiments, CoverEachProtocolAndSpeakChinese)
         EXPECT_EQ(std::ranges::count(measureCards(), card.label, &MeasureCard::label), 1);
         texts.insert({std::string(card.label), std::string(card.incidence)});
     }
-    const std::regex message(R"re(say\(\s*"([^"]+)")re");
+    const std::regex message(R"re((?:say|translate)\(\s*"([^"]+)")re");
     for (const auto& file :
          std::filesystem::directory_iterator(LIGHTCONE_SOURCE_DIR "/engine/search/experiment")) {
         const auto code = std::regex_replace(language::readText(file), std::regex("\"\n +\""), "");

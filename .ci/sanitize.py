@@ -1,12 +1,12 @@
 #!/usr/bin/env python3
-"""Runs the tests of some rooms under the address sanitizer, within a fixed time.
+"""Runs the tests of some suites under the address sanitizer, within a fixed time.
 
 Usage: .ci/sanitize.py BUILD_FOLDER SECONDS [ROOM...]
 
-It begins with the room whose turn it is, which moves on with each commit, and takes the following
+It begins with the suite whose turn it is, which moves on with each commit, and takes the following
 ones until the time is used. Rooms that are named are taken in that order.
 
-The exit status is 1 after a finding, and 77 if no room was run to its end.
+The exit status is 1 after a finding, and 77 if no suite was run to its end.
 """
 
 import enum
@@ -30,14 +30,14 @@ JOBS = len(os.sched_getaffinity(0))
 LONGEST_TEST_SECONDS = 10
 
 # Their nodes run in real time, and this build can be too slow for their time-outs.
-REAL_TIME_ROOMS = {"app_cli", "app_node", "real_cluster", "real_programs", "real_systems"}
+REAL_TIME_SUITES = {"app_cli", "app_node", "real_cluster", "real_programs", "real_systems"}
 
 
 class Outcome(enum.Enum):
     PASSED = "passed"
     FAILED = "FAILED"
     TOO_SLOW = "stopped as too slow"
-    NOT_JUDGED = "failed in real time without a sanitizer's report"
+    NOT_CHECKED = "failed in real time without a sanitizer's report"
     NOT_RUN = "not run"
 
 
@@ -45,12 +45,12 @@ def output_of(*command: str) -> str:
     return subprocess.run(command, capture_output=True, text=True, check=True).stdout
 
 
-def schedule(rooms: list[str], turn: int, has_time: Callable[[], bool]) -> Iterator[str]:
-    """Gives each room at most once, until the time is used."""
-    first = turn % len(rooms)
-    for room in rooms[first:] + rooms[:first]:
+def schedule(suites: list[str], turn: int, has_time: Callable[[], bool]) -> Iterator[str]:
+    """Gives each suite at most once, until the time is used."""
+    first = turn % len(suites)
+    for suite in suites[first:] + suites[:first]:
         if has_time():
-            yield room
+            yield suite
 
 
 def run_for(seconds: float, command: list[str], environment: dict[str, str] | None = None,
@@ -73,7 +73,7 @@ def run_for(seconds: float, command: list[str], environment: dict[str, str] | No
         return status, output.read()
 
 
-def run_test(room: str, command: list[str], deadline: float) -> Outcome:
+def run_test(suite: str, command: list[str], deadline: float) -> Outcome:
     if time.monotonic() >= deadline:
         return Outcome.NOT_RUN
     with tempfile.TemporaryDirectory() as folder:
@@ -91,46 +91,46 @@ def run_test(room: str, command: list[str], deadline: float) -> Outcome:
         outcome, output = Outcome.TOO_SLOW, ""
     else:
         # GoogleTest ends with 1 after a failed expectation. Any other status is a crash.
-        outcome = Outcome.NOT_JUDGED if status == 1 and room in REAL_TIME_ROOMS else Outcome.FAILED
+        outcome = Outcome.NOT_CHECKED if status == 1 and suite in REAL_TIME_SUITES else Outcome.FAILED
     print(f"{outcome.value}: {' '.join(command)}\n{output[-3000:]}{reports[:12000]}".rstrip())
     return outcome
 
 
-def run_room(build: str, room: str, turn: int, deadline: float) -> list[Outcome]:
+def run_suite(build: str, suite: str, turn: int, deadline: float) -> list[Outcome]:
     tests = json.loads(output_of("ctest", "--test-dir", build, "--show-only=json-v1"))["tests"]
     listed = [test for test in tests
-              if any(word.endswith(f"/bin/test_{room}") for word in test.get("command", []))]
-    # Of a room that does not fit into the time, each commit runs another part.
+              if any(word.endswith(f"/bin/test_{suite}") for word in test.get("command", []))]
+    # Of a suite that does not fit into the time, each commit runs another part.
     random.Random(turn).shuffle(listed)
     with ThreadPoolExecutor(JOBS) as pool:
-        return list(pool.map(lambda test: run_test(room, test["command"], deadline), listed))
+        return list(pool.map(lambda test: run_test(suite, test["command"], deadline), listed))
 
 
 def main(build: str, seconds: str, *named: str) -> int:
     deadline = time.monotonic() + float(seconds)
     targets = output_of("ninja", "-C", build, "-t", "targets", "all")
-    rooms = list(named) or sorted(set(re.findall(r"^test_(\w+): phony$", targets, re.M)) - {"tidy"})
+    suites = list(named) or sorted(set(re.findall(r"^test_(\w+): phony$", targets, re.M)) - {"tidy"})
     turn = int(output_of("git", "rev-list", "--count", "HEAD"))
     os.environ.setdefault("LIGHTCONE_TURN", str(turn))  # for the samples of sweeps
-    queue = schedule(rooms, 0 if named else turn, lambda: time.monotonic() < deadline)
+    queue = schedule(suites, 0 if named else turn, lambda: time.monotonic() < deadline)
     finished = []
     failed = False
-    # A room's tests are one compilation, so each core builds another room.
-    while batch := [room for _, room in zip(range(JOBS), queue)]:
+    # A suite's tests are one compilation, so each core builds another suite.
+    while batch := [suite for _, suite in zip(range(JOBS), queue)]:
         status, output = run_for(deadline - time.monotonic(),
-                                 ["ninja", "-C", build, *(f"test_{room}" for room in batch)])
+                                 ["ninja", "-C", build, *(f"test_{suite}" for suite in batch)])
         if status or re.search(r":\d+:\d+: warning: ", output):
             print(re.sub(r"(?m)^\[\d+/\d+\].*\n", "", output)[:12000])
             return 1
-        for room in batch if status == 0 else []:
-            outcomes = run_room(build, room, turn, deadline)
-            print(f"{room}: " + ", ".join(f"{outcomes.count(each)} {each.value}"
+        for suite in batch if status == 0 else []:
+            outcomes = run_suite(build, suite, turn, deadline)
+            print(f"{suite}: " + ", ".join(f"{outcomes.count(each)} {each.value}"
                                           for each in Outcome if each in outcomes), flush=True)
             if Outcome.FAILED in outcomes or not outcomes:
                 failed = True
             elif Outcome.NOT_RUN not in outcomes and Outcome.PASSED in outcomes:
-                finished.append(room)
-    if left := [room for room in rooms if room not in finished]:
+                finished.append(suite)
+    if left := [suite for suite in suites if suite not in finished]:
         print("left for another run:", *left)
     return 1 if failed else 0 if finished else 77
 

@@ -2,6 +2,7 @@
 #include "engine/core/check.h"
 #include "engine/describe/text.h"
 #include "engine/render/algorithm/explanation.h"
+#include "engine/render/algorithm/step_rules.h"
 #include "engine/trace/formats/blocks.h"
 #include "engine/trace/formats/lightcone_file.h"
 #include "engine/trace/formats/xxh64.h"

@@ -672,16 +672,6 @@ private:
 
 } // namespace
 
-EventId sendEventOf(const trace::Trace& trace, EventId id)
-{
-    using trace::Kind;
-    if (id && (trace[id].kind == Kind::Deliver || trace[id].kind == Kind::Drop)) {
-        id = trace[id].cause;
-    }
-    return id && (trace[id].kind == Kind::Send || trace[id].kind == Kind::Duplicate) ? id
-                                                                                     : EventId();
-}
-
 ExplanationText explainStep(const ExplanationContext& source, EventId step)
 {
     return ExplanationBuilder(source).ofStep(step);

@@ -75,9 +75,6 @@ ExplanationText explainMessage(const ExplanationContext&, EventId message);
 /// the few in which it followed unusual rules.
 ExplanationText explainNode(const ExplanationContext&, NodeId, EventId lastStep, EventId now);
 
-/// The Send or Duplicate that an event is, delivers or drops; none for other events.
-EventId sendEventOf(const trace::Trace&, EventId);
-
 /// The lines of Part::Changed and Part::Structures for two states of a node.
 std::vector<ExplanationText::Line> changesBetween(const describe::Value& before,
                                                   const describe::Value& after,

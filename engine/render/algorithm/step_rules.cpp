@@ -24,6 +24,16 @@ EventId enclosingStep(const trace::Trace& trace, EventId id)
     return isOfStep ? event.cause : EventId{};
 }
 
+EventId sendEventOf(const trace::Trace& trace, EventId id)
+{
+    using trace::Kind;
+    if (id && (trace[id].kind == Kind::Deliver || trace[id].kind == Kind::Drop)) {
+        id = trace[id].cause;
+    }
+    return id && (trace[id].kind == Kind::Send || trace[id].kind == Kind::Duplicate) ? id
+                                                                                     : EventId();
+}
+
 EventId shownStep(const trace::Trace& trace, const trace::ClusterState& state,
                   std::span<const NodeId> among)
 {

@@ -12,6 +12,10 @@ namespace lightcone::render {
 /// The step that an event belongs to: itself or its cause; none if no step caused it.
 EventId enclosingStep(const trace::Trace&, EventId);
 
+/// Returns the Send or Duplicate event of the message that the given event sends, delivers or
+/// drops. Returns no id for other events.
+EventId sendEventOf(const trace::Trace&, EventId);
+
 /// The step that is shown at a state: that of its event, or else the newest one. If nodes are
 /// given, only theirs count. None where the event is a fault or a loss of that node.
 EventId shownStep(const trace::Trace&, const trace::ClusterState&, std::span<const NodeId> among);

@@ -4,6 +4,7 @@
 #include "engine/explain/incidents/incident_text.h"
 #include "engine/lessons/node_menu.h"
 #include "engine/render/algorithm/explanation.h"
+#include "engine/render/algorithm/step_rules.h"
 #include "engine/scenario/parser/bug_settings.h"
 #include "engine/web/play/page_state.h"
 

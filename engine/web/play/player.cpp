@@ -63,19 +63,6 @@ Result<PageTranslations> readTranslations(const boost::json::object& opening)
 
 } // namespace
 
-bool PageState::isLesson() const
-{
-    return std::ranges::any_of(lesson.lines, [](const scenario::parser::Line& line) {
-        return std::holds_alternative<scenario::parser::Say>(line.statement)
-            || std::holds_alternative<scenario::parser::Ask>(line.statement);
-    });
-}
-
-std::string PageState::nameOf(NodeId node) const
-{
-    return lessons::nodeDisplayName(session->runInfo(), node, stage.vocabulary());
-}
-
 class Player::Page : PageState
 {
 public:

@@ -639,14 +639,6 @@ private:
     bool m_over = false;
 };
 
-std::string whyNotDone(const OperationResult& answered)
-{
-    if (const auto* refusal = node::payloadIf<node::Refusal>(answered.body.get())) {
-        return printable(refusal->reason);
-    }
-    return answered.by ? "the node has sent it to another one" : "no node answered in time";
-}
-
 ClusterClient::ClusterClient(boost::asio::any_io_executor executor, ClientPlan plan)
     : m_impl(std::make_shared<Impl>(std::move(executor), std::move(plan)))
 {

@@ -2309,116 +2309,6 @@
 <context>
     <name>lightcone::common::run::EventFormatter</name>
     <message>
-        <source>step %1</source>
-        <translation>第 %1 步</translation>
-    </message>
-    <message>
-        <source>Ready</source>
-        <translation>就绪</translation>
-    </message>
-    <message>
-        <source>Paused</source>
-        <translation>已暂停</translation>
-    </message>
-    <message>
-        <source>Paused: events are still recorded</source>
-        <translation>已暂停：其间发生的事仍在记录</translation>
-    </message>
-    <message>
-        <source>Manual stepping: pick the next event</source>
-        <translation>手动单步：请选择下一个事件</translation>
-    </message>
-    <message>
-        <source>Running</source>
-        <translation>正在运行</translation>
-    </message>
-    <message>
-        <source>Running at %1 speed</source>
-        <translation>以 %1 速度运行</translation>
-    </message>
-    <message>
-        <source>Running as fast as possible</source>
-        <translation>正在全速运行</translation>
-    </message>
-    <message numerus="yes">
-        <source>Running: %1 of %n nodes connected</source>
-        <translation>
-            <numerusform>正在运行：已连接 %n 个节点中的 %1 个</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%2 s behind: %1 of %n nodes connected</source>
-        <translation>
-            <numerusform>落后 %2 秒：已连接 %n 个节点中的 %1 个</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Live: %1 of %n nodes connected</source>
-        <translation>
-            <numerusform>实时：已连接 %n 个节点中的 %1 个</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Replaying the run: %1 %</source>
-        <translation>正在重放运行：%1 %</translation>
-    </message>
-    <message>
-        <source>Stopped: %1</source>
-        <translation>已停止：%1</translation>
-    </message>
-    <message>
-        <source>No further events are possible</source>
-        <translation>不会再有新事件</translation>
-    </message>
-    <message>
-        <source>Waiting for an answer</source>
-        <translation>等待回答</translation>
-    </message>
-    <message>
-        <source>Waiting for you to continue</source>
-        <translation>等待你继续</translation>
-    </message>
-    <message>
-        <source>Waiting for the nodes to respond to init</source>
-        <translation>等待节点响应 init</translation>
-    </message>
-    <message>
-        <source>Waiting for the nodes to agree</source>
-        <translation>等待节点达成一致</translation>
-    </message>
-    <message>
-        <source>Scenario finished</source>
-        <translation>场景已结束</translation>
-    </message>
-    <message>
-        <source>Scenario finished: a check failed</source>
-        <translation>场景已结束：有检查项未通过</translation>
-    </message>
-    <message>
-        <source>Passed</source>
-        <translation>通过</translation>
-    </message>
-    <message>
-        <source>Failed</source>
-        <translation>未通过</translation>
-    </message>
-    <message>
-        <source>Failed, but the nodes responded differently during replay</source>
-        <translation>未通过，但节点在重放时的响应与原来不同</translation>
-    </message>
-    <message>
-        <source>The run ended early</source>
-        <translation>运行提前结束</translation>
-    </message>
-    <message>
-        <source>Trace</source>
-        <translation>跟踪记录</translation>
-    </message>
-    <message>
-        <source>Incomplete trace: %1</source>
-        <translation>跟踪记录不完整：%1</translation>
-    </message>
-    <message>
         <source>start</source>
         <translation>启动</translation>
     </message>
@@ -2717,6 +2607,116 @@
     <message>
         <source>the action “%1” ran</source>
         <translation>执行了操作“%1”</translation>
+    </message>
+    <message>
+        <source>Ready</source>
+        <translation>就绪</translation>
+    </message>
+    <message>
+        <source>Paused</source>
+        <translation>已暂停</translation>
+    </message>
+    <message>
+        <source>Paused: events are still recorded</source>
+        <translation>已暂停：其间发生的事仍在记录</translation>
+    </message>
+    <message>
+        <source>Manual stepping: pick the next event</source>
+        <translation>手动单步：请选择下一个事件</translation>
+    </message>
+    <message>
+        <source>Running</source>
+        <translation>正在运行</translation>
+    </message>
+    <message>
+        <source>Running at %1 speed</source>
+        <translation>以 %1 速度运行</translation>
+    </message>
+    <message>
+        <source>Running as fast as possible</source>
+        <translation>正在全速运行</translation>
+    </message>
+    <message numerus="yes">
+        <source>Running: %1 of %n nodes connected</source>
+        <translation>
+            <numerusform>正在运行：已连接 %n 个节点中的 %1 个</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%2 s behind: %1 of %n nodes connected</source>
+        <translation>
+            <numerusform>落后 %2 秒：已连接 %n 个节点中的 %1 个</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Live: %1 of %n nodes connected</source>
+        <translation>
+            <numerusform>实时：已连接 %n 个节点中的 %1 个</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Replaying the run: %1 %</source>
+        <translation>正在重放运行：%1 %</translation>
+    </message>
+    <message>
+        <source>Stopped: %1</source>
+        <translation>已停止：%1</translation>
+    </message>
+    <message>
+        <source>No further events are possible</source>
+        <translation>不会再有新事件</translation>
+    </message>
+    <message>
+        <source>Waiting for an answer</source>
+        <translation>等待回答</translation>
+    </message>
+    <message>
+        <source>Waiting for you to continue</source>
+        <translation>等待你继续</translation>
+    </message>
+    <message>
+        <source>Waiting for the nodes to respond to init</source>
+        <translation>等待节点响应 init</translation>
+    </message>
+    <message>
+        <source>Waiting for the nodes to agree</source>
+        <translation>等待节点达成一致</translation>
+    </message>
+    <message>
+        <source>Scenario finished</source>
+        <translation>场景已结束</translation>
+    </message>
+    <message>
+        <source>Scenario finished: a check failed</source>
+        <translation>场景已结束：有检查项未通过</translation>
+    </message>
+    <message>
+        <source>Passed</source>
+        <translation>通过</translation>
+    </message>
+    <message>
+        <source>Failed</source>
+        <translation>未通过</translation>
+    </message>
+    <message>
+        <source>Failed, but the nodes responded differently during replay</source>
+        <translation>未通过，但节点在重放时的响应与原来不同</translation>
+    </message>
+    <message>
+        <source>The run ended early</source>
+        <translation>运行提前结束</translation>
+    </message>
+    <message>
+        <source>Trace</source>
+        <translation>跟踪记录</translation>
+    </message>
+    <message>
+        <source>Incomplete trace: %1</source>
+        <translation>跟踪记录不完整：%1</translation>
+    </message>
+    <message>
+        <source>step %1</source>
+        <translation>第 %1 步</translation>
     </message>
 </context>
 <context>

@@ -137,7 +137,7 @@ void compareOrders(CheckReport& report, const CheckOptions& requested,
     const auto disagreement = analysis::history::disagreementOf(input.history, input.times);
     const auto byLines = report.result.status;
     const bool holds = byLines == VerdictStatus::Holds;
-    using enum analysis::history::Disagreement::Kind;
+    using enum analysis::history::OrderDisagreement::Kind;
     if (!disagreement || (holds && disagreement->kind == OnlyByLines)) {
         return; // the times allow every order that the lines allow
     }

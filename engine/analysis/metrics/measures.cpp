@@ -76,7 +76,7 @@ Figure successRate(const RunTotals& totals)
 std::span<const MeasureDefinition> measureDefinitions()
 {
     using enum Measure;
-    using enum Better;
+    using enum BetterDirection;
     static constexpr MeasureDefinition table[]{
         {Operations, "requests submitted", Unit::Count, Neither, figureOf<&RunTotals::submitted>},
         {Done, "completed requests", Unit::Count, More, figureOf<&RunTotals::done>},

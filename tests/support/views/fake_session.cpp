@@ -352,7 +352,7 @@ Result<void> FakeSession::runUntil(std::string_view query)
 
 void FakeSession::runFor(Duration duration)
 {
-    log.push_back("for " + toScenarioText(duration));
+    log.push_back("for " + lightcone::toScenarioText(duration));
 }
 
 void FakeSession::runToNextText()

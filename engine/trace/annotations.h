@@ -9,35 +9,37 @@
 
 namespace lightcone::trace {
 
-/// A person's note at an event, or an arrow from it to another event.
+/// A user's note at an event, or an arrow from one event to another.
 struct Annotation
 {
     EventId event{};
-    EventId to{}; ///< none for a note
+    EventId to{}; ///< the arrow's target; none for a note
     std::string text{};
     friend bool operator==(const Annotation&, const Annotation&) = default;
 };
 
-/// What people have written on a run. It is not part of the run's events or its fingerprint.
-/// Thread-safe.
+/// The notes and arrows that users have added to a run. They are not part of the run's events or
+/// fingerprint. Thread-safe.
 class Annotations
 {
 public:
     static constexpr std::size_t maxCount = 10'000;
     static constexpr std::size_t maxTextSize = 4'000; ///< bytes
 
-    /// Those that name no later event than `last`, ordered by event.
+    /// Returns the annotations that refer to no event after `last`, ordered by event.
     [[nodiscard]] std::vector<Annotation> upTo(EventId last) const;
 
-    /// Replaces one with the same ends. The text becomes one line. False if a limit forbids it.
+    /// Adds the annotation, or replaces the one with the same `event` and `to`. Control characters
+    /// in the text become spaces. Returns false if the annotation has no event or exceeds a limit.
     bool put(Annotation annotation);
     void put(const std::vector<Annotation>& annotations);
     void remove(EventId event, EventId to);
 
-    /// The content of a file's block; empty if there is nothing to keep.
+    /// Encodes the annotations up to `last` as the content of a file block. Returns no bytes if
+    /// there are no annotations.
     [[nodiscard]] Bytes encode(EventId last) const;
 
-    /// Adds what encode() wrote; false if the bytes are damaged.
+    /// Adds the annotations that encode() wrote. Returns false if the bytes are damaged.
     bool decode(BytesView bytes);
 
 private:

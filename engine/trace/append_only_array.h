@@ -33,7 +33,7 @@ public:
     [[nodiscard]] const T& operator[](std::uint64_t index) const { return *addressOf(index); }
     [[nodiscard]] T& operator[](std::uint64_t index) { return *addressOf(index); }
 
-    /// The next element. Fill it, then call publish().
+    /// Returns the next, still unpublished element. Fill it, then call publish().
     T& next()
     {
         const auto index = m_size.load(std::memory_order_relaxed);

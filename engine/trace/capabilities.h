@@ -4,34 +4,42 @@
 
 namespace lightcone::trace {
 
-/// What the source of a run could see. Views and pictures ask this, and never which source it was.
-/// The defaults are those of a simulation.
+/// What the source of a run could observe. Views and pictures test these flags instead of the kind
+/// of source. The defaults describe a simulation.
 struct Capabilities
 {
-    bool seesTimes = true; ///< otherwise the instants only count steps
-    bool seesStart = true; ///< otherwise the nodes ran, and had clients, before the first event
-    bool seesRequests = true; ///< and messages; otherwise each Timer is a poll of a member
+    bool seesTimes = true; ///< false if instants only count steps
+    bool seesStart = true; ///< false if the nodes ran, and had clients, before the first event
+    /// True if requests and messages are recorded; otherwise each Timer event is a poll of a
+    /// member.
+    bool seesRequests = true;
 
-    /// Otherwise nobody knows why a member gives no answer. That is a Gap, and the member counts as
-    /// crashed, without a state, until it answers again.
+    /// False if the source cannot tell why a member does not respond. The trace then records a Gap,
+    /// and the member counts as crashed, without a state, until it responds again.
     bool seesCrashes = true;
-    bool seesCauses = true; ///< otherwise the cause of a message is a guess, or missing
-    bool seesEachState = true; ///< otherwise states are polled, and a log is known only in part
-    bool readsLines = false; ///< events are lines of files, and a message may lack its end
-    bool proxiesLinks = false; ///< messages are bytes in TCP connections, which faults hold or lose
-    bool hasWorkload = false; ///< its card is one of Maelstrom's workloads
-    bool othersMayWrite = false; ///< clients that are not in the trace can reach the nodes
+    bool seesCauses = true; ///< false if the cause of a message is guessed or missing
+    /// False if states are polled, so that a node's log is only partly known.
+    bool seesEachState = true;
+    /// True if events are lines of imported files; a message may then lack its Deliver or Drop.
+    bool readsLines = false;
+    /// True if messages are bytes in proxied TCP connections, which faults hold back or drop.
+    bool proxiesLinks = false;
+    bool hasWorkload = false; ///< true if the run's card is one of Maelstrom's workloads
+    bool othersMayWrite = false; ///< true if clients that are not in the trace can reach the nodes
 };
 
 Capabilities capabilitiesOf(const RunInfo&);
 
-/// The detail of an Act that a test's nemesis has chosen at random, and no person or line.
+/// Event::detail of an Act that a test's nemesis chose at random, rather than a user or a scenario
+/// line.
 constexpr std::uint8_t actOfNemesis = 1;
 
-/// The detail of an Act that a real node reports, and that this explorer is not known to have sent.
+/// Event::detail of an Act that a real node reports, and that this explorer is not known to have
+/// sent.
 constexpr std::uint8_t actOfOperator = 2;
 
-/// A note that says what a poll of a member has found. Files keep only its text.
+/// Returns the text of a Note that reports the result of polling a member. Files store only this
+/// text.
 std::string pollNoteText(std::string_view found);
 bool isPollNote(const RunInfo&, const Event&);
 

@@ -9,38 +9,40 @@
 #include <string>
 #include <string_view>
 
-/// Reads the paths and conditions of node::Pictures. Files bring their own cards and values, so no
-/// function here trusts a kind.
+/// Evaluates the field paths and conditions of node::Pictures. Files bring their own cards and
+/// values, so no function here assumes that a value has the expected kind.
 namespace lightcone::trace {
 
-/// Takes the text up to the separator from the front.
+/// Returns the part of `text` before the separator, and removes that part and the separator from
+/// `text`.
 std::string_view takeUpTo(std::string_view& text, std::string_view separator);
 
-/// The elements of a container, as Value::children() gives them; empty for nullptr.
+/// Returns the elements of a container, as Value::children() does; an empty list for nullptr.
 const describe::Value::List& elementsOf(const describe::Value*);
 
-/// What paths begin at: a node's state or a message.
+/// Evaluates a card's field paths and conditions on one value: a node's state or a message.
 class CardEvaluator
 {
 public:
-    /// `value` may be nullptr. `node` is the member whose fixed role the path "member" gives.
+    /// `value` may be nullptr. The special path "member" evaluates to the fixed role of `node`.
     CardEvaluator(const RunInfo&, const describe::Value* value, NodeId node = {});
     CardEvaluator(const RunInfo&, const NodeState&);
 
     [[nodiscard]] const RunInfo& about() const { return *m_about; }
 
-    /// nullptr if there is no such field.
+    /// Returns nullptr if there is no field at the path.
     [[nodiscard]] const describe::Value* find(std::string_view path) const;
 
-    /// The value as a query writes it; nothing if it is unknown.
+    /// Returns the value at the path in the syntax of queries, or nullopt if the value is unknown.
     [[nodiscard]] std::optional<std::string> textAt(std::string_view path) const;
 
     [[nodiscard]] bool holds(std::string_view condition) const;
 
-    /// Also knows the term "PATH.{node}": the field at that path is that node, or contains it.
+    /// Like holds(), but also accepts the term "PATH.{node}", which is true if the field at PATH is
+    /// the given node or contains it.
     [[nodiscard]] bool holdsForNode(std::string_view condition, NodeId) const;
 
-    /// The first of the cards that has this name or none, and whose condition holds.
+    /// Returns the first card whose condition holds and whose name is `name` or empty.
     [[nodiscard]] const node::WordsCard* firstMatching(std::span<const node::WordsCard>,
                                                        std::string_view name) const;
 

@@ -7,7 +7,7 @@
 
 namespace lightcone::trace {
 
-/// The row's value for a meaning; empty if it has none.
+/// Returns the field path that the row gives for `meaning`; empty if the row has no such field.
 inline std::string_view fieldPathOf(const node::EpisodeCard& row, std::string_view meaning)
 {
     const auto found = std::ranges::find(row.fields, meaning, &node::FieldCard::meaning);

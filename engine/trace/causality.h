@@ -43,9 +43,10 @@ private:
     std::vector<std::uint64_t> m_bits;
 };
 
-/// Answers questions about causality: what influenced an event, and what it influenced. Processes
-/// the trace once as it grows, about ten million events per second. Vector clocks are kept for
-/// every few thousand events and computed from there. Thread-safe; one question at a time.
+/// Answers queries about causality: which events influenced an event, and which events it
+/// influenced. Processes the trace once as it grows, at about ten million events per second. Vector
+/// clocks are stored every few thousand events, and recomputed from these checkpoints. Thread-safe;
+/// queries run one at a time.
 class Causality
 {
 public:
@@ -53,26 +54,28 @@ public:
 
     [[nodiscard]] const TracePtr& trace() const { return m_trace; }
 
-    /// Processes newly published events, to make later questions faster.
+    /// Processes newly published events, to make later queries faster.
     void readEvents();
 
-    /// The Lamport clock: larger than that of every earlier event in the causal order.
+    /// Returns the event's Lamport clock, which is larger than the clock of every event in its
+    /// causal past.
     [[nodiscard]] std::uint32_t lamport(EventId);
 
-    /// The vector clock: for each node, how many of its events happened before this one, itself
-    /// included. Nodes with none are left out. An event that belongs to no node has its cause's
-    /// clock.
+    /// Returns the event's vector clock: for each node, how many of the node's events happened
+    /// before the event, including the event itself. Nodes with a count of zero are omitted. An
+    /// event that belongs to no node has the clock of its cause.
     [[nodiscard]] std::vector<std::pair<NodeId, std::uint32_t>> vectorClock(EventId);
 
     [[nodiscard]] Order order(EventId, EventId other);
 
-    /// The causal past of the event from `first` on, without itself.
+    /// Returns the causal past of the event from `first` on, excluding the event itself.
     [[nodiscard]] EventSet past(EventId, EventId first = EventId(1));
 
-    /// The causal future of the event up to `last`, without itself.
+    /// Returns the causal future of the event up to `last`, excluding the event itself.
     [[nodiscard]] EventSet future(EventId, EventId last);
 
-    /// The events of that range that are in neither its past nor its future, without itself.
+    /// Returns the events in [first, last] that are concurrent with the event, excluding the event
+    /// itself.
     [[nodiscard]] EventSet concurrent(EventId, EventId first, EventId last);
 
     /// Visits the vector clocks of first … last in order.
@@ -100,12 +103,13 @@ private:
     ProcessSlots m_processes;
     VectorClockTracker m_walk;
     std::vector<std::uint32_t> m_lamport; ///< by event number - 1
-    std::vector<std::uint32_t> m_position; ///< for local events: their index on their node, from 1
+    /// For each local event, its position among its node's events, from 1.
+    std::vector<std::uint32_t> m_position;
     std::vector<std::uint32_t> m_newestLamport; ///< by slot
     std::vector<std::uint32_t> m_count; ///< by slot
     std::vector<std::vector<ClockPtr>> m_checkpoints; ///< after stride, 2·stride, … events
     std::unordered_map<std::uint64_t, ClockPtr>
-        m_crossing; ///< sent before a checkpoint and ended after it
+        m_crossing; ///< clocks of messages in flight at a checkpoint, and cached clocks
 };
 
 } // namespace lightcone::trace

@@ -9,14 +9,15 @@
 
 namespace lightcone::trace {
 
-/// The values that something takes, each from an event on.
+/// The history of one variable. Each value applies from its event until the next change.
 template <class Value>
 class ChangeLog
 {
 public:
     using Change = std::pair<EventId, Value>;
 
-    /// In the order of the events. A second value for an event replaces the first.
+    /// Records a change. Call this in event order. A second value for the same event replaces the
+    /// first.
     void put(EventId event, Value value)
     {
         if (!m_changes.empty() && m_changes.back().first >= event) {
@@ -26,7 +27,7 @@ public:
         }
     }
 
-    /// The newest change up to that event; nullptr if there is none.
+    /// Returns the latest change at or before the event, or nullptr if there is none.
     [[nodiscard]] const Change* find(EventId event) const
     {
         const auto next = after(event);
@@ -39,7 +40,7 @@ public:
         return change != nullptr ? change->second : before;
     }
 
-    /// The changes after one event, up to and including another.
+    /// Returns the changes in (before, last].
     [[nodiscard]] std::span<const Change> between(EventId before, EventId last) const
     {
         return {after(before), after(std::max(before, last))};

@@ -18,17 +18,17 @@ constexpr bool hasRandomId(NodeId client)
     return client.value > firstClient + maxPlannedClients;
 }
 
-/// The clients of real nodes in the order of their first event; users see them as c1, c2, … Thread-
-/// safe.
+/// Numbers the clients of real nodes in the order of their first event, so that users see them as
+/// c1, c2, and so on. Thread-safe.
 class ClientNumbering
 {
 public:
     void add(NodeId);
 
-    /// Its number from 1; 0 if it has no event yet.
+    /// Returns the client's number, from 1, or 0 if the client has no event yet.
     [[nodiscard]] std::uint32_t numberOf(NodeId) const;
 
-    /// none if there are not so many.
+    /// Returns the client with the given number, or NodeId {} if there are fewer clients.
     [[nodiscard]] NodeId at(std::uint32_t place) const;
 
     [[nodiscard]] std::uint32_t count() const;

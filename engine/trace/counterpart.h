@@ -5,10 +5,11 @@
 
 #include <algorithm>
 
-/// Late inputs rebuild a live run as a new trace, whose events have other numbers.
+/// When input arrives late, a live run is rebuilt as a new trace, in which events have different
+/// numbers. These functions map from the old trace (`before`) to the new trace (`after`).
 namespace lightcone::trace {
 
-/// What must be added to an instant of `before` to get the same time of day in `after`.
+/// Returns the offset to add to an instant of `before` to get the same time of day in `after`.
 inline Duration shiftBetween(const Trace& before, const Trace& after)
 {
     const auto then = startTimeOf(before);
@@ -16,8 +17,8 @@ inline Duration shiftBetween(const Trace& before, const Trace& after)
     return then && now ? Duration(*then - *now) : Duration::zero();
 }
 
-/// The same event in the rebuilt trace: the nearest equal one within the error of clocks, or else
-/// the last one up to its time.
+/// Returns the event of `after` that corresponds to event `id` of `before`: the nearest equal event
+/// within minClockError, or else the last event up to the same time.
 inline EventId counterpartOf(const Trace& before, EventId id, const Trace& after)
 {
     if (!id || after.size() == 0) {
@@ -32,7 +33,7 @@ inline EventId counterpartOf(const Trace& before, EventId id, const Trace& after
                     : other.payload == event.payload);
     };
     const auto at = event.at + shiftBetween(before, after);
-    auto twins = 0; // equal events before it at the same instant
+    auto twins = 0; // equal events that precede `id` at the same instant
     for (EventId each(id.value - 1); each && before[each].at == event.at; --each.value) {
         twins += isEqual(before[each]) ? 1 : 0;
     }
@@ -49,7 +50,8 @@ inline EventId counterpartOf(const Trace& before, EventId id, const Trace& after
     return found;
 }
 
-/// Gives `after` the notes and arrows of `before` instead of its own. Those that meet are joined.
+/// Replaces the annotations of `after` with those of `before`. If several annotations map to the
+/// same events, their texts are joined.
 inline void carryAnnotations(const Trace& before, const Trace& after)
 {
     for (const auto& each : after.annotations().upTo(EventId(after.size()))) {

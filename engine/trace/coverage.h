@@ -5,24 +5,27 @@
 #include <map>
 #include <string_view>
 
-/// Which members a run sees, and which have left the cluster.
+/// Tracks which members a run observes, and which members have left the cluster.
 namespace lightcone::trace {
 
-/// The note with which a member leaves for good. From there on its life is NotStarted.
+/// The text of the Note that records a member's permanent removal. From then on, the member's Life
+/// is NotStarted.
 constexpr std::string_view removalNote = "was removed from the cluster";
 
-/// How the reason begins with which a removed node stops.
+/// The prefix of the reason that a removed node gives when it stops.
 constexpr std::string_view removalReasonPrefix = "an operator has removed ";
 
-/// Whether a node that stops for this reason was removed. It may quote a peer.
+/// Returns true if a node that stops with this reason was removed. The reason may quote a peer, so
+/// the prefix can occur anywhere in the text.
 bool isRemovalReason(std::string_view);
 
 bool isRemoval(const RunInfo&, const Event&);
 
-/// Whether the member had been removed at that event.
+/// Returns true if the member had been removed at event `now`.
 bool isRemoved(const Trace&, NodeId, EventId now);
 
-/// Follows the events of a run, and knows when some member may have taken steps that it lacks.
+/// Observes the events of a run, and tracks when a member may have taken steps that are missing
+/// from the trace.
 class StepCoverage
 {
 public:
@@ -30,7 +33,7 @@ public:
 
     void observe(EventId, const Event&);
 
-    /// Whether no step is missing from that event on.
+    /// Returns true if no step is missing from event `id` on.
     [[nodiscard]] bool isCompleteSince(EventId id) const { return m_lastIncomplete < id; }
 
 private:
@@ -41,7 +44,7 @@ private:
         bool isDown = false;
     };
 
-    /// Returns whether the event says something about what is seen of its node.
+    /// Updates the flags of the event's node. Returns false if the event does not affect them.
     bool update(const Event&);
 
     const RunInfo* m_about;
@@ -49,7 +52,7 @@ private:
     bool m_isOfRealNodes;
     bool m_missesSteps = false;
     EventId m_lastIncomplete{};
-    std::map<NodeId, Member> m_members; ///< only those that have been unseen or down
+    std::map<NodeId, Member> m_members; ///< only members that have been unobserved or down
 };
 
 } // namespace lightcone::trace

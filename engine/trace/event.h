@@ -17,22 +17,26 @@ enum class Kind : std::uint8_t {
     Restart, ///< a crashed node booted from its disk
     Pause,
     Resume,
-    Send, ///< node → peer; cause: the step that sent it; detail: Channel. Its number is the
-          ///< message's id
+    /// Node → peer; cause: the step that sent the message; detail: Channel. The event's number is
+    /// the message's id.
+    Send,
     Deliver, ///< node ← peer; cause: the Send or Duplicate; detail: Channel. A step, unless the
              ///< receiver is a client
     Drop, ///< a message was lost; node: its sender; peer: its receiver; cause: its Send or
           ///< Duplicate; detail: DropReason
-    Duplicate, ///< a message was duplicated; cause: its Send (or Duplicate). Its number is the
-               ///< copy's id
+    /// A message was duplicated; cause: its Send (or Duplicate). The event's number is the copy's
+    /// id.
+    Duplicate,
     Timer, ///< a timer fired; cause: the step that armed it; tag: its kind; payload: none. A step
     Write, ///< a write was handed to the disk; cause: the step; detail: node::Sync
     Sync, ///< all writes so far are durable; cause: the last Write that it covers
     Request, ///< a client (node) begins an operation on peer; payload: the request
-    Reply, ///< the client's operation ended; cause: its Request; peer: the node that answered;
-           ///< detail: node::Answer
-    Note, ///< a node explains a decision; payload: node::Text; detail: queuedDetail, notJudged or
-          ///< nothing
+    /// The client's operation ended; cause: its Request; peer: the node that responded; detail:
+    /// node::Answer.
+    Reply,
+    /// A node explains a decision; payload: node::Text; detail: queuedDetail, notCheckedDetail or
+    /// 0.
+    Note,
     Cut, ///< the link node → peer is cut; detail: Direction
     Heal, ///< the link node → peer is healed; detail: Direction
     Rule, ///< a rule for messages was added or removed; detail: 1 added, 0 removed; payload: the
@@ -40,15 +44,17 @@ enum class Kind : std::uint8_t {
     Link, ///< a link's latency, loss, … changed; payload: the new model
     Clock, ///< a node's clock was set or its rate changed; payload: the new clock
     Disk, ///< a disk became slow, full, forgetful or healthy; payload: the new state
-    Act, ///< a user's act; payload: node::Text, the scenario line. It is the cause of its
-         ///< consequences
+    /// A user's action; payload: node::Text, the scenario line. The resulting events have the Act
+    /// as their cause.
+    Act,
     Say, ///< narration; payload: node::Text
     Ask, ///< a question to the user; payload: node::Text
-    Expect, ///< an expectation was judged; detail: 1 held, 0 did not; payload: node::Text
-    Violation, ///< `cause` broke an invariant; tag: the invariant's index on the card; payload:
-               ///< node::Text, the explanation
+    Expect, ///< an expectation was checked; detail: 1 passed, 0 failed; payload: node::Text
+    /// `cause` violated an invariant; tag: the invariant's index on the card; payload: node::Text,
+    /// the explanation.
+    Violation,
     Gap, ///< events of the node are missing here; payload: node::Text
-    Cpu, ///< a processor was slowed, or is as planned again; payload: the new condition
+    Cpu, ///< a CPU was slowed down or restored; payload: the new condition
 };
 BOOST_DESCRIBE_ENUM(Kind, Start, Crash, Restart, Pause, Resume, Send, Deliver, Drop, Duplicate,
                     Timer, Write, Sync, Request, Reply, Note, Cut, Heal, Rule, Link, Clock, Disk,
@@ -75,8 +81,8 @@ BOOST_DESCRIBE_ENUM(Direction, Both, OneWay)
 /// Note becomes the cause of its Request.
 constexpr std::uint8_t queuedDetail = 1;
 
-/// Detail of a Note without a node: the invariant with index `tag` is no longer judged, because
-/// part of the run is unknown. payload: the reason.
+/// Detail of a Note without a node: the invariant with index `tag` is no longer checked, because
+/// part of the run is unknown. The payload is the reason.
 constexpr std::uint8_t notCheckedDetail = 2;
 
 /// One event of a run. Its id is its position in the trace, from 1.
@@ -84,12 +90,12 @@ struct Event
 {
     EventId cause{};
     Instant at{}; ///< in the run's time, never a node's own clock
-    NodeId node{}; ///< where it happened; none for narration and similar events
+    NodeId node{}; ///< where the event happened; none for narration and similar events
     NodeId peer{};
     Kind kind = Kind::Note;
     std::uint8_t detail = 0;
     std::uint16_t tag = 0; ///< the payload's alternative, or the timer's kind
-    RequestId request{}; ///< the client operation that it belongs to, if known
+    RequestId request{}; ///< the client operation that the event belongs to, if known
     node::PayloadPtr payload{};
 };
 static_assert(sizeof(Event) <= 64);
@@ -99,8 +105,8 @@ constexpr bool isNotChecked(const Event& event)
     return event.kind == Kind::Note && event.detail == notCheckedDetail;
 }
 
-/// Whether the event begins a step: a state machine ran, and the effects have this event as their
-/// cause.
+/// Returns true if the event begins a step: a state machine ran, and its effects have this event as
+/// their cause.
 constexpr bool isStep(const Event& event)
 {
     return event.kind == Kind::Start || event.kind == Kind::Restart || event.kind == Kind::Timer

@@ -6,8 +6,8 @@
 
 namespace lightcone::trace {
 
-/// The text of an Act, Say, Ask, Expect, Violation, Gap or Note; empty if it has none. It also
-/// reads the payloads of files, which have no C++ type.
+/// Returns the text of an Act, Say, Ask, Expect, Violation, Gap or Note; empty if the event has no
+/// text. Also works for payloads that were loaded from a file and have no C++ type.
 std::string textOf(const Event&);
 
 } // namespace lightcone::trace

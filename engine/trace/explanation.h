@@ -11,27 +11,27 @@
 
 namespace lightcone::trace {
 
-/// An operation that an explanation speaks of.
+/// A client operation that an Explanation refers to.
 struct ExplainedOperation
 {
     std::string label; ///< "T1"
     std::string text; ///< "r 3 [1 2], append 4 7"
-    std::uint64_t request = 0; ///< the numbers of its events
-    std::uint64_t reply = 0; ///< 0 if it never ended
+    std::uint64_t request = 0; ///< the number of its Request event
+    std::uint64_t reply = 0; ///< the number of its Reply event; 0 if it never ended
 };
 BOOST_DESCRIBE_STRUCT(ExplainedOperation, (), (label, text, request, reply))
 
-/// A sentence that leads from one operation to another, or is about only one.
+/// One sentence of an Explanation. The sentence links two operations, or describes a single
+/// operation.
 struct ExplainedStep
 {
-    std::uint64_t from = 0; ///< a place in Explanation::operations
+    std::uint64_t from = 0; ///< an index into Explanation::operations
     std::uint64_t to = 0;
     std::string text;
 };
 BOOST_DESCRIBE_STRUCT(ExplainedStep, (), (from, to, text))
 
-/// The payload of a Violation that several operations show together, such as a cycle of
-/// transactions.
+/// The payload of a Violation that involves several operations, such as a cycle of transactions.
 struct Explanation
 {
     std::string text{}; ///< as in node::Text
@@ -41,7 +41,8 @@ struct Explanation
 };
 BOOST_DESCRIBE_STRUCT(Explanation, (), (text, anomaly, operations, steps))
 
-/// Nothing if the event has none, or one that names other events than those before it.
+/// Returns the event's Explanation. Returns nullopt if the event has none, or if the explanation is
+/// invalid, for example because it refers to later events.
 std::optional<Explanation> explanationOf(EventId, const Event&);
 
 } // namespace lightcone::trace

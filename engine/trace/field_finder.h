@@ -7,7 +7,8 @@
 
 namespace lightcone::trace {
 
-/// A StateRecorder that is also this may get large states as records of only the fields it wants.
+/// An optional second interface of a StateRecorder. A source may then pass a large state as a
+/// record of only the fields that wants() accepts.
 class FieldFilter
 {
 public:
@@ -15,24 +16,24 @@ public:
     [[nodiscard]] virtual bool wants(const describe::FieldShape&) const = 0;
 };
 
-/// Finds the fields in one version of a record's bytes after another. It does not read what is
-/// known to be unchanged, so a long log before a field costs only its new entries.
+/// Locates the fields in successive versions of an encoded record. Bytes that are known to be
+/// unchanged are skipped, so a long log in front of a field costs only its new entries.
 class FieldFinder
 {
 public:
-    /// Finds the first `count` fields; false if the bytes are damaged. Shape and count must be the
-    /// same as before, unless `pieces` is empty.
+    /// Locates the first `count` fields. Returns false if the bytes are damaged. The shape and
+    /// `count` must be the same as in the previous call, unless `pieces` is empty.
     bool find(const describe::Shape&, std::size_t count, BytesView record, describe::Pieces pieces);
 
     [[nodiscard]] BytesView field(BytesView record, std::size_t index) const;
 
 private:
-    /// A field that is not a list counts as one element.
+    /// The position of a field in the record. A field that is not a list counts as one element.
     struct Field
     {
         std::size_t begin = 0;
-        std::size_t content = 0; ///< where its first element begins
-        std::vector<std::size_t> ends{}; ///< of its elements, counted from `content`
+        std::size_t content = 0; ///< the offset of the first element
+        std::vector<std::size_t> ends{}; ///< the end of each element, relative to `content`
     };
     std::vector<Field> m_fields;
 };

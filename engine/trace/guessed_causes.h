@@ -4,14 +4,16 @@
 
 namespace lightcone::trace {
 
-/// Whether the run's nodes were programs, of which only the lines are known.
+/// Returns true if the run's nodes were external programs, of which only the input and output are
+/// known.
 bool guessesCauses(const RunInfo&);
 
-/// Whether the event's cause is only a guess. A program does not say why it writes a line, so the
-/// newest message that it received stands in. Only an answer names its cause, by `in_reply_to`.
+/// Returns true if the event's cause is only a guess. A program does not report why it writes a
+/// message, so the last message that it received is taken as the cause. Only a response names its
+/// cause, with `in_reply_to`.
 bool isCauseGuessed(const Trace&, EventId);
 
-/// Whether a guess is among the causes that lead from the event back to a client's request.
+/// Returns true if the chain of causes from the event back to a client's request contains a guess.
 bool restsOnGuess(const Trace&, EventId);
 
 } // namespace lightcone::trace

@@ -20,7 +20,8 @@ public:
 private:
     [[nodiscard]] std::uint64_t hashOf(const node::PayloadPtr&);
 
-    /// A message's payload occurs again when it is delivered, so recent ones are cached.
+    /// A message's payload occurs again when the message is delivered, so the hashes of recent
+    /// payloads are cached.
     struct CachedHash
     {
         node::PayloadPtr payload;
@@ -32,12 +33,12 @@ private:
     Bytes m_bytes;
 };
 
-/// For the events 1 … last.
+/// Returns the fingerprint of the events 1 … last.
 std::uint64_t traceHash(const Trace&, EventId last);
 std::uint64_t traceHash(const Trace&);
 
-/// The first event in which two traces differ, up to the given events; an event that only one of
-/// them has also counts. Nothing if they are identical.
+/// Returns the first event at which two traces differ, comparing them up to `last` and `otherLast`.
+/// An event that only one trace has is a difference. Returns nullopt if the traces are identical.
 std::optional<EventId> firstDifference(const Trace&, EventId last, const Trace&, EventId otherLast);
 
 } // namespace lightcone::trace

@@ -19,9 +19,9 @@ namespace lightcone::trace {
 /// Stands for the newest published event.
 constexpr EventId newestEvent(~std::uint64_t{0});
 
-/// An index of a trace: the events of a node, the effects of a cause, the end of a message. One
-/// thread calls grow(); any thread may ask about indexed events at the same time. Takes 12 bytes
-/// per event.
+/// An index of a trace: the events of each node, the effects of each cause, and the end of each
+/// message. One thread calls readEvents(); any thread may query indexed events at the same time.
+/// Takes 12 bytes per event.
 class EventIndex
 {
 public:
@@ -33,36 +33,40 @@ public:
     /// Indexes newly published events, at most up to `last`. One thread at a time.
     void readEvents(EventId last = newestEvent);
 
-    /// The number of indexed events; answers are about 1 … size().
+    /// Returns the number of indexed events. Queries cover the events 1 … size().
     [[nodiscard]] std::uint64_t size() const { return m_size.load(std::memory_order_acquire); }
 
-    /// All nodes with events so far, by number. NodeId {} stands for events without a node.
+    /// Returns all nodes that have events so far, ordered by id. NodeId {} stands for events
+    /// without a node.
     [[nodiscard]] std::vector<NodeId> nodes() const;
 
     [[nodiscard]] std::uint64_t countOf(NodeId) const;
 
-    /// The node's event with that index, from 0; none if there is no such event.
+    /// Returns the node's event at the given position, from 0, or EventId {} if there is no such
+    /// event.
     [[nodiscard]] EventId eventOf(NodeId, std::uint64_t position) const;
 
-    /// The number of events of the node before that event.
+    /// Returns how many of the node's events precede the given event.
     [[nodiscard]] std::uint64_t positionOf(NodeId, EventId) const;
 
-    /// The same for an ordered list of events, much faster than single calls.
+    /// Like positionOf(), for a sorted list of events. Much faster than separate calls.
     [[nodiscard]] std::vector<std::uint64_t> positionsOf(NodeId,
                                                          std::span<const EventId> sorted) const;
 
-    /// The node's first event after the given one, and its last one before; none if there is none.
+    /// nextOf() returns the node's first event after the given event, and previousOf() its last
+    /// event before the given event. Both return EventId {} if there is no such event.
     [[nodiscard]] EventId nextOf(NodeId, EventId after) const;
     [[nodiscard]] EventId previousOf(NodeId, EventId before) const;
 
-    /// The effects of an event in order: the events that have it as their cause.
+    /// Returns the events that have the given event as their cause, in order.
     [[nodiscard]] std::vector<EventId> effectsOf(EventId) const;
 
-    /// The event at which a message (a Send or Duplicate) was delivered or lost; none while it is
-    /// under way.
+    /// Returns the Deliver or Drop event of a message (a Send or Duplicate), or EventId {} while
+    /// the message is in flight.
     [[nodiscard]] EventId endOf(EventId message) const;
 
-    /// The Send of a Deliver, Drop or Duplicate; for a Send, itself; none for others.
+    /// Returns the original Send of a Deliver, Drop or Duplicate. Returns a Send itself, and
+    /// EventId {} for other events.
     [[nodiscard]] EventId sendOf(EventId) const;
 
 private:

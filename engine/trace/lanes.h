@@ -18,15 +18,16 @@
 
 namespace lightcone::trace {
 
-/// The node's role, epoch and life from this event on, for the colours of a timeline lane. Much
-/// rarer than events, and not contained in them: only the recorder of a run sees states change.
+/// A node's role, epoch and life from one event on, which determine the colours of its timeline
+/// lane. Lane changes are much rarer than events, and cannot be derived from the events: only the
+/// recorder of a run sees the states change.
 struct LaneChange
 {
     EventId event{};
     NodeId node{};
     Life life = Life::NotStarted;
-    describe::Tone tone = describe::Tone::Neutral; ///< of its role
-    std::uint16_t role = 0; ///< the index of the enumerator
+    describe::Tone tone = describe::Tone::Neutral; ///< the tone of the role
+    std::uint16_t role = 0; ///< the index of the role's enumerator
     std::uint64_t epoch = 0;
 
     [[nodiscard]] bool hasSameState(const LaneChange& other) const
@@ -45,7 +46,7 @@ public:
 
     [[nodiscard]] std::uint64_t size() const { return m_size.load(std::memory_order_acquire); }
 
-    /// index < size()
+    /// Requires index < size().
     [[nodiscard]] const LaneChange& operator[](std::uint64_t index) const
     {
         return m_chunks[index / chunkSize]
@@ -53,10 +54,10 @@ public:
             ->changes[index % chunkSize];
     }
 
-    /// The first index whose event is after `event`.
+    /// Returns the index of the first change whose event is after `event`.
     [[nodiscard]] std::uint64_t firstIndexAfter(EventId event) const;
 
-    /// Events must not decrease. Changes beyond maxChanges are dropped.
+    /// Appends a change. Call this in event order. Changes beyond maxChanges are dropped.
     void append(const LaneChange& change);
 
     /// Copies the changes of `from` up to and including `last` to this empty track.
@@ -77,25 +78,27 @@ private:
     std::vector<std::unique_ptr<Chunk>> m_owners;
 };
 
-/// Fills a track from the nodes' states after each step. It appends only actual changes.
+/// Fills a LaneTrack from the nodes' states after each step. Appends only actual changes.
 class LaneRecorder
 {
 public:
     /// `state`: the card's shape of a node's state; nullptr if unknown.
     explicit LaneRecorder(LaneTrack& track, const describe::ShapePtr& state);
 
-    /// The fields to read after a step with node::Node::field(); empty if the protocol has none.
+    /// The names of the fields to read with node::Node::field() after a step; empty if the protocol
+    /// has no such field.
     [[nodiscard]] const std::string& roleField() const { return m_roleField; }
     [[nodiscard]] const std::string& epochField() const { return m_epochField; }
 
-    /// Call this after a step of the node. Values that do not exist change nothing.
+    /// Call this after each step of the node. A value that does not exist() leaves the role or
+    /// epoch unchanged.
     void recordStep(EventId event, NodeId node, const describe::Value& role,
                     const describe::Value& epoch);
 
     /// Call this after Start, Crash, Restart, Pause and Resume; other kinds change nothing.
     void recordLifeChange(EventId event, NodeId node, Kind kind);
 
-    /// Call this after the note of a removal, also if the node has no lane yet.
+    /// Call this after the Note that records a node's removal, even if the node has no lane yet.
     void recordRemoval(EventId event, NodeId node);
 
 private:

@@ -6,12 +6,14 @@
 
 namespace lightcone::trace {
 
-/// The note of a real node whose record begins later than that of its peers.
+/// The text of the Note for a real node whose recording begins later than the recordings of its
+/// peers.
 constexpr std::string_view lateRecordNote =
     "its record begins here: earlier messages to it may have arrived";
 
-/// The detail of the Drop that ends such a message, and its word in exports and queries. It is no
-/// DropReason, because those are part of the wire.
+/// The detail of a Drop that ends a message which may have arrived before its receiver's recording
+/// began, and the word for this detail in exports and queries. The value is not a DropReason,
+/// because that enum is part of the wire protocol.
 constexpr std::uint8_t unknownDelivery = 255;
 constexpr std::string_view unknownDeliveryWord = "unknown";
 
@@ -20,14 +22,14 @@ constexpr bool isDeliveryUnknown(const Event& event)
     return event.kind == Kind::Drop && event.detail == unknownDelivery;
 }
 
-/// Whether the event ends a message that is known not to have arrived.
+/// Returns true if the event ends a message that is known not to have arrived.
 constexpr bool isLostMessage(const Event& event)
 {
     return event.kind == Kind::Drop && event.detail != unknownDelivery;
 }
 
-/// In a run of real nodes: whether it is a message that only its receiver has reported. Its sender
-/// runs, but its record has not begun.
+/// For runs of real nodes: returns true if the event is a Send that only the receiver has reported.
+/// The sender is running, but its recording has not begun.
 constexpr bool isOfUnrecordedNode(const Event& event)
 {
     return event.kind == Kind::Send && !event.cause && !isClient(event.node)

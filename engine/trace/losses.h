@@ -9,29 +9,30 @@
 
 namespace lightcone::trace {
 
-/// Writes that are gone, although their clients were told that they are done.
+/// Writes that were acknowledged to their clients and then lost.
 struct WriteLoss
 {
-    EventId at{}; ///< the step that made it final
+    EventId at{}; ///< the step that made the loss final
     std::string text{}; ///< the sentence that `run` reports
-    std::vector<RequestId> writes{}; ///< with the ids that the nodes know; empty: not known
+    /// The lost writes, by the ids that the nodes use; empty if unknown.
+    std::vector<RequestId> writes{};
 
     friend bool operator==(const WriteLoss&, const WriteLoss&) = default;
 };
 
-/// What the invariants of a run know of lost writes. It stands beside the events, and the trace's
-/// hash leaves it out. Thread-safe.
+/// The lost writes that a run's invariants have detected. They are stored separately from the
+/// events, and are not part of the trace's hash. Thread-safe.
 class WriteLosses
 {
 public:
-    /// Replaces all, because a later step can bring a write back.
+    /// Replaces the whole list, because a later step can restore a lost write.
     void assign(std::vector<WriteLoss>);
     [[nodiscard]] std::vector<WriteLoss> upTo(EventId last) const;
 
-    /// No bytes if there are none.
+    /// Encodes the losses up to `last`. Returns no bytes if there are no losses.
     [[nodiscard]] Bytes encode(EventId last) const;
 
-    /// False if the bytes are damaged.
+    /// Reads what encode() wrote. Returns false if the bytes are damaged.
     bool decode(BytesView);
 
 private:

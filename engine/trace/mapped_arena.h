@@ -15,9 +15,9 @@
 
 namespace lightcone::trace {
 
-/// Storage for long runs: unnamed files that are mapped into memory. Readers access it like memory,
-/// without a lock; the system writes pages out and loads them on access. One thread allocates; any
-/// thread reads. It lives as long as any object in it.
+/// Storage for long runs, in unnamed memory-mapped files. Readers access the data like ordinary
+/// memory, without a lock; the operating system writes pages out and loads them on access. One
+/// thread allocates; any thread reads. The arena lives as long as any object in it.
 class MappedArena : public std::enable_shared_from_this<MappedArena>
 {
 public:
@@ -25,7 +25,7 @@ public:
     static std::shared_ptr<MappedArena> open(std::filesystem::path folder = defaultFolder(),
                                              std::size_t segmentBytes = std::size_t{16} << 20);
 
-    /// TMPDIR, or the system's folder for large temporary files.
+    /// Returns TMPDIR, or the system's folder for large temporary files.
     static std::filesystem::path defaultFolder();
 
     MappedArena(const MappedArena&) = delete;
@@ -42,10 +42,10 @@ public:
     /// Releases the memory of all but the newest segments.
     void releaseOldSegments();
 
-    /// Call this when nothing more will be stored; it drops the caches.
+    /// Drops the caches. Call this when nothing more will be stored.
     void close();
 
-    /// Bytes in ordinary memory, because the folder had no more room.
+    /// Returns how many bytes were allocated on the heap because the folder was full.
     [[nodiscard]] std::size_t heapBytes() const { return m_heapBytes; }
     [[nodiscard]] const std::filesystem::path& folder() const { return m_folder; }
 
@@ -67,7 +67,7 @@ private:
     std::filesystem::path m_folder;
     std::size_t m_segmentBytes;
     std::vector<Segment> m_segments;
-    std::size_t m_used = 0; ///< of the newest
+    std::size_t m_used = 0; ///< the bytes used in the newest segment
     std::size_t m_released = 0; ///< the number of released segments
     std::size_t m_heapBytes = 0;
     std::deque<describe::ShapePtr> m_shapes;

@@ -13,16 +13,18 @@
 
 namespace lightcone::trace {
 
-/// What steps waited for and believed: see node::Marker. Marks stand beside the events, and the
-/// trace's hash leaves them out. One thread adds; any thread may read at the same time.
+/// The marks of a run, which record what each step waited for and believed; see node::Marker. Marks
+/// are stored separately from the events, and are not part of the trace's hash. One thread adds;
+/// any thread may read at the same time.
 class MarkLog final : public node::MarkSink
 {
 public:
-    /// A node::Mark with numbers for its words and peers. The number 0 is the empty one.
+    /// A node::Mark whose names and peer list are replaced by table indices. Index 0 is the empty
+    /// name or list.
     struct Entry
     {
         std::uint64_t subject = 0;
-        std::uint64_t other = 0; ///< or the nanoseconds of a silence
+        std::uint64_t other = 0; ///< for MarkKind::Misses, the duration in nanoseconds
         std::uint32_t step = 0;
         std::uint32_t peers = 0;
         std::uint16_t needed = 0;
@@ -34,7 +36,7 @@ public:
 
     MarkLog();
 
-    /// The marks that follow are of this step. Steps must not decrease.
+    /// Sets the step to which the following marks belong. Steps must not decrease.
     MarkLog& forStep(EventId step)
     {
         m_step = step;
@@ -46,11 +48,12 @@ public:
         m_rules.add(m_step, name, values);
     }
 
-    /// The marks of rules are a list of their own. Of the functions below, only copy() covers it.
+    /// Returns the rule marks, which are kept in a separate list. Of the functions below, only
+    /// copy() includes them.
     [[nodiscard]] const RuleMarks& rules() const { return m_rules; }
     [[nodiscard]] RuleMarks& rules() { return m_rules; }
 
-    /// In the order of their steps.
+    /// Returns the number of entries. The entries are ordered by step.
     [[nodiscard]] std::uint64_t size() const { return m_entries.size(); }
     [[nodiscard]] const Entry& operator[](std::uint64_t index) const { return m_entries[index]; }
     [[nodiscard]] const std::string& nameAt(std::uint8_t number) const { return m_names[number]; }
@@ -62,13 +65,15 @@ public:
     /// Copies the marks of `from` up to and including `last` to this empty list.
     void copy(const MarkLog& from, EventId last);
 
-    /// Gives the marks up to and including `last` in blocks, each of which can be decoded alone.
+    /// Passes the marks up to and including `last` to the callback, in blocks that can be decoded
+    /// independently.
     void encode(EventId last, const std::function<void(BytesView)>& block) const;
 
-    /// Adds a block. False if it is damaged.
+    /// Adds a block that encode() wrote. Returns false if the block is damaged.
     bool decode(BytesView);
 
-    // Further marks are dropped, and further words and groups of peers are empty.
+    // Marks beyond the limit are dropped. Names and peer groups beyond their limits are stored as
+    // empty.
     static constexpr std::uint64_t maxCount = 33'000'000;
     static constexpr std::uint64_t maxNames = 256;
     static constexpr std::uint64_t maxGroups = 1 << 15;
@@ -84,7 +89,7 @@ private:
     AppendOnlyArray<std::vector<NodeId>> m_groups;
     RuleMarks m_rules;
 
-    // For the adding thread. The arrays remember recent answers of the maps, by a hash.
+    // Used only by the adding thread. The arrays cache recent look-ups in the maps, by hash.
     EventId m_step{};
     std::map<std::string_view, std::uint8_t> m_nameNumbers;
     std::map<std::vector<NodeId>, std::uint32_t> m_groupNumbers;

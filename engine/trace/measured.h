@@ -7,10 +7,11 @@
 #include <string>
 #include <string_view>
 
-/// What real nodes measure beside their steps: their standstills, and the age of requests.
+/// What real nodes measure in addition to their steps: process pauses, and the age of requests.
 namespace lightcone::trace {
 
-/// The detail of a Pause that nobody has injected: the node found afterwards that it had not run.
+/// The detail of a Pause that was not injected: the node noticed afterwards that it had not been
+/// running.
 constexpr std::uint8_t measuredPause = 1;
 
 constexpr bool isMeasuredPause(const Event& event)
@@ -21,13 +22,15 @@ constexpr bool isMeasuredPause(const Event& event)
 constexpr std::string_view agePrefix = "began this request ";
 constexpr std::string_view ageSuffix = " ago";
 
-/// A client's Note. The Request event of a real client stands where a node first read it.
+/// Returns the text of a client's Note that gives the age of a request. The age is needed because
+/// the Request event of a real client is placed where a node first read the request.
 inline std::string ageNoteText(Duration age)
 {
     return std::string(agePrefix).append(toScenarioText(age)).append(ageSuffix);
 }
 
-/// When the request of such a note began, but not before the run. Nothing for other events.
+/// For a Note made by ageNoteText(), returns when the request began, clamped to the start of the
+/// run. Returns nullopt for other events.
 inline std::optional<Instant> requestStartOf(const Event& event)
 {
     if (event.kind != Kind::Note || !isClient(event.node) || event.peer) {

@@ -6,7 +6,8 @@
 
 namespace lightcone::trace {
 
-/// The number that the whole text is; nothing if it is none, or too large for the type.
+/// Parses the whole text as a number. Returns nullopt if the text is not a number, or is out of
+/// range for the type.
 template <class Number>
 std::optional<Number> parsedNumber(std::string_view text)
 {

@@ -5,11 +5,11 @@
 
 #include <vector>
 
-/// What a simulation records of its limited processors and links. These facts are marks, so they
-/// change no hash.
+/// Queueing and utilisation of a simulation's limited CPUs and links. Both are recorded as marks,
+/// so they do not change the trace's hash.
 namespace lightcone::trace {
 
-/// Files store these numbers.
+/// A resource with limited capacity. Files store the numeric values.
 enum class Resource : std::uint8_t {
     None,
     Cpu,
@@ -17,21 +17,23 @@ enum class Resource : std::uint8_t {
     Link,
 };
 
-/// Details of a Drop. They are no DropReason, because those are part of the wire.
-constexpr std::uint8_t droppedUnsent = 254; ///< its sender crashed before the last byte had left
+/// Further values for the detail of a Drop. They are not DropReasons, because that enum is part of
+/// the wire protocol.
+constexpr std::uint8_t droppedUnsent = 254; ///< the sender crashed before the last byte had left
 constexpr std::uint8_t droppedByOverflow = 253; ///< the receiver's queue was full
 constexpr std::string_view unsentWord = "unsent";
 constexpr std::string_view overflowWord = "overflow";
 
-/// A message or timer stood in a queue. A processor then worked on it until its step's event.
+/// The interval that a message or timer spent in a queue. After a CPU queue, the CPU works on it
+/// from `to` until the event of its step.
 struct QueueWait
 {
     Resource resource = Resource::None;
     Instant from{};
-    Instant to{}; ///< the maximum: not known yet
+    Instant to{}; ///< Instant::max() if not known yet
 };
 
-/// Utilisation is reported at the first event after each such period.
+/// Utilisation is reported at the first event after each period of this length.
 constexpr Duration utilisationPeriod = std::chrono::milliseconds(100);
 
 constexpr Instant startOfPeriod(Instant at)
@@ -39,32 +41,35 @@ constexpr Instant startOfPeriod(Instant at)
     return at - at.time_since_epoch() % utilisationPeriod;
 }
 
-/// Only a busy resource is reported: one at which a random arrival more likely waits than not.
+/// A resource is reported only from this utilisation on, where a random arrival is more likely to
+/// wait than not.
 constexpr std::uint32_t busyPercent = 50;
 
 struct Utilisation
 {
     Resource resource = Resource::None;
     NodeId node{};
-    NodeId peer{}; ///< of a Link
-    Instant from{}; ///< it ends where the period of its event starts
+    NodeId peer{}; ///< only for Resource::Link
+    /// The start of the interval, which ends at startOfPeriod() of the reporting event.
+    Instant from{};
     std::uint32_t percent = 0;
 };
 
 void markQueueWait(node::MarkSink&, const QueueWait&);
 void markUtilisation(node::MarkSink&, const Utilisation&);
 
-/// Whether one of these two functions has made it.
+/// Returns true if markQueueWait() or markUtilisation() created the mark.
 bool isQueueMark(const MarkLog&, const MarkLog::Entry&);
 
-/// The index of the first mark of this event, or of a later one.
+/// Returns the index of the first mark that belongs to the given event or a later event.
 std::uint64_t firstMarkOfEvent(const MarkLog&, EventId);
 
-/// A Deliver or Timer has the waits that are over, in order. The Send of a request or reply has
-/// the expected ones, because its client may give up before it is delivered.
+/// Returns the queue waits of an event, in order. A Deliver or Timer has its completed waits. The
+/// Send of a request or reply has the expected waits, because the client may time out before the
+/// delivery.
 std::vector<QueueWait> queueWaitsOf(const Trace&, EventId);
 
-/// The newest report at or before that event, the busiest first.
+/// Returns the latest utilisation report at or before the event, with the busiest resource first.
 std::vector<Utilisation> utilisationAt(const Trace&, EventId);
 
 } // namespace lightcone::trace

@@ -13,12 +13,14 @@
 
 namespace lightcone::trace {
 
-/// Why steps refused or ignored something. Reasons stand beside the events: they have no number,
-/// and the trace's hash leaves them out. One thread adds; any thread may read at the same time.
+/// The reasons why steps refused or ignored something. Reasons are stored separately from the
+/// events: they have no event number, and are not part of the trace's hash. One thread adds; any
+/// thread may read at the same time.
 class RefusalReasons
 {
 public:
-    /// Steps must increase: a step keeps its first reason. Reasons past the limits are dropped.
+    /// Adds a reason. Call this in step order; only the first reason of a step is kept. Reasons
+    /// beyond the limits are dropped.
     void add(EventId step, const node::Reason&);
 
     [[nodiscard]] std::optional<node::Reason> find(EventId step) const;
@@ -26,14 +28,14 @@ public:
     /// Copies the reasons of `from` up to and including `last` to this empty list.
     void copy(const RefusalReasons& from, EventId last);
 
-    /// Those up to and including `last`; no bytes if there are none.
+    /// Encodes the reasons up to and including `last`. Returns no bytes if there are no reasons.
     [[nodiscard]] Bytes encode(EventId last) const;
 
-    /// Adds what encode() wrote. False if the bytes are damaged.
+    /// Adds the reasons that encode() wrote. Returns false if the bytes are damaged.
     bool decode(BytesView);
 
     static constexpr std::uint64_t maxCount = 1 << 23;
-    static constexpr std::uint64_t maxTexts = 1 << 18; ///< that differ
+    static constexpr std::uint64_t maxTexts = 1 << 18; ///< distinct texts
 
 private:
     struct Entry
@@ -43,12 +45,13 @@ private:
         node::Reason::Kind kind = node::Reason::Kind::Refuses;
     };
 
-    /// The number of entries before that step.
+    /// Returns the number of entries before the step.
     [[nodiscard]] std::uint64_t countBefore(EventId step) const;
 
     AppendOnlyArray<Entry> m_entries;
     AppendOnlyArray<std::string> m_texts;
-    std::map<std::string_view, std::uint32_t> m_numbers; ///< of m_texts; for the adding thread
+    /// Indices into m_texts; used only by the adding thread.
+    std::map<std::string_view, std::uint32_t> m_numbers;
 };
 
 } // namespace lightcone::trace

@@ -9,15 +9,16 @@
 
 namespace lightcone::trace {
 
-/// A place where nodes and clients stand.
+/// A geographic location of nodes and clients.
 struct Region
 {
     std::string name;
     std::vector<NodeId> nodes{}; ///< members, then clients
-    std::vector<Duration> latencies{}; ///< one way to each region, on top of a link's own latency
+    /// The one-way latency to each region, added to a link's own latency.
+    std::vector<Duration> latencies{};
 };
 
-/// nullptr if no region has that name.
+/// Returns nullptr if no region has that name.
 inline const Region* findRegion(const std::vector<Region>& regions, std::string_view name)
 {
     for (const auto& region : regions) {

@@ -4,8 +4,8 @@
 
 namespace lightcone::trace {
 
-/// The note with which a simulated node that has a new disk takes part again. Files keep only its
-/// text.
+/// The text of the Note that is recorded when a simulated node with a replaced disk has caught up
+/// and rejoins. Files store only this text.
 constexpr std::string_view caughtUpNote = "has caught up, and takes part";
 
 inline bool isCaughtUp(const Event& event)

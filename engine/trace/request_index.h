@@ -11,7 +11,7 @@
 
 namespace lightcone::trace {
 
-/// The latest answers of belongsToRequest(). They save the walk through an event's causes.
+/// Caches recent results of belongsToRequest(), to avoid walking an event's causes again.
 struct RequestMatchCache
 {
     struct Entry
@@ -20,30 +20,31 @@ struct RequestMatchCache
         RequestId request{};
         bool holds = false;
     };
-    std::vector<Entry> entries{}; ///< by the event's number, modulo the size
-    Bytes bytes{}; ///< room for an encoded payload
+    std::vector<Entry> entries{}; ///< indexed by event number modulo the size
+    Bytes bytes{}; ///< scratch buffer for an encoded payload
 };
 
-/// Whether an event was made for a client's request.
+/// Returns true if the event is work for the given client request.
 ///
-/// An event was made for the requests that it names: those in its message or write, however many
-/// were sent together. If it names none, it was made for the same requests as its cause. So an
-/// acknowledgement belongs to the entries that it acknowledges. What a timer starts (heartbeats,
-/// elections) was made for nobody, unless it names a request.
+/// An event belongs to all requests whose ids occur in its message or write, even in a batch. An
+/// event that names no request belongs to the same requests as its cause, so an acknowledgement
+/// belongs to the entries that it acknowledges. Work that a timer starts (heartbeats, elections)
+/// belongs to no request, unless it names one.
 bool belongsToRequest(const Trace&, EventId, RequestId, RequestMatchCache* = nullptr);
 
-/// Which requests each event was made for. For many events, it is faster than belongsToRequest().
+/// Maps each event to the requests that it belongs to. For many events, this is faster than
+/// belongsToRequest().
 class RequestIndex
 {
 public:
-    /// Reads the events up to that one. Always pass the same trace, or one that begins with the
+    /// Indexes the events up to `last`. Always pass the same trace, or a trace that begins with the
     /// same events.
     void readEvents(const Trace&, EventId last);
 
-    /// The newest event that was read.
+    /// Returns the last indexed event.
     [[nodiscard]] EventId size() const { return EventId(m_sets.size()); }
 
-    /// In order, without duplicates.
+    /// Returns the requests that the event belongs to, in order and without duplicates.
     [[nodiscard]] std::span<const RequestId> requestsFor(EventId) const;
     [[nodiscard]] bool isFor(EventId, RequestId) const;
 
@@ -63,9 +64,10 @@ private:
     [[nodiscard]] bool mayContainRequests(const node::Payload&);
 
     std::vector<Set> m_sets; ///< by event - 1
-    std::vector<Span> m_spans{{}}; ///< the first one is empty
+    std::vector<Span> m_spans{{}}; ///< the first span is empty
     std::vector<RequestId> m_ids;
-    std::vector<std::pair<const describe::Shape*, bool>> m_shapes; ///< whether they hold requests
+    /// Whether each shape can contain request ids.
+    std::vector<std::pair<const describe::Shape*, bool>> m_shapes;
     std::vector<RequestId> m_found;
     Bytes m_bytes;
 };

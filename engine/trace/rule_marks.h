@@ -15,12 +15,12 @@ namespace lightcone::trace {
 /// A rule that a step followed.
 struct AppliedRule
 {
-    std::string_view name; ///< lives as long as the trace
+    std::string_view name; ///< valid as long as the trace exists
     std::vector<node::RuleValue> values{};
 };
 
-/// The rules of the algorithm that steps followed: see node::Marker::applies(). A mark takes about
-/// 16 bytes. One thread adds; any thread may read at the same time.
+/// Records which rules of the algorithm each step followed; see node::Marker::applies(). A mark
+/// takes about 16 bytes. One thread adds; any thread may read at the same time.
 class RuleMarks
 {
 public:
@@ -29,28 +29,31 @@ public:
 
     [[nodiscard]] std::uint64_t size() const { return m_entries.size(); }
 
-    /// In the order in which the step marked them. A rule can repeat.
+    /// Returns the rules that the step followed, in the order in which it marked them. A rule can
+    /// repeat.
     [[nodiscard]] std::vector<AppliedRule> appliedAt(EventId step) const;
 
-    /// The names of all rules that were marked.
+    /// Returns the names of all rules that were marked.
     [[nodiscard]] std::vector<std::string_view> names() const;
 
-    /// How many steps up to and including `last` followed the rule.
+    /// Returns how many steps up to and including `last` followed the rule.
     [[nodiscard]] std::uint64_t count(std::string_view rule, EventId last) const;
 
-    /// The step with that index, from 0, among those that followed the rule; none past the last.
+    /// Returns the step at `index`, from 0, among the steps that followed the rule; EventId {} if
+    /// the index is out of range.
     [[nodiscard]] EventId nthStepOf(std::string_view rule, std::uint64_t index) const;
 
     /// Copies the marks of `from` up to and including `last` to this empty list.
     void copy(const RuleMarks& from, EventId last);
 
-    /// Gives the marks up to and including `last` in blocks, each of which can be decoded alone.
+    /// Passes the marks up to and including `last` to the callback, in blocks that can be decoded
+    /// independently.
     void encode(EventId last, const std::function<void(BytesView)>& block) const;
 
-    /// Adds a block. False if it is damaged.
+    /// Adds a block that encode() wrote. Returns false if the block is damaged.
     bool decode(BytesView);
 
-    // Further marks, and those of further rules, are dropped.
+    // Marks beyond maxCount, and marks of rules beyond maxRules, are dropped.
     static constexpr std::uint64_t maxCount = 33'000'000;
     static constexpr std::size_t maxRules = 255;
 
@@ -58,7 +61,7 @@ private:
     struct Entry
     {
         std::uint32_t step = 0;
-        std::uint32_t end = 0; ///< of its bytes
+        std::uint32_t end = 0; ///< the end of the mark in m_bytes
     };
 
     struct Rule
@@ -67,7 +70,8 @@ private:
         AppendOnlyArray<std::uint32_t> steps;
     };
 
-    /// maxRules if there is no room for it.
+    /// Returns the rule's number, adding the rule if it is new. Returns maxRules if the table is
+    /// full.
     std::uint8_t numberOf(std::string_view rule);
     void push(std::uint32_t step, std::uint8_t rule, std::span<const node::RuleValue>);
     void finish(std::uint32_t step, std::uint8_t rule);
@@ -76,12 +80,13 @@ private:
     [[nodiscard]] Bytes bytesOf(std::uint64_t entry) const;
 
     AppendOnlyArray<Entry> m_entries;
-    /// For each mark: its rule; the number of values in two bits, and above them a bit for each
-    /// that is a node; the values as zigzag varints.
+    /// The encoded marks. Each mark consists of the rule's number; the count of values in two bits,
+    /// and above them one bit per value that is set for a node id; and the values as zigzag
+    /// varints.
     AppendOnlyArray<std::uint8_t> m_bytes;
     AppendOnlyArray<Rule> m_rules;
 
-    // For the adding thread. The array remembers recent answers of the map, by a hash.
+    // Used only by the adding thread. The array caches recent look-ups in the map, by hash.
     std::map<std::string_view, std::uint8_t> m_numbers;
     std::array<std::pair<std::string_view, std::uint8_t>, 256> m_recent{};
 };

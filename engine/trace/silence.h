@@ -8,26 +8,29 @@
 #include <string>
 #include <string_view>
 
-/// The events that say from whom the explorer hears nothing. Files keep only their texts, so these
-/// are written and read here.
+/// The events that record the explorer's loss of contact with a node. Files store only the texts of
+/// these events, so this header both formats and parses the texts.
 namespace lightcone::trace {
 
-/// A real node's trace says that it is silent after this long. A closed connection counts as a
-/// silence only after the same time, because the end of a process also begins so.
+/// A real node is recorded as silent after this long without data. A closed connection counts only
+/// after the same delay, because it may also be the first sign of a process that has ended.
 constexpr Duration silentAfter = std::chrono::seconds(2);
 
-/// The explorer's contact with a real node. Without it, the node keeps its last state and lane.
+/// The state of the explorer's contact with a real node. Without contact, the node keeps its last
+/// state and lane.
 enum class ContactState : std::uint8_t { Connected, Closed, Silent };
 
-/// The reason of a change of contact in which no connection opens or closes.
+/// The reason for a change of contact in which no connection opens or closes.
 constexpr std::string_view silenceReason = "it sends nothing";
 constexpr std::string_view connectedAgainNote = "the explorer is connected again";
 constexpr std::string_view heardAgainNote = "the explorer hears it again";
 constexpr std::string_view silentNote = "the explorer hears nothing from it";
 constexpr std::string_view lostConnectionPrefix = "the explorer lost the connection: ";
-/// With this reason a node asks its explorers to greet it again. That is no loss of contact.
+/// A node gives this reason to make its explorers reconnect. The reconnection does not count as a
+/// loss of contact.
 constexpr std::string_view newMemberReason = "the cluster has a new member: connect again";
-/// From here to the next note about contact, the node's record has come late, but whole.
+/// The prefix of a Note which says that the node's events, up to the next note about contact,
+/// arrived late but complete.
 constexpr std::string_view heardLatePrefix = "the explorer heard it only later: ";
 
 inline std::string contactNoteText(bool isHeard, std::string_view why)
@@ -42,7 +45,8 @@ inline std::string contactNoteText(bool isHeard, std::string_view why)
                    : std::string(lostConnectionPrefix).append(why);
 }
 
-/// Nothing for other events.
+/// Returns the contact state that the event reports, or nullopt if the event is not a note about
+/// contact.
 inline std::optional<ContactState> contactOf(const RunInfo& about, const Event& event)
 {
     // A node's own notes have a step as their cause.
@@ -50,7 +54,7 @@ inline std::optional<ContactState> contactOf(const RunInfo& about, const Event& 
         return std::nullopt;
     }
     const auto text = textOf(event);
-    if (text.starts_with(lostConnectionPrefix)) { // Release 0.3 notes only the link's time-out.
+    if (text.starts_with(lostConnectionPrefix)) { // Release 0.3 notes only the link's timeout.
         const auto why = std::string_view(text).substr(lostConnectionPrefix.size());
         if (why.ends_with(newMemberReason)) {
             return std::nullopt;
@@ -63,8 +67,9 @@ inline std::optional<ContactState> contactOf(const RunInfo& about, const Event& 
     return text == silentNote ? std::optional(ContactState::Silent) : std::nullopt;
 }
 
-/// How a timeline draws the node from a change of contact on: as a polled member without an answer,
-/// or as it was before. Nothing for other events, and for a node that has crashed.
+/// Returns the lane that the timeline draws from a change of contact on. Without contact, the node
+/// looks like a polled member that does not respond; with contact, it gets its previous lane back.
+/// Returns nullopt for other events, and for a crashed node.
 inline std::optional<LaneChange> laneAtContact(const Trace& trace, EventId id)
 {
     const auto contact = contactOf(trace.about(), trace[id]);
@@ -85,7 +90,8 @@ inline std::optional<LaneChange> laneAtContact(const Trace& trace, EventId id)
     return lane;
 }
 
-/// Whether an absence that begins at this event is a silence, of which nobody knows the reason.
+/// Returns true if the node's absence that starts at `begin` is a loss of contact with an unknown
+/// reason, rather than a known crash.
 inline bool isSilence(const Trace& trace, EventId begin)
 {
     return !capabilitiesOf(trace.about()).seesCrashes || contactOf(trace.about(), trace[begin]);
@@ -93,7 +99,8 @@ inline bool isSilence(const Trace& trace, EventId begin)
 
 constexpr std::string_view crashIntervalPrefix = "its process ended here or within the next ";
 
-/// The note before the Crash of a real node, if only a time is known in which that happened.
+/// Returns the text of the Note that precedes a real node's Crash if the time of the crash is only
+/// known to lie within an interval.
 inline std::string crashIntervalNote(Duration length)
 {
     return std::string(crashIntervalPrefix)
@@ -110,13 +117,13 @@ inline std::optional<Duration> crashIntervalIn(std::string_view note)
     return count ? std::optional<Duration>(std::chrono::milliseconds(*count)) : std::nullopt;
 }
 
-/// How the note begins in which a real node says why it ends.
+/// The prefix of the Note in which a real node reports why it stops.
 constexpr std::string_view stoppingPrefix = "is about to stop: ";
 
-/// Why a member of a watched system is never polled.
+/// The reason why a member of a watched system is never polled.
 constexpr std::string_view noAddressReason = "its address was not given";
 
-/// The text of a polled member's Gap.
+/// Returns the text of the Gap event for a polled member.
 inline std::string pollGapText(std::string_view why)
 {
     return std::string(why == noAddressReason ? "is not asked: " : "gives no answer: ").append(why);
@@ -127,11 +134,11 @@ inline bool isUnpolledGap(const Event& event)
     return event.kind == Kind::Gap && textOf(event).ends_with(noAddressReason);
 }
 
-/// An address that was given to a watch, and whose member is not known.
+/// An address that the user asked to watch, but at which no member has been identified.
 struct SilentAddress
 {
     std::string address;
-    std::string why{}; ///< empty: its member is known now
+    std::string why{}; ///< empty if the member has now been identified
 };
 
 constexpr std::string_view silentAddressPrefix = "no member answers at ";
@@ -144,7 +151,7 @@ inline std::string addressNoteText(const SilentAddress& silent)
         : std::string(silentAddressPrefix) + silent.address + ": " + silent.why;
 }
 
-/// Nothing for other events.
+/// Parses a Note made by addressNoteText(). Returns nullopt for other events.
 inline std::optional<SilentAddress> silentAddressOf(const RunInfo& about, const Event& event)
 {
     if (event.kind != Kind::Note || event.node || capabilitiesOf(about).seesRequests) {

@@ -5,8 +5,8 @@
 
 namespace lightcone::trace {
 
-/// Receives the events of a run. Their numbers increase by one. The producer counts them, so that a
-/// run need not be recorded.
+/// Receives the events of a run, with consecutive numbers. The producer assigns the numbers, so
+/// that a run also works without being recorded.
 class EventSink
 {
 public:
@@ -18,10 +18,11 @@ public:
     /// id: the event's number, one more than the previous.
     virtual void record(EventId id, Event event) = 0;
 
-    /// Why a recorded step refused or ignored something.
+    /// Records why an already recorded step refused or ignored something.
     virtual void recordReason(EventId /*step*/, const node::Reason&) { }
 
-    /// Takes the marks of that recorded step, until the next call. nullptr: nobody reads them.
+    /// Returns the sink for the marks of an already recorded step, valid until the next call.
+    /// Returns nullptr if marks are not needed.
     virtual node::MarkSink* markerOf(EventId /*step*/) { return nullptr; }
 };
 

@@ -27,28 +27,27 @@ struct NodeState
 {
     NodeId id;
     Life life = Life::NotStarted;
-    describe::Value state{}; ///< the protocol's state; for a crashed node its last one; nothing
-                             ///< before the start
+    /// The protocol's state; the last state for a crashed node; empty before the node's start.
+    describe::Value state{};
     std::vector<ArmedTimer> timers{};
-    EventId lastStep{}; ///< the newest step of this node at that event
+    EventId lastStep{}; ///< the node's latest step so far
     std::uint64_t unsyncedWrites = 0;
-    Duration clockOffset{}; ///< its clock minus the run's time
+    Duration clockOffset{}; ///< the node's clock minus the run's time
     double clockRate = 1.0;
     std::string disk{}; ///< empty when healthy, otherwise "slow ×10", "full", "forgetful"
 };
 
-/// A message under way.
 struct InFlightMessage
 {
-    EventId message; ///< its Send or Duplicate
+    EventId message; ///< the Send or Duplicate event
     NodeId from;
     NodeId to;
     Channel channel = Channel::Message;
     node::PayloadPtr payload{};
     RequestId request{};
     Instant sent{};
-    Instant due{}; ///< its expected arrival
-    bool held = false; ///< held by a rule until the rule is removed
+    Instant due{}; ///< the expected arrival time
+    bool held = false; ///< true if a rule holds the message until the rule is removed
 };
 
 struct LinkState
@@ -56,7 +55,8 @@ struct LinkState
     NodeId from;
     NodeId to;
     bool cut = false;
-    std::string model{}; ///< empty if as planned, otherwise "latency 50ms", "loss 20%"
+    /// Empty if unchanged; otherwise a text such as "latency 50ms" or "loss 20%"
+    std::string model{};
 };
 
 /// The complete state of a cluster right after one event.
@@ -67,7 +67,7 @@ struct ClusterState
     std::vector<NodeState> nodes{}; ///< members in the plan's order, then clients
     std::vector<InFlightMessage> flights{}; ///< by due time, then number
     std::vector<LinkState> links{}; ///< only links that are cut or changed
-    std::vector<std::string> rules{}; ///< as a scenario writes them
+    std::vector<std::string> rules{}; ///< in scenario syntax
 
     [[nodiscard]] const NodeState* node(NodeId id) const
     {

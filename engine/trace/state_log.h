@@ -14,32 +14,33 @@
 
 namespace lightcone::trace {
 
-/// What the events of a run do not say about its states, for runs that cannot be executed again:
-/// programs, real systems and logs. Each change counts from its event on. One thread writes, before
-/// it publishes that event; LoggedStates reads from any.
+/// Records the state changes that cannot be derived from the events, for runs that cannot be
+/// executed again: programs, real systems and logs. Each change applies from its event on. One
+/// thread writes a change before it publishes the event; LoggedStates reads from any thread.
 class StateLog
 {
 public:
-    /// Turns what was kept into a value of the card's shape.
+    /// Converts the stored bytes of a state into a value of the card's shape.
     using Decoder = std::function<describe::Value(BytesView, const describe::ShapePtr&)>;
 
-    /// Without a decoder, states are as describe::encode() writes them.
+    /// Without a decoder, states must be in the format of describe::encode().
     explicit StateLog(Decoder decoder = {})
         : m_decoder(std::move(decoder))
     {
     }
 
-    /// A node's whole state; empty if it has none.
+    /// Records a node's whole state. Empty bytes mean that the node has no state.
     void recordState(EventId event, NodeId node, Bytes bytes)
     {
         recordStatePart(event, node, 0, std::move(bytes));
     }
 
-    /// A state is its parts in a row, so one that changes field by field costs only what changes.
+    /// Records one part of a node's state. The state is the concatenation of its parts, so
+    /// unchanged parts need not be stored again.
     void recordStatePart(EventId, NodeId, std::size_t part, Bytes);
     void forgetStates();
 
-    /// A change of life that is no event of its own.
+    /// Records a change of a node's Life that has no event of its own.
     void recordLife(EventId, NodeId, Life);
     void recordFlight(EventId, EventId message, Instant due, bool held);
     void recordLink(EventId, const LinkState&);
@@ -48,10 +49,12 @@ public:
     void recordNetwork(EventId, const std::vector<LinkState>&, std::vector<std::string> rules);
     void recordClients(EventId, std::vector<NodeId>);
 
-    /// The whole run is known: no client is replaced, and a message without an end never arrives.
+    /// Declares that the whole run is known: no client will be replaced, and a message without a
+    /// Deliver or Drop never arrives.
     void setComplete() { m_complete = true; }
 
-    /// The node's state as it was kept, and the event of its newest change.
+    /// Returns the node's stored state at the event, and the event at which that state last
+    /// changed.
     [[nodiscard]] std::pair<Bytes, EventId> stateAt(EventId, NodeId) const;
 
 private:
@@ -76,8 +79,9 @@ private:
     ChangeLog<std::vector<NodeId>> m_clients;
 };
 
-/// The states at the events of a trace that may still grow. Lives, steps and messages under way
-/// come from the events, and the rest from the log. Traces with the same events can share a log.
+/// Provides the states at the events of a trace that may still grow. Each node's Life and steps,
+/// and the messages in flight, come from the events; everything else comes from a StateLog. Traces
+/// with the same events can share a log.
 class LoggedStates : public StateSource
 {
 public:
@@ -95,18 +99,19 @@ private:
     {
         ChangeLog<Life> lives;
         std::vector<EventId> steps;
-        Bytes kept; ///< that `described` was made of
+        Bytes kept; ///< the bytes from which `described` was decoded
         describe::Value described;
     };
 
     struct Message
     {
         EventId send;
-        EventId end; ///< none: not so far
-        std::size_t arrival = 0; ///< its newest one in the log, from 1
+        EventId end; ///< the Deliver or Drop; none while in flight
+        std::size_t arrival = 0; ///< the message's latest Arrival in the log, from 1
     };
 
-    /// Of consecutive messages, so that those that have all ended are skipped together.
+    /// Summarises consecutive messages, so that a block whose messages have all ended can be
+    /// skipped.
     struct MessageBlock
     {
         std::uint32_t open = 0;
@@ -123,17 +128,17 @@ private:
     TracePtr m_trace;
     std::shared_ptr<const StateLog> m_log;
 
-    // What was read of the events so far.
+    // The index of the events read so far.
     mutable std::mutex m_mutex;
     mutable EventId m_indexed{};
     mutable std::map<NodeId, Member> m_members;
     mutable std::vector<Message> m_messages;
     mutable std::vector<MessageBlock> m_blocks;
     mutable std::vector<std::size_t>
-        m_earlierArrivals; ///< for each, the one before it of its message
+        m_earlierArrivals; ///< for each Arrival, the same message's previous Arrival
 };
 
-/// The life of a node after an event of this kind; nothing if it stays as it was.
+/// Returns a node's Life after an event of this kind, or nullopt if the event does not change it.
 std::optional<Life> lifeAfter(Kind);
 
 } // namespace lightcone::trace

@@ -25,31 +25,33 @@ public:
     StateRecorder& operator=(const StateRecorder&) = delete;
     virtual ~StateRecorder() = default;
 
-    /// If not, a source may leave out clients, timers, clocks and disks.
+    /// If this returns false, a source may omit clients, timers, clocks and disks.
     [[nodiscard]] virtual bool needsDetails() const { return true; }
 
-    /// The current condition of a node. Its `state` and `lastStep` are ignored: the state is passed
-    /// as the bytes of node::Node::encode() with the card's shape (nullptr: it has no state yet).
+    /// Records the current condition of a node. NodeState::state and NodeState::lastStep are
+    /// ignored. The state is passed as the bytes of node::Node::encode(), with the card's shape; a
+    /// nullptr shape means that the node has no state yet.
     virtual void recordNode(EventId, const NodeState&, const describe::ShapePtr&,
                             BytesView state) = 0;
 
-    /// Like node(), for a source that knows how the state follows from the node's previous one.
+    /// Like recordNode(), for a source that knows how the state differs from the node's previous
+    /// state.
     virtual void recordPatch(EventId, const NodeState&, const describe::ShapePtr&, BytesView state,
                              describe::Pieces);
 
-    /// Like node(), for a source that has the state machine itself. A recorder can then read only
-    /// what it needs.
+    /// Like recordNode(), for a source that has the state machine itself. The recorder can then
+    /// read only the fields that it needs.
     virtual void recordMachine(EventId, const NodeState&, const describe::ShapePtr&,
                                describe::Object);
 
-    /// When a message under way is expected to arrive, and whether it is held. Without a call, a
-    /// message arrives when the trace says so.
+    /// Records when an in-flight message is expected to arrive, and whether it is held. Without
+    /// this call, a message is due at its Deliver or Drop event.
     virtual void recordFlight(EventId, EventId message, Instant due, bool held) = 0;
 
     virtual void recordLinks(EventId, const std::vector<LinkState>&) = 0;
     virtual void recordRules(EventId, const std::vector<std::string>&) = 0;
 
-    /// Reports the complete, described state: simple, but slow for large states.
+    /// Records a complete ClusterState. Simple, but slow for large states.
     void recordCluster(const ClusterState&);
 };
 
@@ -62,12 +64,12 @@ public:
     MemberFields& operator=(const MemberFields&) = delete;
     virtual ~MemberFields() = default;
 
-    /// Members that may have changed since the moment that was shown before, in the plan's order;
-    /// at the first moment all of them.
+    /// Returns the members that may have changed since the previously visited event, in the plan's
+    /// order. At the first event, returns all members.
     [[nodiscard]] virtual std::span<const NodeId> changed() const = 0;
 
-    /// A field of the protocol's state of a member that is up or paused; does not exist() for
-    /// others, and where there is no such field.
+    /// Returns a field of a member's protocol state. The value does not exist() if the member is
+    /// neither up nor paused, or if there is no such field.
     [[nodiscard]] virtual describe::Value field(NodeId member, std::string_view name) const = 0;
 };
 
@@ -80,10 +82,10 @@ public:
     StateSource& operator=(const StateSource&) = delete;
     virtual ~StateSource() = default;
 
-    /// EventId {} is before the first event.
+    /// Returns the state right after the event. EventId {} gives the state before the first event.
     [[nodiscard]] virtual ClusterState at(EventId) const = 0;
 
-    /// Passes the state after each of these events, which must be in order, to see(), until it
+    /// Calls see() with the state after each of the events, which must be sorted, until see()
     /// returns false. Implementations can continue from one event to the next.
     virtual void visit(std::span<const EventId>,
                        const std::function<bool(EventId, const ClusterState&)>& see) const;
@@ -93,8 +95,9 @@ public:
     virtual void visitFields(std::span<const EventId>,
                              const std::function<bool(EventId, const MemberFields&)>& see) const;
 
-    /// Reports all changes from first to last in order, starting with the situation right after the
-    /// event before `first`. By default it asks for each event; implementations can be faster.
+    /// Reports all changes from `first` to `last` in order, starting with the state right before
+    /// `first`. The default implementation queries the state at each event; overrides can be
+    /// faster.
     virtual void replayChanges(EventId first, EventId last, StateRecorder&) const;
 };
 

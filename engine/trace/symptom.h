@@ -5,19 +5,20 @@
 
 namespace lightcone::trace {
 
-/// A condition of a real cluster that its nodes report, or that an observer finds. Name, node and
-/// peer identify it while it lasts.
+/// A problem in a real cluster that its nodes report or an observer detects, such as a lost
+/// connection. `name`, `node` and `peer` identify the symptom while it lasts.
 struct Symptom
 {
     enum class Level : std::uint8_t {
         Alarm,
         Warning,
-        Unwatched, ///< something is not seen, so nothing is known of it
+        Unwatched, ///< part of the cluster is not observed, so its condition is unknown
     };
 
     std::string name{}; ///< "disconnected"
     std::string node{}; ///< empty: the whole cluster
-    std::string peer{}; ///< the other end of a link, or what else tells two of a node apart
+    /// The other end of a link, or any text that distinguishes two symptoms of the same node.
+    std::string peer{};
     std::string text{}; ///< "n1 has no connection to n2"
     Level level = Level::Alarm;
 

@@ -30,7 +30,7 @@ class MappedArena;
 /// Describes a run, so that a build can show it without knowing its protocol.
 struct RunInfo
 {
-    node::Card card; ///< as far as the file contains it
+    node::Card card; ///< for a loaded run, only the parts that the file stores
     std::vector<node::Member> members;
     std::vector<std::string> clients; ///< names of clients 1, 2, …
     describe::Value parameters;
@@ -41,14 +41,14 @@ struct RunInfo
     /// The clients of real nodes so far; shared by copies.
     std::shared_ptr<ClientNumbering> clientNumbering = std::make_shared<ClientNumbering>();
 
-    std::vector<Region> regions{}; ///< empty: all stand at one site
+    std::vector<Region> regions{}; ///< empty if all nodes are at one site
 
     [[nodiscard]] std::string nameOf(NodeId) const;
 
-    /// Orders clients as their names do.
+    /// Compares two clients in the order of their names.
     [[nodiscard]] bool precedes(NodeId client, NodeId other) const;
 
-    [[nodiscard]] describe::NodeNames names() const; ///< refers to this object
+    [[nodiscard]] describe::NodeNames names() const; ///< the result refers to this object
 };
 
 /// An append-only record of events. One thread appends; any thread may read the published events
@@ -56,7 +56,7 @@ struct RunInfo
 class Trace final : public EventSink
 {
 public:
-    /// vault: the storage for events; nullptr: in memory.
+    /// `arena` is the storage for the events; nullptr keeps them on the heap.
     explicit Trace(RunInfo about, std::shared_ptr<MappedArena> arena = {});
     Trace(const Trace&) = delete;
     Trace& operator=(const Trace&) = delete;
@@ -77,8 +77,8 @@ public:
             ->events[index % chunkSize];
     }
 
-    /// The events from `first` to `last` that are contiguous in memory, at least one. Use this to
-    /// process many events.
+    /// Returns the events from `first` up to at most `last` that are contiguous in memory, and
+    /// always at least one event. Use this to process many events.
     [[nodiscard]] std::span<const Event> contiguousEvents(EventId first, EventId last) const;
 
     /// An event's cause must have a smaller number, and its instant must not be before the previous
@@ -99,25 +99,25 @@ public:
     [[nodiscard]] const WriteLosses& losses() const { return *m_losses; }
     [[nodiscard]] WriteLosses& losses() { return *m_losses; }
 
-    /// The lane changes; the recorder of the run fills them.
+    /// Returns the lane changes, which the recorder of the run appends.
     [[nodiscard]] const LaneTrack& lanes() const { return m_lanes; }
     [[nodiscard]] LaneTrack& lanes() { return m_lanes; }
 
-    /// People's notes and arrows. Readers of the trace may change them.
+    /// Returns the users' notes and arrows. They can be changed even through a const Trace.
     [[nodiscard]] Annotations& annotations() const { return m_annotations; }
 
-    /// Storage for analysis::requests::Model, which all readers of this trace share. The first call
-    /// makes it. A fork has its own.
+    /// Returns the state that all analysis::requests::RequestModel objects of this trace share. The
+    /// first call creates it with `make`. A fork has its own state.
     [[nodiscard]] std::shared_ptr<void>
         sharedModel(std::shared_ptr<void> (*make)(const Trace&)) const;
 
-    /// A new trace that begins with the first `last` events of this one.
+    /// Returns a new trace that begins with the first `last` events of this trace.
     [[nodiscard]] std::shared_ptr<Trace> fork(EventId last, std::string origin) const;
 
-    /// The same with another description.
+    /// Like the overload above, but with a different RunInfo.
     [[nodiscard]] std::shared_ptr<Trace> fork(EventId last, RunInfo) const;
 
-    /// Gives a fork the storage for its own events.
+    /// Sets the storage for the events that are appended to a fork.
     void setArena(std::shared_ptr<MappedArena> arena) { m_arena = std::move(arena); }
 
     static constexpr std::uint64_t chunkSize = 4096;
@@ -148,7 +148,7 @@ private:
 
 using TracePtr = std::shared_ptr<const Trace>;
 
-/// The last event at or before that instant; none if the run began later.
+/// Returns the last event at or before the instant, or EventId {} if the run began later.
 EventId eventAt(const Trace&, Instant);
 
 /// Calls visit(id, event) for first … last in order.

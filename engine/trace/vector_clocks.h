@@ -12,12 +12,12 @@
 
 namespace lightcone::trace {
 
-/// Whether the event belongs to its node's own order. What the network does to messages, narration
-/// and judgements do not: they only follow from their cause.
+/// Returns true if the event is part of its node's local order. Network events such as drops,
+/// narration and the results of checks are not local: only their cause orders them.
 bool isLocal(const Event&);
 
-/// How many events of each process an event knows. Indexed by slot (see Processes); missing slots
-/// count as zero. Mattern 1989, Fidge 1988.
+/// For each process, the number of its events in an event's causal past. Indexed by slot (see
+/// ProcessSlots); missing slots count as zero. Mattern 1989, Fidge 1988.
 using VectorClock = std::vector<std::uint32_t>;
 using ClockPtr = std::shared_ptr<const VectorClock>;
 
@@ -27,7 +27,7 @@ class ProcessSlots
 public:
     static constexpr std::uint32_t none = 0xFFFFFFFF;
 
-    /// none if the node has no event yet.
+    /// Returns the node's slot, or `none` if the node has no event yet.
     [[nodiscard]] std::uint32_t find(NodeId) const;
     std::uint32_t add(NodeId);
     [[nodiscard]] const std::vector<NodeId>& nodes() const { return m_nodes; }
@@ -45,26 +45,28 @@ class VectorClockTracker
 public:
     using EventLookup = std::function<const Event&(EventId)>;
 
-    /// Finds the clock of an event or message that the walk no longer holds.
+    /// Finds the clock of an event or message that the tracker no longer holds.
     using ClockLookup = std::function<ClockPtr(EventId)>;
 
     VectorClockTracker(ProcessSlots& processes, EventLookup, ClockLookup);
 
-    /// Starts after some event, with the clocks of that moment.
+    /// Resumes after some event, given the clocks at that event.
     void restore(const std::vector<ClockPtr>& clocks);
 
-    /// Processes the next event. Its clock is valid until the next call; nullptr for an event that
-    /// is not local: it has its cause's clock.
+    /// Processes the next event and returns its clock, which is valid until the next call. Returns
+    /// nullptr for an event that is not local; such an event has the clock of its cause.
     const VectorClock* advance(EventId, const Event&);
 
-    /// The clock of an event that belongs to no node: its cause's clock. Call this before take()
-    /// for that event. nullptr: none.
+    /// Returns the clock of an event that belongs to no node, which is the clock of its cause, or
+    /// nullptr if there is none. Call this before advance() for that event.
     [[nodiscard]] ClockPtr inheritedClock(EventId cause) const { return clockOfCause(cause, {}); }
 
-    /// The current clocks by slot. Clocks that have not changed since the last call are shared.
+    /// Returns the current clocks by slot. Clocks that have not changed since the previous call are
+    /// shared.
     const std::vector<ClockPtr>& snapshot();
 
-    /// Messages that were sent since the last call and are under way.
+    /// Returns the messages that were sent since the previous call and are still in flight, with
+    /// their clocks.
     std::vector<std::pair<EventId, ClockPtr>> newFlights();
 
 private:

@@ -8,7 +8,7 @@
 
 namespace lightcone::trace::formats {
 
-/// Encodes a trace's description as an About block, and adds the types that it uses to the table.
+/// Encodes a RunInfo as an About block, and adds the types that it uses to the shape table.
 Bytes encodeAbout(const RunInfo&, describe::ShapeTable&);
 
 struct DecodedAbout
@@ -17,7 +17,8 @@ struct DecodedAbout
     describe::ShapeTable shapes;
 };
 
-/// Skips parts that a newer build added. Nothing if the bytes are not an About block.
+/// Decodes an About block, skipping parts that a newer build added. Returns nullopt if the bytes
+/// are invalid.
 std::optional<DecodedAbout> decodeAbout(BytesView);
 
 } // namespace lightcone::trace::formats

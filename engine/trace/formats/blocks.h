@@ -41,14 +41,13 @@ enum class BlockKind : std::uint8_t {
 
 enum class Compression : std::uint8_t { Plain = 0, Zstd = 1 };
 
-/// The header of a block.
 struct BlockHeader
 {
     BlockKind kind = BlockKind::About;
     Compression packing = Compression::Plain;
     std::uint32_t storedSize = 0; ///< bytes in the file after the header
     std::uint32_t rawSize = 0; ///< bytes after unpacking
-    EventId first{}; ///< of its first event
+    EventId first{}; ///< the first event that the block covers
     std::uint32_t count = 0; ///< the number of events
     std::uint64_t checksum = 0; ///< xxh64 of the stored bytes
 
@@ -68,20 +67,20 @@ struct Block
     BytesView stored;
 };
 
-/// The largest ratio of a block's unpacked to its stored size. Writers pad blocks to keep it. It
-/// limits the memory that a hostile file can cause.
+/// The maximum ratio of a block's unpacked size to its stored size. Writers pad blocks to stay
+/// within this ratio, which limits the memory that a hostile file can make a reader allocate.
 constexpr std::uint64_t maxExpansion = 64;
 
-/// The first 16 bytes of a file.
+/// Returns the first 16 bytes of a file.
 Bytes preamble();
 
 /// Creates a block with its header. The content is packed if that saves at least an eighth.
 Bytes makeBlock(BlockKind, EventId first, std::uint32_t count, BytesView raw);
 
-/// Nothing if the bytes do not begin with a valid header.
+/// Returns nullopt if the bytes do not begin with a valid header.
 std::optional<BlockHeader> readHeader(BytesView);
 
-/// Unpacks a block; nothing if the result does not have the declared size.
+/// Unpacks a block. Returns nullopt if the result does not have the declared size.
 std::optional<Bytes> unpack(const Block&);
 
 } // namespace lightcone::trace::formats

@@ -31,14 +31,15 @@ enum class Column : std::uint8_t {
     Detail, ///< one byte per event
     At, ///< nanoseconds since the previous event, zigzag; for a block's first event, since 0
     Cause, ///< distance to the causing event; 0: none
-    Node, ///< its code
-    Peer, ///< its code
+    Node, ///< a nodeCode()
+    Peer, ///< a nodeCode()
     Tag,
-    Request, ///< 0: none; 1: that of its cause; otherwise the client's code plus 2
-    Sequence, ///< one for each client in Request
-    Payload, ///< 0: none; 1: that of its cause; 2: a new one; otherwise 3 plus the distance from
-             ///< the newest
-    Shape, ///< one for each new payload, like the next two columns
+    Request, ///< 0: none; 1: same as the cause's; otherwise the client's nodeCode() plus 2
+    Sequence, ///< one sequence number for each client code in the Request column
+    /// 0: none; 1: same as the cause's; 2: a new payload; otherwise 3 plus the distance from the
+    /// newest payload.
+    Payload,
+    Shape, ///< one entry for each new payload, as in the next two columns
     PayloadTag,
     Size,
 };
@@ -76,17 +77,17 @@ private:
     Instant m_last{};
 };
 
-/// What decoding an Events block needs besides its own bytes.
+/// The data that is needed to decode an Events block, besides the block itself.
 struct EventContext
 {
     FileBytes file;
     std::shared_ptr<const std::vector<describe::ShapePtr>> shapes;
-    const Block* payloads = nullptr; ///< nullptr if the file has none for it
+    const Block* payloads = nullptr; ///< the matching Payloads block; nullptr if the file has none
     std::function<bool(NodeId)> knownNode;
 };
 
-/// Appends a block's events to the trace, which must end right before the first one. Appends
-/// nothing if the bytes are not an Events block.
+/// Appends a block's events to the trace, which must end right before the block's first event.
+/// Returns false and appends nothing if the bytes are not an Events block.
 bool decodeEvents(const BlockHeader&, BytesView raw, const EventContext&, Trace&);
 
 } // namespace lightcone::trace::formats

@@ -14,19 +14,19 @@ namespace lightcone::trace::formats {
 
 using FileBytes = std::shared_ptr<const Bytes>;
 
-/// What a Payloads block says about one payload.
+/// The type and location of one payload in a Payloads block.
 struct PayloadEntry
 {
     std::uint32_t shape = 0;
     std::uint16_t tag = 0;
-    std::uint64_t offset = 0; ///< in the raw bytes
+    std::uint64_t offset = 0; ///< in the unpacked block
     std::uint64_t size = 0;
 };
 
 class FilePayload;
 
-/// The payloads of one file block. They are created together, so that a million are cheap; the
-/// block is unpacked on first access. It lives as long as any of its payloads.
+/// The payloads of one file block. They are allocated together, so that a million payloads are
+/// cheap, and the block is unpacked on first access. The pool lives as long as any of its payloads.
 class PayloadPool
 {
 public:
@@ -44,7 +44,7 @@ public:
         return (*m_shapes)[m_entries[index].shape];
     }
 
-    /// Empty if the block cannot be unpacked.
+    /// Returns the encoded payload; empty if the block cannot be unpacked.
     [[nodiscard]] BytesView bytes(std::size_t index) const;
 
     /// Releases the creator's reference. Call it once when done.

@@ -15,9 +15,9 @@
 
 namespace lightcone::trace::formats {
 
-/// The states in a file. It starts at the nearest block and continues from there if the next
-/// question is slightly later. If the file's states are lost, it still knows from the events which
-/// nodes were up and which messages were under way.
+/// Provides the states that are stored in a file. A query starts at the nearest block, and a query
+/// for a slightly later event continues from the previous position. If the file's states are lost,
+/// the events still show which nodes were up and which messages were in flight.
 class FileStates final : public StateSource
 {
 public:
@@ -25,7 +25,7 @@ public:
     {
         EventId first{};
         EventId last{};
-        std::vector<Block> blocks; ///< only the first has a keyframe
+        std::vector<Block> blocks; ///< only the first block has a keyframe
     };
 
     /// The segments must be ordered and must not overlap.

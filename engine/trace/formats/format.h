@@ -16,12 +16,13 @@ namespace lightcone::trace::formats {
 struct ExportRange
 {
     const Trace* trace = nullptr;
-    const StateSource* states = nullptr; ///< if known; some formats show more with them
+    /// Optional; some formats show more if they have the states.
+    const StateSource* states = nullptr;
     EventId first{1};
     EventId last{}; ///< none: to the end
     std::function<bool(EventId, const Event&)> filter{}; ///< empty: all events
     Progress progress{};
-    /// Called if the result has more characters than the other program reads by default.
+    /// Called if the output has more characters than the target program reads by default.
     std::function<void(std::size_t written, std::size_t maximum)> onTooLong{};
 };
 
@@ -31,14 +32,14 @@ struct ExportFormat
 {
     std::string_view name; ///< the value of --to: "shiviz"
     std::string_view extension; ///< without a dot
-    std::string_view text; ///< one sentence: which program reads it
+    std::string_view text; ///< one sentence that says which program reads the format
     Result<void> (*write)(const ExportRange&, std::ostream&);
 };
 
-/// All export formats of this folder, by name.
+/// Returns all export formats of this folder, ordered by name.
 std::span<const ExportFormat> formats();
 
-/// nullptr when there is none of that name.
+/// Returns nullptr if no format has that name.
 const ExportFormat* findFormat(std::string_view name);
 
 } // namespace lightcone::trace::formats

@@ -23,29 +23,29 @@ struct LoadedTrace
     std::optional<std::string> damage{}; ///< what was lost, in one sentence
 };
 
-/// Opens a .lightcone file up to its first damage. Payloads and states are unpacked on access. The
-/// error says why nothing can be shown.
+/// Opens a .lightcone file. A damaged file is read up to the first damage. Payloads and states are
+/// unpacked on access. Returns an error only if nothing can be shown.
 Result<LoadedTrace> openLightcone(const std::string& path, const Progress& = {});
 
-/// The same for a file's bytes; `name` is for errors.
+/// Like openLightcone(), but reads a file's bytes from memory. `name` is used in error messages.
 Result<LoadedTrace> readLightcone(Bytes file, const std::string& name, const Progress& = {});
 
 /// The information that a file list shows, without reading the whole file.
 struct FileSummary
 {
     RunInfo about;
-    std::optional<std::uint64_t> events; ///< unknown if the file was not completed
+    std::optional<std::uint64_t> events; ///< nullopt if the file was not completed
 };
 Result<FileSummary> readSummary(const std::string& path);
 
-/// Writes a .lightcone file while a run continues. Changes of states at an event must be reported
-/// before advance() passes a later one. Memory does not grow with the run.
+/// Writes a .lightcone file while a run continues. Report the state changes of an event before
+/// calling advance() with a later event. Memory use does not grow with the run.
 class LightconeWriter
 {
 public:
     LightconeWriter(std::ostream&, const Trace&);
 
-    /// Writes a description that differs from the trace's own.
+    /// Writes the given RunInfo instead of the trace's own.
     LightconeWriter(std::ostream&, const Trace&, const RunInfo&);
     ~LightconeWriter();
     LightconeWriter(const LightconeWriter&) = delete;
@@ -53,18 +53,20 @@ public:
 
     [[nodiscard]] StateRecorder& states();
 
-    /// Writes the events up to that one, except for the last few, which wait for more.
+    /// Writes the events up to `last`, except for the last few, which stay buffered until more
+    /// arrive.
     void advance(EventId last);
 
-    /// Writes all events up to that one. Their states follow when their block is full.
+    /// Writes all events up to `last`. Their states are written later, when the States block is
+    /// full.
     void flush(EventId last);
 
-    /// Writes all events up to that one with their states and lanes, so that a file that is never
-    /// finished lacks nothing up to there. Each call repeats the whole state, so it suits small
-    /// ones.
+    /// Writes all events up to `last` with their states and lanes, so that the file is complete up
+    /// to `last` even if finish() is never called. Each call repeats the whole state, so use this
+    /// only for small states.
     void checkpoint(EventId last);
 
-    /// Writes the rest and completes the file. The error is the stream's.
+    /// Writes the remaining data and completes the file. Returns an error if the stream has failed.
     Result<void> finish(EventId last);
 
 private:
@@ -75,15 +77,15 @@ private:
 struct SaveOptions
 {
     const StateSource* states = nullptr;
-    std::optional<std::string> scenario{}; ///< the scenario that replays the run, if it is not the
-                                           ///< trace's
+    /// The scenario that replays the run, if it differs from the trace's scenario.
+    std::optional<std::string> scenario{};
     Progress progress{};
 };
 
 /// Writes the events 1 … last.
 Result<void> saveLightcone(std::ostream&, const Trace&, EventId last, const SaveOptions& = {});
 
-/// The same for a file, which appears under its name only when complete.
+/// Writes the events 1 … last to a file, which appears at `path` only when it is complete.
 Result<void> saveLightcone(const std::string& path, const Trace&, EventId last,
                            const SaveOptions& = {});
 

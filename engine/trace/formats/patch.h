@@ -9,8 +9,8 @@
 
 namespace lightcone::trace::formats {
 
-/// Bytes that patches change in place. The longest unchanged range stays where it is. If a patch
-/// would move much besides, they become a rope.
+/// A byte buffer that is patched in place. The longest unchanged range is not moved. If a patch
+/// would still move many bytes, the buffer is converted to a Rope.
 class PatchedBytes
 {
 public:
@@ -23,18 +23,20 @@ public:
 
     [[nodiscard]] std::size_t size() const { return m_size; }
 
-    /// At most so many bytes from there on. They may lie in `scratch`.
+    /// Returns at most `maximum` bytes, starting at `from`. The result may point into `scratch`.
     [[nodiscard]] BytesView read(Bytes& scratch, std::size_t from = 0,
                                  std::size_t maximum = BytesView::npos) const;
 
-    /// For a reader of all bytes after each patch. They stay in one piece from then on.
+    /// Returns all bytes, for callers that read the whole buffer after each patch. From then on the
+    /// buffer stays contiguous, and never becomes a Rope.
     BytesView view();
 
-    /// Returns the size of the result without its longest unchanged range. If the patch does not
-    /// fit, it fails the reader and changes nothing.
+    /// Applies a patch, and returns the size of the result minus its longest unchanged range. If
+    /// the patch does not fit, fails the reader and changes nothing.
     std::size_t apply(ByteReader& patch);
 
-    /// The last patch. Its fresh bytes lie in the reader's input.
+    /// Returns the pieces of the last patch. Their `fresh` bytes point into the input of that
+    /// patch's reader.
     [[nodiscard]] describe::Pieces pieces() const { return m_pieces; }
 
 private:
@@ -45,23 +47,24 @@ private:
     Bytes m_buffer;
     std::size_t m_begin = 0;
     std::size_t m_size = 0;
-    std::optional<Rope> m_rope; ///< instead of m_buffer
+    std::optional<Rope> m_rope; ///< if set, replaces m_buffer
     bool m_isViewed = false;
     std::vector<describe::Piece> m_pieces;
-    Bytes m_around; ///< the new bytes before and after the range that stays
+    Bytes m_around; ///< the new bytes before and after the longest unchanged range
 };
 
-/// Appends a patch from `before` to `after`; small if they differ in few places. Format: the size
-/// of the result as varint; then, until the result is complete: how many bytes to copy from the
-/// current position in `before`, how many to skip there, and a text to insert.
+/// Appends a patch from `before` to `after`. The patch is small if the two differ in few places.
+/// Format: the size of the result as a varint; then, until the result is complete: how many bytes
+/// to copy from the current position in `before`, how many to skip there, and a text to insert.
 void makePatch(BytesView before, BytesView after, Bytes& patch);
 
-/// The same for a new version of which parts are known to be unchanged. Returns whether it differs
-/// from `before`.
+/// Like the overload above, for a new version in which some ranges are known to be unchanged.
+/// Returns true if `after` differs from `before`.
 bool makePatch(const PatchedBytes& before, describe::Pieces after, Bytes& patch);
 
-/// What the last patch says about the ends of both versions: the old one from byte `oldBegin`, and
-/// the new one from `newBegin`. The fresh bytes of the tail lie in `fresh`.
+/// Restricts the last patch to the tails of both versions: the old version from byte `oldBegin`,
+/// and the new version from byte `newBegin`. The resulting pieces are stored in `tail`, and their
+/// new bytes point into `fresh`.
 void tailOf(const PatchedBytes&, std::size_t oldBegin, std::size_t newBegin, Bytes& fresh,
             std::vector<describe::Piece>& tail);
 

@@ -15,15 +15,16 @@
 
 namespace lightcone::trace::formats {
 
-/// What is known about a message under way besides its own event.
+/// What is known about an in-flight message in addition to its Send or Duplicate event.
 struct FlightStatus
 {
-    std::optional<Instant> due; ///< unknown: it ends when the trace says so
+    std::optional<Instant> due; ///< nullopt: the message is due at its Deliver or Drop event
     bool held = false;
     friend bool operator==(const FlightStatus&, const FlightStatus&) = default;
 };
 
-/// The messages under way at some event, by Send or Duplicate, and the newest step of each node.
+/// Tracks the messages in flight, keyed by their Send or Duplicate event, and the latest step of
+/// each node.
 struct InFlightTracker
 {
     std::map<EventId, FlightStatus> flights;
@@ -32,7 +33,7 @@ struct InFlightTracker
     void observe(EventId, const Event&);
 };
 
-/// The subject of a change in a States block. Numbers from firstNode on stand for nodes.
+/// What a change in a States block applies to. Values from FirstNode on identify nodes.
 enum class ChangeTarget : std::uint8_t {
     Links = 0,
     Rules = 1,
@@ -41,8 +42,8 @@ enum class ChangeTarget : std::uint8_t {
     FirstNode = 4
 };
 
-/// Encodes the states of a run as blocks: the complete state at a block's beginning, then only
-/// changes. Large states are seldom repeated: most of their blocks continue the one before.
+/// Encodes the states of a run as blocks: a keyframe with the complete state, and then only
+/// changes. If the states are large, most blocks omit the keyframe and continue the previous block.
 class StateEncoder final : public StateRecorder
 {
 public:
@@ -65,16 +66,16 @@ public:
         BlockKind kind = BlockKind::States;
     };
 
-    /// Ends the current range at that event.
+    /// Ends the current segment at event `last`.
     void finish(EventId last);
 
-    /// The ranges that were completed since the last call.
+    /// Returns the segments that were completed since the previous call.
     std::vector<Segment> takeReady();
 
-    /// The events of a block, unless the states are large.
+    /// The number of events per block, unless the states are large.
     static constexpr std::uint64_t defaultBlockEvents = 16384;
 
-    /// How many bytes the patches of a block of that size may write.
+    /// Returns how many bytes the patches in a block of the given size may write.
     static constexpr std::uint64_t maxWrittenBytes(std::uint64_t blockSize)
     {
         return (std::uint64_t{32} << 20) + 256 * blockSize;
@@ -85,8 +86,9 @@ private:
     {
         NodeId node;
         PatchedBytes bytes{};
-        std::size_t stateBegin = 0; ///< in `bytes`
-        std::unique_ptr<describe::ChangeEncoder> changes{}; ///< while only machine() reports it
+        std::size_t stateBegin = 0; ///< the offset of the protocol's state in `bytes`
+        /// Set while the node is reported only through recordMachine().
+        std::unique_ptr<describe::ChangeEncoder> changes{};
     };
 
     NodePart& partOf(EventId, NodeId);
@@ -103,18 +105,18 @@ private:
     describe::ShapeTable* m_shapes;
     bool m_hasStates = false;
     EventId m_first{1};
-    EventId m_newest{}; ///< of the newest change
+    EventId m_newest{}; ///< the event of the latest change
     Bytes m_block;
-    bool m_continues = false; ///< m_block has no keyframe
-    std::uint64_t m_sinceKeyframe = 0; ///< the bytes of the blocks that it continues
-    std::uint64_t m_length = defaultBlockEvents; ///< of the block, in events
-    std::uint64_t m_patched = 0; ///< the sum of the sizes of what its patches change
-    std::uint64_t m_written = 0; ///< the bytes that they write
+    bool m_continues = false; ///< true if m_block has no keyframe
+    std::uint64_t m_sinceKeyframe = 0; ///< the size of the blocks that m_block continues
+    std::uint64_t m_length = defaultBlockEvents; ///< the length of the block, in events
+    std::uint64_t m_patched = 0; ///< the total size of the buffers that the block's patches change
+    std::uint64_t m_written = 0; ///< the bytes that the block's patches write
     std::vector<NodePart> m_parts;
     PatchedBytes m_links;
     PatchedBytes m_rules;
-    InFlightTracker m_inFlight; ///< before m_first
-    std::map<EventId, FlightStatus> m_notes; ///< reported since then
+    InFlightTracker m_inFlight; ///< as it was before event m_first
+    std::map<EventId, FlightStatus> m_notes; ///< the statuses reported since m_first
     std::vector<Segment> m_ready;
     Bytes m_scratch;
     std::vector<describe::Piece> m_pieces;

@@ -8,8 +8,9 @@
 
 namespace lightcone::trace::formats {
 
-/// Lets `decode` read from that byte on, and returns where it ended; nothing if it failed. Most
-/// values are short, so it first gets only a few of the bytes.
+/// Calls `decode` with a reader that starts at byte `from`. Returns the position at which decoding
+/// ended, or nullopt if it failed. Most values are short, so `decode` first gets a small window,
+/// and is retried with larger windows.
 template <class Decode>
 std::optional<std::size_t> decodeFrom(const PatchedBytes& bytes, std::size_t from, Bytes& scratch,
                                       Decode decode)
@@ -27,19 +28,20 @@ std::optional<std::size_t> decodeFrom(const PatchedBytes& bytes, std::size_t fro
     }
 }
 
-/// Finds the ends of encoded values in bytes that patches change. It does not read the unchanged
-/// elements of long containers again.
+/// Finds the ends of encoded values in a PatchedBytes buffer, without rereading the unchanged
+/// elements of long containers.
 class ValueSkipper
 {
 public:
     /// Call this after each patch.
     void applyPatch(describe::Pieces);
 
-    /// Nothing if no such value begins there.
+    /// Returns the end of the value that begins at `from`, or nullopt if no value of that shape
+    /// begins there.
     std::optional<std::size_t> endOf(const describe::Shape&, const PatchedBytes&, std::size_t from);
 
 private:
-    /// Whole elements of a container.
+    /// A byte range that holds only whole elements of a container.
     struct ElementRange
     {
         std::size_t from = 0;
@@ -51,7 +53,7 @@ private:
     std::optional<std::size_t> endOfElements(const describe::Shape&, const PatchedBytes&,
                                              std::size_t from, std::uint64_t count);
 
-    std::vector<ElementRange> m_spans; ///< by `from`
+    std::vector<ElementRange> m_spans; ///< sorted by `from`
     Bytes m_scratch;
 };
 

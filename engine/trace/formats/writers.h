@@ -17,6 +17,6 @@ Result<void> writeShiviz(const ExportRange&, std::ostream&);
 /// Replaces characters that Mermaid would read as syntax by entities.
 std::string mermaidText(const std::string&);
 
-constexpr std::size_t maxMermaidCharacters = 50'000; ///< its setting maxTextSize
+constexpr std::size_t maxMermaidCharacters = 50'000; ///< Mermaid's maxTextSize setting
 
 } // namespace lightcone::trace::formats

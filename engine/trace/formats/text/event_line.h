@@ -7,8 +7,8 @@
 
 namespace lightcone::trace::formats {
 
-/// An event on one line, for a terminal: "#812  437.02 ms  n4 <- n5  deliver Vote{term 3, granted}
-/// because #805".
+/// Formats an event as one line for a terminal:
+/// "#812  437.02 ms  n4 <- n5  deliver Vote{term 3, granted} because #805".
 std::string eventLine(const Trace&, EventId, const EventTextFormatter&);
 
 } // namespace lightcone::trace::formats

@@ -11,7 +11,7 @@
 
 namespace lightcone::trace::formats {
 
-/// Texts for events, shared by all formats.
+/// Formats events as text. All export formats use this class.
 class EventTextFormatter
 {
 public:
@@ -20,26 +20,26 @@ public:
     [[nodiscard]] const describe::NodeNames& names() const { return m_names; }
     [[nodiscard]] std::string name(NodeId id) const { return m_about->nameOf(id); }
 
-    /// The meaning of `detail` for the event's kind: "loss", "message", "done"; empty if it has
-    /// none.
+    /// Returns the meaning of Event::detail, such as "loss", "message" or "done"; empty if the
+    /// event's kind has no detail.
     [[nodiscard]] std::string detail(const Event&) const;
 
-    /// A payload as a short phrase; empty if there is none.
+    /// Returns the payload as a short phrase; empty if there is no payload.
     [[nodiscard]] std::string payloadSummary(const Event&) const;
 
-    /// Whether the payload is only a text.
+    /// Returns true if the payload is only a text.
     [[nodiscard]] static bool isText(const Event&);
 
-    /// The complete payload on one line.
+    /// Returns the complete payload on one line.
     [[nodiscard]] std::string payloadText(const Event&) const;
 
-    /// "c1#7"; empty if there is none.
+    /// Returns the event's request id, such as "c1#7"; empty if the event has none.
     [[nodiscard]] std::string request(const Event&) const;
 
-    /// The name of the timer that fired, or of the invariant that was broken.
+    /// Returns the name of the timer that fired, or of the invariant that was violated.
     [[nodiscard]] std::string tag(const Event&) const;
 
-    /// What happened at the event's node, without its name: "sends Vote 3 to n2".
+    /// Describes what happened at the event's node, without the node's name: "sends Vote 3 to n2".
     [[nodiscard]] std::string sentence(const Event&) const;
 
 private:
@@ -50,15 +50,15 @@ private:
     describe::NodeNames m_names;
 };
 
-/// The enumerator's name as in shapes and JSON.
+/// Returns the enumerator's name, as spelled in shapes and JSON.
 std::string kindName(Kind);
 
-/// Calls visit(id, event) for each event of the excerpt, in order, and reports progress. The error
-/// is the stream's, or says that the work was cancelled.
+/// Calls visit(id, event) for each event of the range, in order, and reports progress. Returns an
+/// error if the stream has failed or the export was cancelled.
 template <class Visit>
 Result<void> forEachExported(const ExportRange&, std::ostream&, Visit visit);
 
-/// Limits the excerpt to events that the trace has.
+/// Limits the range to the events that the trace contains.
 ExportRange clampedToTrace(ExportRange);
 
 template <class Visit>

@@ -10,20 +10,22 @@
 
 namespace lightcone::analysis::requests {
 
-/// A time in which clients asked and no request succeeded. README.md has the definition.
+/// An interval in which clients sent requests and no request succeeded. README.md has the full
+/// definition.
 struct Outage
 {
     Instant from{};
     Instant to{};
     bool open = false;
     EventId first{};
-    EventId last{}; ///< the success that ended it, if one did
-    std::uint64_t errorResponses = 0; ///< refusals and failures in it
+    EventId last{}; ///< the successful Reply that ended the outage, if any
+    std::uint64_t errorResponses = 0; ///< requests that were refused or failed during the outage
 
     friend bool operator==(const Outage&, const Outage&) = default;
 };
 
-/// The median of the newest few durations. Of two middle ones it is the longer.
+/// The median of the last `Most` durations. For an even count, the longer of the two middle values
+/// is used.
 template <std::size_t Most>
 class RecentMedian
 {
@@ -41,7 +43,7 @@ public:
         *place = oldest = duration;
     }
 
-    /// Zero without any.
+    /// Returns the median, or zero if no duration has been added.
     [[nodiscard]] Duration value() const { return m_sorted[size() / 2]; }
     [[nodiscard]] Duration shortest() const { return m_sorted.front(); }
     [[nodiscard]] bool isFull() const { return m_count >= Most; }
@@ -54,53 +56,60 @@ private:
     std::size_t m_count = 0;
 };
 
-/// Finds outages. Tell it what happens in order.
+/// Detects outages. Call the observe functions in event order.
 class OutageDetector
 {
 public:
-    /// Without a `patience`, that follows the latency.
+    /// `timeout` fixes the outage threshold. With nullopt, the threshold adapts to the latency.
     OutageDetector(const trace::Capabilities&, std::optional<Duration> timeout);
 
     void observeSubmit(const Request&);
     void observeEnd(const Request&);
-    /// Nobody knows whether a client of real nodes still waits.
+    /// Stops counting one open request, without a success or a failure. Used when it is unknown
+    /// whether a client of real nodes is still waiting.
     void abandon();
-    /// An open request of such a client is known to have waited for that time. Call this only if no
-    /// request has succeeded since `from`.
+    /// Reports that an open request of a real client is known to have waited from `from` to `to`.
+    /// Call this only if no request has succeeded since `from`.
     void observeOpenWait(Instant from, Instant to);
-    /// Only `now` a request is known to have waited from its beginning until the next success.
+    /// Reports a past interval in which a request waited, from its start until the next success.
+    /// The wait has only become known at `now`.
     void observePastWait(Outage, Instant now);
     void observeFault(Instant);
     void observeRecovery(Instant);
-    /// A real node runs without a record, so it may have served clients up to now.
+    /// Reports that a real node is running without being recorded, so it may have served clients up
+    /// to the given instant.
     void observeUnrecordedNode(Instant);
 
-    /// A wait that is longer than this is no routine.
+    /// Returns the duration that an interval without successes must exceed to count as an outage.
     [[nodiscard]] Duration outageThreshold() const;
 
     [[nodiscard]] const std::vector<Outage>& ended() const { return m_ended; }
-    /// The one that no success has ended yet. `oldest`: when the oldest open request was wanted.
+    /// Returns the outage that no success has ended yet, if any. `oldest` is when the oldest open
+    /// request was submitted.
     [[nodiscard]] std::optional<Outage> current(Instant now, Instant oldest) const;
 
-    /// Call this before end(). `oldest`: as above.
+    /// Updates the longest wait in the current interval. Call this before observeEnd(). `oldest` is
+    /// when the oldest open request was submitted.
     void observeWaiting(Instant now, Instant oldest);
 
     static constexpr Duration minOutageThreshold = std::chrono::milliseconds(100);
-    /// An outage ends with its last failure if nobody asks for longer than this.
+    /// An outage ends at its last failure if no request is submitted for longer than this.
     static constexpr Duration maxIdleTime = std::chrono::seconds(1);
-    /// Clients of real nodes can vanish without a Reply.
+    /// A request without a new attempt for this long counts as abandoned, because clients of real
+    /// nodes can vanish without a Reply.
     static constexpr Duration abandonedAfter = std::chrono::seconds(10);
-    /// For so long, a request that is read late can move the beginning of the newest outage.
+    /// For this long after an outage has ended, a request that a node reads late can still move the
+    /// start of the outage.
     static constexpr Duration settlesAfter = std::chrono::seconds(3);
 
 private:
-    /// The time since a request last succeeded, if clients have asked since.
+    /// The interval since the last successful request, if clients have submitted requests in it.
     struct CandidateOutage
     {
         Outage outage{};
         std::uint64_t failures = 0;
-        Duration longest{}; ///< that one request has waited in it
-        Instant askedAt = Instant::max(); ///< when the first request was wanted in it
+        Duration longest{}; ///< the longest that a single request has waited in the interval
+        Instant askedAt = Instant::max(); ///< when the interval's first request was submitted
     };
 
     [[nodiscard]] bool isOutage(const CandidateOutage&) const;
@@ -111,16 +120,17 @@ private:
     RecentMedian<9> m_firstTries;
     RecentMedian<5> m_lastTries;
     bool m_hadFault = false;
-    std::optional<Instant> m_repairedAt; ///< the newest recovery since the newest fault
-    Instant m_knownSince = Instant::min(); ///< earlier successes may be missing
+    std::optional<Instant> m_repairedAt; ///< the latest recovery since the latest fault
+    Instant m_knownSince = Instant::min(); ///< successes before this instant may be missing
     std::uint64_t m_open = 0;
     std::optional<CandidateOutage> m_candidate;
     std::optional<Instant> m_servedAt;
-    std::optional<Instant> m_faultAt; ///< the first since a request has succeeded
+    std::optional<Instant> m_faultAt; ///< the first fault since the last success
     std::vector<Outage> m_ended;
 };
 
-/// Maelstrom's and Jepsen's clients count a failed comparison or a missing key as refused.
+/// Returns true if refusals are normal for the source: Maelstrom's and Jepsen's clients count a
+/// failed comparison or a missing key as refused.
 inline bool refusesRoutinely(const trace::Capabilities& source)
 {
     return source.hasWorkload || source.readsLines;

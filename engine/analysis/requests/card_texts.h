@@ -2,13 +2,13 @@
 
 #include "engine/trace/trace.h"
 
-/// Readers of the texts in parameters that a card names for its boards.
+/// Parsers for the text parameters that a protocol's card refers to in its boards.
 namespace lightcone::analysis::requests {
 
-/// The names between blanks or commas: "eu eu us".
+/// Splits a list of names at white space and commas: "eu eu us".
 std::vector<std::string> namesIn(std::string_view text);
 
-/// "name price | text"
+/// Splits a text into groups at "|", and each group into words: "name price | text".
 std::vector<std::vector<std::string>> groupsIn(std::string_view text);
 
 struct RegionDistance
@@ -18,10 +18,11 @@ struct RegionDistance
     Duration distance{};
 };
 
-/// "eu us 40ms, us ap 60ms"
+/// Parses distances between regions: "eu us 40ms, us ap 60ms".
 std::vector<RegionDistance> distancesIn(std::string_view text);
 
-/// By the protocol's parser. Without one, by the words that the board's card names.
+/// Parses step plans with the protocol's parser. If the protocol has no parser, uses the keywords
+/// that the board's card lists.
 node::StepPlans stepPlansIn(const std::string& text, const node::Pictures&, const node::BoardCard&);
 
 } // namespace lightcone::analysis::requests

@@ -9,28 +9,29 @@
 
 namespace lightcone::analysis::requests {
 
-/// Faults, in order. A fault is known by its Act event, or by its own event if no act made it.
+/// A sorted list of faults. A fault is identified by its Act event, or by its own event if no
+/// action caused it.
 using FaultIds = std::vector<EventId>;
 
 void addFaults(FaultIds& into, const FaultIds&);
 
-/// Why something did not come, or came late.
+/// The reason why a message or response was lost or delayed, such as a crashed node or a cut link.
 struct RootCause
 {
     enum class Kind : std::uint8_t {
-        // Of `node`.
+        // These kinds apply to `node`.
         Down,
         Paused,
-        Rejoining, ///< it had a new disk, and had not caught up
+        Rejoining, ///< the node had a new disk, and had not caught up
         SlowDisk,
         Clock,
-        Operator, ///< it followed a person's request, or a timer that a person fired
-        Closed, ///< one of its connections
-        // Of the messages from `node` to `peer`.
+        Operator, ///< the node followed a user's request, or a timer that a user fired
+        Closed, ///< one of the node's connections was closed
+        // These kinds apply to the messages from `node` to `peer`.
         Cut,
         Lost,
         Late,
-        // Of the processor of `node`.
+        // These kinds apply to the CPU of `node`.
         SlowCpu,
         FullQueue,
     };
@@ -38,11 +39,12 @@ struct RootCause
     Kind kind = Kind::Down;
     NodeId node{};
     NodeId peer{};
-    EventId fault{}; ///< none if the run's own settings did it, or nobody knows
-    EventId evidence{}; ///< the crash, the dropped message
-    bool isIncidental = false; ///< it was met too, but did not hold up the waits of its cause
+    EventId fault{}; ///< none if the run's own settings are responsible, or the fault is unknown
+    EventId evidence{}; ///< for example, the Crash or the Drop event
+    /// True if the request also met this root cause, but it did not block the chain's waits.
+    bool isIncidental = false;
 
-    /// Whether it makes things late, and loses nothing.
+    /// Returns true if the root cause only delays messages or writes, and loses nothing.
     [[nodiscard]] bool onlyDelays() const
     {
         return kind == Kind::Late || kind == Kind::SlowDisk || kind == Kind::SlowCpu;
@@ -56,7 +58,7 @@ struct RootCause
     friend bool operator==(const RootCause&, const RootCause&) = default;
 };
 
-/// The words of JSON: "slowDisk".
+/// Returns the name that JSON output uses, such as "slowDisk".
 std::string_view toText(RootCause::Kind);
 
 /// What a node or client waited for, or believed.
@@ -64,12 +66,13 @@ struct Wait
 {
     node::MarkKind kind = node::MarkKind::Waits;
     NodeId node{};
-    std::uint32_t row = 0; ///< of Pictures::waits, plus 1; 0: the card has no words for it
+    /// The index into Pictures::waits plus 1; 0 if the card has no text for the wait.
+    std::uint32_t row = 0;
     std::uint32_t needed = 0;
-    std::vector<NodeId> peers{}; ///< those that had not done their part
-    std::uint64_t subject = 0; ///< the numbers of node::Subject
+    std::vector<NodeId> peers{}; ///< the peers that had not yet done their part
+    std::uint64_t subject = 0; ///< `subject` and `other` are node::Subject numbers
     std::uint64_t other = 0;
-    EventId step{}; ///< that marked it
+    EventId step{}; ///< the step that recorded the mark
 
     friend bool operator==(const Wait& one, const Wait& another)
     {
@@ -77,40 +80,43 @@ struct Wait
     }
 };
 
-/// A chain of waits, and the obstacles at its end. Several obstacles are a joint cause.
+/// A chain of waits, and the root causes at its end. For example, a leader waited for a quorum,
+/// because two followers were down. Several root causes form a joint cause.
 struct CauseChain
 {
-    std::vector<Wait> waits{}; ///< the outermost first; the middle of a long chain is left out
-    std::vector<RootCause> rootCauses{}; ///< none: nothing is known to have gone wrong
-    FaultIds faults{}; ///< those of the obstacles
-    /// What was believed of other nodes at the end of the chain, one entry for each row. Also the
-    /// words for what operators did in chains that are left out.
+    std::vector<Wait> waits{}; ///< outermost first; the middle of a long chain is omitted
+    std::vector<RootCause> rootCauses{}; ///< empty if nothing is known to have gone wrong
+    FaultIds faults{}; ///< the faults behind `rootCauses`
+    /// What nodes believed about other nodes at the end of the chain, with one entry per Wait::row.
+    /// Also holds the operator actions from omitted parts of the chain.
     std::vector<Wait> beliefs{};
 
     void add(const RootCause&);
-    /// Whether it is the card's word for what an operator did.
+    /// Returns true if the Wait is the card's description of an operator's action.
     [[nodiscard]] bool isOperatorAction(const Wait&) const;
     friend bool operator==(const CauseChain&, const CauseChain&) = default;
 };
 
-/// nullptr: not known.
+/// nullptr means that the cause is unknown.
 using CausePtr = std::shared_ptr<const CauseChain>;
 
 CausePtr causeOf(const RootCause&);
 
-/// The inner cause, which may be nullptr, with one more wait in front.
+/// Returns a copy of `inner`, which may be nullptr, with the wait added in front.
 CausePtr prependWait(const Wait&, const CausePtr& inner);
 
-/// A belief about other nodes takes the place of the chain that led to it.
+/// Returns a cause with the root causes of `inner`, in which a belief about other nodes replaces
+/// the waits that led to that belief.
 CausePtr withBelief(const Wait& belief, const CausePtr& inner);
 
-/// Both together, with the waits of the first that has obstacles.
+/// Combines the root causes of two chains. The result keeps the waits of the first chain that has
+/// root causes.
 CausePtr mergeCauses(const CausePtr&, const CausePtr&);
 
-/// With the other one's further faults, as obstacles that stand aside.
+/// Returns the first cause, with the additional faults of `other` added as incidental root causes.
 CausePtr withIncidentalFaults(const CausePtr&, const CausePtr& other);
 
-/// Only its obstacles; nullptr if it has none.
+/// Returns a copy with only the root causes, or nullptr if there are none.
 CausePtr withoutWaits(const CausePtr&);
 
 inline bool hasRootCauses(const CausePtr& cause)
@@ -118,16 +124,17 @@ inline bool hasRootCauses(const CausePtr& cause)
     return cause && !cause->rootCauses.empty();
 }
 
-/// The time that one set of faults has taken.
+/// The part of a request's latency that is attributed to one set of faults.
 struct DelayShare
 {
-    CausePtr cause{}; ///< of its longest part
+    CausePtr cause{}; ///< the cause of the share's longest segment
     Duration time{};
     Duration longest{};
-    Instant to{}; ///< the end of its last part
+    Instant to{}; ///< the end of the share's last segment
 };
 
-/// Adds to the share with the same faults, and keeps the largest first. Its cause has obstacles.
+/// Merges a share into the entry with the same faults, and keeps the list sorted with the largest
+/// share first. The share's cause must have root causes.
 void addShare(std::vector<DelayShare>&, const DelayShare&);
 
 } // namespace lightcone::analysis::requests

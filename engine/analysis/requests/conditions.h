@@ -14,27 +14,27 @@
 
 namespace lightcone::analysis::requests {
 
-/// Something that is wrong for a time.
+/// An abnormal state of a node or link during an interval, such as "n2 is down from 3 s to 5 s".
 struct FaultCondition
 {
     enum class Kind : std::uint8_t {
-        // Of `node`.
+        // These kinds apply to `node`.
         Down,
         Paused,
-        Silent, ///< its observer hears nothing from it, and does not know why
+        Silent, ///< the observer has lost contact with the node, for an unknown reason
         Rejoining,
         SlowDisk,
         BadDisk, ///< full or forgetful
         Clock,
-        ProtocolDefined, ///< a request has set it, as for a backend that is slowed
-        // Of the link from `node` to `peer`; without them, of all links.
+        ProtocolDefined, ///< set by a request, for example to slow down a backend
+        // These kinds apply to the link from `node` to `peer`, or to all links if both are unset.
         Cut,
         LossyLink,
         SlowLink,
-        AlteredLink, ///< another setting is changed
-        Closed, ///< of all links of `node`, for a moment
+        AlteredLink, ///< a setting other than loss or speed is changed
+        Closed, ///< all connections of `node` are briefly closed
         Rule,
-        SlowCpu, ///< of `node`
+        SlowCpu, ///< applies to `node`
     };
 
     Kind kind = Kind::Down;
@@ -49,7 +49,7 @@ struct FaultCondition
     [[nodiscard]] bool isActive() const { return to == Instant::max(); }
 };
 
-/// The one list of what is wrong with nodes and links, now and earlier.
+/// The single record of all present and past fault conditions of nodes and links.
 class FaultConditions
 {
 public:
@@ -57,13 +57,14 @@ public:
 
     void observe(EventId, const trace::Event&);
 
-    /// For what only an observer knows. A new one ends the one before it.
+    /// Adds a condition that only an observer knows about. Ends the previous condition with the
+    /// same kind, node and peer.
     void begin(FaultCondition);
     void end(Instant, FaultCondition::Kind, NodeId node, NodeId peer = {});
 
-    /// Whether nothing has been wrong so far.
+    /// Returns true if there has been no condition so far.
     [[nodiscard]] bool empty() const { return m_all.empty(); }
-    /// Whether nothing has been wrong since then.
+    /// Returns true if no condition has been active since `at`.
     [[nodiscard]] bool isFaultFreeSince(Instant at) const
     {
         return m_lasting.empty() && m_endedAt <= at;
@@ -79,7 +80,7 @@ public:
         return first != m_present.end() && std::get<0>(*first) == FaultCondition::Kind::Rule;
     }
 
-    /// Those that last, by kind and node.
+    /// Returns the active conditions, ordered by kind and node.
     [[nodiscard]] std::vector<FaultCondition> activeConditions() const;
     [[nodiscard]] bool isActive(EventId fault) const { return m_lasting.contains(fault); }
     [[nodiscard]] bool isActiveAt(EventId fault, Instant at) const
@@ -87,37 +88,40 @@ public:
         return isActive(fault) || (m_ends.contains(fault) && m_ends.at(fault) > at);
     }
 
-    /// When the last of its conditions ended; never, while one lasts or if it had none.
+    /// Returns when the fault's last condition ended. Returns Instant::max() if the fault is still
+    /// active or had no conditions.
     [[nodiscard]] Instant endOf(EventId fault) const
     {
         return isActive(fault) || !m_ends.contains(fault) ? Instant::max() : m_ends.at(fault);
     }
 
-    /// The symptoms that last, by the note with which each began.
+    /// Returns the active symptoms, keyed by the Note at which each began.
     [[nodiscard]] const std::map<EventId, trace::Symptom>& symptoms() const { return m_symptoms; }
 
-    /// nullptr if none lasts.
+    /// Returns the active condition of that kind, or nullptr if there is none.
     [[nodiscard]] const FaultCondition* find(FaultCondition::Kind, NodeId node,
                                              NodeId peer = {}) const;
 
-    /// Those that touch this time, in order.
+    /// Returns the conditions of that kind that overlap [from, to], in order.
     [[nodiscard]] std::span<const FaultCondition>
     during(Instant from, Instant to, FaultCondition::Kind, NodeId node, NodeId peer = {}) const;
 
-    /// The link's own one at that instant, or else that of all links; nullptr if there is none.
+    /// Returns the link's own condition at the instant, or else the condition of all links. Returns
+    /// nullptr if there is neither.
     [[nodiscard]] const FaultCondition* linkConditionAt(Instant, FaultCondition::Kind, NodeId from,
                                                         NodeId to) const;
 
-    /// The first rule that fitted a message when it was sent, and that `takes` accepts.
+    /// Returns the first rule that matched the message when it was sent, and that `takes` accepts;
+    /// nullptr if there is none.
     [[nodiscard]] const FaultCondition*
     ruleFor(const trace::Event& send,
             const std::function<bool(const faults::network::Rule&, const FaultCondition&)>& takes)
         const;
 
-    /// Whether a Link event gives the links their settings from before any fault.
+    /// Returns true if the Link event restores the settings that the links had before any fault.
     [[nodiscard]] bool restoresLinks(const trace::Event&) const;
 
-    /// The act that made this event, or else the event itself.
+    /// Returns the Act that caused the event, or else the event itself.
     [[nodiscard]] EventId faultOf(EventId) const;
 
 private:
@@ -134,7 +138,7 @@ private:
     void observeReply(EventId, const trace::Event&);
     void observeSymptom(EventId, const trace::Event&);
 
-    /// A reply by which the card knows a fault or a recovery.
+    /// A type of reply that the card defines as a fault or a recovery.
     struct FaultReply
     {
         std::string_view type;
@@ -146,14 +150,14 @@ private:
     trace::Capabilities m_source;
     std::map<Key, std::vector<FaultCondition>> m_all;
     std::set<Key> m_present;
-    std::vector<faults::network::Rule> m_rules; ///< `node` of a rule's condition is its place here
+    std::vector<faults::network::Rule> m_rules; ///< indexed by the `node` of a Rule condition
     std::vector<FaultReply> m_replies;
     std::map<EventId, trace::Symptom> m_symptoms;
-    std::map<EventId, std::size_t> m_lasting; ///< how many of each fault
+    std::map<EventId, std::size_t> m_lasting; ///< the number of active conditions, by fault
     std::map<EventId, Instant> m_ends; ///< by fault
     Instant m_endedAt = Instant::min();
-    std::optional<faults::network::LinkModel> m_network; ///< the newest settings of all links
-    EventId m_replacement{}; ///< the act that has just replaced a disk
+    std::optional<faults::network::LinkModel> m_network; ///< the latest settings of all links
+    EventId m_replacement{}; ///< the Act that has just replaced a disk
     unsigned m_kinds = 0;
 };
 

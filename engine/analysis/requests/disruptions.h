@@ -7,20 +7,21 @@
 
 namespace lightcone::analysis::requests {
 
-/// Messages of one type on one link that the same obstacle has hit in a row, or slow syncs.
+/// Consecutive messages of one type on one link that were dropped or delayed by the same root
+/// cause, or consecutive slow syncs of a disk.
 struct Disruption
 {
     RootCause rootCause{};
-    Instant firstSentAt{}; ///< when the first was sent
-    Instant lastSentAt{}; ///< when the last was sent
-    Instant recoveredAt = Instant::max(); ///< when one arrived after that
-    Duration maxDelay{}; ///< the longest; zero for those that were dropped
+    Instant firstSentAt{}; ///< when the first affected message was sent
+    Instant lastSentAt{}; ///< when the last affected message was sent
+    Instant recoveredAt = Instant::max(); ///< when messages got through again
+    Duration maxDelay{}; ///< zero for dropped messages
 };
 
-/// The types of messages that matter, by tag. Empty: all.
+/// A filter of message types, by tag. An empty list matches all types.
 using MessageTypes = std::vector<std::uint16_t>;
 
-/// What faults have really done to messages and writes.
+/// Records the actual effects of faults on messages and writes.
 class DisruptionLog
 {
 public:
@@ -30,22 +31,24 @@ public:
 
     [[nodiscard]] RootCause whyDropped(EventId drop) const;
 
-    /// Why a message was still under way at that instant; nothing if no fault held it up.
+    /// Returns why a message was still in flight at `until`, or nullopt if no fault delayed it.
     [[nodiscard]] std::optional<RootCause> whyLate(EventId send, Instant until) const;
 
-    /// Those between two members that touch this time. Of very many, the first and the last few.
+    /// Returns the disruptions on the link that overlap [from, to]. A long result keeps only its
+    /// first and last entries.
     [[nodiscard]] std::vector<Disruption>
     onLink(NodeId sender, NodeId receiver, const MessageTypes&, Instant from, Instant to) const;
     [[nodiscard]] std::vector<Disruption> onDisk(NodeId, Instant from, Instant to) const;
 
-    /// Whether messages of these types have left a real node during that slow sync.
+    /// Returns true if a real node sent messages of these types to `receiver` during the given slow
+    /// sync.
     [[nodiscard]] bool sentDuringSync(const Disruption& sync, NodeId receiver,
                                       const MessageTypes&) const;
 
-    /// How many messages a fault has dropped or delayed.
+    /// Returns how many messages the fault has dropped or delayed.
     [[nodiscard]] std::uint64_t affectedMessageCount(EventId fault) const;
 
-    /// A dropped message explains a silence for at most this long after it was sent.
+    /// A dropped message can explain a wait for at most this long after it was sent.
     static constexpr Duration maxDropEffect = std::chrono::seconds(1);
 
 private:
@@ -53,20 +56,20 @@ private:
     {
         std::vector<Disruption> dropped{};
         std::vector<Disruption> late{};
-        std::set<EventId> inFlight{}; ///< that a fault may hold up
+        std::set<EventId> inFlight{}; ///< messages that a fault may be delaying
     };
     using Link = std::map<std::uint16_t, TypeDisruptions>;
 
-    /// The syncs of a real node, which can be slow without any act.
+    /// The syncs of a real node, which can be slow without an injected fault.
     struct RealDisk
     {
-        EventId newest{}; ///< of the forced writes that wait; none if none does
-        Instant since{}; ///< when the present sync began
+        EventId newest{}; ///< the latest forced write that is not yet durable, if any
+        Instant since{}; ///< when the current sync began
         Instant stepped{};
-        Duration longestGap{}; ///< between the node's steps since then
+        Duration longestGap{}; ///< the longest gap between the node's steps in the current sync
         std::vector<Disruption> slow{};
-        /// By the beginning of a slow or the present sync: the receivers and types of messages that
-        /// did not wait for it.
+        /// The receivers and types of the messages that were sent without waiting for a sync. Keyed
+        /// by the start of each slow sync, and of the current sync.
         std::map<Instant, std::set<std::pair<NodeId, std::uint16_t>>> overtaking{};
     };
 
@@ -84,14 +87,15 @@ private:
     std::map<std::pair<NodeId, NodeId>, Link> m_links;
     std::map<NodeId, std::vector<Disruption>> m_disks;
     std::map<NodeId, RealDisk> m_realDisks;
-    std::map<NodeId, EventId> m_forced; ///< the newest forced write on a slow disk
-    std::map<EventId, EventId> m_delayed; ///< the act, by the message that it has delayed
-    std::map<EventId, std::vector<EventId>> m_hits; ///< by fault: the Drop or Deliver events
-    Duration m_travel{}; ///< the sum over m_travels messages that no fault has held up
+    std::map<NodeId, EventId> m_forced; ///< each slow disk's latest forced write
+    std::map<EventId, EventId> m_delayed; ///< maps a message to the Act that delayed it
+    std::map<EventId, std::vector<EventId>> m_hits; ///< by fault: one event per affected message
+    Duration m_travel{}; ///< the total transit time of m_travels messages that no fault delayed
     std::int64_t m_travels = 0;
 };
 
-/// The Send of a message that has arrived or was dropped; none if the trace does not have it.
+/// Returns the Send of a delivered or dropped message, or EventId {} if the trace does not contain
+/// it.
 EventId sendOf(const trace::Trace&, EventId arrival);
 
 } // namespace lightcone::analysis::requests

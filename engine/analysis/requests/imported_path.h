@@ -7,24 +7,25 @@
 #include <map>
 #include <optional>
 
-/// An importer may know a path that its events do not show, as from a tree of spans. It states the
-/// path in marks of the Request event, so that a recording keeps it.
+/// A critical path that an importer knows but that the events do not show, for example from a tree
+/// of spans. The path is stored as marks of the Request event, so that a saved trace keeps it.
 namespace lightcone::analysis::requests {
 
 struct ImportedPath
 {
     std::vector<PathSegment>
-        segments{}; ///< in order and without causes; of their times only the length counts
-    std::optional<Wait> failure{}; ///< its node, peers, row and step
+        segments{}; ///< in order and without causes; only the length of each interval is used
+    std::optional<Wait> failure{}; ///< only `node`, `peers`, `row` and `step` are used
 };
 
-/// Call it in the order of the events.
+/// Stores the path as marks of the Request event. Call this in event order.
 void recordImportedPath(trace::MarkLog&, EventId request, const ImportedPath&);
 
-/// Nothing if none is stated, or the request is under way.
+/// Returns the stored path, or nullopt if the request has none or is still pending.
 std::optional<CriticalPath> importedPathOf(const trace::Trace&, const Request&);
 
-/// The time on that path by service; travel has no node.
+/// Returns the time on the request's imported path, by service. Network time is listed under NodeId
+/// {}.
 std::map<NodeId, Duration> timeAtServices(const trace::Trace&, const Request&);
 
 } // namespace lightcone::analysis::requests

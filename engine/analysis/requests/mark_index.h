@@ -8,11 +8,11 @@
 
 namespace lightcone::analysis::requests {
 
-/// A subject on one node.
+/// A subject of marks on one node, such as a particular request on n1. Also called a topic.
 struct NodeSubject
 {
     NodeId node{};
-    std::uint8_t name = 0; ///< see trace::Marks::word()
+    std::uint8_t name = 0; ///< see trace::MarkLog::nameAt()
     std::uint64_t number = 0;
 
     [[nodiscard]] NodeSubject onNode(NodeId other) const { return {other, name, number}; }
@@ -29,42 +29,44 @@ constexpr bool isReason(node::MarkKind kind)
     return kind >= node::MarkKind::GivesUp;
 }
 
-/// The id that a request has in the trace. Nodes know a client by a new one after each session.
+/// Maps the id by which nodes know a request to its id in the trace. The two can differ, because a
+/// client uses a new id for each session.
 RequestId traceRequestId(RequestId atNodes, const trace::RunInfo&);
 
-/// The marks of a trace, by their topics.
+/// An index of a trace's marks by node and subject.
 class MarkIndex
 {
 public:
-    /// A mark, and what holds after it. Places in the topic's list count from 1; 0 is none.
+    /// A mark, and the subject's open wait and reason after that mark. `wait` and `reason` are
+    /// positions in the subject's list of entries, from 1; 0 means none.
     struct Entry
     {
-        std::uint32_t mark = 0; ///< in trace::Marks
+        std::uint32_t mark = 0; ///< the index into trace::MarkLog
         std::uint32_t step = 0;
         std::uint32_t wait = 0;
-        std::uint32_t reason = 0; ///< the newest since the topic last ended
+        std::uint32_t reason = 0; ///< the latest reason since the subject last ended
     };
 
     explicit MarkIndex(const trace::Trace&);
 
     void readEvents(EventId last);
 
-    /// Those whose step is before that event.
+    /// Returns the subject's entries whose step precedes the given event.
     [[nodiscard]] std::span<const Entry> before(const NodeSubject&, EventId) const;
     [[nodiscard]] std::span<const Entry> before(const NodeSubject&, Instant) const;
 
-    /// Nothing if no mark has a subject of that name.
+    /// Returns nullopt if no mark has a subject of that name.
     [[nodiscard]] std::optional<NodeSubject> find(NodeId, node::Subject) const;
 
-    /// The mark's other subject; without one, its own.
+    /// Returns the mark's other subject, or the given subject if the mark has no other subject.
     [[nodiscard]] NodeSubject otherOf(const NodeSubject&, const trace::MarkLog::Entry&) const;
 
-    /// What the card says of a mark's `what`.
+    /// The card's description of a mark's `what`.
     struct WaitInfo
     {
-        std::uint32_t row = 0; ///< as in Wait
+        std::uint32_t row = 0; ///< as in Wait::row
         bool isLock = false;
-        bool namesPeers = false; ///< its words have a place for them
+        bool namesPeers = false; ///< true if the card's text contains "{peers}"
         MessageTypes messages{};
     };
     [[nodiscard]] const WaitInfo& waitInfoOf(const trace::MarkLog::Entry& mark) const
@@ -87,8 +89,8 @@ private:
 
     const trace::Trace* m_trace;
     std::uint32_t m_size = 0;
-    std::vector<WaitInfo> m_waitInfos; ///< by word
-    /// Only for look-ups.
+    std::vector<WaitInfo> m_waitInfos; ///< indexed by a mark's `what`
+    /// Used only for look-ups, so the hash order does not matter.
     boost::unordered_flat_map<NodeSubject, boost::container::small_vector<Entry, 2>, Hash> m_topics;
 };
 

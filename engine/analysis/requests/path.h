@@ -12,15 +12,15 @@ namespace lightcone::analysis::requests {
 struct PathSegment
 {
     enum class Kind : std::uint8_t {
-        ClientQueue, ///< it waited for a free client
+        ClientQueue, ///< the request waited for a free client
         Travel, ///< a message from `node` to `peer`
         Disk,
         Work,
         Queue,
         Lock,
         Timer,
-        Retry, ///< the pause after a try that failed, of a client or of a node
-        Silence, ///< `node` waited for an answer that was not on its way
+        Retry, ///< the back-off of a client or node after a failed attempt
+        Silence, ///< `node` waited for a response that was not in flight
         Stopped, ///< `node` was down or paused
         Unknown,
     };
@@ -28,45 +28,49 @@ struct PathSegment
     Kind kind = Kind::Unknown;
     NodeId node{};
     NodeId peer{};
-    EventId event{}; ///< where it begins: the Send, or the step
-    CausePtr cause{}; ///< without obstacles, it says only what was waited for
+    EventId event{}; ///< where the segment begins: a Send or a step
+    CausePtr cause{}; ///< without root causes, only describes what was waited for
     Instant from{};
     Instant to{};
-    bool isOfFailedTry = false; ///< of the client
-    /// Queue and Work: the processor of `node`. Travel: what the message waited for before it left.
+    bool isOfFailedTry = false; ///< true if the segment is part of a client's failed attempt
+    /// For Queue and Work, the CPU of `node`. For Travel, the resource that the message waited for
+    /// before it left.
     trace::Resource resource = trace::Resource::None;
 
     [[nodiscard]] Duration length() const { return to - from; }
     [[nodiscard]] DelayShare share() const { return {cause, length(), length(), to}; }
 };
 
-/// The words of JSON: "travel".
+/// Returns the name that JSON output uses, such as "travel".
 std::string_view toText(PathSegment::Kind);
 
-/// Where the time of a request went.
+/// The sequence of messages, disk writes and waits that determined a request's latency.
 struct CriticalPath
 {
     std::vector<PathSegment>
-        segments{}; ///< in order and without gaps, so they add up to its latency
-    NodeId lastTarget{}; ///< the node that received its last try
-    CausePtr failure{}; ///< why it did not succeed
+        segments{}; ///< in order and without gaps, so they add up to the latency
+    NodeId lastTarget{}; ///< the node that received the last attempt
+    CausePtr failure{}; ///< why the request did not succeed
 
-    /// The nodes that worked for it, in the order of their ids.
+    /// Returns the nodes that worked on the request, ordered by id.
     [[nodiscard]] std::vector<NodeId> nodes() const;
 };
 
-/// What the nodes made of a request whose client has given up.
+/// What happened to a request on the nodes, although its client timed out.
 struct LateOutcome
 {
-    bool hasArrived = true; ///< otherwise each of its tries was lost
+    bool hasArrived = true; ///< false if every attempt was lost
     std::optional<Wait> effect{}; ///< the first mark of the subject "effect"
-    EventId response{}; ///< the Send of the first result, which its client did not get in time
+    /// The Send of the first result, which reached the client too late or never.
+    EventId response{};
 };
 
-/// The time of the legs that have obstacles.
+/// Sums the segments that have root causes, by set of faults. The largest share comes first.
 std::vector<DelayShare> sharesOf(std::span<const PathSegment>);
 
-/// What has taken most of that time. Without an obstacle that matters, the longest wait.
+/// Returns the cause of the largest share if root causes account for over a third of the time.
+/// Otherwise returns the cause of the longest ordinary wait if that takes over a third, or else
+/// nullptr.
 CausePtr mainCauseOf(std::span<const PathSegment>);
 
 } // namespace lightcone::analysis::requests

@@ -6,7 +6,8 @@
 
 namespace lightcone::analysis::requests {
 
-/// The legs of a stretch of time, collected from its end backwards.
+/// The segments of an interval, collected backwards from its end. The part from `earliest` to
+/// `reached` is not yet covered.
 struct PartialPath
 {
     Instant earliest{};
@@ -15,17 +16,18 @@ struct PartialPath
 
     [[nodiscard]] bool isDone() const { return reached <= earliest; }
 
-    /// The leg covers the time from `from` to where the way has reached.
+    /// Adds a segment that covers the time from `from` to `reached`, and moves `reached` back to
+    /// `from`.
     void add(Instant from, PathSegment);
     void add(PartialPath part);
-    /// An empty way for the next part.
+    /// Returns an empty path for the interval from `from` to `reached`.
     [[nodiscard]] PartialPath backTo(Instant from) const
     {
         return {std::max(from, earliest), reached};
     }
 };
 
-/// What a walk reads.
+/// The data that a PathBuilder reads.
 struct PathInputs
 {
     const trace::Trace& trace;
@@ -37,22 +39,24 @@ struct PathInputs
     bool hasMarks = true;
 };
 
-/// The causes of grounds, by the numbers of their marks. Many requests meet the same belief.
+/// Caches the cause of each reason mark, by the mark's index, because many requests depend on the
+/// same belief.
 using ReasonCache = std::map<std::uint32_t, CausePtr>;
 
-/// A node that does not hear what it needs from its peers.
+/// A wait in which a node does not receive the messages that it needs from its peers.
 struct Stall
 {
     Wait wait{};
     Instant since{};
     MessageTypes messages{};
-    std::optional<NodeSubject> peerTopic{}; ///< under which the peers mark their own waits
-    bool isPassive = false; ///< it has asked nothing
-    bool hasFailed = false; ///< a timer has ended it, so a wrong clock can be the cause
+    /// The subject under which the peers mark their own waits.
+    std::optional<NodeSubject> peerTopic{};
+    bool isPassive = false; ///< true if the node only listens, and has sent no request
+    bool hasFailed = false; ///< true if a timer ended the wait, so clock skew is a possible cause
 };
 
-/// Follows time backwards through messages and marks. One walk answers one question, with a bounded
-/// amount of work.
+/// Builds critical paths and causes by following messages and marks backwards in time. Each
+/// PathBuilder answers one query, with a bounded amount of work.
 class PathBuilder
 {
 public:
@@ -62,16 +66,19 @@ public:
     {
     }
 
-    /// From when a client began it. attempts.cpp
+    /// Returns the request's path from the time at which a client began it. Defined in
+    /// attempts.cpp.
     CriticalPath pathOf(const Request&, Instant now);
 
-    /// Why a topic waits, has failed or is believed after that event. failure_reasons.cpp
+    /// Returns the cause of the subject's wait, failure or belief after the given event. Defined in
+    /// failure_reasons.cpp.
     CausePtr findCause(const NodeSubject&, EventId, Instant now);
 
-    /// Fills the way with what kept the peers from answering. stalls.cpp
+    /// Fills the path with segments that say what kept the peers from responding. Defined in
+    /// stalls.cpp.
     void attributeStall(PartialPath&, const Stall&);
 
-    ReasonCache newReasons; ///< by this walk
+    ReasonCache newReasons; ///< the causes that this builder has computed
 
 private:
     using Entries = std::span<const MarkIndex::Entry>;
@@ -89,7 +96,7 @@ private:
     void followUnmarked(PartialPath&, const RequestAttempt&, EventId arrival);
     CausePtr whyRejected(const RequestAttempt&, bool needsGround);
 
-    // walk.cpp
+    // path_builder.cpp
     EventId attributeTime(PartialPath&, const NodeSubject&, EventId closing, bool isNested = false);
     void attributeWait(PartialPath&, const NodeSubject&, Entries, EventId closing);
     void attributeIdleWait(PartialPath&, const NodeSubject&, Entries, EventId closing);
@@ -128,7 +135,8 @@ private:
     {
         return m_inputs.trace.marks()[entry.mark];
     }
-    /// The mark that began the wait that holds after these; nullptr if none does.
+    /// Returns the mark that started the wait which is still open after the given entries, or
+    /// nullptr if no wait is open.
     [[nodiscard]] const Mark* waitAfter(Entries entries) const
     {
         const auto place = entries.empty() ? 0 : entries.back().wait;
@@ -145,7 +153,7 @@ private:
     bool takeStep() { return m_depth < maxDepth && --m_stepsLeft > 0; }
 
     static constexpr int maxDepth = 32;
-    static constexpr int maxSteps = 4000; ///< for each try
+    static constexpr int maxSteps = 4000; ///< per attempt
 
     PathInputs m_inputs;
     const ReasonCache& m_knownReasons;
@@ -154,7 +162,7 @@ private:
     int m_stepsLeft = maxSteps;
 };
 
-/// Keeps a walk from going in circles while it explains a topic.
+/// Registers a subject as being visited, so that the PathBuilder does not recurse into it again.
 class PathBuilder::VisitGuard
 {
 public:

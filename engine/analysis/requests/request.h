@@ -12,31 +12,31 @@ namespace lightcone::analysis::requests {
 
 enum class Outcome : std::uint8_t {
     Succeeded,
-    Failed, ///< answered with a reply that the card calls a failure: aborted, undone
-    Refused, ///< or redirected by the one node that it was meant for
-    Unknown, ///< its client gave up
+    Failed, ///< the card classifies the reply as a failure, such as aborted or compensated
+    Refused, ///< refused, or redirected by the only node that the request was meant for
+    Unknown, ///< the client timed out
     Pending,
 };
 
-/// The words of JSON: "succeeded", "underWay".
+/// Returns the name that JSON output uses, such as "succeeded" or "underWay".
 std::string_view toText(Outcome);
 
-/// A client's request, from when it was wanted to its end.
+/// A client's request, from its submission to its end.
 struct Request
 {
-    RequestId id{}; ///< none while it waits in line for a free client
-    EventId first{}; ///< `begin`, or the note that it waits in line
-    EventId begin{}; ///< its Request event; none while it waits in line
-    EventId end{}; ///< its Reply event; none while it is under way
+    RequestId id{}; ///< none while the request is queued for a free client
+    EventId first{}; ///< the Note that queued the request, or else `begin`
+    EventId begin{}; ///< the Request event; none while queued
+    EventId end{}; ///< the Reply event; none while pending
     Instant submittedAt{};
     Instant begun{};
-    Instant triedAt{}; ///< when its newest try began
+    Instant triedAt{}; ///< when the latest attempt began
     Instant ended{};
-    NodeId responder{}; ///< the node that its Reply event names
-    std::uint32_t number = 0; ///< its place in Requests::all()
+    NodeId responder{}; ///< the peer of the Reply event
+    std::uint32_t number = 0; ///< the index into RequestTracker::all()
     std::uint32_t tries = 0;
-    std::uint16_t kind = 0; ///< the index of its type
-    std::uint16_t failure = 0; ///< if it has failed: the row of Pictures::failures
+    std::uint16_t kind = 0; ///< the index of the request's type
+    std::uint16_t failure = 0; ///< for Outcome::Failed, the index into Pictures::failures
     node::Answer answer = node::Answer::Unknown;
     Outcome outcome = Outcome::Pending;
 
@@ -44,7 +44,8 @@ struct Request
     [[nodiscard]] bool hasResponse() const { return answer != node::Answer::Unknown; }
     [[nodiscard]] bool isDone() const { return answer == node::Answer::Done; }
 
-    /// Call this once `answer` is set. `row`: see failureOf().
+    /// Sets `outcome` and `failure`. Call this after setting `answer`. `row` is the result of
+    /// failureOf().
     void setOutcome(std::optional<std::uint16_t> row)
     {
         failure = row.value_or(0);
@@ -54,7 +55,7 @@ struct Request
                             : Outcome::Unknown;
     }
 
-    /// Up to `now` while it is under way.
+    /// Returns the time from submission to the end, or to `now` while the request is pending.
     [[nodiscard]] Duration latency(Instant now = {}) const
     {
         return (isOpen() ? std::max(now, submittedAt) : ended) - submittedAt;

@@ -7,21 +7,25 @@ namespace lightcone::analysis::requests {
 /// What the nodes did for one request.
 struct RequestActivity
 {
-    /// Its beginning and end, messages, writes and notes, in order. Of very many, the first and the
-    /// last ones.
+    /// The request's start and end, and its messages, writes and notes, in order. A long list keeps
+    /// only its first and last events.
     std::vector<EventId> events{};
-    bool isComplete = true; ///< none is left out
-    std::vector<std::uint64_t> work{}; ///< the transactions or sagas that it became, in order
-    std::vector<EventId> abandonedWaits{}; ///< the steps in which a node gave up one of its waits
+    bool isComplete = true; ///< true if `events` omits nothing
+    /// The transactions or sagas that the request became, in order.
+    std::vector<std::uint64_t> work{};
+    /// The steps in which a node gave up a wait for the request.
+    std::vector<EventId> abandonedWaits{};
 };
 
-/// The crash or pause of that node at that instant; nullptr if it runs.
+/// Returns the node's crash or pause at the instant as a cause, or nullptr if the node is running.
 CausePtr crashOrPauseOf(NodeId, Instant, const FaultConditions&);
 
-/// With the stop of the one node that it waits for.
+/// If the cause's innermost wait is for a single peer that is down or paused, adds that fault as an
+/// incidental root cause.
 CausePtr withStoppedPeer(const CausePtr&, Instant, const FaultConditions&);
 
-/// An event is a request's if it names its work, was made for it, or lies on its path.
+/// Collects the request's activity. An event is included if it names one of the request's
+/// transactions or sagas, satisfies trace::belongsToRequest(), or lies on the critical path.
 RequestActivity activityOf(const RequestAnalysis&, const Request&, const CriticalPath&);
 
 LateOutcome lateOutcomeOf(const RequestAnalysis&, const Request&);

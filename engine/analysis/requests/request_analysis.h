@@ -5,20 +5,23 @@
 
 namespace lightcone::analysis::requests {
 
-/// What a request has cost its client, and why.
+/// The delay or failure that a request's client experienced, and the causes.
 struct RequestImpact
 {
-    Duration baseline{}; ///< the usual latency at its end; zero: not known
-    Duration lost{}; ///< its latency beyond that, if it is slow; otherwise zero
-    std::vector<DelayShare> shares{}; ///< of its latency, the largest first
-    CausePtr delay{}; ///< why it is slow: the largest share, if obstacles took a third of `lost`
-    CausePtr failure{}; ///< why it did not succeed, or why its value was stale
+    Duration baseline{}; ///< the baseline latency when the request ended; zero if unknown
+    Duration lost{}; ///< the latency above the baseline if the request is slow; otherwise zero
+    std::vector<DelayShare> shares{}; ///< the latency by set of faults, largest first
+    /// Why the request is slow: the cause of the largest share, if root causes account for a third
+    /// of `lost`.
+    CausePtr delay{};
+    CausePtr failure{}; ///< why the request did not succeed, or why its value was stale
     bool isStale = false;
-    bool mayBeStale = false; ///< it is, unless a write that was not seen explains its value
+    /// True if the read is stale, unless an unobserved write explains its value.
+    bool mayBeStale = false;
 
     [[nodiscard]] bool isSlow() const { return lost > Duration::zero(); }
 
-    /// The faults that it met on its path.
+    /// Returns the faults that the request met on its path.
     [[nodiscard]] FaultIds faults() const
     {
         FaultIds all = failure ? failure->faults : FaultIds{};
@@ -29,17 +32,18 @@ struct RequestImpact
     }
 };
 
-/// Reads a trace once, while it grows: requests, conditions, and where time went. Use it on one
-/// thread. No answer depends on the portions in which it has read, or on earlier questions.
+/// Analyses a growing trace in one pass: requests, fault conditions and critical paths. Not
+/// thread-safe. Results depend neither on the batches in which the events were read, nor on earlier
+/// queries.
 class RequestAnalysis
 {
 public:
-    /// The trace must outlive it.
+    /// The trace must outlive this object.
     explicit RequestAnalysis(const trace::Trace&);
     RequestAnalysis(const RequestAnalysis&) = delete;
     RequestAnalysis& operator=(const RequestAnalysis&) = delete;
 
-    /// As Requests::see() and Requests::grow().
+    /// See RequestTracker::observe() and RequestTracker::readEvents().
     const Request* observe(EventId, const trace::Event&);
     void readEvents(EventId last);
     [[nodiscard]] EventId size() const { return m_requests.size(); }
@@ -51,40 +55,43 @@ public:
     [[nodiscard]] const DisruptionLog& disruptions() const { return m_disruptions; }
     [[nodiscard]] std::uint64_t staleReads() const { return m_staleCount; }
 
-    /// Whether the protocol says what its nodes wait for.
+    /// Returns true if the protocol marks what its nodes wait for.
     [[nodiscard]] bool hasMarks() const { return !m_trace->about().card.pictures.waits.empty(); }
 
-    /// The median last try of the first successes without a fault; README.md has the definition.
-    /// Zero: not known.
+    /// Returns the median duration of the last attempt over the first fault-free successes, or zero
+    /// if unknown. README.md has the full definition.
     [[nodiscard]] Duration baselineLatency() const;
 
-    /// A request that takes longer than this is slow.
+    /// Returns the latency above which a request counts as slow.
     [[nodiscard]] Duration slowThreshold() const;
 
-    /// `now` matters only for a request that is under way.
+    /// Returns the request's critical path. `now` matters only for a pending request.
     [[nodiscard]] CriticalPath pathOf(const Request&, Instant now) const;
     [[nodiscard]] RequestImpact impactOf(const Request&, Instant now) const;
 
-    /// Why a subject of that node waits, has failed or is believed after that event.
+    /// Returns the cause of the subject's wait, failure or belief on the node, right after the
+    /// given event.
     [[nodiscard]] CausePtr causeAfter(NodeId, node::Subject, EventId, Instant now) const;
 
-    /// The same just before a step; nullptr if the subject had no wait and no ground then.
+    /// Like causeAfter(), but right before a step, on the step's node. Returns nullptr if the
+    /// subject had neither a wait nor a reason then.
     [[nodiscard]] CausePtr causeBefore(EventId step, node::Subject) const;
 
-    /// What kept the messages of all these senders from the receiver, for most of that time.
+    /// Returns what blocked the messages from all `senders` to `receiver` for most of [from, to].
     [[nodiscard]] CausePtr whySilent(NodeId receiver, std::vector<NodeId> senders, Instant from,
                                      Instant to) const;
 
-    /// What kept a write from that node, up to that instant.
+    /// Returns what kept the write from reaching the node before `until`.
     [[nodiscard]] CausePtr whyUnreplicated(const Request& write, NodeId, Instant until) const;
 
 private:
-    /// What has held up the clients since the line was last empty. All of it delays those in line.
+    /// The delays that clients have met since the client queue was last empty. These delays also
+    /// hold up the queued requests.
     struct Backlog
     {
         std::vector<DelayShare> ended{};
         std::vector<DelayShare> running{};
-        Instant readAt{}; ///< when `running` was
+        Instant readAt{}; ///< when `running` was computed
         bool isOn = false;
     };
 
@@ -105,18 +112,18 @@ private:
     DisruptionLog m_disruptions;
     StaleReadDetector m_stale;
     std::uint64_t m_staleCount = 0;
-    mutable MarkIndex m_marks; ///< read only when a path is needed
+    mutable MarkIndex m_marks; ///< updated only when a path is needed
     ReasonCache m_reasonCache;
     RecentMedian<25> m_baseline;
-    RecentMedian<25> m_early; ///< of requests that were wanted before the first success
+    RecentMedian<25> m_early; ///< requests submitted before the first success
     std::optional<Instant> m_firstSuccess;
-    std::optional<Instant> m_firstBaselineAt; ///< when the request of the first sample began
+    std::optional<Instant> m_firstBaselineAt; ///< when the first sampled request began
     Backlog m_backlog;
     mutable std::tuple<EventId, Instant, std::vector<DelayShare>>
-        m_runningNow; ///< for those in line
-    // By the request's number.
+        m_runningNow; ///< caches sharesOfRunning() for queued requests
+    // Keyed by Request::number.
     std::map<std::uint32_t, CausePtr> m_queueCauses;
-    std::map<std::uint32_t, RequestImpact> m_impacts; ///< of those that have ended with any
+    std::map<std::uint32_t, RequestImpact> m_impacts; ///< only ended requests with an impact
 };
 
 } // namespace lightcone::analysis::requests

@@ -10,7 +10,7 @@ namespace lightcone::analysis::requests {
 
 struct EndedRequest : Request
 {
-    EventId delivery{}; ///< see Requests::answerOf()
+    EventId delivery{}; ///< see RequestTracker::responseOf()
 };
 
 struct ParsedAct : faults::actions::StoredAct
@@ -18,57 +18,62 @@ struct ParsedAct : faults::actions::StoredAct
     EventId event{};
 };
 
-/// The acts and requests of a trace, up to one event. All models of a trace share what has been
-/// read, so one is cheap to make and to copy. Each thread uses its own.
+/// A view of a trace's actions and requests up to one event. All models of a trace share the
+/// underlying data, so a model is cheap to create and to copy. Each thread uses its own model.
 ///
-/// Spans and references stay valid until this model grows, whatever the others do.
+/// Spans and references stay valid until readEvents() is called on this model, regardless of other
+/// models.
 class RequestModel
 {
 public:
-    /// The trace must outlive it. With a `patience` (see Availability) it shares nothing.
+    /// The trace must outlive the model. `timeout` fixes the outage threshold (see OutageDetector);
+    /// such a model shares no data with other models.
     explicit RequestModel(const trace::Trace&, EventId last = trace::newestEvent,
                           std::optional<Duration> timeout = {});
 
-    /// Takes in the published events, at most up to `last`.
+    /// Extends the view to the published events, at most up to `last`.
     void readEvents(EventId last = trace::newestEvent);
 
     [[nodiscard]] const trace::Trace& trace() const { return *m_trace; }
     [[nodiscard]] EventId size() const { return m_size; }
 
-    // In the order of events.
+    // The following four lists are in event order.
     [[nodiscard]] std::span<const ParsedAct> acts() const { return m_acts.items; }
-    /// Request::first of each request.
+    /// Returns Request::first of each request.
     [[nodiscard]] std::span<const EventId> submitted() const { return m_submitted.items; }
-    /// The Request events.
+    /// Returns the Request events.
     [[nodiscard]] std::span<const EventId> begun() const { return m_begun.items; }
     [[nodiscard]] std::span<const EndedRequest> ended() const { return m_ended.items; }
 
-    /// Verb::Other for an event that is no Act.
+    /// Returns the action of an Act event. For other events, the result has Verb::Other.
     [[nodiscard]] const faults::actions::StoredAct& actAt(EventId) const;
 
     [[nodiscard]] std::span<const EventId> begunSince(Instant) const;
     [[nodiscard]] std::span<const EndedRequest> endedAfter(EventId) const;
-    /// From `from` on, and before `to`.
+    /// Returns the requests that ended in [from, to).
     [[nodiscard]] std::span<const EndedRequest> endedIn(Instant from, Instant to) const;
 
-    /// Those that run or wait in line, in the order in which they were wanted. Their tries may
-    /// include later ones.
+    /// Returns the running and queued requests, in order of submission. Their `tries` may include
+    /// attempts after size().
     [[nodiscard]] std::vector<Request> open() const;
-    /// All that have begun, in that order.
+    /// Returns all requests that have begun, in the order in which they began.
     [[nodiscard]] std::vector<Request> requests() const;
 
-    /// The Reply events of stale reads, in order. Each call reads the values of all requests.
+    /// Returns the Reply events of stale reads, in order. Each call reads the values of all
+    /// requests.
     [[nodiscard]] std::vector<EventId> staleReads() const;
 
-    // Later events can prove an outage, so these two are judged by all that has been published.
-    /// An open one lasts until `end` or the newest event, whichever is later.
+    // Later events can prove an outage, so the next two functions use all published events,
+    // including those after size().
+    /// Returns the outages. An open outage lasts until `end` or the latest event, whichever is
+    /// later.
     [[nodiscard]] std::vector<Outage> outages(Instant end) const;
     [[nodiscard]] Duration outageThreshold() const;
 
 private:
     struct SharedState;
 
-    /// The beginning of an array to which another thread may append.
+    /// A prefix of an array to which another thread may append.
     template <class T>
     struct Prefix
     {
@@ -79,7 +84,7 @@ private:
     const trace::Trace* m_trace;
     std::shared_ptr<SharedState> m_shared;
     EventId m_size{};
-    EventId m_firstGap{}; ///< from which on writes may be missing
+    EventId m_firstGap{}; ///< writes may be missing from this event on
     Prefix<ParsedAct> m_acts;
     Prefix<EventId> m_submitted;
     Prefix<EventId> m_begun;

@@ -9,47 +9,52 @@
 
 namespace lightcone::analysis::requests {
 
-/// The row of the card's failures that a reply fits; nothing if it reports no failure.
+/// Returns the index of the entry in Pictures::failures that matches the reply, or nullopt if the
+/// reply reports no failure.
 std::optional<std::uint16_t> failureOf(const trace::RunInfo&, const node::Payload& reply);
 
-/// "c4#3"
+/// Returns a request's name, such as "c4#3".
 std::string nameOf(RequestId, const trace::RunInfo&);
 
-/// Pairs requests with their tries and answers, while a trace grows. No other code does that.
+/// Pairs requests with their attempts and responses while a trace grows. All other code relies on
+/// this pairing.
 class RequestTracker
 {
 public:
-    /// The trace must outlive it. `patience`: see Availability.
+    /// The trace must outlive the tracker. `timeout` fixes the outage threshold; see
+    /// OutageDetector.
     explicit RequestTracker(const trace::Trace&, std::optional<Duration> timeout = {});
 
-    /// Pass the events in order. Returns the request that this one queues, begins or ends, which is
-    /// valid until the next call.
+    /// Processes the next event. Returns the request that the event queues, begins or ends, or else
+    /// nullptr. The pointer is valid until the next call.
     const Request* observe(EventId, const trace::Event&);
 
-    /// Sees the events after size(), up to that one.
+    /// Observes the events after size(), up to `last`.
     void readEvents(EventId last);
     [[nodiscard]] EventId size() const { return m_size; }
 
-    /// In the order of their first events. A request was wanted at most maxAge() before that.
+    /// Returns all requests, ordered by their first event. A request was submitted at most maxAge()
+    /// before its first event.
     [[nodiscard]] const std::vector<Request>& all() const { return m_all; }
     [[nodiscard]] Duration maxAge() const { return m_maxAge; }
 
-    // Places in all().
-    [[nodiscard]] const std::vector<std::uint32_t>& ended() const { return m_ended; } ///< in order
+    // The next three functions return indices into all().
+    /// In order of ending.
+    [[nodiscard]] const std::vector<std::uint32_t>& ended() const { return m_ended; }
     [[nodiscard]] const std::set<std::uint32_t>& running() const { return m_running; }
     [[nodiscard]] const std::map<EventId, std::uint32_t>& queuedRequests() const
     {
         return m_queued;
     }
 
-    /// The newest one with that id; nullptr if there is none.
+    /// Returns the latest request with that id, or nullptr if there is none.
     [[nodiscard]] const Request* find(RequestId) const;
 
-    /// What passed between its client and the nodes while it ran, in order: Send, Deliver and Drop
-    /// events, and the client's Note of each time-out.
+    /// Returns the events between the client and the nodes while the request ran, in order: Send,
+    /// Deliver and Drop events, and the client's Note for each timeout.
     [[nodiscard]] std::vector<EventId> exchangeOf(const Request&) const;
 
-    /// The Deliver event that ended it; none if no message did.
+    /// Returns the Deliver event that ended the request, or EventId {} if no message ended it.
     [[nodiscard]] EventId responseOf(const Request&) const;
 
     [[nodiscard]] const OutageDetector& outageDetector() const { return m_outageDetector; }
@@ -60,7 +65,7 @@ private:
     struct ExchangeEntry
     {
         std::uint32_t event = 0;
-        std::uint32_t earlier = 0; ///< its place in m_exchanged; 0: none
+        std::uint32_t earlier = 0; ///< the previous entry's index in m_exchanged; 0 if none
     };
 
     Request& submitRequest(EventId, const trace::Event&);
@@ -80,11 +85,11 @@ private:
     std::vector<Request> m_all;
     std::vector<std::uint32_t> m_ended;
     std::set<std::uint32_t> m_running;
-    std::map<EventId, std::uint32_t> m_queued; ///< by note
-    boost::unordered_flat_map<std::uint64_t, std::uint32_t> m_numbers; ///< only for look-ups
-    std::map<NodeId, Instant> m_silentSince; ///< since when the observer lacks a node's record
+    std::map<EventId, std::uint32_t> m_queued; ///< keyed by the queueing Note
+    boost::unordered_flat_map<std::uint64_t, std::uint32_t> m_numbers; ///< used only for look-ups
+    std::map<NodeId, Instant> m_silentSince; ///< when the observer lost contact with each node
     std::vector<ExchangeEntry> m_exchanged{{}};
-    std::vector<std::uint32_t> m_newest; ///< by request: a place in m_exchanged
+    std::vector<std::uint32_t> m_newest; ///< each request's latest index in m_exchanged
     Instant m_sweptAt{};
     Duration m_maxAge{};
 };

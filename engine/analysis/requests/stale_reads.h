@@ -11,28 +11,29 @@
 
 namespace lightcone::analysis::requests {
 
-/// Finds in one pass the reads that return a value which an acknowledged write had replaced before
-/// the read began. Each certain one makes a history not linearizable.
+/// Finds stale reads in one pass: reads that return a value which an acknowledged write had
+/// replaced before the read began. A stale read with `isCertain` proves that the history is not
+/// linearizable.
 class StaleReadDetector
 {
 public:
     explicit StaleReadDetector(const trace::Trace&);
 
-    /// A read that lacks an acknowledged write.
+    /// An acknowledged write that a read failed to observe.
     struct MissedWrite
     {
-        std::uint32_t write = 0; ///< the number of a request that had replaced its value
-        bool isCertain = true; ///< otherwise a write that was not seen may have restored the value
+        std::uint32_t write = 0; ///< the Request::number of a write that had replaced the value
+        bool isCertain = true; ///< false if an unobserved write may have restored the value
     };
 
-    /// Call this for each event, unless the run lacks no step.
+    /// Call this for each event. The calls may be omitted if no step is missing from the run.
     void observe(EventId id, const trace::Event& event) { m_coverage.observe(id, event); }
 
     void begin(const Request&);
     std::optional<MissedWrite> end(const Request&);
 
 private:
-    /// Of the acknowledged writes of a key, the one that began last.
+    /// The acknowledged write of a key that began last.
     struct NewestWrite
     {
         EventId begun{};
@@ -42,14 +43,14 @@ private:
     /// The writes of one value to one key.
     struct ValueWrites
     {
-        EventId ended{}; ///< of the newest that was acknowledged
-        std::uint32_t undecided = 0; ///< that may take effect at any later time
+        EventId ended{}; ///< the end of the latest acknowledged write
+        std::uint32_t undecided = 0; ///< the number of writes that may still take effect
     };
 
     struct PendingOperation
     {
         std::uint64_t key = 0;
-        std::optional<std::uint64_t> written{}; ///< nothing for a read
+        std::optional<std::uint64_t> written{}; ///< nullopt for a read
         NewestWrite before{};
     };
 
@@ -57,7 +58,7 @@ private:
     bool m_isOn;
     trace::StepCoverage m_coverage;
     std::map<std::uint32_t, PendingOperation> m_running;
-    // By hashes, and only for look-ups.
+    // Keyed by hashes, and used only for look-ups.
     boost::unordered_flat_map<std::uint64_t, NewestWrite> m_keys;
     boost::unordered_flat_map<std::uint64_t, ValueWrites> m_values;
 };

@@ -10,8 +10,8 @@ struct ComparedRow
     std::optional<double> right{};
 };
 
-/// The measures of both runs side by side, including message types that only one run has.
-/// The parts of Done are left out if neither run has failures or stale reads.
+/// Returns the metrics of both runs side by side, including message types that only one run has.
+/// The rows that subdivide Measure::Done are omitted if neither run has failures or stale reads.
 std::vector<ComparedRow> compareTotals(const RunTotals& left, const RunTotals& right);
 
 } // namespace lightcone::analysis::metrics

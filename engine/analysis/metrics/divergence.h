@@ -13,22 +13,25 @@ namespace lightcone::analysis::metrics {
 struct Divergence
 {
     enum class Kind : std::uint8_t {
-        Leader, ///< another node takes a leading role
-        Response, ///< the same request is done in both, with different results
-        Outcome, ///< it is done in one, and refused, unknown or left waiting in the other
-        FailedCheck, ///< an invariant or an expectation fails in only one
+        Leader, ///< a different node takes a leading role
+        Response, ///< a request completes in both runs, with different results
+        /// A request completes in one run, but is refused, times out or stays pending in the other.
+        Outcome,
+        FailedCheck, ///< an invariant or an expectation fails in only one run
     };
     Kind kind = Kind::Leader;
-    std::array<EventId, 2> events{}; ///< in the left and the right run; none: it does not happen
-    Instant at{}; ///< of the earlier one
+    /// In the left and the right run; none if that run has no such event.
+    std::array<EventId, 2> events{};
+    Instant at{}; ///< the time of the earlier event
     std::string role{}; ///< for Leader: "leader", "primary"
 };
 
-/// A what-if does not judge the later expectations of its scenario, so they tell nothing.
+/// Whether to compare expectations. A what-if run does not check the later expectations of its
+/// scenario, so comparing them would be meaningless.
 enum class Expectations : std::uint8_t { Compared, Ignored };
 
-/// The first difference of each kind, earliest first. Times and messages do not count. Runs of
-/// different protocols are compared by outcome only.
+/// Returns the first difference of each kind, earliest first. Differences in timing and messages
+/// are ignored. Runs of different protocols are compared by outcome only.
 std::vector<Divergence> divergencesOf(const trace::Trace& left, const trace::Trace& right,
                                       Expectations = Expectations::Compared);
 

@@ -21,24 +21,25 @@ struct Gauge
 {
     enum class Kind : std::uint8_t {
         Value,
-        Size, ///< the number of its elements
-        Lag, ///< how far it is behind the highest of the members that are up
+        Size, ///< the number of elements in the field
+        Lag, ///< how far the value is behind the highest value among members that are up
         Share, ///< a member's share, according to the others' states (trace::sharesOf)
     };
     std::string path; ///< "commitIndex", "queue.depth"
     describe::Facet facet = describe::Facet::None;
     Kind kind = Kind::Value;
-    bool isDuration = false; ///< a duration, in nanoseconds
+    bool isDuration = false; ///< true if the value is a duration in nanoseconds
     friend bool operator==(const Gauge&, const Gauge&) = default;
 };
 
-/// All gauges of a state, in its order. A lag follows the gauge that it belongs to.
+/// Returns all gauges of a state, in field order. A Lag gauge follows the gauge that it is derived
+/// from.
 std::vector<Gauge> gaugesOf(const describe::ShapePtr& state);
 
-/// The value of a gauge in one member's state; NaN if it has none.
+/// Returns the value of a gauge in one member's state, or NaN if the state has no such value.
 double valueOf(const Gauge&, const describe::Value& state);
 
-/// The gauges' values of each member at some events. States are computed once and kept.
+/// Samples each member's gauges at selected events. Each state is computed only once.
 class GaugeSampler
 {
 public:
@@ -47,19 +48,20 @@ public:
 
     [[nodiscard]] const std::vector<Gauge>& gauges() const { return m_gauges; }
 
-    /// Reads the values at the end of each bucket of the cut, as far as the run has progressed. It
-    /// starts with a coarse selection, so that partial results make a picture. Returns false if
-    /// stop() ended it early.
+    /// Samples the values at the end of each bucket, up to event `last`. Starts with a coarse
+    /// subset of the buckets, so that partial results can already be drawn. Returns false if stop()
+    /// ended it early.
     bool read(const TimeBuckets&, EventId last, const std::function<bool()>& stop);
 
-    /// Sets a source that knows more of the same run.
+    /// Replaces the state source with one that covers more of the same run.
     void setStates(std::shared_ptr<const trace::StateSource> states)
     {
         m_states = std::move(states);
     }
 
-    /// One line for each member. Buckets that were not read yet, and members that were not up, have
-    /// no value. A lag has none either for members whose role (in the plan) never makes progress.
+    /// Returns one series per member. A bucket has no value if it was not sampled yet, or if the
+    /// member was not up. A Lag gauge also has no values for members whose role (in the plan) never
+    /// makes progress.
     [[nodiscard]] std::vector<PlotSeries> linesOf(std::size_t gauge, const TimeBuckets&,
                                                   EventId last) const;
 

@@ -10,15 +10,15 @@
 
 namespace lightcone::analysis::metrics {
 
-/// The legs of a request's path, summed in five parts. Their sum is its latency.
+/// The segments of a request's critical path, summed into five parts that add up to the latency.
 struct LatencyBreakdown
 {
-    Duration queue{}; ///< it waited for a free client, or for its turn at the node that received it
-    /// Failed tries of the client or of that node, the pauses after them, and waiting for a client
-    /// in such a try.
+    Duration queue{}; ///< waiting for a free client, or for a turn at the receiving node
+    /// Failed attempts of the client or the receiving node, the back-offs after them, and the wait
+    /// for a client that was busy with such an attempt.
     Duration lost{};
     Duration network{}; ///< between the client and the cluster
-    Duration disk{}; ///< the receiving node's writes had to be durable
+    Duration disk{}; ///< waiting for the receiving node's writes to become durable
     Duration others{}; ///< the receiving node waited for other nodes: a quorum, a backup, a backend
 
     [[nodiscard]] Duration sum() const { return queue + lost + network + disk + others; }
@@ -37,11 +37,12 @@ inline constexpr std::array breakdownColumns{BreakdownColumn{"queue", &LatencyBr
                                              BreakdownColumn{"disk", &LatencyBreakdown::disk},
                                              BreakdownColumn{"others", &LatencyBreakdown::others}};
 
-/// The time that one client has lost so far. What waited for that client has lost it too.
+/// The intervals that one client has spent on failed attempts. Requests that were queued for the
+/// client count these intervals as lost too.
 class LostTime
 {
 public:
-    /// Stretches come in order.
+    /// Adds an interval. Call this in time order.
     void add(Instant from, Instant to);
     [[nodiscard]] Duration upTo(Instant) const;
 
@@ -56,7 +57,8 @@ private:
     std::vector<LostInterval> m_intervals;
 };
 
-/// Pass the requests of a client in order. One that has ended adds to `ofClient`.
+/// Returns the breakdown of a request's latency. Pass the requests of each client in order, because
+/// an ended request adds its lost time to `ofClient`.
 LatencyBreakdown latencyBreakdownOf(const trace::Trace&, const requests::Request&,
                                     const requests::CriticalPath&, LostTime& ofClient);
 

@@ -14,7 +14,8 @@ enum class Unit : std::uint8_t {
 };
 BOOST_DESCRIBE_ENUM(Unit, Count, Time, Bytes, PerSecond, Share, Ratio)
 
-/// Those up to Standing are the rows of a comparison, in their order. Their names are keys in JSON.
+/// The metrics of a run. The enumerators up to Standing are the rows of a comparison, in order.
+/// Their names are keys in JSON.
 BOOST_DEFINE_FIXED_ENUM_CLASS(Measure, std::uint8_t, Operations, Done, Succeeded, Failed,
                               StaleReads, Refused, Unknown, Open, Retries, Throughput, Errors, P50,
                               P90, P99, P999, Most, RoundTrips, Unavailable, Messages,
@@ -26,27 +27,29 @@ BOOST_DEFINE_FIXED_ENUM_CLASS(Measure, std::uint8_t, Operations, Done, Succeeded
 /// Whether a lower or a higher number is better.
 enum class BetterDirection : std::uint8_t { Neither, Less, More };
 
-/// A row of the one table of measures.
+/// The definition of one Measure; see measureDefinitions().
 // NOLINTNEXTLINE(clang-analyzer-optin.performance.Padding): the order in which a row is read
 struct MeasureDefinition
 {
     Measure measure;
-    std::string_view label; ///< no other has it; see labelOf()
+    std::string_view label; ///< unique; see labelOf()
     Unit unit;
     BetterDirection better;
-    /// Nothing if the run has no such number, as a latency without answers. nullptr for a measure
-    /// with a number for each failure, type of message, level or list.
+    /// Computes the value, or nullopt if it is undefined, such as a latency without responses. The
+    /// pointer is nullptr for a measure that has one value per failure, message type, level or
+    /// list.
     std::optional<double> (*read)(const RunTotals&) = nullptr;
 };
 
-/// In the order of Measure.
+/// Returns all definitions, in the order of Measure.
 std::span<const MeasureDefinition> measureDefinitions();
 const MeasureDefinition& definitionOf(Measure);
 
-/// A label or its translation, with `of` in the place of its braces: "time in {list}".
+/// Replaces the placeholder in a label or its translation with `of`. For example, "time in {list}"
+/// becomes "time in locks".
 std::string labelOf(std::string label, std::string_view of);
 
-/// One number of a run.
+/// The value of one metric in one run.
 struct Measurement
 {
     Measure measure = Measure::Operations;
@@ -56,7 +59,7 @@ struct Measurement
     std::optional<double> value{};
 };
 
-/// The rows of a comparison.
+/// Returns the measurements that form the rows of a comparison.
 std::vector<Measurement> measurementsOf(const RunTotals&);
 
 } // namespace lightcone::analysis::metrics

@@ -11,15 +11,15 @@
 
 namespace lightcone::analysis::metrics {
 
-/// A window divided into buckets: bucket i covers the times from (first + i) · 2^k nanoseconds to
-/// the start of the next one.
+/// A time window divided into buckets. Bucket i starts at (first + i) · 2^log2Width nanoseconds.
 struct TimeBuckets
 {
     unsigned log2Width = 0;
     std::int64_t first = 0;
     std::size_t count = 0;
 
-    /// The widest buckets that give at most `most` of them, at least one.
+    /// Returns the narrowest buckets that cover the window with at most `maximum` buckets. There is
+    /// always at least one bucket.
     static TimeBuckets covering(const TimeWindow&, std::size_t maximum);
 
     [[nodiscard]] Instant begin(std::size_t bucket) const;
@@ -30,9 +30,9 @@ struct TimeBuckets
 
 /// The charts over time.
 enum class Chart : std::uint8_t {
-    Latency, ///< nanoseconds, by the end of the operations: p50, p90, p99, p99.9 and maximum
-    Throughput, ///< operations a second: done, refused, unknown; see succeededRequests
-    Waiting, ///< running operations, and those that wait for a free client
+    Latency, ///< in nanoseconds, by the operations' end time: p50, p90, p99, p99.9 and max
+    Throughput, ///< operations per second: done, refused, unknown; see succeededRequests
+    Waiting, ///< running operations, and operations queued for a free client
     Messages, ///< per second, by type
     Bytes, ///< per second, by message type
     Work, ///< steps per second, by node
@@ -41,21 +41,21 @@ enum class Chart : std::uint8_t {
 };
 BOOST_DESCRIBE_ENUM(Chart, Latency, Throughput, Waiting, Messages, Bytes, Work, Load, Writes)
 
-/// The line for all message types without their own line.
+/// The name of the series that sums all message types without a series of their own.
 constexpr const char* otherKinds = "others";
-/// If the card knows failures, Chart::Throughput also has the parts of "done": this line, and one
-/// for each of the card's words.
+/// If the card defines failures, Chart::Throughput splits "done" into this series and one series
+/// per kind of failure.
 constexpr const char* succeededRequests = "succeeded";
-/// The lines of Chart::Waiting.
+/// The series of Chart::Waiting.
 constexpr const char* runningOperations = "under way";
 constexpr const char* queuedOperations = "in line";
 
-/// Lines of a protocol (message types, nodes) have the protocol's names; others have the words in
-/// Chart's comments.
+/// One line of a chart. A series for a message type or node has that type's or node's name. The
+/// other names are listed in the comments of Chart.
 struct PlotSeries
 {
     std::string name;
-    std::vector<double> values{}; ///< one for each bucket; NaN if there is none
+    std::vector<double> values{}; ///< one value per bucket; NaN for a bucket without data
 };
 
 struct Plot
@@ -69,19 +69,19 @@ struct Plot
 /// small part of the run.
 Plot plotOf(const MetricsCollector&, Chart, const TimeBuckets&);
 
-/// Latencies of the operations that were done in the window.
+/// Returns the latencies of the operations that completed in the window.
 Histogram latencyIn(const MetricsCollector&, const TimeWindow&);
 
-/// Each member's share of the work.
+/// One member's share of the work.
 struct NodeWorkShare
 {
     NodeId node;
     std::uint64_t received = 0; ///< messages and requests
-    std::uint64_t answered = 0; ///< clients' operations that it completed
+    std::uint64_t answered = 0; ///< client operations that the member completed
     std::uint64_t steps = 0;
 };
 
-/// For the window, in the order of the cluster's members.
+/// Returns each member's work in the window, in the order of the cluster's members.
 std::vector<NodeWorkShare> workSharesIn(const MetricsCollector&, const TimeWindow&);
 
 } // namespace lightcone::analysis::metrics

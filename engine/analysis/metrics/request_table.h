@@ -13,17 +13,17 @@ namespace lightcone::analysis::metrics {
 struct RequestRow
 {
     requests::Request request;
-    Duration latency{}; ///< until now, if it is under way
+    Duration latency{}; ///< up to now for a pending request
     LatencyBreakdown breakdown{};
     requests::RequestImpact impact{};
 
-    /// Who answered; none if nobody did.
+    /// Returns the node that responded, or NodeId {} if there was no response.
     [[nodiscard]] NodeId node() const
     {
         return request.hasResponse() ? request.responder : NodeId{};
     }
 
-    /// Whether it ended without success, or with a stale value.
+    /// Returns true if the request ended without success, or returned a stale value.
     [[nodiscard]] bool isFailedOrStale() const
     {
         return impact.isStale
@@ -31,22 +31,24 @@ struct RequestRow
     }
 };
 
-/// A row for each request that a client has begun, while a trace grows. Use it on one thread.
+/// Builds one row for each request that a client has begun, while a trace grows. Not thread-safe.
 class RequestTable
 {
 public:
-    /// The trace must outlive it.
+    /// The trace must outlive the table.
     explicit RequestTable(const trace::Trace&);
 
-    /// Reads the events up to that one. Now is its time, or `now` if that is later.
+    /// Reads the events up to `last`. Pending requests are measured up to the time of `last`, or up
+    /// to `now` if that is later.
     void readEvents(EventId last, Instant now = {});
     [[nodiscard]] EventId size() const { return m_analysis.size(); }
 
-    /// In the order in which they began.
+    /// Returns the rows in the order in which the requests began.
     [[nodiscard]] std::vector<RequestRow> rows();
     [[nodiscard]] requests::CriticalPath pathOf(const requests::Request&) const;
 
-    /// Keeps the requests for which a matching event was made. `fits` sees all events in order.
+    /// Keeps only the requests to which at least one matching event belongs (see
+    /// trace::belongsToRequest()). `fits` is called for all events in order.
     void keepMatching(std::vector<RequestRow>&,
                       const std::function<bool(EventId, const trace::Event&)>& fits);
 
@@ -54,13 +56,14 @@ private:
     LatencyBreakdown computeBreakdown(const requests::Request&);
 
     requests::RequestAnalysis m_analysis;
-    trace::RequestIndex m_index; ///< read only for a filter
+    trace::RequestIndex m_index; ///< built only for keepMatching()
     Instant m_now{};
-    std::vector<LatencyBreakdown> m_breakdowns; ///< of those that have ended, by number
+    std::vector<LatencyBreakdown> m_breakdowns; ///< for ended requests, by Request::number
     std::map<NodeId, LostTime> m_lost; ///< by client
 };
 
-/// Keeps the requests at or above that percentile (0 to 100) of the answered ones' latencies.
+/// Keeps the rows whose latency is at or above the percentile (0 to 100) of the requests with a
+/// response.
 void keepSlowest(std::vector<RequestRow>&, double percentile);
 
 } // namespace lightcone::analysis::metrics

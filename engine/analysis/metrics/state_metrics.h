@@ -9,36 +9,37 @@
 
 namespace lightcone::analysis::metrics {
 
-/// How long the elements of a list in the nodes' states stayed there in total: held locks,
-/// transactions in doubt, nodes that others waited for.
+/// The total time that elements spent in a list in the nodes' states, such as held locks, in-doubt
+/// transactions, or nodes that others waited for.
 struct TimeInList
 {
     std::string path; ///< "locks"
-    Duration time{}; ///< two elements for 10 ms are 20 ms
+    Duration time{}; ///< two elements for 10 ms count as 20 ms
     friend bool operator==(const TimeInList&, const TimeInList&) = default;
 };
 
-/// The maximum of a level or a badge's number in the nodes' states (lag, queue, retries, losses,
-/// time without service), and the node that had it.
+/// The maximum of a level or badge value in the nodes' states (lag, queue length, retries, losses,
+/// outage time), and the node that reached it.
 struct PeakLevel
 {
     std::string path; ///< "lagTime"
-    bool isDuration = false; ///< in nanoseconds
+    bool isDuration = false; ///< true if `peak` is a duration in nanoseconds
     double peak = 0;
-    NodeId node{}; ///< none: it was always zero
+    NodeId node{}; ///< none if the value was always zero
     friend bool operator==(const PeakLevel&, const PeakLevel&) = default;
 };
 
-/// Measures from the nodes' states.
+/// The metrics that are computed from the nodes' states.
 struct StateMetrics
 {
     std::vector<TimeInList> timesInLists{};
     std::vector<PeakLevel> levels{};
 };
 
-/// The standings of all lists that are shown as badges or as nodes waited for, and all levels, for
-/// members that were up. In a long run, some thousand moments represent the time between them.
-/// The time before the event `first` is left out. If it is cancelled, the result is incomplete.
+/// Computes a TimeInList for each list that is shown as a badge or as awaited nodes, and a
+/// PeakLevel for each level. Only members that were up count, and only the time from event `first`
+/// on. A long run is sampled at a few thousand events. If the work is cancelled, the result is
+/// incomplete.
 StateMetrics stateMetricsOf(const trace::Trace&, const trace::StateSource&, EventId last,
                             EventId first = {}, const Progress& = {});
 

@@ -16,10 +16,10 @@ namespace lightcone::analysis::metrics {
 struct BucketCounts
 {
     std::uint64_t total = 0;
-    std::vector<std::uint64_t> byBucket{}; ///< up to the last non-empty one
+    std::vector<std::uint64_t> byBucket{}; ///< ends with the last non-empty bucket
 };
 
-/// A message type, with the name that users see.
+/// The traffic of one message type. `name` is the name that users see.
 struct MessageTypeTraffic
 {
     trace::Channel channel = trace::Channel::Message;
@@ -32,17 +32,17 @@ struct MessageTypeTraffic
 struct NodeWork
 {
     NodeId node;
-    BucketCounts steps{}; ///< how often its state machine ran
+    BucketCounts steps{}; ///< how often the member's state machine ran
     BucketCounts messages{}; ///< received from other members
     BucketCounts requests{}; ///< received from clients
     BucketCounts sent{}; ///< to all receivers
-    BucketCounts forced{}; ///< writes that its messages waited for
+    BucketCounts forced{}; ///< writes that the member's messages waited for
     std::uint64_t lazy = 0; ///< other writes
     std::uint64_t syncs = 0;
 };
 
-/// Counts messages and the members' work over time. The width of the intervals doubles when there
-/// are more than `most`, so that memory and reading time stay bounded for any length of a run.
+/// Counts messages and the members' work in time buckets. The bucket width doubles whenever there
+/// would be more than maxBuckets, so memory and query time stay bounded for a run of any length.
 class TrafficCounter
 {
 public:
@@ -52,14 +52,15 @@ public:
     /// Bucket 0 begins at the origin, rounded down to a multiple of the width.
     explicit TrafficCounter(Instant origin = {}, unsigned k = minLog2Width);
 
-    /// Takes events in order of time. Those before the origin do not count.
+    /// Counts an event. Call this in time order. Events before the origin are ignored.
     void add(const trace::Event&);
 
-    [[nodiscard]] unsigned log2Width() const { return m_log2Width; } ///< the k of 2^k ns
+    /// Buckets are 2^log2Width() ns wide.
+    [[nodiscard]] unsigned log2Width() const { return m_log2Width; }
     [[nodiscard]] std::int64_t firstBucket() const
     {
         return m_first;
-    } ///< its number: instant / 2^k
+    } ///< the origin divided by the bucket width
 
     [[nodiscard]] const std::vector<MessageTypeTraffic>& kinds() const { return m_kinds; }
     [[nodiscard]] const std::vector<NodeWork>& nodes() const { return m_nodes; }
@@ -90,12 +91,13 @@ private:
 
     unsigned m_log2Width;
     std::int64_t m_first;
-    std::size_t m_bucket = 0; ///< of the current event
+    std::size_t m_bucket = 0; ///< the bucket of the current event
     std::vector<MessageTypeTraffic> m_kinds;
     std::vector<CachedKind> m_kindCache;
     std::vector<NodeWork> m_nodes;
     std::uint64_t m_dropped = 0;
-    std::array<CachedSize, 256> m_sizes; ///< a broadcast sends the same payload several times
+    /// Cached, because a broadcast sends the same payload several times.
+    std::array<CachedSize, 256> m_sizes;
     Bytes m_bytes;
 };
 

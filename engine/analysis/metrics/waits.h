@@ -6,8 +6,8 @@
 
 namespace lightcone::analysis::metrics {
 
-/// A percentile of all requests' latencies, in nanoseconds. One that is refused or given up takes
-/// forever, and one that hangs has waited until the end.
+/// Returns a percentile of all requests' latencies, in nanoseconds. A request that was refused or
+/// timed out counts as infinitely slow, and a hanging request counts with its wait until the end.
 std::optional<double> waitAtPercentile(const RunTotals&, int percent);
 
 } // namespace lightcone::analysis::metrics

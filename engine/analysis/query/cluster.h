@@ -28,14 +28,14 @@ public:
     [[nodiscard]] virtual NodeId id(std::size_t index) const = 0;
     [[nodiscard]] virtual trace::Life life(std::size_t index) const = 0;
 
-    /// One field of a node's state; does not exist() if the node never started or has no such
-    /// field. Valid until the cluster changes.
+    /// Returns one field of a node's state, valid until the cluster changes. The value does not
+    /// exist() if the node never started or has no such field.
     [[nodiscard]] virtual const describe::Value& field(std::size_t index,
                                                        std::string_view name) const = 0;
     [[nodiscard]] virtual Instant now() const = 0;
 };
 
-/// The cluster of a recorded or computed state.
+/// A ClusterView of a recorded or computed trace::ClusterState.
 class RecordedCluster final : public ClusterView
 {
 public:
@@ -56,13 +56,13 @@ private:
     Instant m_now;
 };
 
-/// The cluster of a running simulation. Fields are described on demand and cached until their node
-/// makes a step, so that a query after every step costs only what has changed.
+/// A ClusterView of a running simulation. Fields are converted to values on demand, and cached
+/// until their node takes a step, so a query after every step only rereads what has changed.
 class RunningCluster final : public ClusterView
 {
 public:
-    /// Updates the nodes. Only `stepped` has changed since the last call (NodeId{}: any node may
-    /// have).
+    /// Updates the nodes. `stepped` is the only node that has changed since the previous call, or
+    /// NodeId {} if any node may have changed.
     void update(std::span<const node::Sight> sights, std::span<const bool> paused, Instant now,
                 NodeId stepped);
 

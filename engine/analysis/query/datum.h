@@ -11,7 +11,8 @@
 
 namespace lightcone::analysis::query {
 
-/// The result of an expression. Words point into their source: the expression or `kept`.
+/// The result of an expression. The text of a Word is either in `word`, which points into the
+/// expression, or in `stored`.
 struct Datum
 {
     enum class Kind : std::uint8_t {
@@ -30,10 +31,10 @@ struct Datum
     Kind kind = Kind::Missing;
     Unit unit = Unit::Plain;
     bool truth = false;
-    double number = 0; ///< a time in nanoseconds
+    double number = 0; ///< for a time, in nanoseconds
     std::string_view word{}; ///< a word of the query, as written
     NodeId node{};
-    describe::Value stored{}; ///< for a Compound, and for a stored text
+    describe::Value stored{}; ///< for a Compound, and for a text from a state or message
 };
 
 Datum truthDatum(bool truth);
@@ -42,22 +43,24 @@ Datum wordDatum(std::string_view word);
 Datum nodeDatum(NodeId node);
 Datum datumOf(const describe::Value&);
 
-/// The text of a Word.
+/// Returns the text of a Word.
 std::string_view wordOf(const Datum&);
 
-/// A value for a message: 5, 20ms, leader, "two words", missing. Long ones are shortened.
+/// Formats a value for an error or explanation: 5, 20ms, leader, "two words", missing. Long values
+/// are shortened.
 std::string displayText(const Datum&, const describe::NodeNames&);
 
-/// Reads a decimal number: "5", "-2.50". Returns nothing for other texts.
+/// Parses a decimal number such as "5" or "-2.50". Returns nullopt for other texts.
 std::optional<double> decimalOf(std::string_view text);
 
-/// ==: a text equals a value that is written the same way, so 5 is not 5.0 there.
+/// Implements `==`. A text equals a value only if both are written the same way, so the text "5.0"
+/// does not equal 5.
 bool equal(const Datum&, const Datum&, const describe::NodeNames&);
 
-/// ~: a text contains the part, a list has the element, a map has the key.
+/// Implements `~`: a text contains the substring, a list has the element, or a map has the key.
 bool contains(const Datum& whole, const Datum& part, const describe::NodeNames&);
 
-/// The number of elements, entries or characters. Missing if the value cannot be counted.
+/// Returns the number of elements, entries or characters, or Missing if the value has no size.
 Datum sizeOf(const Datum&);
 
 } // namespace lightcone::analysis::query

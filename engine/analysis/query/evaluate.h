@@ -12,7 +12,7 @@
 
 namespace lightcone::analysis::query {
 
-/// The values of aggregates that stand inside another one.
+/// Caches the values of aggregates that are nested in another aggregate.
 using InnerAggregates = boost::container::flat_map<const Expression*, Datum>;
 
 /// The cluster, node or event that a query is evaluated on.
@@ -24,7 +24,8 @@ struct EvaluationTarget
     std::optional<std::size_t> node{};
     const trace::Trace* trace = nullptr;
     EventId event{};
-    const std::vector<bool>* pasts = nullptr; ///< strictly before the event, for "preceded by"
+    /// For each "preceded by": whether its right side held strictly before the event.
+    const std::vector<bool>* pasts = nullptr;
     trace::RequestMatchCache* recent = nullptr;
     InnerAggregates* inner = nullptr; ///< set inside an aggregate
 };

@@ -11,13 +11,15 @@
 /// The values of an event that queries can use.
 namespace lightcone::analysis::query {
 
-/// "kind", "to", "note", …: engine/analysis/query/vocabulary.h lists them.
+/// Returns an attribute of the event, such as "kind", "to" or "note". vocabulary.h lists the
+/// attributes.
 Datum attributeOf(const trace::Trace&, EventId, std::string_view name, const describe::NodeNames&);
 
-/// A field of its message; without a path the message's type.
+/// Returns a field of the event's message, or the message's type if the path is empty.
 Datum messageField(const trace::Event&, std::string_view path);
 
-/// Whether the message has that key, at any depth: a batch has those of all its entries.
+/// Returns true if the message contains the key at any depth. A batch contains the keys of all its
+/// entries.
 bool hasKey(const trace::Event&, std::string_view key);
 
 Datum timeDatum(Instant);

@@ -22,7 +22,7 @@ struct Token
 /// Splits a query into words, numbers, durations, quoted texts and symbols, followed by an End.
 Result<std::vector<Token>> tokenize(std::string_view text);
 
-/// How errors name a token: "'leader'", "the end".
+/// Returns the token's name for error messages, such as "'leader'" or "the end".
 std::string displayText(const Token&);
 
 } // namespace lightcone::analysis::query

@@ -11,7 +11,8 @@
 #include <optional>
 #include <vector>
 
-/// When was it true? Finds moments in the recorded part of a run without moving the run.
+/// Searches the recorded part of a run for the events at which a query becomes true, without
+/// changing the run.
 namespace lightcone::analysis::query {
 
 /// A recorded run. `states` may be null for a query that only asks about events.
@@ -19,35 +20,35 @@ struct RecordedRun
 {
     trace::TracePtr trace;
     const trace::StateSource* states = nullptr;
-    EventId last{}; ///< the newest event to look at
+    EventId last{}; ///< the last event to search
 };
 
-/// The next moment after an event; EventId{} finds the first one. A moment is an event at which the
-/// nodes' states begin to fulfil the query. For a query that asks about events, it is an event that
-/// fits. Nothing if there is none. The error says why the query cannot be evaluated, or that the
-/// work was cancelled.
+/// Returns the first match after the event `after`, or nullopt if there is none. Pass EventId {} to
+/// search from the start. For a query about states, a match is an event at which the query becomes
+/// true; for a query about events, it is an event that satisfies the query. Returns an error if the
+/// query cannot be evaluated or the search was cancelled.
 Result<std::optional<EventId>> findNextMatch(const Query&, const RecordedRun&, EventId after,
                                              const Progress& = {});
 
-/// The last moment before an event.
+/// Like findNextMatch(), but returns the last match before the event `before`.
 Result<std::optional<EventId>> findPreviousMatch(const Query&, const RecordedRun&, EventId before,
                                                  const Progress& = {});
 
-/// Calls `see` after each event with the nodes as far as the query reads them, and with whether its
-/// answer about them may have changed, until that returns false.
+/// Calls `see` after each event, until `see` returns false. The ClusterView contains only the
+/// fields that the query reads, and `changed` is true if the query's result may have changed.
 void forEachEvent(const Query&, const RecordedRun&,
                   const std::function<bool(EventId, const ClusterView&, bool changed)>& see);
 
-/// A query about states holds from `begin` until `end`. For a query about events, both are an event
-/// that fits.
+/// An interval in which a query holds. A query about states holds from `begin` until `end`. For a
+/// query about events, both are the same matching event.
 struct MatchInterval
 {
     EventId begin{};
-    EventId end{}; ///< none: it still holds
+    EventId end{}; ///< none if the query still holds
     friend bool operator==(const MatchInterval&, const MatchInterval&) = default;
 };
 
-/// Extends the periods that were found up to the event `after` to the end of the past.
+/// Extends `periods`, which covers the events up to `after`, to RecordedRun::last.
 Result<void> extendMatchIntervals(const Query&, const RecordedRun&, EventId after,
                                   std::vector<MatchInterval>& periods);
 

@@ -22,7 +22,7 @@ public:
     Parser(std::vector<Token> tokens, const QueryContext& context);
 
     Expression parseQuery();
-    /// The same for an expression of any type.
+    /// Like parseQuery(), but accepts an expression of any type.
     Expression parseValueQuery();
 
     bool usesEvents = false;
@@ -89,8 +89,8 @@ private:
     std::size_t m_at = 0;
     unsigned m_depth = 0;
     bool m_atNode;
-    bool m_takesKeys = true; ///< a word may be a key in a node's state
-    bool m_tookKey = false; ///< such a key was used
+    bool m_takesKeys = true; ///< true if a word may be read as a key in a node's state
+    bool m_tookKey = false; ///< true if a word was read as such a key
 };
 
 } // namespace lightcone::analysis::query

@@ -40,7 +40,7 @@ enum class Scope : std::uint8_t {
     Events, ///< one event: kind == drop and to == n3
     Cluster, ///< the nodes' states: count(role == leader) <= 1
     Node, ///< one node's state: role == follower and up
-    Both, ///< a breakpoint: the states after a step, or any event of it
+    Both, ///< for a breakpoint: the states after a step, or any event of the step
 };
 
 /// The available words: the protocol's fields and messages, and the names of nodes.
@@ -57,57 +57,61 @@ struct QueryContext
 /// A number that a query has read from the nodes' states.
 struct NumericResult
 {
-    double number = 0; ///< a time in nanoseconds
+    double number = 0; ///< for a time, in nanoseconds
     bool isTime = false;
 };
 
-/// A parsed query. Copies share it.
+/// A parsed query. Copies share the syntax tree.
 class Query
 {
 public:
-    /// The error gives the column (from 1) and what was expected there.
+    /// Parses a query. An error gives the column (from 1) and what was expected there.
     static Result<Query> parse(std::string_view text, const QueryContext&);
 
-    /// The value of an expression such as `max(queue)` or `n1.term - 1`. The error says why it is
-    /// no number and no duration. The context's scope must be Scope::Cluster.
+    /// Evaluates an expression such as `max(queue)` or `n1.term - 1`. Returns an error if the
+    /// result is neither a number nor a duration. The context's scope must be Scope::Cluster.
     static Result<NumericResult> evaluateNumber(std::string_view text, const QueryContext&,
                                                 const ClusterView&);
 
     [[nodiscard]] const std::string& text() const { return m_text; }
 
-    /// Whether it uses events (kind, msg, …) or the nodes' states. Neither for "true".
+    /// usesEvents() is true if the query reads events (kind, msg, …), and usesStates() if it reads
+    /// the nodes' states. Both are false for a constant query such as "true".
     [[nodiscard]] bool usesEvents() const { return m_usesEvents; }
     [[nodiscard]] bool usesStates() const { return m_usesStates; }
 
-    /// Whether it uses "preceded by" with a state of the nodes, which is only known at that moment.
+    /// Returns true if the query uses "preceded by" on node states, which are only known at the
+    /// earlier event.
     [[nodiscard]] bool usesPastStates() const { return m_usesPastStates; }
 
-    /// The fields of the nodes' states that it reads: "role", "log".
+    /// Returns the fields of the nodes' states that the query reads, such as "role" and "log".
     [[nodiscard]] std::vector<std::string> stateFields() const;
 
-    /// Whether it has that word as a value ("crash") or as an attribute of a node ("crashed").
+    /// Returns true if the query uses the word as a value ("crash") or as an attribute of a node
+    /// ("crashed").
     [[nodiscard]] bool mentions(std::string_view word) const;
-    /// Whether evaluation can fail for some values: if it uses texts as numbers.
+    /// Returns true if evaluation can fail for some values, because the query uses texts as
+    /// numbers.
     [[nodiscard]] bool mayFail() const;
 
-    /// For Scope::Cluster, and for Scope::Both without events. The error says why it cannot be
-    /// evaluated: "expected a number for '<', found "hello" in n1.store.x".
+    /// Evaluates a query with Scope::Cluster, or with Scope::Both if it uses no events. An error
+    /// says why evaluation failed: "expected a number for '<', found "hello" in n1.store.x".
     [[nodiscard]] Result<bool> evaluateOn(const ClusterView&) const;
 
-    /// The same for Scope::Node.
+    /// Like evaluateOn(), for a query with Scope::Node.
     [[nodiscard]] Result<bool> evaluateOnNode(const ClusterView&, std::size_t index) const;
 
-    /// Whether the answer is yes. A query that cannot be evaluated does not hold; answer() says
-    /// why.
+    /// Returns true if the query is true. A query that cannot be evaluated does not hold;
+    /// evaluateOn() returns the reason.
     [[nodiscard]] bool holds(const ClusterView&) const;
     [[nodiscard]] bool holdsFor(const ClusterView&, std::size_t index) const;
 
-    /// Why answer() is what it is: the parts that decide it, and the values that they read.
-    /// "'n1.term == 3' is false (n1.term is 2)".
+    /// Explains the result of evaluateOn() by listing the parts that decide it and the values that
+    /// they read: "'n1.term == 3' is false (n1.term is 2)".
     [[nodiscard]] std::string explain(const ClusterView&) const;
 
-    /// Why no event after `after` and up to `last` fits: the event that comes nearest, and the part
-    /// that is false there. Parts about states are judged on the cluster.
+    /// Explains why no event in (after, last] matches, by naming the closest event and the part of
+    /// the query that is false for it. Parts about states are evaluated on the given cluster.
     [[nodiscard]] std::string explainAbsence(const trace::TracePtr&, EventId after, EventId last,
                                              const ClusterView&) const;
 
@@ -126,7 +130,7 @@ private:
 /// An evaluation error.
 struct EvaluationProblem
 {
-    bool now = false; ///< in the current answer
+    bool now = false; ///< true if the current evaluation has failed
     std::optional<Error> first{};
 };
 
@@ -137,20 +141,21 @@ class EventFilter
 public:
     EventFilter(Query, trace::TracePtr);
 
-    /// Evaluates the next event, which must exist. `cluster` has the states after its step, if the
-    /// query needs them. If the query cannot be evaluated for an event, it does not hold there.
+    /// Evaluates the query on the next event, which must exist. If the query uses states, `cluster`
+    /// must have the states after the event's step. Returns false if the event does not match or
+    /// evaluation fails.
     bool matchNext(const ClusterView* cluster = nullptr);
 
-    /// Why next() gave its answer for the newest event, as in Query::explain().
+    /// Explains the latest result of matchNext(), like Query::explain().
     [[nodiscard]] std::string explain(const ClusterView* cluster = nullptr);
 
-    /// Skips the events up to that one; they belong to the past of later ones.
+    /// Skips the events up to `last`. They still count as the causal past of later events.
     void skipTo(EventId last, const ClusterView* cluster = nullptr);
 
-    /// How many events were evaluated or skipped so far.
+    /// Returns how many events were evaluated or skipped so far.
     [[nodiscard]] std::uint64_t processedCount() const { return m_processed; }
 
-    /// The first evaluation error, if there was one.
+    /// Returns the first evaluation error, if there was one.
     [[nodiscard]] const std::optional<Error>& problem() const { return m_problem.first; }
 
     /// Continues in another trace that begins with the same events.
@@ -167,14 +172,16 @@ private:
     std::uint64_t m_processed = 0;
     EvaluationProblem m_problem;
     trace::RequestMatchCache m_recent;
-    std::vector<const Expression*> m_sought; ///< for "preceded by": the right sides
-    std::vector<bool> m_before; ///< the same: whether they hold in the past of the current event
-    std::vector<std::vector<bool>> m_after; ///< the same, by event, including the event itself
-    std::map<NodeId, EventId> m_lastOf; ///< the newest event of a lane
+    std::vector<const Expression*> m_sought; ///< the right side of each "preceded by"
+    /// For each of m_sought: whether it holds in the causal past of the current event.
+    std::vector<bool> m_before;
+    /// Like m_before, but stored for each event, and including the event itself.
+    std::vector<std::vector<bool>> m_after;
+    std::map<NodeId, EventId> m_lastOf; ///< the latest event of each node
 };
 
-/// The words that can begin or continue a query here, for completion: fields, attributes, nodes,
-/// functions, message types.
+/// Returns the words that a query can use in this context, for completion: fields, attributes,
+/// nodes, functions and message types.
 std::vector<std::string> vocabulary(const QueryContext&);
 
 } // namespace lightcone::analysis::query

@@ -17,38 +17,41 @@ struct Attribute
     std::string_view name;
     StaticType staticType;
     std::string_view text; ///< for the documentation and completion
-    bool yieldsToField = false; ///< a message's field of the same name is meant instead
+    bool yieldsToField = false; ///< true if a message field of the same name takes precedence
 };
 
-/// Of an event: kind, node, from, …
+/// Returns the attributes of an event: kind, node, from, …
 std::span<const Attribute> eventAttributes();
 
-/// Of a node: up, crashed, …
+/// Returns the attributes of a node: up, crashed, …
 std::span<const Attribute> nodeAttributes();
 
 const Attribute* find(std::span<const Attribute>, std::string_view name);
 
-/// The possible values of an event's attribute; empty if any text is possible.
+/// Returns the possible values of an event's attribute; empty if any text is possible.
 std::vector<std::string> attributeValues(std::string_view eventAttribute, const node::Card&);
 
-/// The types of messages, requests, replies and writes, including those that all protocols share.
+/// Returns the type names of messages, requests, replies and writes, including the types that all
+/// protocols share.
 std::vector<std::string> messageNames(const node::Card&);
 
-/// Whether events have the further attribute `topic`: those of imported runs. Elsewhere the word
-/// may be a key or a value.
+/// Returns true if events have the additional attribute `topic`, as in imported runs. In other
+/// runs, the word "topic" may be a key or a value.
 bool hasTopics(const node::Card&);
 
-/// Whether some message, request or reply has that field.
+/// Returns true if any message, request or reply has that field.
 bool isMessageField(const node::Card&, std::string_view field);
 
-/// The possible values of a message field, in any message that has it; empty if any text is
-/// possible.
+/// Returns the possible values of a message field, across all messages that have the field; empty
+/// if any text is possible.
 std::vector<std::string> messageFieldValues(const node::Card&, std::string_view path);
 
-/// The types at the end of a path into messages, in any message; 0: no message has it.
+/// Returns the possible types of a message field, across all messages; 0 if no message has the
+/// field.
 TypeMask messageFieldTypes(const node::Card&, std::string_view path);
 
-/// "role is one of follower, candidate or leader": the most similar ones if there are many.
+/// Lists the valid words for an error message, as in "role is one of follower, candidate or
+/// leader". A long list is reduced to the words most similar to `found`.
 std::string alternativesText(const std::vector<std::string>& words, std::string_view found);
 
 } // namespace lightcone::analysis::query

@@ -10,8 +10,8 @@
 
 namespace lightcone::analysis::history {
 
-/// An immutable text that takes 16 bytes. Up to 15 characters are stored inside, longer texts on
-/// the heap. A history has millions of short ones.
+/// An immutable string of 16 bytes, because a history has millions of short strings. Up to 15
+/// characters are stored inline, and longer texts on the heap.
 class SmallText
 {
 public:
@@ -79,11 +79,12 @@ public:
 
 private:
     static constexpr std::size_t maxInlineSize = 15;
-    static constexpr char heapMarker = 16; ///< the last byte in this case; otherwise it is the size
+    /// The last byte of a text that is on the heap; for an inline text, the last byte is the size.
+    static constexpr char heapMarker = 16;
 
     [[nodiscard]] bool isOnHeap() const { return m_bytes.back() == heapMarker; }
 
-    /// The address of the size and the characters on the heap.
+    /// Returns the heap block, which holds the size followed by the characters.
     [[nodiscard]] char* address() const
     {
         char* address = nullptr;

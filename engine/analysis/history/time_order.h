@@ -7,21 +7,22 @@
 #include <string>
 #include <vector>
 
-/// A history file orders its operations twice: by its lines and by its times.
+/// A history file orders its operations in two ways, which can disagree: by line and by timestamp.
 namespace lightcone::analysis::history {
 
-/// The times of an operation as its file has them, in any unit. NaN where it has none.
+/// The timestamps of an operation as given in its file, in any unit. A missing timestamp is NaN.
 struct FileTimestamps
 {
     double began = std::numeric_limits<double>::quiet_NaN();
     double ended = std::numeric_limits<double>::quiet_NaN();
 };
 
-/// Two operations on one key, of which one ends before the other begins in only one of the orders.
+/// Two operations on one key that are ordered differently by line and by timestamp: one ends before
+/// the other begins in only one of the two orders.
 struct OrderDisagreement
 {
-    /// From the least grave one. A recorder that takes the time shortly before it writes the line
-    /// causes the first two, but never opposite orders.
+    /// Ordered by increasing severity. A recorder that takes the timestamp shortly before writing
+    /// the line can cause the first two kinds, but never Opposite.
     enum class Kind : std::uint8_t { OnlyByLines, OnlyByTime, Opposite };
 
     Kind kind = Kind::OnlyByLines;
@@ -29,13 +30,14 @@ struct OrderDisagreement
     std::size_t line = 0;
 };
 
-/// The first of the gravest disagreements. `times` has an entry for each operation.
+/// Returns the first disagreement of the most severe kind, if any. `times` has one entry per
+/// operation.
 std::optional<OrderDisagreement> disagreementOf(const History&,
                                                 const std::vector<FileTimestamps>& times);
 
-/// The same operations in the order of their times, then the marks; no initial values. Equal times
-/// keep the order of the lines, and so do the operations of one process. A missing time is as
-/// early, or as late, as its process allows.
+/// Returns a history with the same operations ordered by timestamp, followed by the nemesis events,
+/// and without initial values. Equal timestamps keep their line order, as do the operations of one
+/// process. A missing timestamp is taken to be as early, or as late, as the process allows.
 History inTimeOrder(const History&, std::vector<FileTimestamps> times);
 
 } // namespace lightcone::analysis::history

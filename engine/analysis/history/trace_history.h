@@ -13,31 +13,32 @@
 
 namespace lightcone::analysis::history {
 
-/// Whether the protocol's requests are those of the key-value state machine (engine/kv), so that
-/// its runs have a history. Decided by shapes, so it also works for protocols that this build does
-/// not know.
+/// Returns true if the protocol uses the requests of the key-value state machine (engine/kv), so
+/// that its runs have a history. The test uses shapes, so it also works for protocols that this
+/// build does not know.
 bool hasHistory(const trace::RunInfo&);
 
-/// The key-value operation of a request; none for other requests.
+/// Converts a key-value request to an Operation. Returns nullopt for other requests.
 std::optional<Operation> operationOf(const describe::Value& request);
 
-/// Ends a key-value operation as the reply says.
+/// Ends a key-value operation with the result in the reply.
 void completeFromReply(History&, std::size_t place, Instant, const describe::Value& reply);
 
-/// Builds the history of a growing trace: the clients' key-value requests and their answers. Other
-/// requests are ignored.
+/// Builds the history of a growing trace from the clients' key-value requests and their responses.
+/// Other requests are ignored.
 class TraceHistory
 {
 public:
     explicit TraceHistory(trace::TracePtr);
 
-    /// Adds the events up to that one. Returns whether the history has changed.
+    /// Adds the events up to `last`. Returns true if the history has changed.
     bool readEvents(EventId last);
 
     [[nodiscard]] EventId size() const { return m_size; }
 
-    /// Running operations are unknown. If a client read a value that no client of the trace wrote,
-    /// the value was there before. The history then begins with unknown writes of these values.
+    /// Returns the history so far, in which running operations have the status Unknown. A value
+    /// that a client read but no client in the trace wrote is assumed to predate the trace, so the
+    /// history begins with an Unknown write of each such value.
     [[nodiscard]] History history() const;
 
     /// The process of the writes from before the trace.
@@ -47,7 +48,7 @@ private:
     struct PendingOperation
     {
         std::size_t index = 0;
-        std::uint32_t sent = 0; ///< how often the client sent it
+        std::uint32_t sent = 0; ///< how often the client sent the request
     };
 
     void handleRequest(EventId, const trace::Event&);

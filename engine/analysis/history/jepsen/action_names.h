@@ -8,7 +8,8 @@
 
 namespace lightcone::analysis::history {
 
-/// The names of an action in histories; the first is the one that Jepsen uses.
+/// One name of an Action in history files. In `actionNames`, Jepsen's own name for each action
+/// comes first.
 struct ActionName
 {
     std::string_view name;

@@ -46,18 +46,19 @@ struct Value
         return kind == Kind::Keyword && text == name;
     }
 
-    /// The value of a keyword in a Map, or of a text, as JSON has it; nullptr if there is none.
+    /// For a Map, returns the value whose key is the keyword, or a string with that name as in
+    /// JSON. Returns nullptr if there is no such key.
     [[nodiscard]] const Value* find(std::string_view keyword) const;
 };
 
-/// The value in one line. Equal values have equal texts: elements of sets and entries of maps are
-/// sorted by text.
+/// Formats the value on one line. Equal values have equal texts, because the elements of sets and
+/// the entries of maps are sorted by text.
 std::string toText(const Value&);
 
-/// A text as an EDN string literal.
+/// Formats a text as an EDN string literal.
 std::string quoted(std::string_view text);
 
-/// Reads values one after the other. Any bytes give values or an error with line and column.
+/// Reads a sequence of EDN values. Any input yields either values or an error with line and column.
 /// Columns count characters.
 class Reader
 {
@@ -65,7 +66,7 @@ public:
     /// The text must outlive the reader.
     explicit Reader(std::string_view text);
 
-    /// Reads from a source and keeps only one value and one block of its text.
+    /// Reads from a stream, keeping only one value and one block of text in memory.
     explicit Reader(describe::TextSource source);
 
     Reader(const Reader&) = delete;
@@ -76,7 +77,7 @@ public:
     /// nothing may follow its end. If the first element is a JSON object, the rest is read as JSON.
     Result<void> enterSequence();
 
-    /// The next value; nothing at the end.
+    /// Returns the next value, or nullopt at the end.
     Result<std::optional<Value>> next();
 
     static constexpr int maxDepth = 64;
@@ -121,7 +122,7 @@ private:
     [[nodiscard]] Error errorHere(std::string message) const;
     [[nodiscard]] std::string describeNext() const;
 
-    std::optional<describe::TextSource> m_source; ///< none: m_text is the whole text
+    std::optional<describe::TextSource> m_source; ///< nullopt if m_text is the whole text
     std::string m_buffer; ///< the part of the source that m_text refers to
     std::string_view m_text;
     TextPosition m_position;

@@ -23,7 +23,7 @@ inline bool isDigit(char c)
     return c >= '0' && c <= '9';
 }
 
-/// Whether the text can be a keyword, a symbol, a tag or a namespace.
+/// Returns true if the text is valid as a keyword, symbol, tag or namespace.
 bool isName(std::string_view text);
 
 } // namespace lightcone::analysis::history::edn

@@ -11,15 +11,16 @@
 
 namespace lightcone::analysis::history {
 
-/// Reads a Jepsen history of registers and the like, in any form of readEntries(). A process has a
-/// number or a name. The nemesis' lines become marks. Keys are `[key value]`, as Jepsen's
-/// independent generator writes them, or `:key`. The history has the order of the lines; `times`
-/// gets what `:time` says.
+/// Reads a Jepsen history of registers and similar objects, in any format that readEntries()
+/// accepts. A process is a number or a name. The nemesis' entries become NemesisEvents. Keys are
+/// given as `[key value]`, as Jepsen's independent generator writes them, or in `:key`. The history
+/// is in line order; `times` receives the `:time` values.
 Result<History> readJepsen(describe::TextSource, std::vector<FileTimestamps>* times = nullptr);
 Result<History> readJepsen(std::string_view text);
 
-/// Writes the history as Jepsen does, one operation map in each line. A Cas or Delete that missed
-/// is written as failed, with `:error` and `:found`, which readJepsen() understands.
+/// Writes the history as Jepsen does, with one operation map per line. A Cas or Delete with
+/// Operation::missed is written as failed, with `:error` and `:found`, which readJepsen()
+/// understands.
 void writeJepsen(std::ostream&, const History&);
 
 } // namespace lightcone::analysis::history

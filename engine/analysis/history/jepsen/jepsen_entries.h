@@ -11,17 +11,17 @@
 
 namespace lightcone::analysis::history {
 
-/// One map of a Jepsen history, or one line of its log: an invocation, a completion, or what the
-/// nemesis did.
+/// One map of a Jepsen history, or one line of a Jepsen log: an invocation, a completion, or an
+/// action of the nemesis.
 struct JepsenEntry
 {
     enum class Type : std::uint8_t { Invoke, Ok, Fail, Info, Other };
 
     edn::Value map{};
     Type type = Type::Other;
-    std::string process = "nil"; ///< as it is written; Elle's examples leave it out
+    std::string process = "nil"; ///< as written in the file; Elle's examples omit it
 
-    /// The text of a member, such as "read" for `:f`; empty if there is none.
+    /// Returns the text of a field, such as "read" for `:f`; empty if there is no such field.
     [[nodiscard]] std::string_view fieldText(std::string_view key) const;
     [[nodiscard]] bool isOfNemesis() const { return fieldText("process") == "nemesis"; }
     [[nodiscard]] OperationStatus ending() const;
@@ -31,17 +31,19 @@ struct JepsenEntry
     }
 };
 
-/// The entry with which a text of maps begins, if it begins with one.
+/// Returns the first entry of a history of maps, or nullopt if the text does not begin with an
+/// entry.
 std::optional<JepsenEntry> firstEntryOf(std::string_view text);
 
-/// Gives `take` each entry until it returns false. The entries are maps in sequence or in a single
-/// vector, also as records (`#jepsen.history.Op{…}`) or in JSON, or the lines of `history.txt` and
-/// `jepsen.log`. The error has line and column.
+/// Calls `take` for each entry until it returns false. The entries are maps, either in sequence or
+/// in a single vector, also as records (`#jepsen.history.Op{…}`) or in JSON; or they are the lines
+/// of `history.txt` and `jepsen.log`. An error has line and column.
 Result<void> readEntries(describe::TextSource,
                          const std::function<Result<bool>(JepsenEntry&)>& take);
 
-/// The same for a text that may be damaged. It skips what has no process, and goes on with the next
-/// line after a mistake. `take` also gets the last line of the entry.
+/// Like readEntries(), for a text that may be damaged. Skips entries without a process, and
+/// continues with the next line after a syntax error. `take` also receives the number of the
+/// entry's last line.
 void salvageEntries(std::string_view text, bool maps,
                     const std::function<bool(JepsenEntry&, std::size_t)>& take);
 

@@ -12,30 +12,31 @@ namespace lightcone::analysis::history {
 
 bool isSequence(const edn::Value&);
 
-/// The pair in a tagged tuple of Jepsen's independent generator, or the value itself.
+/// Returns the pair inside a tagged tuple of Jepsen's independent generator. Other values are
+/// returned unchanged.
 const edn::Value* untagged(const edn::Value*);
 
-/// Nothing for nil and for an absent value.
+/// Returns nullopt for nil and for an absent value.
 Datum datumOf(const edn::Value*);
 
-/// Finds the objects of the operations in a Jepsen history. `[1 2]` can be a key and a value, or a
-/// single value that is a pair. Only the whole history shows which. So values are first split as if
-/// there were keys, and joined again if there are none.
+/// Determines the keys of the operations in a Jepsen history. `[1 2]` can be a key and a value, or
+/// a single value that is a pair, and only the whole history shows which. So values are first split
+/// as if there were keys, and joined again if the history has no keys.
 class JepsenKeys
 {
 public:
-    /// Takes the arguments of an operation: `:value` and, if present, `:key`. Call it once for each
-    /// operation, in order.
+    /// Reads the arguments of an operation: `:value` and, if present, `:key`. Call this once for
+    /// each operation, in order.
     Result<void> readArguments(Operation&, const edn::Value& map);
 
-    /// The answer to an ok operation, for History::end().
+    /// Returns the result of a successful operation, to pass to History::end().
     Datum readResult(Operation&, std::size_t place, const edn::Value* value);
 
-    /// Decides after the last operation. The error names an operation without a key, or one whose
-    /// answer has another key.
+    /// Decides whether the history has keys. Call this after the last operation. The error names an
+    /// operation that lacks a key, or whose response has a different key.
     Result<void> resolveKeys(History&) const;
 
-    /// Whether the value has the form [key value].
+    /// Returns true if the value has the form [key value].
     [[nodiscard]] static bool mayHaveKey(Action action, const edn::Value& value)
     {
         return isPair(formOf(action, &value));
@@ -55,7 +56,7 @@ private:
     {
         ValueForm invocation = ValueForm::Nothing;
         ValueForm completion = ValueForm::Nothing;
-        std::uint32_t column = 0; ///< of the invocation
+        std::uint32_t column = 0; ///< the column of the invocation
     };
 
     [[nodiscard]] static ValueForm formOf(Action, const edn::Value*);

@@ -18,14 +18,14 @@ class JepsenLog
 public:
     explicit JepsenLog(describe::TextSource source);
 
-    /// Whether a text has such a line, or may have one later: it is neither binary nor opens a map
-    /// or a sequence of maps.
+    /// Returns true if the text can be the beginning of a Jepsen log: it contains an operation
+    /// line, or it is neither binary nor the start of a map or a sequence of maps.
     static bool mayBeginWith(std::string_view text);
 
-    /// Whether a text has a line with a logger's level, such as INFO.
+    /// Returns true if the text contains a log level, such as INFO.
     static bool hasLoggerLine(std::string_view text);
 
-    /// The next operation as a map of the history; nothing at the end.
+    /// Returns the next operation as a history map, or nullopt at the end.
     Result<std::optional<edn::Value>> next();
 
 private:

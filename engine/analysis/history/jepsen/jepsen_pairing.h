@@ -16,8 +16,9 @@ struct JepsenOperation
     std::size_t process = 0;
     JepsenEntry invocation{};
 
-    /// An answer repeats the key, the written values and the steps of a transaction. Where nothing
-    /// was read, it may also be a mere acknowledgement. The error names both lines.
+    /// Checks that a completion matches the invocation. The completion must repeat the key, the
+    /// written values and the steps of a transaction; if nothing was read, a plain acknowledgement
+    /// is also accepted. The error names both lines.
     [[nodiscard]] Result<void> checkCompletion(const JepsenEntry& completion) const;
 };
 
@@ -27,16 +28,17 @@ class JepsenPairing
 public:
     using Paired = Result<const JepsenOperation*>;
 
-    /// The operation that the entry begins or ends, valid until the next call; nullptr for an
-    /// `:info` between two operations. An invocation's map is moved into its operation. The error
-    /// says how the entry does not fit the earlier ones of its process.
+    /// Returns the operation that the entry begins or ends, valid until the next call, or nullptr
+    /// for an `:info` between two operations. An invocation's map is moved into the operation.
+    /// Returns an error if the entry conflicts with earlier entries of its process.
     Paired addEntry(JepsenEntry&);
 
-    /// The same without errors. An invocation replaces the one that is under way, and what
-    /// completes nothing gives nullptr.
+    /// Like addEntry(), but never fails. An invocation replaces the pending operation of its
+    /// process, and a completion without an invocation returns nullptr.
     const JepsenOperation* addEntryUnchecked(JepsenEntry&);
 
-    /// A number for the latest entry: its line, unless lines hold several.
+    /// Returns a unique number for the latest entry: its line number, unless lines hold several
+    /// entries.
     [[nodiscard]] std::uint64_t position() const { return m_position; }
 
 private:
@@ -44,7 +46,7 @@ private:
     {
         std::optional<std::size_t> number{};
         std::optional<JepsenOperation> open{};
-        std::size_t retiredAt = 0; ///< the line after which it must not continue
+        std::size_t retiredAt = 0; ///< the line of the `:info` that retired the process, or 0
     };
 
     std::map<std::string, Process> m_processes;

@@ -12,35 +12,38 @@
 
 namespace lightcone::analysis::checkers {
 
-/// A rule on a run's card, and the verdict on it.
+/// An invariant or rule from a run's card, with its verdict.
 struct Check
 {
     node::InvariantCard card;
     Verdict verdict{};
-    EventId recorded{}; ///< the Violation, or the Note that says why it is suspect or not judged
-    bool pending = false; ///< it is not judged yet, but can be later in the run
+    /// The Violation, or the Note that says why the rule is suspect or not checked.
+    EventId recorded{};
+    bool pending = false; ///< true if the rule is not checked yet, but may be later in the run
 };
 
-/// The worst standing; NotChecked if there are no checks.
+/// Returns the worst status, or NotChecked if there are no checks.
 VerdictStatus worstStatusOf(const std::vector<Check>&);
 
-/// The event that records a verdict that does not hold. rule: its place on the card.
+/// Returns the event that records a verdict other than Holds. `rule` is the rule's index on the
+/// card.
 trace::Event verdictEvent(const Verdict&, std::uint16_t rule);
 
-/// The text of that event.
+/// Returns the text that verdictEvent() stores for the verdict.
 std::string recordedText(const Verdict&);
 
-/// The verdict that an event records; nothing for other events.
+/// Returns the verdict that the event records, or nullopt for other events.
 std::optional<Verdict> recordedVerdictOf(const trace::Event&);
 
-/// Reads the checks of a run from its events. A rule against which nothing is recorded holds if the
-/// run has something to examine: steps, or for a workload answers, or for a log lines.
+/// Reconstructs the checks of a run from its events. A rule without a recorded verdict holds if the
+/// run has something to examine: steps, the responses of a workload, or the lines of an imported
+/// log.
 class RecordedChecks
 {
 public:
     explicit RecordedChecks(const trace::RunInfo&);
 
-    /// Reads the events up to `last`. Of the worst records of a rule, the first counts.
+    /// Reads the events up to `last`. For each rule, the first record with the worst status counts.
     void readEvents(const trace::Trace&, EventId last);
 
     [[nodiscard]] std::vector<Check> checks() const;
@@ -56,7 +59,7 @@ private:
     std::uint64_t m_examined = 0;
 };
 
-/// The checks after the last event of a trace.
+/// Returns the checks after the last event of a trace.
 std::vector<Check> checksOf(const trace::Trace&);
 
 } // namespace lightcone::analysis::checkers

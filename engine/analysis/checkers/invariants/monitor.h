@@ -16,8 +16,8 @@
 
 namespace lightcone::analysis::checkers {
 
-/// Shows each step of a run to the protocol's invariants. It is a value: a copy continues with its
-/// own copy of the run, so branches and keyframes contain their checks.
+/// Checks the protocol's invariants after each step of a run. The monitor is copyable, and a copy
+/// continues independently, so branches and keyframes carry their own checks.
 class InvariantMonitor
 {
 public:
@@ -33,29 +33,31 @@ public:
     /// invariant stays violated and sees no further steps.
     std::vector<std::size_t> observe(const node::Observation&);
 
-    /// The same while the other nodes are not seen: only gap-tolerant invariants see the step.
+    /// Like observe(), for a step during which the other nodes are not observed. Only gap-tolerant
+    /// invariants see the step.
     std::vector<std::size_t> observeOneNode(const node::Observation&);
 
-    /// Goes on after a gap: violated invariants stay violated, gap-tolerant ones keep their facts,
-    /// and the others lose their memory. Requires the same protocol and setup as before.
+    /// Resumes after a gap in the run. Violated invariants stay violated, gap-tolerant invariants
+    /// keep their state, and all others are reset. Requires the same protocol and setup as before.
     void resumeAfterGap(const node::Protocol&, const node::SetupPtr&);
 
-    /// A part of the run was not observed, for the given reason. Invariants that need the whole run
-    /// are not judged any more. Returns the indexes of those that were judged until now.
+    /// Stops checking the invariants that need the whole run, because part of the run was not
+    /// observed. `why` is the reason. Returns the indexes of the invariants that this call
+    /// suspends.
     std::vector<std::size_t> suspend(const std::string& why);
 
-    /// Sets the event that records a violation, or the end of judging.
+    /// Sets the event that records an invariant's violation or suspension.
     void setRecordedEvent(std::size_t place, EventId event);
 
-    /// In the order of the protocol's card, for somebody who has seen the events up to `shown`.
+    /// Returns the checks as of event `shown`, in the order of the protocol's card.
     [[nodiscard]] std::vector<Check> checks(EventId shown = trace::newestEvent) const;
 
-    /// One of them.
+    /// Returns one element of checks().
     [[nodiscard]] Check checkAt(std::size_t place, EventId shown = trace::newestEvent) const;
 
     [[nodiscard]] bool anyViolated() const { return m_entries && m_entries->anyViolated; }
 
-    /// How many steps the invariants were shown.
+    /// Returns how many steps observe() has seen.
     [[nodiscard]] std::uint64_t steps() const { return m_steps; }
     [[nodiscard]] const auto& invariants() const { return m_invariants; }
 
@@ -63,8 +65,9 @@ private:
     /// Verdicts rarely change, so copies of a monitor share them.
     struct SharedChecks : boost::intrusive_ref_counter<SharedChecks>
     {
-        std::vector<Check> list; ///< a vacuous verdict stands for one that is still being judged
-        bool allActive = true; ///< none is broken or suspended
+        /// A vacuous verdict means that the invariant is still being checked.
+        std::vector<Check> list;
+        bool allActive = true; ///< true if no invariant is violated or suspended
         bool anyViolated = false;
     };
 

@@ -9,8 +9,9 @@
 
 namespace lightcone::analysis::checkers {
 
-/// The calls and returns of the operations that are not in the order yet, sorted by time: a linked
-/// list. An operation is removed in constant time, and restored in the opposite order (Lowe 2017).
+/// A linked list of the calls and returns of the operations that are not yet linearized, sorted by
+/// time. Operations are removed in constant time, and must be restored in reverse order (Lowe
+/// 2017).
 class CallList
 {
 public:
@@ -42,12 +43,13 @@ public:
         }
     }
 
-    /// Nodes of the list: first() is a call if an operation is left; end() is no call.
+    /// Returns the first node of the list, which is a call unless no operation is left. The
+    /// sentinel at the end of the list is not a call.
     [[nodiscard]] std::uint32_t first() const { return m_next[0]; }
     [[nodiscard]] std::uint32_t after(std::uint32_t node) const { return m_next[node]; }
     [[nodiscard]] static bool isCall(std::uint32_t node) { return node % 2 != 0; }
 
-    /// For a call or a return.
+    /// Returns the operation to which a call node or return node belongs.
     [[nodiscard]] static std::uint32_t operationOf(std::uint32_t node) { return (node - 1) / 2; }
 
     void remove(std::uint32_t operation)

@@ -12,7 +12,7 @@ struct Fingerprint
     std::uint64_t high = 0;
     std::uint64_t low = 0;
 
-    /// The fingerprint of one part: its kind and its number.
+    /// Returns the fingerprint of one part, given the part's kind and number.
     static Fingerprint of(std::uint64_t kind, std::uint64_t which)
     {
         return {mix(mix(kind ^ 0x243F6A8885A308D3ULL) + which),

@@ -17,12 +17,13 @@
 
 namespace lightcone::analysis::checkers {
 
-/// The type of the objects. Linearizability is local (Herlihy and Wing 1990, theorem 1), so each
-/// key is judged alone. The same holds for registers that no transaction connects.
+/// The sequential specification of the objects in a history. Linearizability is local (Herlihy and
+/// Wing 1990, theorem 1), so each key is checked separately, as are registers that no transaction
+/// connects.
 enum class ObjectModel : std::uint8_t {
     Register, ///< read, write
     CasRegister, ///< also compare-and-set
-    Kv, ///< also delete, with the value found by operations that missed
+    Kv, ///< also delete; a mismatched operation reports the value that it found
     Append, ///< read, write and append, for texts or lists
     Mutex, ///< acquire, release
     MultiRegister, ///< transactions that read and write several registers
@@ -31,103 +32,106 @@ enum class ObjectModel : std::uint8_t {
 std::optional<ObjectModel> modelOf(std::string_view name);
 std::string_view nameOf(ObjectModel);
 
-/// The names of all models, for messages: "register, cas-register, …".
+/// Returns the names of all models, for error messages: "register, cas-register, …".
 std::string modelNames();
 
-/// The simplest model that knows every operation of the history.
+/// Returns the simplest model that supports every operation of the history.
 ObjectModel simplestModelFor(const History&);
 
 /// When to stop the search. A step adds one operation to an order.
 struct SearchLimits
 {
     std::uint64_t steps = std::numeric_limits<std::uint64_t>::max(); ///< for all keys together
-    std::function<bool()> stop = [] { return false; }; ///< called from time to time
+    /// Polled periodically; returning true stops the search.
+    std::function<bool()> stop = [] { return false; };
 
-    /// The memory for the configurations that one search has seen, in bytes, in addition to the
-    /// history itself.
+    /// The bytes that one search may use for its visited configurations, in addition to the history
+    /// itself.
     std::size_t memory = std::numeric_limits<std::size_t>::max();
 };
 
-/// How a write that is not in the history bears on an answer. See outside_writes.h.
+/// How a write that is not in the history affects a response. See outside_writes.h.
 enum class OutsideWrite : std::uint8_t {
     None,
-    Before, ///< one was seen that may have come before it
-    OfTheValue, ///< only one could have written its value
+    Before, ///< an outside write may have preceded the response
+    OfTheValue, ///< only an outside write could have produced the value
 };
 
 /// The result for one key. Operations are indexes in the history.
 struct KeyResult
 {
-    std::string key; ///< for a MultiRegister the names of its registers
+    std::string key; ///< for a MultiRegister, the names of the registers
     VerdictStatus status = VerdictStatus::Holds;
 
-    /// An order that explains all answers. For an Impossible key, the order that was possible until
-    /// the culprit ended. The order omits unknown operations that need not have happened.
+    /// A linearization that explains all responses. For a violated key, the order that was valid
+    /// until the culprit ended. Omits operations with an unknown outcome that need not have
+    /// happened.
     std::vector<std::size_t> order;
 
-    /// When order[i] may have happened; never decreases, and is within the operation's own time.
+    /// When order[i] may have taken effect. The points never decrease, and each lies within the
+    /// interval of its operation.
     std::vector<Instant> linearizationPoints;
 
-    /// The operation whose end makes the history impossible. The history before this end has a
-    /// valid order. Operations that were running then may or may not have taken effect, unless they
-    /// later turned out to have changed nothing.
+    /// The operation whose end makes the history non-linearizable. The history before this end has
+    /// a valid order. Operations that were running then may or may not have taken effect, unless
+    /// they later turned out to have changed nothing.
     std::optional<std::size_t> culprit;
-    OutsideWrite outside = OutsideWrite::None; ///< for the culprit
+    OutsideWrite outside = OutsideWrite::None; ///< applies to the culprit
 
-    /// For an Impossible key: the values that the key could have had instead at the culprit, as far
-    /// as they were searched.
+    /// For a violated key: the values that the key could have had at the culprit, as far as they
+    /// were searched.
     std::vector<Datum> possibleValues;
 
-    /// For an Impossible key, after findInitialValues(): initial values of keys that would explain
-    /// everything.
+    /// For a violated key, after findInitialValues(): the initial values of keys that would make
+    /// the history linearizable.
     std::vector<std::pair<std::string, Datum>> possibleInitialValues;
     std::size_t operations = 0;
-    std::size_t completed = 0; ///< how many of them certainly happened
+    std::size_t completed = 0; ///< how many of the operations certainly happened
     bool hitMemoryLimit = false; ///< a search stopped at SearchLimits::memory
 };
 
 struct LinearizabilityResult
 {
     VerdictStatus status = VerdictStatus::Holds;
-    std::vector<KeyResult> keys; ///< by key
+    std::vector<KeyResult> keys; ///< sorted by key
     std::uint64_t steps = 0;
 
-    /// Makes `standing` that of a key, if that is worse. Here not judged is worse than suspect,
-    /// because it may hide a breach.
+    /// Sets `status` to a key's status if that is worse. Here NotChecked is worse than Suspect,
+    /// because an unchecked key may hide a violation.
     void mergeStatus(VerdictStatus);
 
-    /// The key to look at first: of the worst with a culprit, the one whose culprit ended first;
-    /// nullptr if none has one.
+    /// Returns the key to report first: among the keys that have a culprit, the key with the worst
+    /// status, and then with the earliest culprit. Returns nullptr if no key has a culprit.
     [[nodiscard]] const KeyResult* worstKey(const History&) const;
 };
 
-/// The verdict on the key to look at first.
+/// Returns the verdict for the history. A violation is described by worstKey().
 Verdict verdictOf(const History&, const LinearizabilityResult&);
 
-/// Why the history has nothing to judge, in one sentence: it has no operation, or no answered one.
-/// Nothing if it can be judged.
+/// Returns one sentence that says why the history cannot be checked: it has no operations, or no
+/// completed ones. Returns nullopt if the history can be checked.
 std::optional<std::string> whyNothingToCheck(const History&);
 
-/// Whether any answer depends on an object's value. If none does, every order is possible.
+/// Returns true if any response depends on an object's value. Otherwise every order is valid.
 bool observesAnyValue(const History&);
 
-/// Why linearizability is not judged where no answer depends on a value.
+/// The reason why linearizability is not checked if no response depends on a value.
 inline constexpr std::string_view nothingWasRead =
     "nothing was read: the writes alone can have happened in any order";
 
-/// Wing and Gong's search (1993) with Lowe's memoisation (2017), for each key alone. The error
-/// names the operation that the model does not know, with its line.
+/// Checks each key separately, using Wing and Gong's search (1993) with Lowe's memoisation (2017).
+/// If the model does not support an operation, the error names that operation and its line.
 Result<LinearizabilityResult> checkLinearizability(const History&, ObjectModel,
                                                    const SearchLimits& = {});
 
-/// Searches KeyResult::couldStart for the impossible keys.
+/// Fills KeyResult::possibleInitialValues for the violated keys.
 void findInitialValues(const History&, ObjectModel, const SearchLimits&, LinearizabilityResult&);
 
-/// The keys of the operations, and the registers of transactions, as EDN texts.
+/// Returns the keys of the operations, and the registers of transactions, as EDN texts.
 std::set<std::string> keysOf(const History&);
 
-/// Why the key's history is impossible, in one sentence: "get x gave 1, where x could only have
-/// held 2".
+/// Returns one sentence that says why the key's history is not linearizable: "get x gave 1, where x
+/// could only have held 2".
 std::string violationText(const History&, const KeyResult&);
 
 } // namespace lightcone::analysis::checkers

@@ -12,12 +12,12 @@
 
 namespace lightcone::analysis::checkers {
 
-/// Looks for an order of a machine's operations: Wing and Gong's search (1993) with Lowe's memory
-/// of configurations (2017). These rules keep the search small and miss no order:
-/// - an operation that changes nothing and may happen now happens now;
-/// - an operation without end happens as late as it can: right before one with an end that depends
-///   on it;
-/// - of several operations without end that do the same, the earliest goes first.
+/// Searches for a valid order of a machine's operations, using Wing and Gong's search (1993) with
+/// Lowe's memoisation of configurations (2017). An operation is open if it has no end, and closed
+/// otherwise. These rules prune the search without missing an order:
+/// - an operation that changes nothing is performed as soon as possible;
+/// - an open operation is delayed until right before a closed operation that depends on it;
+/// - among open operations with the same effect, the earliest goes first.
 class MachineSearch
 {
 public:
@@ -25,7 +25,7 @@ public:
 
     SearchOutcome run();
 
-    /// The order that was found, as indexes in the history.
+    /// Returns the order that was found, as indexes in the history.
     [[nodiscard]] std::vector<std::size_t> order() const;
 
 private:
@@ -33,8 +33,8 @@ private:
 
     struct SearchFrame
     {
-        std::size_t performed; ///< the number of operations performed before
-        std::size_t firstChoice; ///< its choices begin there in m_choices
+        std::size_t performed; ///< the number of operations performed before this frame
+        std::size_t firstChoice; ///< where the frame's choices begin in m_choices
     };
 
     void findEquivalentOperations();
@@ -51,15 +51,15 @@ private:
 
     SequentialMachine& m_machine;
     SearchBudget& m_budget;
-    CallList m_calls; ///< operations with an end, by their index in m_closed
+    CallList m_calls; ///< the closed operations, by their index in m_closed
     std::vector<std::uint32_t> m_closed;
     std::vector<std::uint32_t> m_indexInClosed; ///< by operation
-    std::vector<std::uint32_t> m_open; ///< by time
-    std::vector<std::uint32_t> m_twin; ///< by operation: an earlier one with the same effect
+    std::vector<std::uint32_t> m_open; ///< sorted by time
+    std::vector<std::uint32_t> m_twin; ///< by operation: an earlier operation with the same effect
     std::vector<bool> m_isPerformed; ///< by operation
     std::vector<std::uint32_t> m_performed;
-    std::size_t m_left = 0; ///< operations with an end
-    Fingerprint m_set; ///< of the performed operations
+    std::size_t m_left = 0; ///< the number of closed operations left to perform
+    Fingerprint m_set; ///< the set of performed operations
     std::vector<SearchFrame> m_frames;
     std::vector<std::uint32_t> m_choices;
     VisitedSet m_visited;

@@ -6,7 +6,7 @@ namespace lightcone::analysis::checkers {
 
 bool supportsAction(ObjectModel, Action);
 
-/// The operations that a model knows, in words.
+/// Returns the operations that a model supports, as text for error messages.
 std::string_view supportedActionsText(ObjectModel);
 
 } // namespace lightcone::analysis::checkers

@@ -13,10 +13,10 @@
 
 namespace lightcone::analysis::checkers {
 
-/// An initial value: a key and its value.
+/// A key and its initial value.
 using InitialValue = std::pair<std::string, Datum>;
 
-/// The operations on one object that is judged alone, and the search for their order.
+/// The operations on one independently checked object, and the search for their order.
 class ObjectHistory
 {
 public:
@@ -25,18 +25,19 @@ public:
     ObjectHistory& operator=(const ObjectHistory&) = delete;
     virtual ~ObjectHistory() = default;
 
-    /// Searches an order that explains the answers up to that position of the history. Operations
-    /// that were running there count as unknown, except those that failed later.
+    /// Searches for an order that explains the responses up to the given position in the history.
+    /// Operations that were running at that position count as unknown, unless they failed later.
     virtual SearchOutcome findOrder(std::uint64_t place) = 0;
 
-    /// The result of look(), as indexes in the history's operations.
+    /// Returns the result of findOrder(), as indexes in the history's operations.
     [[nodiscard]] const std::vector<std::size_t>& order() const { return m_order; }
 
-    /// The values that the object could have had at the end of that operation, as far as they were
-    /// searched. Changes order().
+    /// Returns the values that the object could have had at the end of the operation, as far as
+    /// they were searched. Changes order().
     virtual std::vector<Datum> possibleValuesAt(std::size_t operation) = 0;
 
-    /// The initial value of the object that would explain everything; nothing if there is none.
+    /// Returns the initial values that would make the object's history linearizable; empty if there
+    /// are none.
     virtual std::vector<InitialValue> findPossibleStarts() = 0;
 
     static constexpr std::uint64_t everything = Operation::never;
@@ -54,18 +55,20 @@ private:
     std::vector<std::size_t> m_order;
 };
 
-/// The indexes of one object's operations in its history, which must outlive the subject.
+/// The indexes of one object's operations in the history. They must outlive the ObjectHistory.
 using OperationIndices = std::vector<std::uint32_t>;
 
-/// A register: read, write, compare-and-set, delete. A mutex is a register that is locked or empty.
+/// Creates the history of a register with read, write, compare-and-set and delete. A mutex is
+/// modelled as a register that is locked or empty.
 std::unique_ptr<ObjectHistory> makeRegisterHistory(const History&, const OperationIndices&,
                                                    SearchBudget&);
 
-/// A text or a list with append. The error names the operation whose value is neither.
+/// Creates the history of a text or list with append. Returns an error that names the operation if
+/// a value is neither a text nor a list.
 Result<std::unique_ptr<ObjectHistory>> makeTextHistory(const History&, const OperationIndices&,
                                                        SearchBudget&);
 
-/// Transactions on registers.
+/// Creates the history of transactions on several registers.
 std::unique_ptr<ObjectHistory> makeMultiRegisterHistory(const History&, const OperationIndices&,
                                                         SearchBudget&);
 

@@ -2,7 +2,7 @@
 
 #include "engine/analysis/history/history.h"
 
-/// What the searches know of histories.
+/// The types from analysis/history that the searches use.
 namespace lightcone::analysis::checkers {
 
 using history::Action;

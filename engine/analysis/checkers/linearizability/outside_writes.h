@@ -3,23 +3,24 @@
 #include "engine/analysis/checkers/linearizability/linearizability.h"
 #include "engine/trace/trace.h"
 
-/// Writes that are no operations of a run's history, such as those of etcdctl.
+/// Outside writes are writes that are not operations in a run's history, such as a write with
+/// etcdctl.
 namespace lightcone::analysis::checkers {
 
-/// The note that a client outside the run has written at that member, at some time after an event.
-/// key: none if it may have changed any.
+/// Returns a Note which records that a client outside the run wrote at `member`, at some time after
+/// the event `after`. `key` is nullopt if the write may have changed any key.
 trace::Event outsideWriteNote(NodeId member, const std::optional<std::string>& key, EventId after);
 
 bool isOutsideWrite(const trace::Event&);
 
-/// Whether there is such a note after one event and up to another.
+/// Returns true if the trace records an outside write in (after, last].
 bool hasOutsideWrite(const trace::Trace&, EventId after, EventId last);
 
-/// Corrects the judgement of a TraceHistory by the rest of its trace, up to that event.
-/// - An impossible answer is only suspect if an outside write may have come before it.
-/// - A value that no known client wrote is suspect where others may write, and broken where all
-///   writers are known. It is accepted if the run may have begun with it.
-/// - An incomplete history never holds. An impossible answer after its first gap is suspect.
+/// Adjusts the result for a TraceHistory, using the other events of the trace up to `last`.
+/// - An impossible response is only suspect if an outside write may have preceded it.
+/// - A value that no known client wrote is suspect if other clients may write, and a violation if
+///   all writers are known. The value is accepted if the run may have begun with it.
+/// - An incomplete history never holds. An impossible response after the first gap is suspect.
 void adjustForOutsideWrites(LinearizabilityResult&, const History&, const trace::Trace&,
                             EventId last);
 

@@ -8,22 +8,23 @@
 
 namespace lightcone::analysis::checkers {
 
-/// A transaction on several registers. A fact is a register with a value.
+/// A transaction on several registers. A fact is the number of a pair of a register and a value,
+/// such as x = 3.
 struct RegistersStep
 {
     OperationSpan span{};
-    std::vector<std::uint32_t> reads{}; ///< the facts that it read, one for each register
-    std::vector<std::uint32_t> writes{}; ///< the facts that it writes, one for each register
-    bool contradictsItself = false; ///< no registers can give these answers
+    std::vector<std::uint32_t> reads{}; ///< the facts read, one per register
+    std::vector<std::uint32_t> writes{}; ///< the facts written, one per register
+    bool contradictsItself = false; ///< true if no state can produce the transaction's reads
 };
 
-/// Several registers that transactions read and write at once.
+/// A SequentialMachine of several registers, which transactions read and write atomically.
 class RegistersMachine final : public SequentialMachine
 {
 public:
     static constexpr std::uint32_t anything = 0xFFFFFFFF; ///< the register's value is unknown
 
-    /// Transactions without end must not have known reads.
+    /// Open transactions (without an end) must not have known reads.
     RegistersMachine(std::vector<RegistersStep> steps, std::vector<std::uint32_t> registerOfFact,
                      std::vector<std::uint32_t> initialFacts);
 
@@ -36,7 +37,8 @@ public:
     [[nodiscard]] bool conflicts(std::uint32_t one, std::uint32_t other) const override;
     [[nodiscard]] Fingerprint effectOf(std::uint32_t operation) const override;
 
-    /// The facts that performed operations read from registers of unknown value.
+    /// Returns the facts that performed operations have read from registers whose value was
+    /// unknown.
     [[nodiscard]] const std::vector<std::uint32_t>& learntFacts() const { return m_learnt; }
 
 private:
@@ -63,10 +65,10 @@ private:
     std::vector<OperationSpan> m_spans;
     std::vector<std::vector<std::uint32_t>> m_registers; ///< by step, sorted
     std::vector<std::uint32_t> m_registerOf; ///< by fact
-    std::vector<std::uint32_t> m_held; ///< by register: its fact
+    std::vector<std::uint32_t> m_held; ///< by register: the current fact
     std::vector<std::uint32_t> m_readers; ///< by fact: remaining steps that read it
     std::vector<std::uint32_t> m_writers; ///< by fact: remaining steps that write it
-    std::size_t m_lost = 0; ///< facts that are needed and can no longer be written
+    std::size_t m_lost = 0; ///< the number of facts that are needed but can no longer be written
     Fingerprint m_state;
     std::vector<RegisterChange> m_changes;
     std::vector<UndoRecord> m_performed;

@@ -13,8 +13,8 @@
 
 namespace lightcone::analysis::checkers {
 
-/// One operation on one object, for the search: the value that it needs for its answer, and the
-/// value that it leaves.
+/// One operation on a register, as the search sees it: the value that the register must hold to
+/// explain the response (the guard), and the value that the operation leaves.
 struct RegisterMove
 {
     enum class Guard : std::uint8_t { Any, Is, IsSomething };
@@ -23,8 +23,9 @@ struct RegisterMove
     static constexpr std::uint64_t never = std::numeric_limits<std::uint64_t>::max();
 
     std::uint64_t invoked = 0;
-    std::uint64_t ended = never; ///< never: it may have happened at any later time, or not at all
-    std::uint32_t operation = 0; ///< the operation of this move
+    /// `never` for an open move, which may take effect at any later time, or not at all.
+    std::uint64_t ended = never;
+    std::uint32_t operation = 0; ///< the index in the history
     int needs = nothing; ///< for Guard::Is
     int sets = keeps;
     Guard guard = Guard::Any;
@@ -32,12 +33,12 @@ struct RegisterMove
 
 /// Searches for an order of the moves that respects their times and guards. Uses Wing and Gong's
 /// search over the possible next moves (1993) with Lowe's memoisation of configurations (2017). A
-/// configuration is a set of moves and the object's value after them. These rules keep the search
-/// small and miss no order:
-/// - a move that changes nothing and may happen now happens now;
-/// - a move without end only happens when the next move needs the value that it sets;
-/// - a value is not overwritten if a remaining move needs it and none can write it again;
-/// - writes that are never read happen just before another write, or when their time is up.
+/// configuration is a set of moves and the object's value after them. A move is open if it has no
+/// end, and closed otherwise. These rules prune the search without missing an order:
+/// - a move that changes nothing is made as soon as possible;
+/// - an open move is made only when the next move needs the value that it sets;
+/// - a value is not overwritten if a remaining move needs it and no move can write it again;
+/// - a write that is never read is made just before another write, or as late as possible.
 class RegisterSearch
 {
 public:
@@ -47,29 +48,29 @@ public:
 
     SearchOutcome run();
 
-    /// The operations in the order that was found.
+    /// Returns the operations in the order that was found.
     [[nodiscard]] std::vector<std::size_t> order() const;
 
-    /// For a search that began with `anything`: the first value that the order needs before a
-    /// write; `nothing` if it needs none.
+    /// For a search that began with `anything`: returns the value that the order needs before its
+    /// first write, or `nothing` if the order needs no value.
     [[nodiscard]] int requiredInitialValue() const;
 
 private:
     static constexpr int none = -3;
     static constexpr int unseen = -4;
 
-    /// Moves without end that differ only in their times: the earliest goes first.
+    /// Open moves that differ only in their times. The search uses the earliest move first.
     struct MoveClass
     {
         RegisterMove move{};
-        std::vector<std::uint32_t> moves{}; ///< by time
+        std::vector<std::uint32_t> moves{}; ///< sorted by time
     };
 
-    /// A move that was made, with the data to take it back.
+    /// A move that was made, with the data to undo it.
     struct UndoRecord
     {
         std::uint32_t move;
-        std::int32_t ofClass; ///< -1: a move with an end
+        std::int32_t ofClass; ///< -1 for a closed move
         int held;
         int owed;
     };
@@ -82,8 +83,8 @@ private:
 
     struct SearchFrame
     {
-        std::size_t made; ///< the number of moves made before
-        std::size_t firstChoice; ///< its choices begin there in m_choices
+        std::size_t made; ///< the number of moves made before this frame
+        std::size_t firstChoice; ///< where the frame's choices begin in m_choices
     };
 
     void classifyMoves(std::vector<RegisterMove>);
@@ -105,7 +106,7 @@ private:
                             const std::vector<std::uint32_t>& candidates);
     bool markVisited();
 
-    CallList m_calls; ///< of closed moves
+    CallList m_calls; ///< the closed moves
     std::vector<RegisterMove> m_closed; ///< by time of invocation
     std::vector<RegisterMove> m_open;
     std::vector<MoveClass> m_classes;
@@ -113,20 +114,20 @@ private:
     std::vector<std::uint32_t> m_readers; ///< by value: remaining closed moves that need it
     std::vector<std::uint32_t> m_setters; ///< by value: remaining moves that set it
     std::vector<bool> m_neededByOpen; ///< by value
-    bool m_blindMatters = false; ///< some move needs any value, no matter which
+    bool m_blindMatters = false; ///< true if a move has Guard::IsSomething
 
     int m_held;
-    int m_owed = none; ///< the value before the last open move; none: the last move was closed
-    std::size_t m_left; ///< closed moves
-    Fingerprint m_configuration; ///< of the closed moves in the order, and of m_minded
+    int m_owed = none; ///< the value before the last move if that move was open; otherwise `none`
+    std::size_t m_left; ///< the number of closed moves left to make
+    Fingerprint m_configuration; ///< covers the closed moves made so far, and m_fingerprinted
     std::vector<UndoRecord> m_made;
-    std::vector<std::uint32_t> m_used; ///< by class: how many are in the order
+    std::vector<std::uint32_t> m_used; ///< by class: how many of its moves were made
     std::vector<std::uint32_t>
-        m_fingerprinted; ///< by class: the same, but 0 if it makes no difference
+        m_fingerprinted; ///< like m_used, but 0 if no remaining move needs the value
     std::vector<SearchFrame> m_frames;
     std::vector<Choice> m_choices;
     VisitedSet m_visited;
-    bool m_full = false; ///< there is no memory for another configuration
+    bool m_full = false; ///< true if there is no memory for another configuration
     SearchBudget& m_budget;
 };
 

@@ -18,7 +18,7 @@ public:
     {
     }
 
-    /// Whether to continue.
+    /// Counts one step. Returns false if the search must stop.
     bool step()
     {
         ++m_steps;
@@ -27,17 +27,17 @@ public:
         return !m_exhausted;
     }
 
-    /// Whether steps or time are used up, so that no other search can begin.
+    /// Returns true if the steps or the time are used up, so that no further search can begin.
     [[nodiscard]] bool exhausted() const { return m_exhausted; }
     [[nodiscard]] std::uint64_t steps() const { return m_steps; }
 
     /// The memory limit of one search in bytes.
     [[nodiscard]] std::size_t memoryLimit() const { return m_memory; }
 
-    /// A search needed more.
+    /// Records that a search exceeded the memory limit.
     void setOutOfMemory() { m_outOfMemory = true; }
 
-    /// Whether a search lacked memory since the last call.
+    /// Returns true if a search has run out of memory since the previous call.
     bool takeOutOfMemory() { return std::exchange(m_outOfMemory, false); }
 
 private:

@@ -17,16 +17,16 @@ struct TextStep
     enum class Kind : std::uint8_t { Read, Write, Append };
     OperationSpan span{};
     Kind kind = Kind::Read;
-    std::string text{}; ///< what was read or is written
+    std::string text{}; ///< the text that was read or written
 };
 
-/// A text that can be read, replaced and appended to. Only the part that a later read can show
-/// matters. So its states are the prefixes of all texts that were read, and one state for
-/// everything else.
+/// A SequentialMachine of a text that can be read, replaced and appended to. Only the content that
+/// a later read can observe matters, so the states are the prefixes of all texts that were read,
+/// plus one state for all other texts.
 class TextMachine final : public SequentialMachine
 {
 public:
-    /// Leave out reads without end, which say nothing.
+    /// Omit open reads from `steps`, because they have no result.
     TextMachine(std::vector<TextStep> steps, const std::string& initial);
 
     [[nodiscard]] const std::vector<OperationSpan>& spans() const override { return m_spans; }
@@ -41,10 +41,12 @@ public:
 private:
     static constexpr std::uint32_t none = 0xFFFFFFFF;
 
-    /// A prefix of a text that was read; of several such texts the first one.
+    /// A prefix of a text that was read. If several texts share the prefix, `text` is the first of
+    /// them.
     struct Prefix
     {
-        std::uint32_t text = none; ///< in m_texts; none: no read shows a text with this prefix
+        /// The index into m_texts; `none` if no text that was read has this prefix.
+        std::uint32_t text = none;
         std::size_t length = 0;
         friend bool operator==(const Prefix&, const Prefix&) = default;
     };

@@ -18,32 +18,32 @@ struct LogEnd
     std::optional<std::uint64_t> index{};
 };
 
-/// What a node did. `peer` and `ballot` are members of Fact.
+/// What a node did. `peer` and `ballot` are members of NodeFact.
 enum class Action : std::uint8_t {
-    None, ///< the fact tells the node's state, or only that it was alive
-    Boot, ///< it started, and has only what was on its disk
-    Gap, ///< facts of the node may be missing before this one, among them a start
-    Overlap, ///< like Gap, but the node's facts so far need not have come before this one
-    Campaign, ///< it began an election
-    RequestVote, ///< it asked `peer` for a vote in `ballot`
-    Grant, ///< it gave `peer` its vote in `ballot`
-    Refuse, ///< it refused or ignored the request of `peer`
-    ReceiveGrant, ///< it received the vote of `peer` in `ballot`
-    ReceiveRefusal, ///< it received the refusal of `peer`
+    None, ///< the fact only reports the node's state, or that the node was alive
+    Boot, ///< the node started, with only the state on its disk
+    Gap, ///< earlier facts of the node may be missing, including a Boot
+    Overlap, ///< like Gap, but the node's previous facts may also have happened after this one
+    Campaign, ///< the node began an election
+    RequestVote, ///< the node asked `peer` for a vote in `ballot`
+    Grant, ///< the node voted for `peer` in `ballot`
+    Refuse, ///< the node refused or ignored the request of `peer`
+    ReceiveGrant, ///< the node received the vote of `peer` in `ballot`
+    ReceiveRefusal, ///< the node received the refusal of `peer`
 
 };
 
-/// One thing that is known about one node of a Raft cluster: a line of its log, or a message that
-/// it sent. A fact holds only what this line or message says. Nothing is carried over from earlier
-/// ones, because the judge trusts what is carried over less.
+/// What one log line or one sent message says about one node of a Raft cluster, such as "n2 voted
+/// for n1 in term 3". Fill in only what that line or message states. Do not carry values over from
+/// earlier facts, because the checker trusts such values less.
 struct NodeFact
 {
     NodeId node{};
-    std::uint64_t position = 0; ///< the caller's number for it, from 1; findings name it
+    std::uint64_t position = 0; ///< the caller's number for the fact, from 1; verdicts refer to it
 
-    std::optional<std::uint64_t> term{}; ///< the node's own
+    std::optional<std::uint64_t> term{}; ///< the node's own term
     std::optional<Role> role{};
-    NodeId vote{}; ///< for whom it has voted in `term`
+    NodeId vote{}; ///< the candidate that the node voted for in `term`
 
     LogEnd log{};
     std::optional<std::uint64_t> commit{};
@@ -51,21 +51,23 @@ struct NodeFact
     Action action = Action::None;
     NodeId peer{};
     std::optional<std::uint64_t> ballot{}; ///< the term that the election is for
-    bool preVote = false; ///< the action belongs to a pre-vote, which binds nobody
+    bool preVote = false; ///< true if the action belongs to a non-binding pre-vote
     LogEnd peerLog{}; ///< Grant and Refuse: the end of the candidate's log
 
-    /// The fact has left the node as a message, so its term and vote had to be on disk.
+    /// True if the fact comes from a message that the node sent, so its term and vote had to be on
+    /// disk.
     bool sent = false;
 };
 
 /// What the source of the facts can show.
 struct FactSource
 {
-    /// Each start of a node is a Boot or lies in a Gap. If not, a node may have restarted anywhere.
+    /// True if each start of a node is reported as a Boot or lies in a Gap. Otherwise a node may
+    /// have restarted at any point.
     bool seesStarts = true;
 };
 
-/// The name of a node in sentences.
+/// Returns the name of a node, for the texts of verdicts.
 using NameOf = std::function<std::string(NodeId)>;
 
 } // namespace lightcone::analysis::checkers::raft

@@ -22,21 +22,21 @@ struct RuleCard
 {
     std::string_view name;
     std::string_view sentence; ///< what the paper demands, in our words
-    std::string_view section; ///< of the paper
-    std::string_view needs; ///< why it is not judged, if nothing bears on it
+    std::string_view section; ///< the section of the Raft paper
+    std::string_view needs; ///< the reason to report if no fact exercises the rule
 };
 
 const RuleCard& cardOf(Rule);
 
-/// How often a rule was put to the test, and the worst that came of it.
+/// How often a rule was exercised, and the worst verdict so far.
 struct RuleTally
 {
     std::uint64_t evidence = 0;
     Verdict worst{};
 };
 
-/// Judges Raft's rules. Each node's facts must come in that node's own order. The order between
-/// nodes changes no standing.
+/// Checks Raft's safety rules on NodeFacts. Add each node's facts in that node's own order. The
+/// interleaving of different nodes does not affect the status of any verdict.
 class RaftRuleChecker
 {
 public:
@@ -44,12 +44,13 @@ public:
 
     void add(const NodeFact&);
 
-    /// The verdicts on the facts so far, in the order of Rule. Their events are the places of the
-    /// first fact that gives this standing, and of the one that it contradicts.
+    /// Returns the verdicts on the facts so far, in the order of Rule. Verdict::event is the
+    /// NodeFact::position of the first fact that leads to the status, and Verdict::earlier the
+    /// position of the fact that it contradicts.
     [[nodiscard]] std::array<Verdict, ruleCount> verdicts() const;
 
 private:
-    /// A number that a node stated.
+    /// A number that a node reported, such as its term or commit index.
     struct ReportedValue
     {
         std::uint64_t value = 0;
@@ -59,29 +60,32 @@ private:
 
     struct MemberState
     {
-        std::uint32_t life = 0; ///< rises at each possible start
+        std::uint32_t life = 0; ///< incremented at each possible restart
         std::optional<ReportedValue> term{};
         std::optional<ReportedValue> sentTerm{};
         std::optional<ReportedValue> commit{};
         std::optional<Role> role{};
-        bool showsOtherRoles = false; ///< than Leader
-        bool termIsFresh = false; ///< it stated a term since it became a candidate
+        bool showsOtherRoles = false; ///< true if the node has reported a role other than Leader
+        /// True if the node has reported a term since it became a candidate.
+        bool termIsFresh = false;
         LogEnd log{};
-        std::vector<std::pair<std::uint64_t, std::uint64_t>> lostTerms{}; ///< (above, up to]
+        /// Ranges (above, up to] of terms that a restart may have lost.
+        std::vector<std::pair<std::uint64_t, std::uint64_t>> lostTerms{};
     };
 
-    /// That `node` led a term, or that `node` voted for `choice`.
+    /// Records that `node` led a term, or that `node` voted for `choice`.
     struct ElectionRecord
     {
         NodeId node{};
         NodeId choice{};
         std::uint64_t position = 0;
-        std::optional<std::uint32_t> life{}; ///< none: known from the candidate
-        bool isCertain = true; ///< its term is certain
+        std::optional<std::uint32_t> life{}; ///< nullopt if only the candidate reported the vote
+        bool isCertain = true; ///< true if the record's term is certain
         bool sent = false;
     };
 
-    /// A vote, with the two logs as far as its fact knew them.
+    /// A vote, with the ends of the voter's and the candidate's logs as far as the fact reports
+    /// them.
     struct LogComparison
     {
         ElectionRecord vote{};
@@ -106,7 +110,7 @@ private:
 
     FactSource m_source;
     NameOf m_nameOf;
-    RuleTallies m_verdicts; ///< with the findings that need only one node's order
+    RuleTallies m_verdicts; ///< so far only the findings that need a single node's facts
     std::map<NodeId, MemberState> m_members;
     std::map<std::uint64_t, std::vector<ElectionRecord>> m_leaders;
     std::map<Ballot, std::vector<ElectionRecord>> m_votes;

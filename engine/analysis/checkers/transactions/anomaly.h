@@ -13,7 +13,8 @@
 
 namespace lightcone::analysis::checkers {
 
-/// How an operation ended, and when: positions among all beginnings and ends of its history.
+/// An operation's outcome and interval. The bounds are positions among all invocations and
+/// completions of the history.
 struct OperationInterval
 {
     std::uint64_t process = 0;
@@ -25,15 +26,15 @@ struct OperationInterval
 /// An operation that takes part in an anomaly.
 struct WitnessOperation
 {
-    std::size_t operation = 0; ///< its place in the history
-    std::string label; ///< what the sentences call it: "T1"
+    std::size_t operation = 0; ///< the index in the history
+    std::string label; ///< the name used in explanations: "T1"
     std::string text; ///< "r 3 [1 2], append 4 7"
 };
 
-/// One sentence of an explanation. It leads from one witness to another, or is about only one.
+/// One sentence of an explanation. The sentence links two witnesses, or describes a single witness.
 struct AnomalyStep
 {
-    std::size_t from = 0; ///< a place in Anomaly::witnesses
+    std::size_t from = 0; ///< an index into Anomaly::witnesses
     std::size_t to = 0;
     std::string text;
 };
@@ -46,47 +47,50 @@ struct Anomaly
     std::vector<AnomalyStep> steps{};
 };
 
-/// What a history shows.
+/// The result of checking a history for anomalies.
 struct AnomalyReport
 {
     static constexpr std::size_t maxPerName = 10;
 
     std::vector<Anomaly> anomalies{}; ///< at most maxPerName of each name
-    std::map<std::string, std::size_t, std::less<>> counts{}; ///< all of them, by name
-    std::vector<std::string> remarks{}; ///< what is odd, and breaks no rule
-    std::string undecided{}; ///< why the history proves nothing; empty if it does
+    /// The total number of anomalies, by name.
+    std::map<std::string, std::size_t, std::less<>> counts{};
+    std::vector<std::string> remarks{}; ///< oddities that violate no rule
+    std::string undecided{}; ///< why the history proves nothing; empty if it is conclusive
 
-    /// By the name of an AnomalyKind: how many reads, pairs or dependencies could have shown it.
-    /// A kind that another anomaly can hide is left out.
+    /// For each AnomalyKind name, how many reads, pairs or dependencies could have revealed that
+    /// anomaly. A kind is omitted if another anomaly may be hiding it.
     std::map<std::string_view, std::uint64_t> examined{};
 
-    /// Of transactions: the models that are known to hold, whichever were asked for.
+    /// For transactions: all models that are known to hold, not only the requested models.
     Isolation holding = Isolation::None;
 
-    /// Counts an anomaly. Returns whether it is still worth describing and adding.
+    /// Counts an anomaly. Returns true if the caller should also describe it and add it to
+    /// `anomalies`.
     bool count(std::string_view name);
 };
 
-/// A kind of anomaly, and the rule that it breaks.
+/// A kind of anomaly, and the rule that it violates.
 struct AnomalyKind
 {
     std::string_view name;
     std::string_view rule;
-    std::string_view text; ///< of the rule
-    Isolation from = Isolation::ReadUncommitted; ///< the weakest models that forbid it
+    std::string_view text; ///< the description of the rule
+    Isolation from = Isolation::ReadUncommitted; ///< the weakest models that forbid the anomaly
 };
 
-/// The names of the kinds for all cycles through the order of a process, and through real time.
+/// The suffixes of cycles that use process order or real-time order, as in "G-single-realtime".
+/// Each suffix is also the name of the AnomalyKind that covers all such cycles.
 inline constexpr std::string_view processSuffix = "-process";
 inline constexpr std::string_view realTimeSuffix = "-realtime";
 
 std::span<const AnomalyKind> transactionAnomalies();
 std::span<const AnomalyKind> kafkaAnomalies();
 
-/// The kind of an anomaly's name.
+/// Returns the kind to which an anomaly's name belongs.
 const AnomalyKind& kindOf(std::span<const AnomalyKind>, std::string_view name);
 
-/// A key or value for a sentence: a long one is cut.
+/// Shortens a long key or value for use in a sentence.
 std::string truncatedText(std::string_view text, std::size_t longest = 60);
 
 } // namespace lightcone::analysis::checkers

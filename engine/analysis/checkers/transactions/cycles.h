@@ -10,14 +10,15 @@
 
 namespace lightcone::analysis::checkers {
 
-/// Why one transaction comes before another (Adya 1999, section 3.1), from the strongest reason.
+/// Why transaction `from` precedes transaction `to` (Adya 1999, section 3.1), strongest reason
+/// first.
 enum class Dependency : std::uint8_t {
-    WriteWrite, ///< the other replaced its write
-    WriteRead, ///< the other read its write
-    ReadWrite, ///< it missed the other's write
-    Process, ///< its process ran the other one later
-    RealTime, ///< it ended before the other began
-    Onward, ///< from a junction: continues the edge that led there
+    WriteWrite, ///< `to` overwrote a write of `from`
+    WriteRead, ///< `to` read a write of `from`
+    ReadWrite, ///< `from` missed a write of `to`
+    Process, ///< the same process ran `from` and later `to`
+    RealTime, ///< `from` ended before `to` began
+    Onward, ///< leaves a junction, and continues the edge that entered it
 };
 
 struct DependencyEdge
@@ -32,11 +33,11 @@ struct DependencyEdge
 struct Cycle
 {
     std::string name; ///< "G0", "G-single-realtime"
-    std::vector<DependencyEdge> edges; ///< between transactions, each of which comes once
+    std::vector<DependencyEdge> edges; ///< between transactions; no transaction repeats
 };
 
-/// The dependencies between transactions. Where many lead to many, they meet in junctions, so that
-/// the graph's size stays linear.
+/// The dependencies between transactions. If many transactions precede many others, their edges
+/// meet in an auxiliary node, a junction, so that the size of the graph stays linear.
 class DependencyGraph
 {
 public:
@@ -51,18 +52,18 @@ public:
         std::uint32_t version = 0;
     };
 
-    /// Each reader of the version missed each of the writes, except its own. The writers are
-    /// ordered by transaction, and none comes twice.
+    /// Adds a ReadWrite edge from each reader of the version to each writer other than itself.
+    /// `writers` must be sorted by transaction and have no duplicates.
     void addAntiDependencies(std::uint32_t version, std::span<const std::uint32_t> readers,
                              std::span<const Writer> writers);
 
-    /// Orders the transactions that ended well before those that began later.
+    /// Orders each successful transaction before the transactions that began after it ended.
     void addRealTime(std::span<const OperationInterval>);
 
-    /// Orders the transactions of each process that ended well. Call addRealTime() too.
+    /// Orders the successful transactions of each process. Call addRealTime() too.
     void addProcessOrder(std::span<const OperationInterval>);
 
-    /// The number of edges of this kind.
+    /// Returns the number of edges of this kind.
     [[nodiscard]] std::uint64_t count(Dependency why) const
     {
         return m_counts[static_cast<std::size_t>(why)];
@@ -70,8 +71,8 @@ public:
 
     struct Cycles
     {
-        /// Short cycles that the models forbid: in each strongly connected component those of the
-        /// gravest kinds. There is one whenever they forbid any cycle of the graph.
+        /// Short cycles that the models forbid: for each strongly connected component, the cycles
+        /// of the most severe kinds. Not empty if the models forbid any cycle of the graph.
         std::vector<Cycle> forbidden;
         Isolation violated = Isolation::None; ///< all models that forbid some cycle of the graph
     };

@@ -9,7 +9,8 @@
 
 namespace lightcone::analysis::checkers {
 
-/// A set of Elle's consistency models. They form a partial order: none implies a later one.
+/// A set of Elle's consistency models. The models form a partial order, and are listed so that no
+/// model implies a later one.
 enum class Isolation : std::uint16_t {
     None = 0,
     ReadUncommitted = 1U << 0U,
@@ -33,39 +34,43 @@ constexpr Isolation operator|(Isolation one, Isolation other)
     return static_cast<Isolation>(static_cast<unsigned>(one) | static_cast<unsigned>(other));
 }
 
-/// Each model by itself, from the weakest.
+/// Returns each single model, weakest first.
 std::vector<Isolation> allIsolations();
 
-/// Whether a history that keeps all of `models` keeps at least one of `others`.
+/// Returns true if a history that satisfies all of `models` satisfies at least one of `others`.
 bool implies(Isolation models, Isolation others);
 
-/// The models and all that they imply, without those that imply one of `others`.
+/// Returns `models` and all models that they imply, except for the models that imply one of
+/// `others`.
 Isolation withoutImplying(Isolation models, Isolation others);
 
-/// The names of the models that no other one implies, separated by commas.
+/// Returns the comma-separated names of the strongest models in the set, omitting the models that
+/// these imply.
 std::string nameOf(Isolation);
 
-/// The models with these names or aliases, which are separated by commas, without those that
-/// another one implies. The error names the known ones.
+/// Parses a comma-separated list of model names or aliases, and omits the models that another
+/// listed model implies. The error lists the known names.
 Result<Isolation> isolationOf(std::string_view names);
 
-/// The kinds of cycles, from the gravest. A model that forbids one forbids the graver ones too.
+/// The kinds of cycles, most severe first. A model that forbids one kind also forbids the more
+/// severe kinds.
 enum class CycleKind : std::uint8_t { None, G0, G1c, Single, Nonadjacent, G2 };
 
-/// The order of transactions that a cycle follows besides their data. Each includes the one before.
+/// Which ordering edges a cycle may use in addition to data dependencies. Each value includes the
+/// previous value.
 enum class CycleOrder : std::uint8_t { Data, Process, RealTime };
 
-/// The mildest kind of cycle with this order that the models forbid.
+/// Returns the least severe kind of cycle with this order that the models forbid.
 CycleKind forbiddenCycle(Isolation, CycleOrder);
 
-/// Whether cycles with this order must be searched. Those through a process need not be where real
-/// time finds them all, as in Elle.
+/// Returns true if cycles with this order must be searched. As in Elle, process order is skipped if
+/// the search with real-time order finds all of its forbidden cycles.
 bool followsOrder(Isolation, CycleOrder);
 
-/// The strongest implied model that has this order; None if there is none.
+/// Returns the strongest implied model that has this order, or None if there is no such model.
 Isolation modelOfOrder(Isolation, CycleOrder);
 
-/// The models that forbid such a cycle.
+/// Returns the models that forbid a cycle of this kind and order.
 Isolation modelsForbidding(CycleKind, CycleOrder);
 
 } // namespace lightcone::analysis::checkers

@@ -9,7 +9,7 @@
 
 namespace lightcone::analysis::checkers {
 
-/// What the parts of judge() for transactions share.
+/// The state that the phases of checkIsolation() share.
 struct IsolationAnalysis
 {
     IsolationAnalysis(const TransactionHistory&, Isolation);
@@ -18,17 +18,19 @@ struct IsolationAnalysis
     Isolation isolation;
     AnomalyReport findings{};
     DependencyGraph graph;
-    Isolation violated = Isolation::None; ///< the weakest models that forbid what was found
-    std::vector<bool> unread{}; ///< by version of a list: the longest read lacks it
+    Isolation violated = Isolation::None; ///< the weakest models that forbid the anomalies found
+    std::vector<bool> unread{}; ///< by version of a list: true if the longest read lacks it
 
-    /// Counts an anomaly if the models forbid it. Returns whether report() should follow.
+    /// Counts an anomaly if the models forbid it. Returns true if the caller should then call
+    /// report().
     bool countAnomaly(std::string_view name);
 
-    /// The transactions are T1, T2, … in this order.
+    /// Adds an anomaly to the findings. The `involved` transactions are labelled T1, T2, … in
+    /// order.
     void report(std::string_view name, std::string text, const std::vector<std::uint32_t>& involved,
                 std::vector<AnomalyStep> steps);
 
-    /// False for `nobody`.
+    /// Returns true if the transaction ended with that status; false for `nobody`.
     [[nodiscard]] bool endedAs(std::uint32_t transaction, history::OperationStatus) const;
     [[nodiscard]] std::uint32_t writerOf(std::uint32_t version) const
     {
@@ -37,21 +39,23 @@ struct IsolationAnalysis
     [[nodiscard]] std::string keyText(std::uint32_t version) const;
     [[nodiscard]] std::string valueText(std::uint32_t version) const;
 
-    /// "T1 wrote 3 to key 1", or "T1 appended 3 to key 1".
+    /// Returns a text such as "T1 wrote 3 to key 1" or "T1 appended 3 to key 1".
     [[nodiscard]] std::string describeWrite(std::string_view who, std::uint32_t version) const;
 
-    /// "T1 read [1 2] from key 1"
+    /// Returns a text such as "T1 read [1 2] from key 1".
     [[nodiscard]] std::string describeRead(std::string_view who,
                                            const TransactionHistory::Access&) const;
 };
 
-/// What single reads show: G1a, G1b, internal, future-read, lost-update and others.
+/// Finds the anomalies that single reads reveal: G1a, G1b, internal, future-read, lost-update and
+/// others.
 void examineReads(IsolationAnalysis&);
 
-/// A remark if a transaction read one write of another and missed a second, or if that is unknown.
+/// Searches for a fractured read, in which a transaction sees one write of another transaction but
+/// misses a second. Returns a remark if there is one or the search gave up, and otherwise nullopt.
 std::optional<std::string> doubtAboutAtomicReads(const IsolationAnalysis&);
 
-/// Finds the order of each key's versions, and adds the dependencies that follow to the graph.
+/// Finds the order of each key's versions, and adds the resulting dependencies to the graph.
 void orderLists(IsolationAnalysis&);
 void orderRegisters(IsolationAnalysis&);
 

@@ -13,23 +13,23 @@
 namespace lightcone::analysis::checkers {
 
 enum class ObjectKind : std::uint8_t {
-    Lists, ///< a write appends an element, and a read gives all of them
+    Lists, ///< a write appends an element, and a read returns the whole list
     Registers, ///< a write replaces the value
 };
 
-/// A history of transactions. Keys and values are texts that are equal if the values are. No value
-/// is written to a key twice, so a value names the write that made it.
+/// A history of transactions. Keys and values are canonical texts, so equal values have equal
+/// texts. No value is written to a key twice, so a value identifies its write.
 class TransactionHistory
 {
 public:
     static constexpr std::uint32_t nobody = std::numeric_limits<std::uint32_t>::max();
 
-    /// A value of a key. A version of a list is named by its last element.
+    /// A value of a key. A version of a list is identified by its last element.
     struct Version
     {
         std::uint32_t key = 0;
         std::uint32_t writer = nobody;
-        bool intermediate = false; ///< its writer wrote the key again
+        bool intermediate = false; ///< true if the same transaction wrote the key again
         std::string text{}; ///< empty before the first write
     };
 
@@ -45,7 +45,7 @@ public:
         bool writes = false;
         std::uint32_t key = 0;
         std::uint32_t version = 0;
-        std::uint32_t count = 0; ///< of the values that were read
+        std::uint32_t count = 0; ///< the number of values read
         std::size_t first = 0;
     };
 
@@ -54,13 +54,15 @@ public:
     {
     }
 
-    /// Begins the next transaction, to which read() and write() add.
+    /// Begins the next transaction. Subsequent calls of read() and write() add to it.
     void begin(const OperationInterval&);
 
-    /// No value: the key held nothing. Only the reads of a transaction that ended well count.
+    /// Adds a read. Empty `values` mean that the key had no value. Only the reads of successful
+    /// transactions count.
     void read(std::string_view key, std::span<const std::string> values);
 
-    /// Returns the transaction that has written this value to the key before, or `nobody`.
+    /// Adds a write. Returns the transaction that wrote the same value to the key before, or
+    /// `nobody`.
     std::uint32_t write(std::string_view key, std::string_view value);
 
     [[nodiscard]] ObjectKind objects() const { return m_objects; }
@@ -74,10 +76,10 @@ public:
         return std::span(m_values).subspan(read.first, read.count);
     }
 
-    /// What was read: "nil", "3", "[1 2]". The middle of a long list is left out.
+    /// Formats the result of a read: "nil", "3" or "[1 2]". The middle of a long list is omitted.
     [[nodiscard]] std::string textOf(std::span<const std::uint32_t> values) const;
 
-    /// "r 3 [1 2], append 4 7"
+    /// Returns a text such as "r 3 [1 2], append 4 7".
     [[nodiscard]] std::string describe(std::uint32_t transaction) const;
 
 private:
@@ -86,7 +88,7 @@ private:
 
     ObjectKind m_objects;
     std::vector<OperationInterval> m_intervals;
-    std::vector<std::size_t> m_starts; ///< of each transaction's accesses
+    std::vector<std::size_t> m_starts; ///< each transaction's first index in m_accesses
     std::vector<Access> m_accesses;
     std::vector<std::uint32_t> m_values;
     std::vector<Key> m_keys;
@@ -95,8 +97,8 @@ private:
     std::vector<Version> m_versions;
 };
 
-/// The anomalies that the models forbid, as far as the history proves them (Kingsbury and Alvaro
-/// 2020), from the simplest. The time is nearly linear.
+/// Returns the anomalies that the models forbid, as far as the history proves them (Kingsbury and
+/// Alvaro 2020), simplest first. Runs in nearly linear time.
 AnomalyReport checkIsolation(const TransactionHistory&, Isolation);
 
 } // namespace lightcone::analysis::checkers

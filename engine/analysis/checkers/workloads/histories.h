@@ -19,58 +19,65 @@ namespace lightcone::analysis::checkers {
 
 struct HistoryOptions
 {
-    std::string workload{}; ///< as Maelstrom names it; empty: the operations tell
+    std::string workload{}; ///< Maelstrom's name; if empty, inferred from the operations
 
-    /// Without it, a recorded run keeps its own, and a file is judged as strict-serializable. But
-    /// `:f :txn` on registers, whose values may repeat, is then searched for an order.
+    /// The consistency models to check. By default, a recorded run uses its own models, and a file
+    /// is checked as strict-serializable. The exception is a file with `:f :txn` on registers,
+    /// whose values may repeat: by default it goes to the linearizability search.
     std::optional<Isolation> isolation{};
 };
 
-/// The verdict on a history. It is good if it has no breach and is not undecided.
+/// The result of checking a history. The history passes if it has no violation and is not
+/// undecided.
 struct CheckedHistory
 {
     std::string workload;
-    std::optional<Isolation> isolation{}; ///< of transactions
+    std::optional<Isolation> isolation{}; ///< only for transactions
     std::vector<node::InvariantCard> rules{};
 
-    /// For a file, its "events" number the invocations and ends; see `lines`.
+    /// For a file, the event ids in this result number the invocations and completions; see
+    /// `lines`.
     WorkloadResult verdict{};
     std::size_t operations = 0;
-    std::map<std::uint64_t, std::size_t> lines{}; ///< of the "events" that the verdict names
-    bool assumed = false; ///< nothing named the model
+    /// The file's line for each event id in `verdict`.
+    std::map<std::uint64_t, std::size_t> lines{};
+    bool assumed = false; ///< true if no model was specified, so the default was used
 
-    /// One for each rule. A broken one has its first breach.
+    /// Returns one verdict per rule. A violated rule reports its first violation.
     [[nodiscard]] std::vector<Verdict> verdicts() const;
 
-    /// The worst of the verdicts. Answers of the right form alone do not make a history hold.
+    /// Returns the worst status of verdicts(). Well-formed responses alone do not make a history
+    /// hold.
     [[nodiscard]] VerdictStatus status() const;
 
-    /// For a history of transactions: says which model was assumed, and names the strongest that
-    /// hold.
+    /// For a history of transactions, returns sentences that name the assumed model and the
+    /// strongest models that hold.
     [[nodiscard]] std::vector<std::string> describeModels() const;
 };
 
-/// The error names the known workloads.
+/// Returns an error that lists the known workloads if the name is unknown.
 Result<void> checkWorkloadName(std::string_view);
 
-/// The workload of a history file, from its first operations. The error refuses a bank.
+/// Detects the workload of a history file from its first operations. Returns an error for the
+/// unsupported bank workload.
 Result<std::string_view> workloadOf(describe::TextSource, const HistoryOptions&);
 
-/// Judges a history file of any workload but linearizableWorkload. The error has the line of what
-/// is wrong, or says that there is nothing to judge.
+/// Checks a history file of any workload except linearizableWorkload. An error gives the line of
+/// the problem, or says that there is nothing to check.
 Result<CheckedHistory> checkHistoryText(std::string_view text, const HistoryOptions& = {});
 
-/// Whether a history that is searched for an order has transactions. A beginning of it is enough.
+/// Returns true if a history for the linearizability search contains transactions. The beginning of
+/// the file is sufficient.
 bool hasRegisterTransactions(std::string_view text);
 
-/// Which models hold for such a history, after the search has decided on strict-serializable. The
-/// result has no rules.
+/// Returns the models that hold for a history of register transactions. `found` is the
+/// linearizability search's result, which decides strict-serializable. The result has no rules.
 CheckedHistory modelsAfterSearch(std::string_view text, VerdictStatus found);
 
-/// Whether the run is one of hosted programs.
+/// Returns true if the run consists of hosted programs with a known workload.
 bool hasWorkload(const trace::RunInfo&);
 
-/// Judges the requests and answers of such a run again.
+/// Checks the recorded requests and responses of a run for which hasWorkload() is true.
 Result<CheckedHistory> checkWorkloadRun(const trace::Trace&, const HistoryOptions& = {});
 
 } // namespace lightcone::analysis::checkers

@@ -11,11 +11,11 @@
 
 namespace lightcone::analysis::checkers {
 
-/// A Jepsen history as the requests and answers of Maelstrom's protocol. Each process is a node.
-/// An "event" has the number of its line, unless lines hold several.
+/// A Jepsen history, converted to the requests and responses of Maelstrom's protocol. Each process
+/// becomes a node. Event ids are line numbers, unless a line holds several entries.
 struct HistoryFile
 {
-    std::vector<WorkloadOperation> operations; ///< in the order of their beginning
+    std::vector<WorkloadOperation> operations; ///< in order of invocation
     ProgramNames names;
 };
 

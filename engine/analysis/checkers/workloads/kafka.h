@@ -9,7 +9,8 @@
 
 namespace lightcone::analysis::checkers {
 
-/// A message at its place in a key's log. Messages are texts that are equal if the values are.
+/// A message and its offset in a key's log. Messages are canonical texts, so equal values have
+/// equal texts.
 struct LogEntry
 {
     std::int64_t offset = 0;
@@ -21,7 +22,7 @@ struct PolledKey
 {
     std::string key;
     std::vector<LogEntry> entries{};
-    bool continues = true; ///< false: the client did not ask to go on where its last poll ended
+    bool continues = true; ///< false if the client did not ask to resume where its last poll ended
 };
 
 /// An operation of a client on append-only logs.
@@ -31,14 +32,15 @@ struct LogOperation
 
     OperationInterval interval{};
     Kind kind = Kind::Send;
-    std::string key{}; ///< of a send
-    LogEntry sent{}; ///< it has an offset if it ended well
+    std::string key{}; ///< for Kind::Send
+    LogEntry sent{}; ///< has an offset only if the send succeeded
     std::vector<PolledKey> polled{};
-    std::vector<std::string> assigned{}; ///< the client forgets its place in all other keys
+    /// The assigned keys; the client forgets its offsets in all other keys.
+    std::vector<std::string> assigned{};
 };
 
-/// Judges as Jepsen's Kafka checker does with Maelstrom's options. The operations of one process
-/// must stand in their order. No message is sent to a key twice.
+/// Checks the logs like Jepsen's Kafka checker with Maelstrom's options. The operations of each
+/// process must be in order, and no message may be sent to a key twice.
 AnomalyReport checkKafkaLogs(const std::vector<LogOperation>&);
 
 } // namespace lightcone::analysis::checkers

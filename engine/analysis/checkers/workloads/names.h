@@ -11,11 +11,12 @@
 
 namespace lightcone::analysis::checkers {
 
-/// What the programs of a run are called. Their ids count from 1, whatever their names are.
+/// The names of a run's programs. Node ids always count from 1, regardless of the names.
 struct ProgramNames
 {
-    std::uint32_t first = 1; ///< 0: from n0, as with Maelstrom's --node-count
-    std::vector<std::string> custom{}; ///< other names: a history file knows only processes
+    /// The number in the first name; 0 gives n0, as with Maelstrom's --node-count.
+    std::uint32_t first = 1;
+    std::vector<std::string> custom{}; ///< explicit names, used for the processes of a history file
 
     [[nodiscard]] std::string nameOf(NodeId node) const
     {
@@ -23,7 +24,8 @@ struct ProgramNames
                                               : "n" + std::to_string(node.value - 1 + first);
     }
 
-    /// The node of that name among so many.
+    /// Returns the id of the node with that name in a cluster of `nodes` nodes, or nullopt if there
+    /// is no such node.
     [[nodiscard]] std::optional<NodeId> find(std::string_view name, std::uint32_t nodes) const
     {
         if (name.size() < 2 || name.front() != 'n' || (name[1] == '0' && name.size() > 2)) {

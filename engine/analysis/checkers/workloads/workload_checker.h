@@ -22,8 +22,8 @@
 
 namespace lightcone::analysis::checkers {
 
-/// How long values took from their acknowledgement until no read lacked them any more, in whole
-/// milliseconds: Maelstrom's :stable-latencies.
+/// Maelstrom's :stable-latencies: the time from a value's acknowledgement until every later read
+/// contains the value, in whole milliseconds.
 struct StableLatencies
 {
     std::int64_t min = 0;
@@ -33,10 +33,10 @@ struct StableLatencies
     std::int64_t max = 0;
 };
 
-/// Nothing if there are no latencies.
+/// Returns nullopt if there are no latencies.
 std::optional<StableLatencies> quantilesOf(std::vector<std::int64_t> milliseconds);
 
-/// The settings of a run that its generator and its judge know.
+/// The settings that a run's generator and checker share.
 struct WorkloadSettings
 {
     ProgramNames names{};
@@ -46,46 +46,48 @@ struct WorkloadSettings
     std::vector<std::string> consistencyModels{"strict-serializable"};
 };
 
-/// An operation with the bodies of its request and its answer, which say what it does. Failed: it
-/// certainly did not happen.
+/// An operation with the JSON bodies of its request and response, which define what it does.
+/// OperationStatus::Failed means that the operation certainly did not happen.
 struct WorkloadOperation : history::Operation
 {
     NodeId node{};
     boost::json::object requestBody{};
-    boost::json::object responseBody{}; ///< if it ended well
-    bool isFinalRead = false; ///< one of the reads after the network has healed
-    std::uint32_t client = 0; ///< from 0; it stays when a time-out gives the client a new process
+    boost::json::object responseBody{}; ///< set only if the operation succeeded
+    bool isFinalRead = false; ///< true for the reads after the network has healed
+    std::uint32_t client = 0; ///< from 0; unchanged when a timeout gives the client a new process
 
-    /// A fault of the run, or a time-out shorter than Maelstrom's, can explain that it failed.
+    /// True if a fault in the run, or a timeout shorter than Maelstrom's, can explain a failure of
+    /// the operation.
     bool excused = true;
 };
 
-/// Something that is worth knowing, but does not make the run bad.
+/// An observation that is worth reporting, but does not fail the run.
 struct Remark
 {
     std::string text;
-    EventId event{}; ///< where to look
-    std::string rule{}; ///< a scenario that expects this to be broken is content with the remark
+    EventId event{}; ///< the relevant event
+    std::string rule{}; ///< the remark satisfies a scenario that expects a violation of this rule
 };
 
 struct WorkloadResult
 {
     std::vector<Verdict> violations{};
-    std::string summary{}; ///< what was judged: "248 values in the last read of 5 nodes"
+    std::string summary{}; ///< what was checked: "248 values in the last read of 5 nodes"
     std::vector<Remark> remarks{};
     std::string undecided{}; ///< why the run proves nothing: Maelstrom's `:valid? :unknown`
     std::optional<StableLatencies> stable{};
 
-    /// By rule: how much could have broken it. One whose breach another can hide is left out.
+    /// For each rule, how many items could have violated it. A rule is omitted if another violation
+    /// may be hiding its own.
     std::map<std::string, std::uint64_t> examined{};
-    Isolation holding = Isolation::None; ///< the models of transactions that are known to hold
+    Isolation holding = Isolation::None; ///< the consistency models that are known to hold
 };
 
-/// Judges the operations of one run.
+/// Checks the operations of one run against the rules of a workload.
 class WorkloadChecker
 {
 public:
-    /// mostBreaches: of those that are certain at once, later ones are not kept.
+    /// addViolation() keeps only the first `maxViolations` violations.
     explicit WorkloadChecker(WorkloadSettings terms, std::size_t maxViolations = 1000)
         : m_settings(std::move(terms))
         , m_maxViolations(maxViolations)
@@ -99,7 +101,7 @@ public:
     virtual void onInvoked(const WorkloadOperation&) { }
     virtual void onCompleted(const WorkloadOperation&) = 0;
 
-    /// The verdict on everything so far.
+    /// Returns the result for all operations so far.
     [[nodiscard]] virtual WorkloadResult verdict() const = 0;
 
     /// Rules of all workloads.
@@ -109,21 +111,21 @@ public:
 
     static node::InvariantCard formCard();
 
-    /// The rules whose breaches have a value that can be followed.
+    /// The rules whose violations name a value that can be followed through the run.
     static constexpr std::string_view lostValueRule = "no value is lost";
     static constexpr std::string_view lostAdditionRule = "no addition is lost";
 
-    /// Only a remark, which scenarios may expect as a breach.
+    /// This rule only produces a Remark, but scenarios may expect it as a violation.
     static constexpr std::string_view duplicateRule = "no value comes twice";
 
 protected:
     [[nodiscard]] const WorkloadSettings& workloadSettings() const { return m_settings; }
     [[nodiscard]] std::string nameOf(NodeId node) const { return m_settings.names.nameOf(node); }
 
-    /// Collects a breach that is certain at once.
+    /// Records a violation that is certain without waiting for the end of the run.
     void addViolation(std::string_view rule, EventId, std::string text);
 
-    /// The answer lacks what the workload asks for.
+    /// Records that a response lacks what the workload requires.
     void reportMalformed(const WorkloadOperation&, std::string_view expected);
 
     [[nodiscard]] const std::vector<Verdict>& violations() const { return m_violations; }
@@ -134,7 +136,7 @@ private:
     std::vector<Verdict> m_violations;
 };
 
-/// The workload whose histories are searched for an order: registers, texts and mutexes.
+/// The workload that is checked by the linearizability search: registers, texts and mutexes.
 inline constexpr std::string_view linearizableWorkload = "lin-kv";
 
 struct WorkloadDefinition
@@ -144,13 +146,14 @@ struct WorkloadDefinition
     bool readsAtEnd = false;
 };
 
-/// The error names the known workloads.
+/// Returns an error that lists the known workloads if the name is unknown.
 Result<const WorkloadDefinition*> findWorkloadDefinition(std::string_view name);
 
-/// Files keep the lost value at the beginning of its breach's text; nothing for other breaches.
+/// Parses the lost value from the beginning of a violation's text, where files store it. Returns
+/// nullopt for other violations.
 std::optional<std::int64_t> lostValueIn(std::string_view violation);
 
-// The judges of whole histories, for the table of workloads.
+// The checkers that analyse whole histories, for the table of workloads.
 std::unique_ptr<WorkloadChecker> makeKafkaChecker(const WorkloadSettings& = {});
 std::unique_ptr<WorkloadChecker> makeListAppendChecker(const WorkloadSettings& = {});
 std::unique_ptr<WorkloadChecker> makeRwRegisterChecker(const WorkloadSettings& = {});

@@ -4,23 +4,24 @@
 
 namespace lightcone::render {
 
-/// The stage has the nodes and their board: side by side, or above each other where it is narrow.
+/// The layout of the stage, which holds the nodes and their board. They are side by side, or above
+/// each other if the stage is narrow.
 struct StageLayout
 {
     Rect nodes; ///< begins at the stage's upper left corner
-    Rect board; ///< empty if the run has no board, or if there is no room for one
-    Rect gauges{}; ///< of a lesson, below both
+    Rect board; ///< empty if the run has no board, or if the board does not fit
+    Rect gauges{}; ///< a lesson's gauges, below the nodes and the board
 };
 
-/// The places depend on the run and the size alone, so they stay while it plays. A lesson's
-/// staging may leave `nodes` or `board` empty.
+/// Lays out the stage. The result depends only on the run and the size, so nothing moves while the
+/// run plays. A lesson's staging may leave `nodes` or `board` empty.
 StageLayout layOutStage(const trace::RunInfo&, double width, double height,
                         const Staging* staging = nullptr);
 
-/// The same for a window, which has a place of its own for the gauges.
+/// Like layOutStage(), but without the gauges, which the window places itself.
 StageLayout layOutPictures(const trace::RunInfo&, double width, double height, const Staging*);
 
-/// The nodes, their main board and a lesson's gauges in one drawing.
+/// Draws the nodes, their main board and a lesson's gauges into one drawing.
 Drawing drawStage(const trace::RunInfo&, const trace::ClusterState&, const trace::Trace*,
                   const TopologyOptions&, const TextMeasure&);
 

@@ -8,54 +8,55 @@
 
 namespace lightcone::render {
 
-/// A place of the board *Algorithm* that takes a click.
+/// A clickable element of the Algorithm board.
 struct RuleControl
 {
     enum class Kind : std::uint8_t { Group, Rule, Previous, Next, Code, Break, Scroll };
 
     struct Key
     {
-        std::size_t row = 0; ///< in algorithmRowsOf(); for Scroll: the new first one
+        std::size_t row = 0; ///< index in algorithmRowsOf(); for Scroll, the new first row
         Kind kind = Kind::Rule;
         friend auto operator<=>(const Key&, const Key&) = default;
     };
 
     Key key{};
-    Rect rect{}; ///< empty while it is scrolled away
+    Rect rect{}; ///< empty while the control is scrolled out of view
     std::string text{};
-    EventId event{}; ///< where Previous and Next lead
+    EventId event{}; ///< the event to which Previous or Next leads
 };
 
-/// How a reader has the board *Algorithm* before them. board() reads and updates it. The board
-/// arranges itself around each new step and in each new size, and otherwise moves only when the
-/// reader asks.
+/// The scroll position, folds and focus of the Algorithm board. drawBoard() reads and updates this
+/// state. The board rearranges itself for each new step and each new size, and otherwise moves only
+/// when the user asks.
 struct AlgorithmViewState
 {
-    // Of the host.
-    bool isInWindow = false; ///< it can show code, and run a mistake
-    bool isPlaying = false; ///< steps pass too quickly to be lit
+    // Set by the host.
+    bool isInWindow = false; ///< true if the host can show code and run an injected bug
+    bool isPlaying = false; ///< true if steps pass too quickly to be highlighted
     bool showsFocus = false;
     EventId last{}; ///< the newest event to which a link may lead
 
-    // By the rows of algorithmRowsOf().
+    // Indexed by the rows of algorithmRowsOf().
     std::vector<bool> isShown{};
     std::size_t first = 0;
-    std::optional<std::size_t> opened{}; ///< it shows its purpose and its links
-    std::optional<std::size_t> scrollTarget{}; ///< the next drawing scrolls to it
+    std::optional<std::size_t> opened{}; ///< the rule that shows its purpose and its links
+    std::optional<std::size_t> scrollTarget{}; ///< the next drawing scrolls to this row
     std::optional<std::size_t> toggled{}; ///< the next drawing folds or unfolds this group
     RuleControl::Key focus{0, RuleControl::Kind::Group};
 
-    // Of the last drawing.
+    // Recorded by the last drawing.
     std::pair<double, double> lastSize{};
     EventId event{};
     EventId step{};
-    EventId awaited{}; ///< a link leads there, so that step moves nothing
+    /// The target of a clicked link; arriving at this step does not move the rows.
+    EventId awaited{};
     std::vector<RuleControl> controls{}; ///< empty while another board is shown
 
     [[nodiscard]] std::optional<RuleControl> controlAt(Point) const;
     [[nodiscard]] std::optional<RuleControl> focused() const;
 
-    /// Folds, opens or scrolls. The host follows the links.
+    /// Handles a click: folds a group, opens a rule or scrolls. Following a link is up to the host.
     void activate(const RuleControl&);
     void moveFocus(int by);
     void scroll(int rows);

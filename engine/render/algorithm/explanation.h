@@ -10,15 +10,16 @@
 
 namespace lightcone::render {
 
-/// What Details tells of a step, a message or a node. All texts are plain and translated.
+/// The explanation of a step, a message or a node in the Details panel. All texts are plain and
+/// translated.
 struct ExplanationText
 {
-    /// In the order in which they are told.
+    /// The sections, in display order.
     enum class Section : std::uint8_t {
         Summary, ///< what the node did, or what the message means
         Rule,
         Trigger,
-        Changed, ///< `head` is a field
+        Changed, ///< `head` is the name of a field
         Then,
         DeliveryOutcome,
         Sent,
@@ -26,7 +27,7 @@ struct ExplanationText
         Last,
         Earlier,
         Content, ///< all fields of the message
-        Structures, ///< like Changed, within maps, lists and records
+        Structures, ///< like Changed, but within maps, lists and records
     };
 
     enum class LinkKind : std::uint8_t { None, Event, Message, Rule };
@@ -34,7 +35,7 @@ struct ExplanationText
     struct Line
     {
         Section part = Section::Summary;
-        std::string head{}; ///< it carries the link
+        std::string head{}; ///< the part of the line that carries the link
         std::string text{};
         LinkKind link = LinkKind::None;
         EventId event{};
@@ -45,37 +46,38 @@ struct ExplanationText
     std::vector<Line> lines{};
 };
 
-/// The fault behind what a step believed or gave up.
+/// The fault that caused what a step believed or gave up, for example the crash behind a timeout.
 struct StepRootCause
 {
-    std::string clause{}; ///< empty if none is known
+    std::string clause{}; ///< the cause as text; empty if no cause is known
     EventId evidence{};
-    bool isPast = false; ///< one of its faults was over at that step
+    bool isPast = false; ///< true if one of the faults had already ended at that step
 };
 
-/// An account asks for some states, and may read all events, so it is no work for a window's
-/// thread.
+/// The input of an explanation. An explanation computes several states and may read all events, so
+/// do not build one on the UI thread.
 struct ExplanationContext
 {
     const trace::Trace& trace;
     const trace::StateSource* states; ///< may be nullptr
-    EventId last; ///< later events are not told
+    EventId last; ///< later events are not mentioned
     const Vocabulary& vocabulary;
     std::function<StepRootCause(EventId step)>
         rootCauseOf{}; ///< see explain::episodes::rootCauseOfStep()
 };
 
-/// What the node did and by which rule, what led to it, what changed, and what it sent.
+/// Explains what the node did and by which rule, what triggered the step, what changed, and what
+/// the node sent.
 ExplanationText explainStep(const ExplanationContext&, EventId step);
 
-/// What a Send or Duplicate means, what became of it, and why it was sent.
+/// Explains a Send or Duplicate: what the message means, whether it arrived, and why it was sent.
 ExplanationText explainMessage(const ExplanationContext&, EventId message);
 
-/// Why a node is as it is after the event `now`: the step that gave it its role, its last step, and
-/// the few in which it followed unusual rules.
+/// Explains a node's state after the event `now`. Lists the step that gave the node its role, its
+/// last step, and a few steps in which it followed unusual rules.
 ExplanationText explainNode(const ExplanationContext&, NodeId, EventId lastStep, EventId now);
 
-/// The lines of Part::Changed and Part::Structures for two states of a node.
+/// Returns the lines of Section::Changed and Section::Structures for two states of a node.
 std::vector<ExplanationText::Line> changesBetween(const describe::Value& before,
                                                   const describe::Value& after,
                                                   const trace::RunInfo&, const Vocabulary&);

@@ -9,10 +9,10 @@
 
 namespace lightcone::render {
 
-/// A node's name, as a lesson may have changed it.
+/// Returns the node's name, or the name that a lesson has given the node.
 std::string displayNameOf(const trace::RunInfo&, NodeId, const Vocabulary&);
 
-/// The state of a node around one of its steps; nullptr where it is unknown.
+/// The state of a node before and after one of its steps. An unknown state is nullptr.
 struct StepStates
 {
     const describe::Value* before = nullptr;
@@ -22,11 +22,11 @@ struct StepStates
 struct FilledTemplate
 {
     std::string text;
-    bool isComplete = true; ///< otherwise "?" stands for a value that is unknown
+    bool isComplete = true; ///< false if the text has "?" for an unknown value
 };
 
-/// Translates RuleCard::told for a step, or a row of Pictures::meanings for a message, and fills in
-/// its places.
+/// Translates a template and fills in its placeholders. The template is RuleCard::told for a step,
+/// or a row of Pictures::meanings for a message.
 FilledTemplate fillRuleTemplate(std::string_view reported, const trace::Trace&, EventId,
                                 std::span<const node::RuleValue>, StepStates, const Vocabulary&);
 

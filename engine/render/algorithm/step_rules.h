@@ -9,18 +9,19 @@
 
 namespace lightcone::render {
 
-/// The step that an event belongs to: itself or its cause; none if no step caused it.
+/// Returns the event if it is a step, or else the step that caused it; none if no step did.
 EventId enclosingStep(const trace::Trace&, EventId);
 
-/// Returns the Send or Duplicate event of the message that the given event sends, delivers or
-/// drops. Returns no id for other events.
+/// Returns the Send or Duplicate of the message that the event sends, delivers or drops; none for
+/// other events.
 EventId sendEventOf(const trace::Trace&, EventId);
 
-/// The step that is shown at a state: that of its event, or else the newest one. If nodes are
-/// given, only theirs count. None where the event is a fault or a loss of that node.
+/// Returns the step to show for a state: the step of the state's event, or else the newest step of
+/// a running node. If `among` is not empty, only those nodes count. Returns none if the event is a
+/// fault or a message loss at such a node.
 EventId shownStep(const trace::Trace&, const trace::ClusterState&, std::span<const NodeId> among);
 
-/// A mark with its row of the card.
+/// A rule that a step has marked, with the rule's row in the protocol's card.
 struct StepRule
 {
     const node::RuleCard* row = nullptr;
@@ -28,23 +29,25 @@ struct StepRule
     bool isCore = false;
 };
 
-/// In the order of the code. Marks that the card does not know are left out.
+/// Returns the rules that a step followed, in the order of the code. Marks that the card does not
+/// list are left out.
 std::vector<StepRule> rulesOfStep(const trace::Trace&, EventId step);
 
-/// The rule that names a step: its last one of the core, or else its last; nullptr if it has none.
+/// Returns the rule that names a step: the last core rule, or else the last rule. Returns nullptr
+/// if there are no rules.
 const StepRule* mainRuleOf(const std::vector<StepRule>&);
 
-/// A line of the algorithm: a rule, or without one the title of its group.
+/// A row of the Algorithm board: a rule, or the title of a group if `rule` is nullptr.
 struct AlgorithmRow
 {
     const node::RuleGroupCard* group = nullptr;
     const node::RuleCard* rule = nullptr;
 };
 
-/// The rules of the run's mode, below their titles.
+/// Returns the rules that apply in the run's mode, each group preceded by its title.
 std::vector<AlgorithmRow> algorithmRowsOf(const trace::RunInfo&);
 
-/// Whether the run makes a known mistake that breaks this rule.
+/// Returns true if the run has an injected bug that violates this rule.
 bool isViolatedByInjectedBug(const trace::RunInfo&, const node::RuleCard&);
 
 } // namespace lightcone::render

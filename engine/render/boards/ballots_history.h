@@ -18,13 +18,13 @@ struct AcceptorAction
         Promised,
         Refused,
         Accepted
-    }; ///< a later one hides the earlier
+    }; ///< a later kind hides an earlier kind
     enum class DiskState : std::uint8_t { Written, Writing, Lost };
     NodeId node{};
     Kind kind = Kind::Promised;
     std::string value{};
     DiskState disk = DiskState::Written;
-    EventId event{}; ///< none if only the node's state tells of it
+    EventId event{}; ///< none if the action is known only from the node's state
 };
 
 struct BallotRound
@@ -32,21 +32,21 @@ struct BallotRound
     std::set<NodeId> proposers{};
     std::vector<AcceptorAction> actions{}; ///< the newest first
 
-    /// The deed that the node's cell shows; nullptr if it did nothing.
+    /// Returns the action that the node's cell shows, or nullptr if the node did nothing.
     [[nodiscard]] const AcceptorAction* shownActionOf(NodeId) const;
     [[nodiscard]] std::set<NodeId> promisers() const;
-    /// For each value, the nodes that have accepted it on their disks.
+    /// Returns, for each value, the nodes that have accepted the value and written it to disk.
     [[nodiscard]] std::map<std::string, std::set<NodeId>> acceptors() const;
     [[nodiscard]] bool hasProposal() const;
 };
 
 /// The ballots of the newest slot. An acceptor's state has only its last promise and acceptance, so
-/// the earlier ones come from the trace.
+/// earlier ballots are read from the trace.
 struct BallotHistory
 {
     std::uint64_t slot = 1;
     std::map<std::uint64_t, BallotRound> rounds{};
-    bool complete = false; ///< nothing older was left out
+    bool complete = false; ///< true if no older ballot was left out
 };
 
 BallotHistory ballotHistoryOf(const BoardContext&, const std::vector<NodeId>& acceptors);
@@ -59,10 +59,11 @@ struct ChosenValue
     std::set<NodeId> nodes;
 };
 
-/// A line for each proposer, which climbs through its newest ballots.
+/// Draws a line for each proposer, which climbs through the proposer's newest ballots.
 void drawBallotDuel(BoardContext&, const BallotHistory&, const std::vector<ChosenValue>&);
 
-/// The value that the node knows to be chosen in the slot; empty if only its snapshot has it.
+/// Returns the value that the node knows to be chosen in the slot. Returns an empty string if the
+/// value is only in the node's snapshot, and nullopt if the node knows of no chosen value.
 std::optional<std::string> valueLearnedBy(const BoardContext&, const trace::NodeState&,
                                           std::uint64_t slot);
 

@@ -13,14 +13,14 @@
 
 namespace lightcone::render {
 
-/// How a cell looks. Its meaning never rests on colour alone.
+/// The appearance of a cell. Colour alone never carries the meaning.
 struct CellStyle
 {
     enum class Variant : std::uint8_t {
         Solid, ///< settled: committed, decided, done
-        Dashed, ///< not yet
+        Dashed, ///< not settled yet
         Empty, ///< nothing is here
-        Unknown, ///< the source does not tell
+        Unknown, ///< the run's source does not report the content
     };
     Variant variant = Variant::Empty;
     std::string text{};
@@ -30,10 +30,10 @@ struct CellStyle
     bool highlighted = false;
 };
 
-/// The most that rows are apart.
+/// The max distance between two rows.
 constexpr double maxRowPitch = 44;
 
-/// A row for each node, right of their names.
+/// The geometry of a table with one row for each node, to the right of the nodes' names.
 struct NodeRows
 {
     std::vector<const trace::NodeState*> nodes; ///< as many as fit
@@ -41,14 +41,17 @@ struct NodeRows
     double right = 0;
     double top = 0;
     double pitch = 0;
-    double height = 0; ///< of a cell
+    double height = 0; ///< the height of a cell
 
     [[nodiscard]] double y(std::size_t row) const { return top + pitch * static_cast<double>(row); }
     [[nodiscard]] double bottom() const { return y(nodes.size()) - (pitch - height); }
 };
 
-/// What a board reads, and what it draws on. Sizes are in units: type has its normal size, and the
-/// body is at least 310 by 130, usually 420 by 250 or more.
+/// The input of a board, and the drawing that the board fills. Sizes are in units in which fonts
+/// have their normal size. The body is at least 310 by 130, and usually 420 by 250 or more.
+///
+/// A "meaning" is a setting of the board, such as "log" or "committed". The protocol's card maps
+/// each meaning to a path or a condition.
 class BoardContext
 {
 public:
@@ -71,47 +74,50 @@ public:
     Rect body{}; ///< below the title, above the line of captions
     double titleEnd = 0;
 
-    /// What the card gives for a meaning; empty if nothing.
+    /// Returns the path or condition that the card gives for a meaning; empty if it gives none.
     [[nodiscard]] std::string_view path(std::string_view meaning) const;
 
-    /// The same, or else the name of the state's field with that facet.
+    /// Like path(meaning), but falls back to the name of the state's field with that facet.
     [[nodiscard]] std::string_view path(std::string_view meaning, describe::Facet) const;
 
-    /// The node's value at path(); nullptr if it is unknown.
+    /// Returns the node's value at path(), or nullptr if the value is unknown.
     [[nodiscard]] const describe::Value* field(const trace::NodeState&, std::string_view meaning,
                                                describe::Facet = describe::Facet::None) const;
 
-    /// The members for which the condition holds that the card gives for this meaning, without
-    /// spares that were never started.
+    /// Returns the members that satisfy the card's condition for this meaning, except for spares
+    /// that were never started.
     [[nodiscard]] std::vector<const trace::NodeState*> members(std::string_view meaning) const;
 
-    /// Without those that a lesson hides. They still count in conclusions, as in "3 of 5".
+    /// Removes the nodes that a lesson hides. Hidden nodes still count in conclusions such as "3 of
+    /// 5".
     [[nodiscard]] std::vector<const trace::NodeState*>
         visibleNodes(std::vector<const trace::NodeState*>) const;
 
-    /// The name by which parameters know the node, whatever a lesson calls it.
+    /// Returns the node's original name, which parameters use, even if a lesson has renamed the
+    /// node.
     [[nodiscard]] std::string ownNameOf(NodeId) const;
 
-    /// Whether a lesson shows the field that has this meaning.
+    /// Returns true unless a lesson hides the field that has this meaning.
     [[nodiscard]] bool showsField(std::string_view meaning,
                                   describe::Facet = describe::Facet::None) const;
 
-    /// On a stage without a timeline, shrinks the body to this height around its middle.
+    /// Shrinks the body to this height around its middle, if the stage has no timeline.
     void centreBody(double height);
 
-    /// All nodes if they are at most `room`. Otherwise at most `most` of them, in their order: the
-    /// selected one, the leader, those that differ, and a few of the equal ones. `more` tells what
-    /// else this board shows of a node.
+    /// Returns all nodes if there are at most `room`. Otherwise selects at most `maximum`, in their
+    /// order: the selected node, the leader, the nodes that differ, and a few of the equal nodes.
+    /// `more` returns what else this board shows of a node, so that those differences count too.
     [[nodiscard]] std::vector<const trace::NodeState*>
     selectNodesToFit(std::vector<const trace::NodeState*>, std::size_t room, std::size_t maximum,
                      const std::function<std::string(const trace::NodeState&)>& more = {}) const;
 
-    /// Whether a question is open. The board then shows facts, but predicts and concludes nothing.
+    /// Returns true while a lesson's question is open. The board then shows facts, but no
+    /// predictions or conclusions.
     [[nodiscard]] bool isQuestionOpen() const { return !options.coveredFields.empty(); }
     [[nodiscard]] bool isHighlighted(NodeId) const;
 
-    /// Calls visit(id, event) from the cursor backwards while it returns true, at most `most`
-    /// times.
+    /// Calls visit(id, event) from the cursor backwards, until it returns false or has been called
+    /// `maximum` times.
     template <class Visit>
     void visitEventsBackwards(std::uint64_t maximum, Visit visit) const
     {
@@ -120,33 +126,34 @@ public:
              --id, --maximum) { }
     }
 
-    /// Adds a text that fit() has made to fit.
+    /// Draws a text, fitted into the width `room` by fitText().
     void drawText(TextItem, double room, const HitTarget& = {});
 
-    /// The node's role, or why it does not run.
+    /// Returns a text with the node's role, or with the reason why the node is not running.
     [[nodiscard]] TextItem roleText(const trace::NodeState&) const;
 
     /// Draws the nodes' names and roles between `top` and `bottom`.
     NodeRows drawNodeRows(std::vector<const trace::NodeState*>, double top, double bottom);
 
-    /// Draws a cell. While `name` and the look stay the same, it is the same cell, and it glides
-    /// when it moves; otherwise it is animated as a new one.
+    /// Draws a cell. A cell that keeps its `name` and style glides to its new position. Any other
+    /// cell is animated as new.
     void drawCell(const Rect&, const CellStyle&, std::string_view name, CellSource);
 
-    /// The subject of other items on which a click leads to an event.
+    /// Returns a hit target for an item that is not a cell, so that a click on it leads to an
+    /// event.
     HitTarget hitTargetOf(CellSource);
 
-    /// A frame around cells that belong together.
+    /// Draws a frame around cells that belong together.
     void drawFrame(const Rect& cells, ColorRole);
 
-    /// A short conclusion in the line below the body, as near to x as earlier ones allow. It is
-    /// left out if they leave no room.
+    /// Draws a short conclusion in the line below the body, as near to x as earlier captions allow.
+    /// The caption is left out if no space remains.
     void drawCaption(const std::string& text, ColorRole, double x);
 
-    /// The baseline of the captions.
     [[nodiscard]] double captionBaseline() const { return body.y + body.height + 16; }
 
-    /// How to read the board, right of the title. Parts that do not fit are left out.
+    /// Draws hints on how to read the board, to the right of the title. Parts that do not fit are
+    /// left out.
     void drawLegendText(const std::vector<std::string>& parts);
 
 private:

@@ -8,13 +8,13 @@
 
 namespace lightcone::render {
 
-/// What boards need to show one request, instead of the newest or the most urgent.
+/// A request that boards should show instead of the newest or the most urgent request.
 struct FocusedRequest
 {
     RequestId id{};
-    std::vector<EventId> events{}; ///< that were made for it, in order; the first is its Request
-    std::vector<std::uint64_t> work{}; ///< its transactions or sagas, the newest last
-    std::vector<NodeId> nodes{}; ///< that were asked for it
+    std::vector<EventId> events{}; ///< the request's events, in order; the first is the Request
+    std::vector<std::uint64_t> work{}; ///< the request's transactions or sagas, the newest last
+    std::vector<NodeId> nodes{}; ///< the nodes that were asked on behalf of the request
     std::string key{};
 
     [[nodiscard]] bool hasEvent(EventId event) const

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-/// What the board of keys knows, and what its four shapes share.
+/// The data of the keys board, and the functions that its four views share.
 namespace lightcone::render {
 
 /// A part of the key space, between two positions from 0 to 1.
@@ -22,16 +22,16 @@ struct KeyPartition
     NodeId movesTo{}; ///< now or later; none: it stays
 };
 
-/// What a node's copy of a part is.
+/// The state of a node's copy of a partition.
 enum class CopyState : std::uint8_t { Owned, Leaving, Arriving, Old };
 
 struct PartitionCopy
 {
     NodeId node{};
-    std::uint64_t part = 0; ///< its number; 0: the node's whole store
+    std::uint64_t part = 0; ///< the partition's number; 0: the node's whole store
     CopyState copyState = CopyState::Owned;
     std::size_t keys = 0;
-    bool isCurrent = false; ///< of all copies of its part, this one counts
+    bool isCurrent = false; ///< true if this is the copy of the partition that counts
 };
 
 struct StoredKey
@@ -44,43 +44,45 @@ struct StoredKey
 struct KeyMap
 {
     std::vector<KeyPartition> parts{};
-    bool hasSizes = false; ///< the parts have sizes
-    const trace::NodeState* mapOwner = nullptr; ///< the node that tells the parts
+    bool hasSizes = false; ///< true if the partitions have sizes
+    const trace::NodeState* mapOwner = nullptr; ///< the node whose state lists the partitions
     std::vector<const trace::NodeState*> holders{};
     std::vector<PartitionCopy> copies{};
-    std::vector<StoredKey> keys{}; ///< at most about a hundred of each node
-    std::size_t total = 0; ///< all keys of the current copies
+    std::vector<StoredKey> keys{}; ///< at most about a hundred for each node
+    std::size_t total = 0; ///< the number of keys in all current copies
 
-    std::set<std::string> touched{}; ///< by the newest request
-    std::vector<NodeId> asked{}; ///< for it, if its reply says so
-    std::string hotKey{}; ///< a key that many of the last requests were for
+    std::set<std::string> touched{}; ///< the keys that the newest request touched
+    std::vector<NodeId> asked{}; ///< the nodes asked for that request, if its reply lists them
+    std::string hotKey{}; ///< a key that many of the recent requests were for
     double hotKeyShare = 0;
 
     [[nodiscard]] const KeyPartition* part(std::uint64_t number) const;
     [[nodiscard]] double shareOf(NodeId owner) const;
 };
 
-/// It has no parts if no node tells any.
+/// Reads the key map from the nodes' states. `parts` is empty if no node lists any partitions.
 KeyMap keyMapOf(const BoardContext&);
 
-/// The parts in a node's state at the path of that meaning.
+/// Returns the partitions that a node's state has at the path for that meaning.
 std::vector<KeyPartition> partitionsAt(const BoardContext&, const trace::NodeState&,
                                        std::string_view meaning);
 
-/// The part of a key that decides where it lies.
+/// Returns the prefix of a key that decides its partition: up to the card's separator, if any.
 std::string_view partitionKeyOf(const BoardContext&, std::string_view key);
 
-/// From 0 to 1; nothing if the card names no hash that the board knows.
+/// Returns the key's position in the hash space, from 0 to 1. Returns nullopt if the card names no
+/// hash that the board knows.
 std::optional<double> hashPosition(const BoardContext&, std::string_view key);
 
-/// The part that has this point, if parts are ordered by their beginnings.
+/// Returns the partition that contains this point. The partitions must be ordered by `begin`.
 const KeyPartition& partitionContaining(const KeyMap&, std::string_view point);
 
-/// Where a click on a key or on a part leads.
+/// These return the source of a key's or a partition's cell, which decides where a click leads.
 CellSource cellOfKey(const BoardContext&, const StoredKey&);
 CellSource cellOfPartition(const BoardContext&, const KeyMap&, const KeyPartition&);
 
-/// The keys that have moved since a node last joined or left, and those that still will.
+/// Counts the keys that have moved since a node last joined or left, and those that will still
+/// move.
 struct KeyMoves
 {
     NodeId changed{};
@@ -90,34 +92,34 @@ struct KeyMoves
 };
 KeyMoves movesOf(const BoardContext&, const KeyMap&);
 
-/// A dot for each key, filled for those that move, below keyMovesText().
+/// Draws keyMovesText(), and below it a dot for each key. The dots of moving keys are filled.
 void drawKeyMoves(BoardContext&, const KeyMap&, const Rect& room);
 
-/// "s4 joins" and "7 of 30 keys move", as far as they apply.
+/// Returns the lines that apply, such as "s4 joins" and "7 of 30 keys move".
 std::vector<std::string> keyMovesText(const BoardContext&, const KeyMap&);
 
-/// A key as a cell shows it.
+/// A key, drawn as a small cell.
 struct KeyChip
 {
     const StoredKey* key = nullptr;
     CellStyle style{};
     std::string name{};
-    bool dimmed = false; ///< the last request read other keys
+    bool dimmed = false; ///< true if the last request read other keys
 };
 KeyChip chipOf(const BoardContext&, const KeyMap&, const StoredKey&);
 void drawChip(BoardContext&, const Rect&, const KeyChip&);
 
-/// Fills the room with chips, line by line. `all` counts the keys that they stand for: those
-/// without room fold into a number.
+/// Fills `room` with chips, line by line. `all` is the total number of keys; the keys that do not
+/// fit are shown as a count.
 void drawKeyChips(BoardContext&, const Rect& room, std::span<const KeyChip>, std::size_t all);
 
-/// Writes a node's name, and below it its state, load and lease as far as they fit.
+/// Draws a node's name, and below it the node's state, load and lease as far as they fit.
 void drawNodeSummary(BoardContext&, const KeyMap&, const trace::NodeState&, const Rect& room);
 
-/// A row of keys for each node.
+/// Draws a row of keys for each node.
 void drawKeyRows(BoardContext&, const KeyMap&, const Rect& room);
 
-// One file for each shape.
+// One file for each view.
 void drawKeyRing(BoardContext&, const KeyMap&);
 void drawKeyRanges(BoardContext&, const KeyMap&);
 void drawKeyTable(BoardContext&, const KeyMap&);

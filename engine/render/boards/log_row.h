@@ -9,22 +9,23 @@
 
 namespace lightcone::render {
 
-/// One node's log, as the board of logs reads it.
+/// One node's log, as the logs board reads it.
 struct LogRow
 {
     const trace::NodeState* node = nullptr;
     bool known = false;
     std::span<const describe::Value> entries{};
-    std::uint64_t start = 1; ///< the index of the first entry; a snapshot has those before
+    std::uint64_t start = 1; ///< the index of the first entry; earlier entries are in a snapshot
     std::optional<std::uint64_t> committed{};
-    std::span<const describe::Value> committedAhead{}; ///< indexes after one that is not committed
-    bool hasHoles = false; ///< an entry without an epoch only holds a place
+    /// Committed indexes beyond an uncommitted entry.
+    std::span<const describe::Value> committedAhead{};
+    bool hasHoles = false; ///< true if an entry without an epoch is only a placeholder
     std::uint64_t epoch = 0;
-    /// The first and last indexes of entries that are not on its disk.
+    /// The index ranges (first, last) of the entries that are not on the node's disk.
     std::vector<std::pair<std::uint64_t, std::uint64_t>> unwritten{};
 
     [[nodiscard]] std::uint64_t last() const { return start + entries.size() - 1; }
-    /// nullptr if it has none there.
+    /// Returns the entry at the index, or nullptr if there is none.
     [[nodiscard]] const describe::Value* at(std::uint64_t index) const;
     [[nodiscard]] bool isCommitted(std::uint64_t index) const;
     [[nodiscard]] bool isUnwritten(std::uint64_t index) const;
@@ -32,14 +33,15 @@ struct LogRow
 
 LogRow logOf(const BoardContext&, const trace::NodeState&);
 
-/// The index of the entry of the request that the sheet shows; 0 if none near the log's end is.
+/// Returns the index of the focused request's entry, or 0 if there is none near the log's end.
 std::uint64_t indexOfRequest(const BoardContext&, const LogRow&);
 
-/// The running leader with the highest epoch; nullptr if there is none, or if another node has an
-/// entry of a later epoch.
+/// Returns the running leader with the highest epoch. Returns nullptr if there is no leader, or if
+/// another node has an entry of a later epoch.
 const LogRow* leaderAmong(const BoardContext&, const std::vector<LogRow>&);
 
-/// The index from which the leader will replace the row's entries; 0 if it will replace none.
+/// Returns the index from which the leader will replace the row's entries, or 0 if it will replace
+/// none.
 std::uint64_t firstReplaced(const LogRow&, const LogRow& leader);
 
 } // namespace lightcone::render

@@ -4,10 +4,10 @@
 
 #include <initializer_list>
 
-/// What nodes have said and written, for boards that show more than the nodes still remember.
+/// The nodes' past messages and writes, for boards that show more than the current states contain.
 namespace lightcone::render {
 
-/// What has become of a write.
+/// How far a disk write has come.
 enum class WriteStatus : std::uint8_t { Unknown, Writing, OnDisk, Lost };
 
 struct PastEvent
@@ -25,18 +25,19 @@ struct PastEvent
 struct PastEvents
 {
     std::vector<PastEvent> events{}; ///< the oldest first
-    std::vector<NodeId> completeNodes{}; ///< the nodes whose first start is among them
+    std::vector<NodeId> completeNodes{}; ///< the nodes whose first start is among the events read
 
     [[nodiscard]] bool isCompleteFor(NodeId) const;
 };
 
-/// The newest messages and writes that have one of these meanings; for those in `heard` also their
-/// arrivals. The card gives a meaning as types and a condition, "Vote|Promise granted", and may
-/// give it several times.
+/// Returns the newest messages and writes that have one of these meanings. For the meanings in
+/// `heard`, also returns the messages' arrivals. The card defines a meaning by types and a
+/// condition, such as "Vote|Promise granted", and may define it several times.
 PastEvents pastEventsOf(const BoardContext&, std::initializer_list<std::string_view> meanings,
                         std::initializer_list<std::string_view> heard = {});
 
-/// A value whose parts the card names by meanings. It may be nullptr.
+/// Wraps a value so that its parts can be looked up by the card's meanings. The value may be
+/// nullptr.
 class CardValue
 {
 public:
@@ -51,36 +52,39 @@ public:
     [[nodiscard]] const describe::Value* get() const { return m_value; }
     [[nodiscard]] CardValue operator[](std::string_view meaning) const;
 
-    /// Whether the card gives a condition for the meaning, and it holds.
+    /// Returns true if the card gives a condition for the meaning, and the value satisfies it.
     [[nodiscard]] bool satisfies(std::string_view meaning) const;
-    [[nodiscard]] std::uint64_t number() const; ///< 0 if it is none
+    [[nodiscard]] std::uint64_t number() const; ///< 0 if the value is not a number
     [[nodiscard]] std::string text() const; ///< empty if there is no value
     [[nodiscard]] std::vector<CardValue> elements() const;
-    [[nodiscard]] std::vector<std::pair<CardValue, CardValue>> pairs() const; ///< of a map
-    [[nodiscard]] CardValue at(std::uint64_t key) const; ///< of a map by number
+    /// The entries of a map.
+    [[nodiscard]] std::vector<std::pair<CardValue, CardValue>> pairs() const;
+    [[nodiscard]] CardValue at(std::uint64_t key) const; ///< looks up a numeric key in a map
 
 private:
     const BoardContext* m_context;
     const describe::Value* m_value;
 };
 
-/// When a transaction or a chain of steps was under way, in numbers of events.
+/// The range of event numbers in which a transaction or a saga was in progress.
 struct ActivitySpan
 {
-    std::uint64_t first = 0; ///< 0: before the events that are known
+    std::uint64_t first = 0; ///< 0: before the first known event
     std::uint64_t last = 0;
     bool open = false;
-    bool urgent = false; ///< it waits, or others wait for it
+    bool urgent = false; ///< true if it is blocked, or blocks others
 
     void include(EventId);
 };
 
-/// The numbers of those that are open, or else of the last active one, and of all that ran beside
-/// them. The most important come first. If the sheet shows a request, only its own.
+/// Returns the numbers of the transactions or sagas to show, the most important first: all that are
+/// open, or else the last active one, and all that ran concurrently. If a request is focused,
+/// returns only that request's number.
 std::vector<std::uint64_t> concurrentAmong(const BoardContext&,
                                            const std::map<std::uint64_t, ActivitySpan>&);
 
-/// A cell that leads to the event, or else to the last change of the state at that path.
+/// Returns a cell source that leads to the event or, without an event, to the last change of the
+/// state at `path`.
 CellSource cellWrittenBy(NodeId, EventId, std::string path, std::string tip);
 
 } // namespace lightcone::render

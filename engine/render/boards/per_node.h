@@ -6,11 +6,11 @@
 #include <string>
 #include <string_view>
 
-/// For boards that show what one node knows about another.
+/// Helpers for boards that show what one node knows about another.
 namespace lightcone::render {
 
-/// The value at a path whose step "*" stands for a node: "backends.*.share". In a list it stands
-/// for the element at `place`. nullptr if there is none.
+/// Returns the value at a path whose segment "*" stands for `node`, as in "backends.*.share". In a
+/// list, "*" stands for the element at index `place`. Returns nullptr if there is no such value.
 inline const describe::Value* valueForNode(const describe::Value& state, std::string_view path,
                                            NodeId node, std::size_t place = 0)
 {
@@ -29,14 +29,14 @@ inline const describe::Value* valueForNode(const describe::Value& state, std::st
     return goesOn ? one->findPath(path.substr(star + 3)) : one;
 }
 
-/// What the value holds if it is of that kind; otherwise nullptr.
+/// Returns the held value if it is of that kind, and nullptr otherwise.
 inline const describe::Value* valueOfKind(const describe::Value* value, describe::ShapeKind kind)
 {
     const bool is = value != nullptr && value->held().exists() && value->held().kind() == kind;
     return is ? &value->held() : nullptr;
 }
 
-/// Any finite number; 0 for other values.
+/// Returns the value if it is a finite number, and 0 otherwise.
 inline double numberOrZero(const describe::Value* value)
 {
     const bool is = value != nullptr && value->held().exists() && value->held().isNumber();

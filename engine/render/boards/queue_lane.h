@@ -6,45 +6,46 @@
 #include <string>
 #include <vector>
 
-/// What the board of queues knows, and what its two shapes share.
+/// The data of the queues board, and the functions that its two views share.
 namespace lightcone::render {
 
-/// One node's requests, and what others know about it.
+/// One node's queue of requests, and what other nodes know about that node.
 struct QueueLane
 {
     const trace::NodeState* node = nullptr;
-    std::size_t rowIndex = 0; ///< among the rows
-    std::optional<std::uint64_t> length{}; ///< nothing: unknown
-    std::uint64_t inService = 0; ///< so many of the oldest are being served
+    std::size_t rowIndex = 0;
+    std::optional<std::uint64_t> length{}; ///< nullopt if unknown
+    std::uint64_t inService = 0; ///< how many of the oldest requests are being served
     std::vector<Instant> arrivals{}; ///< by the node's clock, the oldest first; empty if unknown
     std::optional<double> share{};
     std::optional<Duration> time{};
-    std::string health{}; ///< translated; empty if all is well
-    std::string briefHealth{}; ///< the part of it that matters most
+    std::string health{}; ///< translated; empty if the node is healthy
+    std::string briefHealth{}; ///< the most important part of `health`
     ColorRole healthColor = ColorRole::Muted;
 };
 
 struct QueueBoardData
 {
     std::vector<QueueLane> lanes{};
-    std::vector<const trace::NodeState*> balancers{}; ///< those that run
-    std::vector<const trace::Event*> sends{}; ///< of the last requests, the newest first
+    std::vector<const trace::NodeState*> balancers{}; ///< only the running balancers
+    std::vector<const trace::Event*> sends{}; ///< the Sends of recent requests, the newest first
     std::vector<EventId> sendIds{};
 };
 
 QueueBoardData queuesOf(const BoardContext&);
 
-/// Fills `sends` and `sendIds` as they were at that event.
+/// Fills `sends` and `sendIds` as of the event `last`.
 void readLastSends(const BoardContext&, EventId last, QueueBoardData&);
 
-/// The lane's requests as dots that move to the right, in the colours of their ages. Its health
-/// stands at the left end.
+/// Draws the lane's requests as dots that move to the right, coloured by age. The node's health is
+/// drawn at the left end.
 void drawQueueTrack(BoardContext&, const QueueLane&, const Rect&, bool withHealth);
 
-/// "21 ms", "1.4 s"; "–" before the first answer.
+/// Formats the lane's latency: "21 ms", "1.4 s", or "–" before the first response.
 std::string laneLatencyText(const QueueLane&);
 
-/// The lanes in rows of this pitch, right of the choosers, with the requests on their way to them.
+/// Draws the lanes in rows `pitch` apart, to the right of the nodes that choose among them, with
+/// the requests in flight to each lane.
 void drawQueueFlow(BoardContext&, const QueueBoardData&, const std::vector<QueueLane>&,
                    const Rect& room, double pitch);
 

@@ -5,7 +5,8 @@
 #include <optional>
 #include <set>
 
-/// What the board of transactions knows: the states, and what the nodes have forgotten since.
+/// The data of the transaction board: the nodes' states, and past events that the nodes no longer
+/// remember.
 namespace lightcone::render {
 
 /// A vote or a decision of one node.
@@ -14,7 +15,7 @@ struct VoteOrDecision
     enum class Kind : std::uint8_t { Nothing, Yes, No, ReadOnly, InDoubt, Commit, Abort };
     Kind kind = Kind::Nothing;
     EventId event{};
-    WriteStatus writeStatus = WriteStatus::Unknown; ///< of its record
+    WriteStatus writeStatus = WriteStatus::Unknown; ///< of the record on disk
     bool forced = false;
     bool isManual = false;
 };
@@ -30,27 +31,27 @@ struct TransactionLock
 struct TransactionWrite
 {
     std::string key;
-    std::string before; ///< "?" if it is unknown, empty if the key was absent
+    std::string before; ///< "?" if the old value is unknown, empty if the key was absent
     std::string after;
 };
 
 /// One node's part in one transaction.
 struct NodeTransactionState
 {
-    VoteOrDecision vote{}; ///< of a coordinator: only its record of whom it asks
+    VoteOrDecision vote{}; ///< for a coordinator, only its record of the participants
     VoteOrDecision decision{};
-    bool open = false; ///< the node has it in its state
+    bool open = false; ///< true if the node's state still has the transaction
     bool preCommitted = false;
     EventId preCommit{};
     std::optional<Instant> doubtsSince{}; ///< by the node's clock
     std::vector<TransactionLock> locks{};
     std::vector<TransactionWrite> writes{};
-    bool installed = false; ///< the writes are in the store
+    bool installed = false; ///< true if the writes are in the store
 
-    // Of a coordinator.
+    // Only for a coordinator.
     std::set<NodeId> asked{};
     std::set<NodeId> agreed{};
-    std::set<NodeId> ready{}; ///< they have answered the pre-commit
+    std::set<NodeId> ready{}; ///< the nodes that have responded to the pre-commit
     std::vector<NodeId> unconfirmed{};
 };
 
@@ -58,14 +59,15 @@ struct TransactionSummary
 {
     std::uint64_t number = 0;
     std::map<NodeId, NodeTransactionState> parts{};
-    std::set<std::uint64_t> waitsFor{}; ///< the transactions that hold what it wants
+    std::set<std::uint64_t> waitsFor{}; ///< the transactions that hold locks which this one wants
     bool open = false;
-    bool isComplete = false; ///< its beginning is known, so the counts are complete
-    std::uint64_t messages = 0; ///< without those of the work
+    bool isComplete = false; ///< true if the beginning is known, so the counts are complete
+    /// Only those of the commit protocol, not of the transaction's work.
+    std::uint64_t messages = 0;
     std::uint64_t forcedWrites = 0;
 };
 
-/// The transactions to show, the most important first.
+/// Returns the transactions to show, the most important first.
 std::vector<TransactionSummary> transactionsOf(const BoardContext&,
                                                const std::vector<const trace::NodeState*>&);
 

@@ -5,22 +5,23 @@
 
 namespace lightcone::render {
 
-/// What pictures say of a node that does not run. They claim no more than the source has seen.
+/// The labels for a node that is not running. They claim only what the run's source has observed.
 struct DownNodeLabels
 {
-    std::string state; ///< "crashed", "stopped", "down" or "no answer"
+    std::string state; ///< such as "crashed", "down" or "no response"
     std::string sign; ///< "{} crashed"
     std::string verb; ///< "crashes"
 };
 
-/// Of the absence that begins with this event.
+/// Returns the labels for the downtime that starts with the event `begin`.
 DownNodeLabels downNodeLabels(const trace::RunInfo&, const trace::Event& begin, const Vocabulary&);
 
-/// Of a node that is absent at `now`. The trace may be nullptr.
+/// Returns the labels for a node that is down at `now`. The trace may be nullptr.
 DownNodeLabels downNodeLabels(const trace::RunInfo&, const trace::Trace*, NodeId, EventId now,
                               const Vocabulary&);
 
-/// Of a node without a state: "not started", "removed", or "not seen" for a real one that may run.
+/// Returns the label for a node without a state: "not started", "removed", or "not seen" for a real
+/// node that may be running.
 std::string unstartedLabel(const trace::RunInfo&, const trace::Trace*, NodeId, EventId now,
                            const Vocabulary&);
 

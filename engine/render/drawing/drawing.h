@@ -41,10 +41,11 @@ enum class ColorRole : std::uint8_t {
 constexpr std::size_t colorRoleCount = static_cast<std::size_t>(ColorRole::Owner7) + 1;
 constexpr std::size_t ownerColorCount = 8;
 
-/// The colour for an enumerator's tone.
+/// Returns the colour for an enumerator's tone.
 ColorRole colorOf(describe::Tone);
 
-/// The colour of a term, ballot or view. Seven consecutive ones differ.
+/// Returns the colour of a term, ballot or view. Any seven consecutive epochs have different
+/// colours.
 ColorRole termColor(std::uint64_t epoch);
 
 struct Point
@@ -103,14 +104,14 @@ struct HitTarget
         Cursor,
         Minimap,
         Branch,
-        Flight, ///< a message under way; event: its Send or Duplicate
-        Fault, ///< a crash, a cut, narration, …; event: its event
-        Fold, ///< a folded stretch of time; count: its index
-        Annotation, ///< a person's note or arrow; event and last: its ends
-        Cell, ///< of a board; count: its index in Board::cells
-        Tab, ///< chooses a board; count: its index in boardsOf()
-        Wall, ///< of a partition
-        Region, ///< count: its index among the run's regions
+        Flight, ///< a message in flight; `event` is its Send or Duplicate
+        Fault, ///< a crash, a cut, narration, …; `event` is set
+        Fold, ///< a folded time interval; `count` is its index
+        Annotation, ///< a user's note or arrow; `event` and `last` are its ends
+        Cell, ///< a cell of a board; `count` is its index in Board::cells
+        Tab, ///< chooses a board; `count` is the index in boardsOf()
+        Wall, ///< the wall between the sides of a partition
+        Region, ///< `count` is the index among the run's regions
     };
     Kind kind = Kind::None;
     EventId event{}; ///< for a Message: its Send
@@ -200,7 +201,7 @@ enum class IconKind : std::uint8_t {
     Held, ///< a tick: an expectation that held
     Failed, ///< an expectation that failed
     Violation, ///< an exclamation mark in a triangle
-    Act, ///< a user's act
+    Act, ///< a user's action
     Gap, ///< events are missing here
     Pointer, ///< a triangle that points down: the cursor's head
     Star, ///< an emphasised event
@@ -222,8 +223,8 @@ struct DrawingItem
 {
     Shape shape;
     HitTarget hitTarget{};
-    bool dimmed = false; ///< outside the highlighted part
-    std::uint64_t key = 0; ///< equal for the same thing in two drawings, see blend(); 0: none
+    bool dimmed = false; ///< true if outside the highlighted part
+    std::uint64_t key = 0; ///< identifies the item across drawings, see blend(); 0: no key
 };
 
 /// A picture as a list of items, painted in order. Hit-testing reads the same list from the end.
@@ -238,17 +239,18 @@ struct Drawing
         items.push_back({std::move(shape), target, dimmed});
     }
 
-    /// Gives the items from `first` on keys that follow from the name and their order.
+    /// Assigns keys to the items from index `first` on. The keys depend on `name` and the items'
+    /// order.
     void assignKeys(std::size_t first, std::string_view name);
 
     /// Adds the items of another drawing, moved by the offset.
     void addDrawing(Drawing other, Point offset);
 
-    /// Enlarges all items and their type by the factor, then moves them by the offset. The size of
-    /// the drawing stays.
+    /// Scales all items and their fonts by the factor, then moves them by the offset. The size of
+    /// the drawing does not change.
     void enlarge(double factor, Point offset);
 
-    /// What the topmost item within `slack` pixels of the point stands for.
+    /// Returns the target of the topmost item within `slack` pixels of the point.
     [[nodiscard]] HitTarget hitTest(Point, double slack = 4) const;
 };
 

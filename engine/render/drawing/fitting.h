@@ -5,26 +5,26 @@
 #include <string>
 #include <vector>
 
-/// Fits texts into the room that they have.
+/// Functions that fit texts into a given width.
 namespace lightcone::render {
 
-/// The text up to its first ", " or ": "; all of it if it has none.
+/// Returns the text up to its first ", " or ": ", or the whole text if it has neither.
 std::string shortForm(const std::string& text);
 
-/// The text, shortened with … if it is too wide; empty if nothing fits. This cuts words, so it is
-/// the last resort, for people's long names and values.
+/// Returns the text, shortened with … if it is wider than `room`; empty if nothing fits. This cuts
+/// words, so it is the last resort, for users' long names and values.
 std::string elideText(const TextMeasure&, const std::string& text, Typeface, double size,
                       double room);
 
-/// Makes the item's text fit: by its short form, else by type down to `least`, else by leaving out
-/// its last words, else by fitted().
+/// Fits the item's text into the width `room`. Tries a slightly smaller font, then shortForm(),
+/// then font sizes down to `minimum`, then leaving out the last words, and finally elideText().
 TextItem fitText(const TextMeasure&, TextItem, double room, double minimum = 9.5);
 
-/// The lines of a text that is broken at spaces, and between Chinese characters, to fit the room.
+/// Breaks a text into lines that fit the width `room`, at spaces and between Chinese characters.
 std::vector<std::string> wrapText(const TextMeasure&, const std::string& text, Typeface,
                                   double size, double room);
 
-/// What the letters of a text cover.
+/// Returns the rectangle that the letters of a text cover.
 Rect textBounds(const TextMeasure&, const TextItem&);
 
 } // namespace lightcone::render

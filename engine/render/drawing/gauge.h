@@ -13,22 +13,22 @@ namespace lightcone::render {
 enum class GaugeKind : std::uint8_t {
     Value, ///< a text in a box: "x = 1"
     Tally, ///< a row of dots, of which `value` are filled
-    Bar, ///< filled to `value` of `whole`
+    Bar, ///< a bar that is filled to `value` of `maxValue`
     Mark, ///< a ring around a node or a key, with a tag
 };
 
-/// What a lesson's `draw` line shows at one instant.
+/// An indicator that a lesson's `draw` line shows, with its value at one instant.
 struct Gauge
 {
     GaugeKind kind = GaugeKind::Value;
-    std::string text{}; ///< translated, with its values
-    NodeId node{}; ///< none: it stands below the pictures
-    std::string key{}; ///< for a Mark: the key or value that it marks; empty: the node
+    std::string text{}; ///< translated, with the values filled in
+    NodeId node{}; ///< none: the gauge is drawn below the pictures
+    std::string key{}; ///< for a Mark: the marked key or value; empty: the node is marked
     double value = 0;
     double maxValue = 0;
-    std::optional<double> threshold{}; ///< a threshold, such as a majority
+    std::optional<double> threshold{}; ///< for example, a majority
     ColorRole color = ColorRole::Calm;
-    std::size_t line = 0; ///< of the scenario; with the node it identifies the gauge
+    std::size_t line = 0; ///< the scenario's line; together with `node`, identifies the gauge
     friend bool operator==(const Gauge&, const Gauge&) = default;
 };
 

@@ -8,16 +8,16 @@
 /// Draws a lesson's gauges: on the cards of nodes, and in a band below the pictures.
 namespace lightcone::render {
 
-/// The height of a gauge with type of normal size, including the gap below it.
+/// The height of a gauge at the normal font size, including the gap below the gauge.
 constexpr double gaugeRowHeight = 29;
 
-/// Draws a gauge into a row of that height.
+/// Draws a gauge into a row of gaugeRowHeight.
 void drawGauge(Drawing&, const Gauge&, const Rect& row, const HitTarget&, const TextMeasure&);
 
-/// Zero if the staging has no gauges below its pictures.
+/// Returns the height of the band below the pictures; zero if the staging has no gauges there.
 double gaugeBandHeight(const Staging&);
 
-/// The gauges that stand on no card, large and side by side.
+/// Draws the gauges that belong to no node's card, large and side by side.
 Drawing drawGaugeBand(std::span<const Gauge>, const Staging&, double width, const TextMeasure&);
 
 } // namespace lightcone::render

@@ -7,12 +7,13 @@
 
 namespace lightcone::render {
 
-/// What a text is about. It lights up while people read the text, and the rest of the picture dims.
+/// The elements that a text is about. They are highlighted while the text is shown, and the rest of
+/// the picture is dimmed.
 struct Highlight
 {
     std::vector<NodeId> nodes{};
     std::vector<std::pair<NodeId, NodeId>> links{}; ///< in either direction
-    std::vector<EventId> messages{}; ///< Sends: the message, and the log entry that it carries
+    std::vector<EventId> messages{}; ///< Send events; also highlights the log entries they carry
 
     [[nodiscard]] bool empty() const { return nodes.empty() && links.empty() && messages.empty(); }
     friend bool operator==(const Highlight&, const Highlight&) = default;

@@ -6,7 +6,7 @@
 
 namespace lightcone::render {
 
-/// The lines, discs and polygons of a symbol.
+/// Returns the lines, discs and polygons that make up an icon.
 std::vector<Shape> shapesOf(const IconItem& mark);
 
 } // namespace lightcone::render

@@ -9,7 +9,8 @@
 
 namespace lightcone::render {
 
-/// What pictures write on a message. shortForm() of its text is the least that still tells it.
+/// The label that pictures draw on a message. shortForm() of the text is the shortest label that is
+/// still meaningful.
 struct MessageLabel
 {
     std::string text; ///< "append x=5", "refused: its log is longer, up to 4"
@@ -17,25 +18,26 @@ struct MessageLabel
     node::Voice voice = node::Voice::Plain;
 };
 
-/// The label of a payload alone: a refusal lacks its reason, and a heartbeat's answer is not known
-/// as one.
+/// Returns the label of a payload without its trace. A refusal then has no reason, and the response
+/// to a heartbeat is not recognised as such.
 MessageLabel labelOf(const trace::RunInfo&, const node::Payload&, trace::Channel,
                      const Vocabulary&);
 
-/// The label of a Send, Duplicate, Deliver, Drop, Request or Reply.
+/// Returns the label of a Send, Duplicate, Deliver, Drop, Request or Reply.
 MessageLabel labelOf(const trace::Trace&, EventId, const Vocabulary&);
 
-/// Whether the outcome of a Reply is unknown, and the card has no words for what came instead.
+/// Returns true if the outcome of a Reply is unknown, and the protocol's card has no label for what
+/// the client received instead, if anything.
 bool isUnlabelledTimeout(const trace::Trace&, EventId reply);
 
-/// Its voice, without the cost of the words.
+/// Returns the voice of the event's label, without the cost of building the text.
 node::Voice voiceOf(const trace::Trace&, EventId);
 
-/// Why a step refused or ignored something, in English. For a message it asks the step that sent
-/// it. A run without reasons has the first note of a step that refused instead.
+/// Returns why a step refused or ignored something, in English. For a message, looks at the step
+/// that sent it. If that step refused and recorded no reason, its first note is used instead.
 std::optional<node::Reason> reasonOf(const trace::Trace&, EventId);
 
-/// "refused: its log is longer" or "ignored: term 2 is over", translated.
+/// Formats and translates a reason: "refused: its log is longer" or "ignored: term 2 is over".
 std::string textOf(const node::Reason&, const Vocabulary&);
 
 } // namespace lightcone::render

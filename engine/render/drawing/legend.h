@@ -10,7 +10,7 @@
 
 namespace lightcone::render {
 
-/// The sentences of a legend. A window provides translations; {} stands for the protocol's own
+/// The sentences of a legend. The window provides translations; {} stands for the protocol's own
 /// term.
 struct LegendTexts
 {
@@ -39,24 +39,24 @@ struct LegendTexts
         "In the timeline: a message whose cause is a guess. In the causal cone it is dotted.";
     std::string highlighted = "What the text is about";
     std::string covered = "Hidden until you have answered the question";
-    Vocabulary terms{}; ///< name the protocol's roles and fields
+    Vocabulary terms{}; ///< the names of the protocol's roles and fields
 };
 
-/// The explanation of one mark.
+/// The explanation of one symbol.
 struct LegendEntry
 {
-    Drawing sample; ///< the mark as it looks in the picture, legendSample in size
+    Drawing sample; ///< the symbol as in the picture, legendSampleWidth by legendSampleHeight
     std::string text;
 };
 constexpr double legendSampleWidth = 84;
 constexpr double legendSampleHeight = 26;
 
-/// Explains each mark that the topology of this protocol can show.
+/// Returns an entry for each symbol that the topology of this protocol can show.
 std::vector<LegendEntry> legendEntries(const trace::RunInfo&, const LegendTexts&,
                                        const TextMeasure&);
 
-/// The legend as a picture of that width, in as many columns as fit. `scale` enlarges samples and
-/// type. The picture is as high as it needs to be.
+/// Draws the legend in as many columns as fit the width. `scale` enlarges samples and fonts. The
+/// height follows from the content.
 Drawing drawLegend(const std::vector<LegendEntry>&, double width, double scale, const TextMeasure&);
 
 } // namespace lightcone::render

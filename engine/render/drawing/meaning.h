@@ -13,74 +13,78 @@
 #include <string>
 #include <string_view>
 
-/// Reads values as a card's node::Pictures say. Files bring their own cards and values, so no
-/// function here trusts a kind.
+/// Functions that interpret values as a card's node::Pictures describe them. Files bring their own
+/// cards and values, so every function here checks the kind of a value before reading it.
 namespace lightcone::render {
 
-/// The number in a value of a whole kind; nothing for others, and for nullptr.
+/// Returns the value as an integer. Returns nullopt for other kinds of value, and for nullptr.
 std::optional<std::uint64_t> numberIn(const describe::Value*);
 
 using trace::elementsOf;
 
-/// What a map has for a node; nullptr if nothing.
+/// Returns the map's entry for a node, or nullptr if there is none.
 const describe::Value* entryFor(const describe::Value* map, NodeId);
 
-/// The first nested value with that facet.
+/// Returns the first nested value with that facet.
 const describe::Value* findDeep(const describe::Value&, describe::Facet, int depth = 4);
 
-/// "x=5" for an entry that sets x to 5; "green" for one with only a content; "delete x"; "no-op".
+/// Formats a log entry: "x=5" if it sets x to 5, "green" if it has only a content, "delete x", or
+/// "no-op".
 std::string entryText(const describe::Value& entry, const describe::NodeNames&);
 
-/// The epoch of a log entry; 0 if it has none.
+/// Returns the epoch of a log entry, or 0 if it has none.
 std::uint64_t entryEpoch(const describe::Value& entry);
 
-/// The colour that a text names, as in "green" or "accept green"; nothing if it names none.
+/// Returns the colour that a text names, as in "green" or "accept green", or nullopt.
 std::optional<ColorRole> colorNamedBy(std::string_view text);
 
-/// Words the values that a card's paths lead to.
+/// Formats the values that a card's paths refer to.
 class ValueFormatter : public trace::CardEvaluator
 {
 public:
     using CardEvaluator::CardEvaluator;
 
-    /// The value as people read it: "n2", "x=5 y=1", "pre-candidate". "?" if it is unknown.
+    /// Returns the value at the path as users read it: "n2", "x=5 y=1", "pre-candidate". Returns
+    /// "?" if the value is unknown.
     [[nodiscard]] std::string formatPath(std::string_view path, const Vocabulary&) const;
 
     [[nodiscard]] std::string formatValue(const describe::Value&, const Vocabulary&) const;
 
-    /// The words with the values in them, translated.
+    /// Translates a template and fills in its values.
     [[nodiscard]] std::string fillTemplate(std::string_view words, const Vocabulary&) const;
 
 private:
     [[nodiscard]] std::optional<std::string> commandIn(const describe::Value&,
                                                        const Vocabulary&) const;
 
-    bool m_inCommand = false; ///< the words of a command do not nest
+    bool m_inCommand = false; ///< true while a command is formatted; commands do not nest
 };
 
-/// A value as people read it: see Scope::text().
+/// Formats a value as users read it; see ValueFormatter::formatValue().
 std::string valueDisplayText(const describe::Value&, const trace::RunInfo&, const Vocabulary&);
 
-/// A name from people's data, as a lesson has renamed it. Nothing else translates such names.
+/// Applies a lesson's renames to a name from users' data. Such names are never translated
+/// otherwise.
 std::string dataDisplayName(const std::string& name, const Vocabulary&);
 
-/// For what is part of healthy work, but has a price: a lock, a dirty read. It is red only in a
-/// lesson, which is about it.
+/// Returns the colour for something that is normal but has a cost, such as a lock or a dirty read.
+/// The colour is red only in a lesson, where that cost is the topic.
 ColorRole warningColor(const Vocabulary&);
 
-/// Whether each request can bring this role for a moment, so that it is no trouble in itself.
+/// Returns true if any request can put a node into this role for a moment, so that the role alone
+/// is no sign of trouble.
 bool isTransientRole(const trace::RunInfo&, std::string_view enumerator);
 
-/// A node's role as its paper names it.
+/// A node's role, as the protocol's paper names it.
 struct RoleLabel
 {
-    std::string name; ///< translated; empty if the node has none
+    std::string name; ///< translated; empty if the node has no role
     describe::Tone tone = describe::Tone::Neutral;
 };
 RoleLabel roleOf(const trace::RunInfo&, const trace::NodeState&, const Vocabulary&);
 
-/// The colour of a node that owns keys, from its index among the members of its tier. It is the
-/// same in all pictures.
+/// Returns the colour of a node that owns keys. The colour depends on the node's index among the
+/// members of its tier, and is the same in all pictures.
 ColorRole ownerColor(const trace::RunInfo&, NodeId owner);
 
 } // namespace lightcone::render

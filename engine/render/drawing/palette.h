@@ -19,7 +19,7 @@ struct Rgb
     friend bool operator==(const Rgb&, const Rgb&) = default;
 };
 
-/// RGB values for inks, for output without a window.
+/// The RGB value of each colour role, for output without a window.
 struct Palette
 {
     std::array<Rgb, colorRoleCount> colors{};

@@ -29,52 +29,51 @@ struct VisibilityFilter
     friend bool operator==(const VisibilityFilter&, const VisibilityFilter&) = default;
 };
 
-/// New names by the old ones. The new ones are translated.
+/// Maps old names to new names. The new names are already translated.
 using Renames = std::map<std::string, std::string, std::less<>>;
 
-/// What a lesson shows at one of its steps. The default shows everything. Pictures find it in their
-/// Words; it changes only between two steps.
+/// What a lesson shows, hides and renames at one of its steps. The default shows everything.
+/// Pictures find the staging in their Vocabulary. It changes only between two steps.
 struct Staging
 {
     bool nodesPicture = true;
     bool boardPicture = true;
     bool timelinePicture = true;
-    std::string board{}; ///< the kind of the board, or a view of it; empty: the main one
+    std::string board{}; ///< the kind of board, or one of its views; empty: the main board
 
-    VisibilityFilter
-        messages{}; ///< by type; requests and answers of clients stay unless they are named
-    VisibilityFilter labels{}; ///< the words on messages, by type, likewise
-    VisibilityFilter fields{}; ///< by the first step of their path
+    VisibilityFilter messages{}; ///< by type; clients' requests and responses stay unless named
+    VisibilityFilter labels{}; ///< the labels on messages, filtered like `messages`
+    VisibilityFilter fields{}; ///< by the first segment of the field's path
     VisibilityFilter roles{}; ///< by enumerator or fixed role; a renamed role is always shown
     std::set<NodeId> hiddenNodes{}; ///< members and clients; their messages are hidden too
-    std::map<std::string, bool, std::less<>> parts{}; ///< those that the lesson has switched
+    std::map<std::string, bool, std::less<>> parts{}; ///< the parts that the lesson shows or hides
 
     std::map<NodeId, std::string> nodeNames{};
-    Renames nodeRenames{}; ///< the same by name, for texts that mention nodes
+    Renames nodeRenames{}; ///< nodeNames by original name, for texts that mention nodes
     Renames roleNames{};
     Renames messageNames{}; ///< "{path}" stands for a field of the message
     Renames fieldNames{};
     Renames phrases{}; ///< any other English text of a picture
 
-    /// The most gauges that one card has, and that stand below the pictures, while the pictures
-    /// stay the same. Layouts keep room for them, so that nothing moves when a gauge appears.
+    /// The max number of gauges on one card, and below the pictures, for as long as the same
+    /// pictures are shown. Layouts reserve this space, so that nothing moves when a gauge appears.
     std::size_t gaugesOnCards = 0;
     std::size_t gaugesBelow = 0;
 
-    /// Whether one picture has the whole stage.
+    /// Returns true if a single picture fills the whole stage.
     [[nodiscard]] bool hasSinglePicture() const;
 
-    /// Whether a part of stageParts() or of a board is shown.
+    /// Returns true if the part is shown. `part` names one of stageParts() or a part of a board.
     [[nodiscard]] bool shows(std::string_view part) const;
     [[nodiscard]] bool shows(NodeId node) const { return !hiddenNodes.contains(node); }
     [[nodiscard]] bool showsField(std::string_view path) const;
 
-    /// The key of a role in `roles` and `roleNames`. A card may draw the state `idle` as the fixed
-    /// role "participant"; a lesson can name either, and the state counts first.
+    /// Returns the key of a role in `roles` and `roleNames`. A card may draw the state `idle` as
+    /// the fixed role "participant". A lesson can use either name, and the state takes precedence.
     [[nodiscard]] std::string roleKey(const std::string& state, const std::string& drawn) const;
 
-    /// For a Send, Duplicate, Deliver, Drop, Request or Reply. Other events are shown with their
-    /// node.
+    /// Returns true if the message of a Send, Duplicate, Deliver, Drop, Request or Reply is shown.
+    /// Any other event is shown if its node is.
     [[nodiscard]] bool showsMessage(const trace::Trace&, EventId) const;
 
     friend bool operator==(const Staging&, const Staging&) = default;
@@ -82,19 +81,19 @@ struct Staging
 
 using StagingPtr = std::shared_ptr<const Staging>;
 
-/// The staging of these words; one that shows everything if they have none.
+/// Returns the vocabulary's staging, or a default staging that shows everything.
 const Staging& stagingOf(const Vocabulary&);
 
-/// A part of a picture that `show` and `hide` switch.
+/// A part of a picture that a lesson can `show` or `hide`.
 struct StagePart
 {
     std::string_view name;
-    bool shown; ///< unless a lesson says otherwise
+    bool shown; ///< the default
 };
 std::span<const StagePart> stageParts();
 
-/// A copy whose members and clients have the lesson's names, or else short ones; nothing if no name
-/// changes. Hidden nodes stay in it.
+/// Returns a copy in which members and clients have the lesson's names, or else short names. Hidden
+/// nodes stay in the copy. Returns nullopt if no name changes.
 std::optional<trace::RunInfo> withDisplayNames(const trace::RunInfo&, const Vocabulary&);
 
 } // namespace lightcone::render

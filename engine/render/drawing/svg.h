@@ -8,11 +8,11 @@
 
 namespace lightcone::render {
 
-/// The drawing as a standalone SVG 1.1 document with the palette's background. Screen readers read
-/// the title.
+/// Returns the drawing as a standalone SVG 1.1 document with the palette's background. The title is
+/// for screen readers.
 std::string toSvg(const Drawing&, const Palette&, std::string_view title = {});
 
-/// The widths of the fonts that the SVG names. Widths of non-ASCII characters are estimated.
+/// Measures texts in the fonts that the SVG names. Widths of non-ASCII characters are estimated.
 class SvgMeasure final : public TextMeasure
 {
 public:

@@ -7,10 +7,10 @@
 
 namespace lightcone::render {
 
-/// The members whose processors a `cpu` act has slowed, after that event.
+/// Returns the members whose CPUs are slowed by a `cpu` action after the given event.
 std::set<NodeId> slowedNodesAt(const trace::Trace&, EventId);
 
-/// "processor 98 %", "link to n2 100 %"
+/// Formats a utilisation, such as "link to n2 100 %".
 std::string utilisationText(const trace::RunInfo&, const trace::Utilisation&, const Vocabulary&);
 
 } // namespace lightcone::render

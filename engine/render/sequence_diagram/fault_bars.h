@@ -4,9 +4,9 @@
 
 namespace lightcone::render {
 
-/// Adds a bar wherever a lane was down, silent, paused or cut off between two events. The bars of a
-/// lane do not overlap. Returns the changes that begin or end one there: a single event, or the
-/// cuts or heals of one instant.
+/// Adds a bar wherever a lane's node was down, unresponsive, paused or cut off between `since` and
+/// `until`. The bars of a lane do not overlap. Returns the changes that begin or end a bar in that
+/// range. Each change is a single event, or all cuts or heals of one instant.
 std::vector<std::vector<EventId>> addFaultBars(SequenceDiagram&, const trace::Trace&, EventId since,
                                                EventId until, const Vocabulary&);
 

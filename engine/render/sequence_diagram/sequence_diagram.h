@@ -7,14 +7,15 @@
 #include <string>
 #include <vector>
 
-/// A strand is a few events of a run as a figure of their own, such as those of one request. Long
-/// waits are shortened, and repeats are folded.
+/// A sequence diagram shows a few events of a run, such as those of one request. Long waits are
+/// shortened, and repeated messages are folded.
 namespace lightcone::render {
 
-/// What a strand shows.
+/// The events that a sequence diagram shows.
 struct SequenceEvents
 {
-    /// A time that is shaded and measured. Nothing is folded across its ends.
+    /// An interval that is shaded and labelled with its length. Repeats are not folded across its
+    /// ends.
     struct WaitInterval
     {
         Instant from{};
@@ -23,17 +24,21 @@ struct SequenceEvents
         friend bool operator==(const WaitInterval&, const WaitInterval&) = default;
     };
 
-    /// In order. A Send, a Deliver or a Drop stands for its whole message. Faults, notes, and steps
-    /// that change a role become notes. The lanes' crashes, pauses and cuts are added.
+    /// The events, in order. A Send, a Deliver or a Drop stands for its whole message. Faults,
+    /// notes, and steps that change a role are drawn as notes. The diagram adds the crashes, pauses
+    /// and cuts of its lanes.
     std::vector<EventId> events{};
-    EventId last{}; ///< the trace is read up to here
-    std::vector<WaitInterval> waits{}; ///< in order; without any, the long gaps between the events
-    std::vector<NodeId> nodes{}; ///< that get a lane even without an event
-    std::vector<EventId> idleTries{}; ///< of `events`: Sends that are only counted, in a note
+    EventId last{}; ///< the trace is read up to this event
+    /// In order; if empty, the long gaps between the events are used.
+    std::vector<WaitInterval> waits{};
+    std::vector<NodeId> nodes{}; ///< these get a lane even without an event
+    /// Sends among `events` that a note counts instead of drawing them.
+    std::vector<EventId> idleTries{};
     friend bool operator==(const SequenceEvents&, const SequenceEvents&) = default;
 };
 
-/// All its texts are translated, and may hold what people wrote.
+/// The content of a sequence diagram, before layout. All texts are translated, and may contain user
+/// input.
 struct SequenceDiagram
 {
     struct Lane
@@ -46,8 +51,8 @@ struct SequenceDiagram
     {
         enum class Kind : std::uint8_t {
             Message, ///< from `node` to `peer`
-            Note, ///< on the lane of `node`; without one, across all lanes
-            Wait, ///< its text is its length
+            Note, ///< on the lane of `node`; across all lanes if `node` is none
+            Wait, ///< `text` is the length of the wait
         };
         enum class DeliveryOutcome : std::uint8_t { Arrived, Lost, InFlight };
 
@@ -57,40 +62,41 @@ struct SequenceDiagram
         std::string text{}; ///< without the count
         ColorRole color = ColorRole::Calm;
         DeliveryOutcome outcome = DeliveryOutcome::Arrived;
-        std::uint64_t count = 1; ///< of folded repeats
-        EventId event{}; ///< the first of them; for a wait, the event before it
-        EventId end{}; ///< where that message arrived or was lost; a wait's last event
-        bool isGuess = false; ///< the message or its cause
-        bool followsGap = false; ///< much of a wait passes before it; of a wait, before its end
+        std::uint64_t count = 1; ///< the number of repeats folded into this row
+        EventId event{}; ///< the first of the repeats; for a wait, the event before the wait
+        EventId end{}; ///< where that message arrived or was lost; for a wait, its last event
+        bool isGuess = false; ///< true if the message or its cause is a guess
+        /// True if much of a wait passes just before this row; for a wait, just before its end.
+        bool followsGap = false;
     };
 
-    /// A time in which a node was down, paused or cut off, or in which a client waited.
+    /// An interval in which a node was down, paused or cut off, or in which a client waited.
     struct StateBar
     {
         NodeId node{};
         std::string text{};
         ColorRole color = ColorRole::Bad;
         EventId from{};
-        EventId to{}; ///< none: it outlasts the strand
-        std::string brief{}; ///< of a cut, where its text has no room
+        EventId to{}; ///< none: the bar lasts beyond the diagram
+        std::string brief{}; ///< a shorter label for a cut, used if `text` does not fit
     };
 
     std::vector<Lane> lanes{}; ///< clients first
-    std::vector<Row> rows{}; ///< in order; of very many, a note stands for the middle ones
+    std::vector<Row> rows{}; ///< in order; if there are very many, a note replaces the middle rows
     std::vector<StateBar> bars{};
 };
 
 SequenceDiagram sequenceDiagramOf(const trace::Trace&, const SequenceEvents&, const Vocabulary&);
 
-/// "room ×3"
+/// Returns the row's text with its count: "room ×3".
 std::string textOf(const SequenceDiagram::Row&);
 
 struct SequenceDrawOptions
 {
-    /// The drawing fills this size, and is larger if its words or lanes need that.
+    /// The drawing fills this size, and grows if its labels or lanes need more space.
     double width = 900;
     double height = 0;
-    EventId cursor{}; ///< none: it is not drawn
+    EventId cursor{}; ///< none: no cursor is drawn
 };
 
 Drawing drawSequenceDiagram(const SequenceDiagram&, const SequenceDrawOptions&, const TextMeasure&);

@@ -9,12 +9,12 @@ namespace lightcone::render {
 
 struct TimelineFrame;
 
-/// If the event is a violation with an explanation: the time to show, which has the anomaly's
-/// operations and room for the card.
+/// Returns the time range that shows an anomaly's operations and leaves space for its card. Returns
+/// nullopt unless the event is a violation with an explanation.
 std::optional<std::pair<Instant, Instant>> anomalyTimeRange(const trace::Trace&, EventId);
 
-/// The selected anomaly's operations on the lanes of the nodes that served them, an arrow for each
-/// step between two of them, and a card with the sentences.
+/// Draws the selected anomaly: its operations on the lanes of the nodes that served them, an arrow
+/// for each step between two operations, and a card with the explanation.
 void drawAnomaly(TimelineFrame&);
 
 } // namespace lightcone::render

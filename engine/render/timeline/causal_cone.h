@@ -16,27 +16,29 @@ class CausalCone
 public:
     CausalCone() = default;
 
-    /// Reads the trace only until the cone has reached every node. The cone of a client's request
-    /// or reply contains only what was done for that request.
+    /// Computes the cone of an event. Reads the trace only until the cone has reached every node.
+    /// The cone of a client's request or reply contains only what was done for that request.
     static CausalCone of(const TimelineIndex&, EventId);
 
-    /// Only the causal past, and all of it.
+    /// Returns the whole causal past, even for a request's cone, without the future.
     [[nodiscard]] CausalCone past() const;
 
     [[nodiscard]] bool inPast(NodeId, EventId) const;
     [[nodiscard]] bool inFuture(NodeId, EventId) const;
 
-    /// For any event. One that belongs to no node, such as the loss of a message, goes with its
-    /// cause.
+    /// Returns true if the event is in the cone. An event without a node, such as the loss of a
+    /// message, is in the cone if its cause is.
     [[nodiscard]] bool contains(const trace::Trace&, EventId) const;
 
-    /// For an event of that node. The apex belongs to both past and future.
+    /// Returns true if an event of that node is in the cone. The apex belongs to both past and
+    /// future.
     [[nodiscard]] bool contains(NodeId node, EventId id) const
     {
         return inPast(node, id) || inFuture(node, id);
     }
 
-    /// The node's last event in the past, and its first one in the future; none if it has none.
+    /// These return the node's last event in the past and its first event in the future; none if
+    /// there is no such event.
     [[nodiscard]] EventId endOfPast(NodeId) const;
     [[nodiscard]] EventId beginOfFuture(NodeId) const;
 

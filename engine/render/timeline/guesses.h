@@ -9,17 +9,17 @@
 
 namespace lightcone::render {
 
-/// The mark at the tail of a message whose cause is a guess: a hollow diamond.
+/// Returns the hollow diamond that marks the tail of a message whose cause is a guess.
 PathItem guessedCauseMarker(Point at, ColorRole);
 
-/// In a run without times, the instants count steps.
+/// A run without timestamps advances by this much for each step.
 constexpr Duration stepLength = std::chrono::milliseconds(1);
 constexpr std::uint64_t stepAt(Instant at)
 {
     return static_cast<std::uint64_t>(std::max(at.time_since_epoch(), Duration{}) / stepLength);
 }
 
-/// Explains the marks of guesses that a timeline has, in one line. Empty if it has none.
+/// Returns a one-line legend for the markers of guesses in the timeline; empty if there are none.
 std::string legendOfGuesses(const Drawing& timeline, const trace::RunInfo&, const Vocabulary&);
 
 } // namespace lightcone::render

@@ -9,15 +9,15 @@
 
 namespace lightcone::render {
 
-/// When clients' operations took effect, as far as it is known. The timeline draws it on their
-/// bars.
+/// The instants at which clients' operations took effect, as far as they are known. The timeline
+/// draws these points on the operations' bars.
 struct Linearization
 {
     struct Point
     {
         EventId request;
         Instant at; ///< between request and reply
-        EventId after{}; ///< the request before it in the order of its key; instants may be equal
+        EventId after{}; ///< the preceding request in this key's order; instants may be equal
     };
     /// An operation that no order can explain.
     struct ImpossibleOperation
@@ -29,7 +29,7 @@ struct Linearization
     std::vector<Point> points{}; ///< ordered by request
     std::vector<ImpossibleOperation> impossible{}; ///< ordered by request
 
-    /// nullptr if the operation has none.
+    /// Returns the operation's linearization point, or nullptr if it has none.
     [[nodiscard]] const Point* find(EventId request) const
     {
         const auto found = std::ranges::lower_bound(points, request, {}, &Point::request);
@@ -42,8 +42,7 @@ struct Linearization
         return found != nullptr ? std::optional(found->at) : std::nullopt;
     }
 
-    /// The first impossible operation whose request lies within first … last; nullptr if there is
-    /// none.
+    /// Returns the first impossible operation whose request is in [first, last], or nullptr.
     [[nodiscard]] const ImpossibleOperation* impossibleIn(EventId first, EventId last) const
     {
         const auto found =
@@ -51,7 +50,7 @@ struct Linearization
         return found != impossible.end() && found->request <= last ? &*found : nullptr;
     }
 
-    /// The impossible operation that this event begins or ends; nullptr for others.
+    /// Returns the impossible operation that this event begins or ends, or nullptr.
     [[nodiscard]] const ImpossibleOperation* impossibleAt(EventId event) const
     {
         const auto found = std::ranges::find_if(impossible, [&](const ImpossibleOperation& each) {

@@ -11,10 +11,11 @@
 namespace lightcone::render {
 
 /// Lamport clocks (Lamport 1978) and vector clocks (Fidge 1988, Mattern 1989) over the messages of
-/// a timeline, so that people can check each number by the arrows.
+/// a timeline, so that users can check each number against the arrows.
 ///
-/// What a node receives and sends in one step and at one instant is one event. A hidden message is
-/// no event, but it carries the clocks: an event still has all its causes in its past.
+/// Everything that a node receives and sends in one step and at one instant counts as one event. A
+/// hidden message is not counted, but still carries the clocks, so every event has all its causes
+/// in its past.
 class LogicalClocks
 {
 public:
@@ -24,16 +25,16 @@ public:
     [[nodiscard]] bool matchesConfiguration(const std::vector<NodeId>& columns,
                                             const StagingPtr&) const;
 
-    /// Counts the events that the index has gained.
+    /// Stamps the events that were added to the index since the last call.
     void grow(const TimelineIndex&);
 
     struct Timestamp
     {
-        EventId event{}; ///< the first one with this stamp; none if there is no stamp
+        EventId event{}; ///< the first event with this stamp; none if there is no stamp
         std::uint32_t lamport = 0;
         std::span<const std::uint32_t> vector{}; ///< valid until grow()
     };
-    /// Only a Send or Deliver that is not hidden has one.
+    /// Returns the event's stamp. Only a Send or Deliver that is not hidden has a stamp.
     [[nodiscard]] Timestamp timestampOf(EventId) const;
 
 private:
@@ -43,7 +44,8 @@ private:
     struct Process
     {
         Counters counters;
-        EventId stamped{}; ///< its newest event, while more sends may join it
+        /// The node's newest stamped event, while more sends may share its stamp.
+        EventId stamped{};
     };
 
     void handleEvent(const TimelineIndex&, EventId);
@@ -55,7 +57,8 @@ private:
     std::uint64_t m_size = 0;
     std::map<NodeId, Process> m_processes;
     std::vector<std::uint32_t> m_events; ///< the sends and arrivals, in order
-    std::vector<std::uint32_t> m_rows; ///< for each of them: Timestamp::event, then its counters
+    /// For each of m_events: Timestamp::event, then the counters.
+    std::vector<std::uint32_t> m_rows;
 };
 
 } // namespace lightcone::render

@@ -7,20 +7,20 @@
 #include <string>
 #include <vector>
 
-/// A run without its messages: a bar for each fault, bands for the nodes' roles and states, and a
-/// strip of answers with its gaps.
+/// The overview shows a run without its messages: a bar for each fault, bands for the nodes' roles
+/// and states, and a strip of responses with the outages.
 namespace lightcone::render {
 
-/// A time in which clients asked and got no answer. The caller takes it from the run's story, so
-/// that the picture and the list of episodes agree.
+/// An interval in which clients sent requests and none succeeded. The caller takes it from the
+/// run's EpisodeLog, so that the picture and the list of episodes agree.
 struct OutageSpan
 {
     Instant from{};
     Instant to{};
-    std::string length{}; ///< as the story words it: "212 ms"
+    std::string length{}; ///< as the episode log formats it: "212 ms"
 };
 
-/// A fault or a node's state that only the story knows.
+/// A fault or a node's state that only the episode log knows.
 struct LabelledSpan
 {
     NodeId node{};
@@ -31,22 +31,23 @@ struct LabelledSpan
 struct OverviewOptions
 {
     std::vector<OutageSpan> outages{};
-    std::optional<Instant> fork{}; ///< two branches are the same up to here
-    const OverviewIndex* peer = nullptr; ///< a compared run; both strips of answers have one scale
+    std::optional<Instant> fork{}; ///< two compared branches are equal up to here
+    /// A compared run; both strips of responses share one scale.
+    const OverviewIndex* peer = nullptr;
     Instant now{}; ///< where the run ends, if that is after its last event
-    NodeId selected{}; ///< has a lane of its own among many nodes
+    NodeId selected{}; ///< keeps its own lane when other lanes are folded
     /// The events that match the filter, in order; nullptr without a filter.
     const std::vector<std::uint32_t>* matches = nullptr;
     Vocabulary vocabulary{};
 
-    // From the story, like the gaps.
+    // From the episode log, like the outages.
     std::vector<LabelledSpan> faults{};
     std::vector<LabelledSpan> states{};
-    std::vector<Instant> slow{}; ///< among the answers
+    std::vector<Instant> slow{}; ///< the instants of slow responses
     std::vector<Instant> stale{};
 };
 
-/// The time that a picture shows, and its size.
+/// The time range that an overview shows, and its size.
 struct OverviewViewport
 {
     Instant from{};
@@ -55,23 +56,25 @@ struct OverviewViewport
     double height = 300;
 };
 
-/// The room for the lanes' names. It is the same for all branches of a run.
+/// Returns the width reserved for the lanes' names, which is the same for all branches of a run.
 double overviewGutterWidth(const trace::RunInfo&, const Vocabulary&, const TextMeasure&);
 
 TimeScale overviewScale(const trace::RunInfo&, const OverviewViewport&, const Vocabulary&,
                         const TextMeasure&);
 
-/// The cost depends on the picture's size, not on the trace's. Lanes that do not fit fold, so the
-/// picture never scrolls. The subjects are Lane, Event (a role), Fault and Operation (a gap, or
-/// failures); their count is the index of their plain description in `tips`.
+/// Draws the overview. The cost depends on the size of the picture, not of the trace. Lanes that do
+/// not fit are folded, so the picture never scrolls. The hit targets are Lane, Event (a role),
+/// Fault and Operation (an outage, or failures). HitTarget::count is the index of the target's
+/// plain-text description in `tips`.
 Drawing drawOverview(const OverviewIndex&, const TimeScale&, const OverviewOptions&,
                      const TextMeasure&, std::vector<std::string>* tips = nullptr);
 
-/// The same for a single picture. It reads the trace once, up to the end of the room.
+/// Draws a single overview without a lasting index. Reads the trace once, up to the end of the
+/// viewport.
 Drawing drawOverview(const trace::TracePtr&, const OverviewViewport&, const OverviewOptions&,
                      const TextMeasure&);
 
-/// Only its lanes, for a place where runStrip() shows the faults and answers.
+/// Draws only the overview's lanes, for use where drawRunStrip() shows the faults and responses.
 Drawing drawLanesOnly(const OverviewIndex&, const TimeScale&, const OverviewOptions&,
                       const TextMeasure&, std::vector<std::string>* tips);
 

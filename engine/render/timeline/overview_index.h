@@ -10,12 +10,12 @@
 
 namespace lightcone::render {
 
-/// The time for which a fault or a role lasted.
+/// The interval for which a fault or a role lasted.
 struct TimeSpan
 {
     Instant from{};
-    Instant to = Instant::max(); ///< the maximum while it lasts
-    EventId event{}; ///< where it began
+    Instant to = Instant::max(); ///< Instant::max() while the span is open
+    EventId event{}; ///< the event that began the span
     std::uint16_t role = 0;
     describe::Tone tone = describe::Tone::Neutral;
     std::uint64_t firstEpoch = 0;
@@ -24,13 +24,13 @@ struct TimeSpan
     [[nodiscard]] bool isOpen() const { return to == Instant::max(); }
 };
 
-/// In order, and without overlaps.
+/// Spans in time order, without overlaps.
 using TimeSpans = std::vector<TimeSpan>;
 
-/// What a series of faults is about.
+/// Identifies a series of faults by their kind and by the node, link or rule that they affect.
 struct FaultTarget
 {
-    trace::Kind kind = trace::Kind::Crash; ///< of the events that begin them
+    trace::Kind kind = trace::Kind::Crash; ///< the kind of event that begins each fault
     NodeId node{};
     NodeId peer{};
     std::string rule{};
@@ -43,19 +43,19 @@ struct CutLinks
 {
     /// The members that still reach each other, in the plan's order; empty if all do.
     std::vector<std::vector<NodeId>> sides{};
-    std::size_t count = 0; ///< both directions count as one
-    NodeId from{}; ///< the first link
+    std::size_t count = 0; ///< the number of cut links; both directions count as one link
+    NodeId from{}; ///< `from` and `to` are the first cut link
     NodeId to{};
     bool isOneWay = false;
 
-    /// The index of the node's side; the number of sides if it is on none.
+    /// Returns the index of the node's side, or sides.size() if the node is on no side.
     [[nodiscard]] std::size_t sideOf(NodeId) const;
 };
 
 class OverviewMeters;
 
-/// The roles, faults and answers of a run. It reads each event once, and keeps nothing of
-/// messages. Used on one thread.
+/// An index of the roles, faults and responses of a run. Reads each event once, and stores nothing
+/// about messages. Use it on one thread only.
 class OverviewIndex
 {
 public:
@@ -68,29 +68,31 @@ public:
     [[nodiscard]] const analysis::requests::RequestModel& model() const { return m_model; }
     [[nodiscard]] EventId size() const { return m_size; }
 
-    /// The trace's, with short names for long ones.
+    /// Returns the trace's RunInfo, with long names shortened.
     [[nodiscard]] const trace::RunInfo& about() const
     {
         return m_shortened ? *m_shortened : trace().about();
     }
 
-    /// The members in the plan's order, without spares that were never started.
+    /// Returns the members in the plan's order, except for spares that were never started.
     [[nodiscard]] std::vector<NodeId> members() const;
 
-    /// The roles that stand out. A role that lasts over several epochs is one span.
+    /// Returns the spans of the node's notable roles. A role that lasts over several epochs is one
+    /// span.
     [[nodiscard]] const TimeSpans& rolesOf(NodeId) const;
 
-    /// All cuts are one series, with a span for each state of the network. Broken checks and
-    /// missing events are spans without a length.
+    /// Returns the spans of all faults. All cuts form one series, with a span for each state of the
+    /// network. Violations and missing events are spans of zero length.
     [[nodiscard]] const std::map<FaultTarget, TimeSpans>& faults() const { return m_faults; }
     [[nodiscard]] const TimeSpans& faultsOf(trace::Kind, NodeId = {}) const;
 
-    /// For the span with this index in faultsOf(Kind::Cut).
+    /// Returns the cut links of the span with this index in faultsOf(Kind::Cut).
     [[nodiscard]] const CutLinks& cutsOf(std::size_t span) const { return m_cuts[span]; }
 
     [[nodiscard]] bool hasRequests() const { return !m_model.begun().empty(); }
 
-    /// When requests succeeded, were refused, and failed. Failures are by the card's word.
+    /// These return when requests succeeded, were refused, and failed. Failures are grouped by the
+    /// card's name for the outcome.
     [[nodiscard]] const std::vector<Instant>& successes() const { return m_successes; }
     [[nodiscard]] const std::vector<Instant>& refusals() const { return m_refusals; }
     [[nodiscard]] const std::map<std::string, std::vector<Instant>>& failures() const
@@ -98,7 +100,7 @@ public:
         return m_failures;
     }
 
-    /// When clients gave up.
+    /// Returns when requests timed out.
     [[nodiscard]] const std::vector<Instant>& timeouts() const { return m_timeouts; }
 
     [[nodiscard]] const OverviewMeters& meters() const { return *m_meters; }
@@ -131,9 +133,10 @@ private:
     std::shared_ptr<OverviewMeters> m_meters;
 };
 
-/// For the timeline's messages: groups of members that share a lane, so that at most `most` lanes
-/// remain if that is possible. Members fold if they are in the same tier and on the same side of a
-/// partition, and have had no fault and no role of their own since `since`. `apart` never fold.
+/// Returns groups of members that share a lane in the timeline, so that at most `maximum` lanes
+/// remain if possible. Members are grouped if they are in the same tier and on the same side of a
+/// partition, and have had no fault and no notable role since `since`. The members in `apart` are
+/// never grouped.
 std::vector<std::vector<NodeId>> groupSimilarMembers(const OverviewIndex&, Instant since,
                                                      Instant now, const std::vector<NodeId>& apart,
                                                      std::size_t maximum);

@@ -12,10 +12,10 @@
 
 namespace lightcone::render {
 
-/// The card's meter for a member; nullptr if it has none.
+/// Returns the meter that the protocol's card defines for a member, or nullptr.
 const node::MeterCard* meterOf(const trace::RunInfo&, NodeId);
 
-/// What one node's meter has counted.
+/// The values of one node's meter over time.
 class MeterTrack
 {
 public:
@@ -30,7 +30,8 @@ public:
 
     void addDelta(Instant, int by);
 
-    /// The number of messages in that time, or the highest level.
+    /// Returns the number of messages in the interval if the meter is a rate, and otherwise the
+    /// highest level.
     [[nodiscard]] int valueBetween(Instant from, Instant to) const;
 
 private:
@@ -39,32 +40,33 @@ private:
     const node::MeterCard* m_card;
     bool m_isRate;
     std::vector<Instant> m_changes;
-    std::vector<int> m_levels{0}; ///< before the first change, and after each
-    std::vector<int> m_peaks{0}; ///< for each block of levels
+    std::vector<int> m_levels{0}; ///< the level before the first change, and after each change
+    std::vector<int> m_peaks{0}; ///< the max of each block of levels
 };
 
-/// The times in which a node's processor or one of its links was busy.
+/// The intervals in which a node's CPU or one of its links was busy.
 struct BusyTrack
 {
     TimeSpans spans{};
     std::vector<trace::Utilisation> peaks{}; ///< for each span
 };
 
-/// Counts what the card's meters ask for, from messages and marks.
+/// Computes the meters that the protocol's card defines, from messages and marks.
 class OverviewMeters
 {
 public:
-    /// The trace must outlive it.
+    /// The trace must outlive this object.
     explicit OverviewMeters(const trace::Trace&);
 
     void handleEvent(EventId, const trace::Event&);
     void setRequestCount(std::uint64_t count) { m_requests = count; }
 
-    /// nullptr if the node has no meter, and before the twentieth request: until then, roles say
-    /// more.
+    /// Returns the node's track, or nullptr if the node has no meter. Also returns nullptr before
+    /// the twentieth request, because until then the roles are more informative.
     [[nodiscard]] const MeterTrack* trackOf(NodeId) const;
 
-    /// How many keys were last asked of that node; 0 if the keys are too many to count.
+    /// Returns the number of keys whose last request went to this node, or 0 if the run has more
+    /// than maxKeys keys.
     [[nodiscard]] std::uint64_t keyCountOf(NodeId) const;
 
     [[nodiscard]] const BusyTrack& busyOf(NodeId) const;
@@ -72,9 +74,9 @@ public:
     static constexpr std::size_t maxKeys = 999;
 
 private:
-    /// The node that waits, and the name and number of its subject.
+    /// The waiting node, and the name and number of the wait's subject.
     using WaitKey = std::tuple<NodeId, std::uint8_t, std::uint64_t>;
-    /// The nodes whose meters count each wait.
+    /// For each wait, the nodes whose meters count it.
     using Waits = std::map<WaitKey, std::vector<NodeId>>;
 
     void handleUtilisation(EventId);
@@ -86,7 +88,7 @@ private:
     const trace::Trace* m_trace;
     std::map<NodeId, MeterTrack> m_tracks;
     bool m_countsWaits = false;
-    std::uint64_t m_marks = 0; ///< that were read
+    std::uint64_t m_marks = 0; ///< how many marks have been read
     std::uint64_t m_requests = 0;
     Waits m_waits;
     std::map<std::string, NodeId> m_keys;

@@ -13,10 +13,11 @@ struct RecentStepsOptions
     Instant now{}; ///< at or after `last`
     Highlight highlight{};
     Vocabulary vocabulary{};
-    std::shared_ptr<const Linearization> linearization{}; ///< for a lesson that shows the order
+    /// For a lesson that shows the operations' order.
+    std::shared_ptr<const Linearization> linearization{};
 };
 
-/// The timeline as a lesson shows it: all lanes, and as many steps up to `last` as fit.
+/// Draws the timeline as a lesson shows it: all lanes, and as many steps up to `last` as fit.
 Drawing drawRecentSteps(const TimelineIndex&, const RecentStepsOptions&, const TextMeasure&);
 
 } // namespace lightcone::render

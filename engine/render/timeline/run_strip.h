@@ -3,10 +3,10 @@
 #include "engine/analysis/requests/conditions.h"
 #include "engine/render/timeline/overview.h"
 
-/// The overview's faults and answers without its lanes.
+/// The run strip shows the overview's faults and responses, without the lanes.
 namespace lightcone::render {
 
-/// An OverviewIndex that also knows which act began each fault. Used on one thread.
+/// An OverviewIndex that also knows which action began each fault. Use it on one thread only.
 class RunStripIndex
 {
 public:
@@ -20,46 +20,50 @@ public:
         return m_conditions;
     }
 
-    /// The acts that have cut links, in order. Empty if anything else has cut one.
+    /// Returns the actions that have cut links, in order. Returns an empty list if anything other
+    /// than an action has cut a link.
     [[nodiscard]] std::span<const EventId> cutActs() const;
 
-    /// When a cut ends. Links that a later cut has taken over do not count.
+    /// Returns when the cut made by this action ends. Links that a later cut has taken over do not
+    /// count.
     [[nodiscard]] Instant endOfCut(EventId act) const;
 
 private:
     OverviewIndex m_overview;
     analysis::requests::FaultConditions m_conditions;
     std::vector<EventId> m_cutActs;
-    std::map<EventId, Instant> m_firstHeals; ///< by the act that has cut the link
+    std::map<EventId, Instant> m_firstHeals; ///< by the action that cut the link
     bool m_hasOtherCuts = false;
 };
 
-/// A fault that an act began. Those that are drawn as one have the same Subject::count.
+/// The bar of a fault that an action began. Faults that are drawn as one bar have the same
+/// HitTarget::count.
 struct FaultActBar
 {
     EventId act{};
-    NodeId node{}; ///< the first that it is about; none for a fault of the whole network
+    NodeId node{}; ///< the first affected node; none for a fault of the whole network
     Instant from{};
-    std::optional<Instant> to{}; ///< nothing while it lasts
+    std::optional<Instant> to{}; ///< nullopt while the fault lasts
     std::string label{};
     Rect rect{};
-    HitTarget hitTarget{}; ///< of its items in the drawing
+    HitTarget hitTarget{}; ///< of the bar's items in the drawing
 };
 
 struct RunStrip
 {
     static constexpr double faultsTop = 20;
     static constexpr double minFaultsHeight = 62; ///< the ruler and two rows
-    static constexpr double responsesTop = 17; ///< within `answers`, below their labels
+    static constexpr double responsesTop = 17; ///< within `responses`, below the labels
     static constexpr double responsesHeight = 43;
 
     TimeScale scale{};
     Drawing faults{};
-    Drawing responses{}; ///< belongs below `faults`
-    std::vector<FaultActBar> bars{}; ///< by time
+    Drawing responses{}; ///< is placed below `faults`
+    std::vector<FaultActBar> bars{}; ///< ordered by time
     std::vector<NodeId> members{};
-    TimeSpans impactSpans{}; ///< where `answers` shows a gap, errors, or slow or stale answers
-    std::vector<std::string> tips{}; ///< by Subject::count
+    /// Where `responses` shows an outage, errors, or slow or stale responses.
+    TimeSpans impactSpans{};
+    std::vector<std::string> tips{}; ///< indexed by HitTarget::count
 };
 
 RunStrip drawRunStrip(const RunStripIndex&, const TimeScale&, const OverviewOptions&,

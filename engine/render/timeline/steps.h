@@ -13,22 +13,22 @@ struct StepAxisView
     EventId last = trace::newestEvent; ///< later events are not shown
     Instant now{}; ///< how far time has passed after `last`
     EventId anchor{}; ///< none: the end of the run is at the right edge
-    double x = 0; ///< of the anchor, unless that would leave an edge of the picture empty
+    double x = 0; ///< the anchor's position, unless that would leave an edge of the picture empty
     double spacingFactor = 1; ///< stretches the arrows
-    /// First and last events between which routine messages are not folded.
+    /// Ranges of events (first, last) in which routine messages are not folded.
     std::vector<std::pair<EventId, EventId>> unfolded{};
 };
 
 struct StepAxisPicture
 {
-    TimeScale scale; ///< with its steps, unless the run has no events
+    TimeScale scale; ///< has `steps` set, unless the run has no events
     Drawing drawing;
-    double extent = 0; ///< where the last words or arrows end, if the picture shows the end
+    double extent = 0; ///< where the last label or arrow ends, if the picture shows the run's end
 };
 
-/// The space-time diagram on the axis "Steps". Events keep their order and get the room that their
-/// labels need. Idle time shrinks to a band, and takes the heartbeats with it. Under load only
-/// some requests have words. `size` gives width, height and gutter.
+/// Draws the space-time diagram on the "Steps" axis. Events keep their order and get the space that
+/// their labels need. Idle time, including its heartbeats, shrinks to a narrow band. Under load
+/// only some requests have labels. `size` supplies the width, height and gutter.
 StepAxisPicture drawStepTimeline(const TimelineIndex&, const TimeScale& size, const StepAxisView&,
                                  const TimelineOptions&, const TextMeasure&);
 

@@ -9,7 +9,7 @@
 
 namespace lightcone::render {
 
-/// Words beside an event.
+/// A label beside an event.
 struct EventCaption
 {
     std::string text;
@@ -17,20 +17,20 @@ struct EventCaption
     Typeface face = Typeface::UiBold;
     HitTarget hitTarget{};
     NodeId node{}; ///< none: in the row above all lanes
-    bool up = false; ///< whether its arrows leave upwards
+    bool up = false; ///< true if an arrow leaves the event upwards
     bool down = false;
     Point at{};
 };
 
-/// What a clock shows at an event. It stands on the lane, right of the event.
+/// A clock's timestamp for an event, drawn on the lane to the right of the event.
 struct ClockLabel
 {
     EventId event{}; ///< none: there is no stamp
     std::string text{};
-    double width = 0; ///< from the event on
+    double width = 0; ///< measured from the event
 };
 
-/// Gives events the stamps of the clock that the person or a lesson has chosen.
+/// Labels events with the timestamps of the clock that the user or a lesson has chosen.
 class ClockLabeller
 {
 public:
@@ -38,50 +38,54 @@ public:
 
     [[nodiscard]] bool isEnabled() const { return m_kind != ClockKind::None; }
 
-    /// For events in their order. Of those that share a stamp, only the first one gets it.
+    /// Returns the event's label. Call it for the events in order. If several events share a stamp,
+    /// only the first gets the label.
     ClockLabel next(EventId);
 
 private:
     const TimelineFrame& m_frame;
     ClockKind m_kind;
-    bool m_lacksCounters = false; ///< there are too many lanes
+    bool m_lacksCounters = false; ///< true if there are too many lanes to show all counters
     std::map<NodeId, EventId> m_newest;
 };
 
 void drawClockLabels(TimelineFrame&, const std::vector<ClockLabel>&);
 
-/// Shades the past and the future of the message that a lesson's text is about, if it asks for it.
+/// Shades the causal past and future of the message that a lesson's text is about, if the lesson
+/// asks for that.
 void drawLightCone(TimelineFrame&);
 
-/// Where the events of a stretch stand, before it is moved into the picture.
+/// The positions of a range of events on the "Steps" axis, before they are shifted into the
+/// picture.
 struct AxisLayout
 {
     StepAxis axis{};
     std::vector<EventCaption> captions{};
-    std::map<EventId, ArrowStyle> arrows{}; ///< of the messages among the knots
+    std::map<EventId, ArrowStyle> arrows{}; ///< for the messages in axis.positions
     std::vector<ClockLabel> stamps{};
-    std::vector<EventId> timers{}; ///< that get a dot
-    double size = 11.5; ///< of the captions
+    std::vector<EventId> timers{}; ///< the timer events that get a dot
+    double size = 11.5; ///< the font size of the captions
     double extent = 0; ///< where the last caption or arrow ends
 
     void move(double by);
 };
 
-/// The events that get room, around one event.
+/// The events around an anchor that get their own positions on the axis.
 struct AxisEvents
 {
     std::vector<EventId> events{}; ///< in order
     bool fromBegin = false;
     bool toEnd = false;
-    EventId lastRound{}; ///< where the heartbeats begin with which the run ends, if it does
+    EventId lastRound{}; ///< the start of the final heartbeats, if the run ends with heartbeats
 };
 
-/// About `before` events up to the anchor, and `after` behind it.
+/// Chooses about `before` events up to the anchor, and about `after` events after it.
 AxisEvents chooseAxisEvents(const TimelineFrame&, const StepAxisView&, std::size_t before,
                             std::size_t after);
 
-/// Under load, words for every message would be noise. Every eighth request is told in full, and so
-/// is whatever is rare. The rest is the crowd: thin lines that take little room.
+/// Decides which events are background traffic. Under load, a label on every message would be
+/// noise, so only every eighth request and all rare events are labelled in full. The rest is drawn
+/// as thin lines that take little space.
 class BackgroundTraffic
 {
 public:
@@ -93,7 +97,8 @@ public:
     [[nodiscard]] bool isUnderLoad(EventId) const;
     [[nodiscard]] bool contains(EventId) const;
 
-    /// Whether many steps shortly before sent this type of message, or wrote notes on this node.
+    /// Returns true if many recent steps sent this type of message or, for a note, wrote notes on
+    /// this node.
     [[nodiscard]] bool isCommon(EventId) const;
 
 private:
@@ -103,7 +108,8 @@ private:
     mutable std::map<EventId, bool> m_known;
 };
 
-/// Gives an event its captions. It remembers the messages so far, because repeated ones say less.
+/// Builds the captions of events. Remembers earlier messages, so that repeated messages get shorter
+/// captions.
 class CaptionBuilder
 {
 public:
@@ -114,7 +120,7 @@ public:
     {
     }
 
-    /// `look`: set for a message.
+    /// Returns the event's captions. For a message, also sets `look` to the style of its arrow.
     std::vector<EventCaption> captionsFor(EventId, ArrowStyle& look);
 
 private:
@@ -137,17 +143,18 @@ private:
     const BackgroundTraffic& m_crowd;
     double m_size;
     std::vector<PastCaption> m_pastCaptions;
-    std::vector<PastCaption> m_reasons; ///< the last of each node
+    std::vector<PastCaption> m_reasons; ///< the last reason of each node
 };
 
-/// The frame gives lanes and words; its scale is not used.
+/// Positions the events on the axis. Takes the lanes and the vocabulary from the frame, but not the
+/// scale.
 AxisLayout layOutAxis(const TimelineFrame&, const StepAxisView&, const AxisEvents&);
 
-/// How many landmarks of one kind happen at once from this one on, as the cuts of a partition do.
-/// 0 if it is not the first of them.
+/// Returns how many landmarks of the same kind happen at once, such as the cuts of a partition.
+/// Returns 0 unless this event is the first of them.
 std::size_t countSimultaneous(const TimelineFrame&, EventId);
 
-/// Whether a landmark happens to one node, and so is marked on its lane.
+/// Returns true if a landmark concerns a single node, and so is marked on that node's lane.
 bool isOfOneNode(const trace::Event&);
 
 } // namespace lightcone::render

@@ -17,44 +17,45 @@
 
 namespace lightcone::render {
 
-/// A stretch of time that is drawn as one narrow mark.
+/// A time interval that is folded into one narrow mark.
 struct FoldedInterval
 {
     Instant from{};
     Instant to{};
-    static constexpr double width = 26; ///< pixels, at most
+    static constexpr double width = 26; ///< the max width in pixels
     friend bool operator==(const FoldedInterval&, const FoldedInterval&) = default;
 };
 
-/// The longest stretches up to `last` that have only routine messages: no fault, note, request or
-/// change of role. In order.
+/// Returns the longest intervals up to `last` that have only routine messages: no fault, note,
+/// request or change of role. The result is in time order.
 std::vector<FoldedInterval> quietIntervals(const trace::Trace&, EventId last);
 
-/// The axis "Steps" around one picture: see drawStepTimeline().
+/// The part of the "Steps" axis around one picture; see drawStepTimeline().
 struct StepAxis
 {
-    /// An event that has room of its own. Other events stand between the knots, by their time.
+    /// An event that has its own position. Other events are placed between these positions, by
+    /// time.
     struct EventPosition
     {
         EventId event{};
         Instant at{};
         double x = 0;
     };
-    /// Idle time between two knots.
+    /// Idle time between two positions.
     struct IdleInterval
     {
         EventPosition from{};
         EventPosition to{};
         double left = 0;
         double right = 0;
-        bool hides = false; ///< whether routine messages are folded into it
+        bool hides = false; ///< true if routine messages are folded into the interval
     };
     std::vector<EventPosition> positions{}; ///< in order; at least one
     std::vector<IdleInterval> idle{};
-    bool showsBegin = false; ///< of the run
+    bool showsBegin = false; ///< true if the axis includes the run's beginning
     bool showsEnd = false;
 
-    /// The last knot at or left of x; else the first.
+    /// Returns the last position at or left of x, or else the first position.
     [[nodiscard]] const EventPosition& positionAt(double x) const;
     [[nodiscard]] bool hasOwnPosition(EventId) const;
     [[nodiscard]] bool isFolded(EventId) const;
@@ -67,14 +68,14 @@ struct TimeScale
     double nanosecondsPerPixel = 100'000;
     double width = 800;
     double height = 400;
-    double gutter = 54; ///< room for the lanes' names, left of the plot
+    double gutter = 54; ///< the width for the lanes' names, left of the plot
     std::vector<FoldedInterval> folds{}; ///< in order, without overlaps
-    /// Replaces the steady flow of time; such a scale cannot be zoomed, panned or fitted.
+    /// If set, this axis replaces linear time. Such a scale cannot be zoomed, panned or fitted.
     std::shared_ptr<const StepAxis> steps{};
 
     [[nodiscard]] double x(Instant) const;
-    /// Of an event, or of an instant between it and the next. Only steps tell apart the events of
-    /// one instant.
+    /// Returns the x coordinate of an event, or of an instant between that event and the next. Only
+    /// the "Steps" axis separates the events of one instant.
     [[nodiscard]] double x(EventId, Instant) const;
     [[nodiscard]] Instant at(double x) const;
     [[nodiscard]] Instant last() const { return at(width); }
@@ -84,7 +85,7 @@ struct TimeScale
     [[nodiscard]] TimeScale zoomed(double x, double factor) const;
     [[nodiscard]] TimeScale panned(double pixels) const;
 
-    /// Shows everything from first to last with a small margin.
+    /// Returns a scale that shows everything from `first` to `last`, with a small margin.
     [[nodiscard]] TimeScale fitted(Instant first, Instant last) const;
 
     static constexpr double finest = 0.01; ///< nanoseconds per pixel
@@ -92,7 +93,7 @@ struct TimeScale
     friend bool operator==(const TimeScale&, const TimeScale&) = default;
 };
 
-/// The shortest time of 1, 2 or 5 times a power of ten that is `pixels` wide.
+/// Returns the shortest duration of 1, 2 or 5 times a power of ten that is at least `pixels` wide.
 Duration roundTickInterval(const TimeScale&, double pixels);
 
 /// Whether many clients share one lane.
@@ -104,7 +105,7 @@ constexpr NodeId clientsLane(firstClient - 1);
 /// Which clock stamps the events in which a node sends or receives.
 enum class ClockKind : std::uint8_t {
     None,
-    Physical, ///< the node's own, which may be wrong
+    Physical, ///< the node's own clock, which may be skewed
     Lamport,
     Vector,
 };
@@ -112,7 +113,7 @@ enum class ClockKind : std::uint8_t {
 struct TimelineOptions
 {
     std::vector<NodeId> lanes{}; ///< from top to bottom; see allLanes()
-    ClientLaneMode clients = ClientLaneMode::Together; ///< for `lanes` that leave out clients
+    ClientLaneMode clients = ClientLaneMode::Together; ///< applies if `lanes` leaves out clients
     EventId selected{};
     NodeId selectedNode{};
     Instant cursor{};
@@ -126,38 +127,40 @@ struct TimelineOptions
     std::shared_ptr<const Linearization> linearization{};
     double scroll = 0; ///< how many pixels the lanes are scrolled up
     Vocabulary vocabulary{};
-    /// Members that share the lane of the first of them; `lanes` has only that one.
+    /// Groups of members that share a lane. `lanes` lists only the first member of each group.
     std::vector<std::vector<NodeId>> groups{};
     Highlight highlight{};
-    bool lesson = false; ///< leaves out narration, and what only the scenario says
-    bool steps = false; ///< which axis is wanted; fewer clients have a lane of their own in steps
-    /// Clients share a lane if their own ones would be more than these.
+    /// True to leave out narration and other texts that come only from the scenario.
+    bool lesson = false;
+    bool steps = false; ///< true for the "Steps" axis, on which fewer clients get their own lane
+    /// Clients share one lane if separate lanes would exceed this total.
     std::size_t readableLanes = std::numeric_limits<std::size_t>::max();
-    ClockKind clocks = ClockKind::None; ///< on the axis "Steps"; None leaves the choice to a lesson
+    /// Only on the "Steps" axis; None leaves the choice to a lesson.
+    ClockKind clocks = ClockKind::None;
 
-    /// nullptr if the node is in no group.
+    /// Returns the node's group, or nullptr if it is in no group.
     [[nodiscard]] const std::vector<NodeId>* groupOf(NodeId) const;
 
-    /// The node, or the first of its group.
+    /// Returns the first member of the node's group, or else the node itself.
     [[nodiscard]] NodeId laneOf(NodeId) const;
 };
 
-/// Members in the plan's order, then clients with events. If there are more clients than lanes for
-/// them, they share clientsLane or are listed below it.
+/// Returns the lanes: the members in the plan's order, then the clients that have events. More than
+/// `maxClientLanes` clients share clientsLane; ClientLaneMode::Apart also lists them below it.
 std::vector<NodeId> allLanes(const TimelineIndex&, ClientLaneMode = ClientLaneMode::Together,
                              std::size_t maxClientLanes = 12);
 
-/// The same, with one lane for each group.
+/// Like the overload above, but with one lane for each group of the options.
 std::vector<NodeId> allLanes(const TimelineIndex&, const TimelineOptions&);
 
-/// The width of the gutter for the lanes' names.
+/// Returns the width of the gutter for the lanes' names.
 double gutterWidthFor(const TimelineIndex&, const TimelineOptions&, const TextMeasure&);
 
 /// The height of each lane, and the scroll range.
 struct LaneLayout
 {
     double spacing = 0;
-    double top = 0; ///< of the first lane, before scrolling
+    double top = 0; ///< the position of the first lane, before scrolling
     double maxScroll = 0;
     [[nodiscard]] double y(std::size_t lane, double scroll) const
     {
@@ -166,17 +169,17 @@ struct LaneLayout
 };
 LaneLayout layOutLanes(std::size_t count, double height);
 
-/// How many lanes have room for their arrows' words in that height; at least seven.
+/// Returns how many lanes fit into the height with space for their arrows' labels; at least seven.
 std::size_t readableLanes(double height);
 
-/// The space-time diagram: a lane for each node with its roles, an arrow for each message, marks,
-/// notes, ruler and cursor. Arrows that are too dense are combined into bundles with a count;
-/// nothing is left out. The cost depends on the picture's size, not on the trace's.
+/// Draws the space-time diagram: a lane for each node with its roles, an arrow for each message,
+/// marks, notes, ruler and cursor. Arrows that are too dense are combined into bundles with a
+/// count; nothing is left out. The cost depends on the size of the picture, not of the trace.
 Drawing drawTimeline(const TimelineIndex&, const TimeScale&, const TimelineOptions&,
                      const TextMeasure&);
 
-/// Only the cursor, which moves while everything else stays. `events`: how much of the trace may be
-/// read.
+/// Draws only the cursor, so that it can move without a redraw of the timeline. `events` is the
+/// number of events that may be read.
 Drawing drawTimelineCursor(const trace::Trace&, std::uint64_t events, const TimeScale&,
                            const TimelineOptions&);
 

@@ -14,17 +14,17 @@
 
 namespace lightcone::render {
 
-/// Places labels without overlaps: the first one keeps its place.
+/// Keeps labels from overlapping. The first label to reserve a rectangle keeps it.
 class LabelSpace
 {
 public:
-    /// Returns whether the place was free.
+    /// Reserves the rectangle if it is free. Returns false otherwise.
     bool tryReserve(const Rect& rect);
     [[nodiscard]] bool isFree(const Rect& rect) const;
     void reserve(const Rect& rect);
 
 private:
-    /// the occupied rectangles of each row
+    /// The occupied rectangles of each row.
     std::vector<std::vector<Rect>> m_rows;
 };
 
@@ -45,11 +45,11 @@ struct TimelineFrame
     LabelSpace labels{};
     LaneLayout laneLayout{};
     std::map<NodeId, double> laneY{};
-    std::map<NodeId, NodeId> groupLanes{}; ///< of the members of groups
+    std::map<NodeId, NodeId> groupLanes{}; ///< the lane of each grouped member
     struct EventRange
     {
         EventId begin;
-        EventId end; ///< after the last
+        EventId end; ///< one past the last event
     };
     std::vector<EventRange> unfolded{}; ///< the visible events outside of folds
     EventId first{}; ///< the first visible event
@@ -65,7 +65,7 @@ struct TimelineFrame
         }
         return count;
     }
-    /// The lane of a node: its own, that of its group, or clientsLane.
+    /// Returns a node's lane: its own, its group's, or clientsLane.
     [[nodiscard]] NodeId laneOf(NodeId) const;
 
     [[nodiscard]] std::optional<double> yOf(NodeId) const;
@@ -75,38 +75,40 @@ struct TimelineFrame
 
     [[nodiscard]] double xOf(EventId id) const { return scale.x(id, trace[id].at); }
 
-    /// Where a message arrived or was lost; none while it is under way.
+    /// Returns the event at which a message arrived or was lost; none while the message is in
+    /// flight.
     [[nodiscard]] EventId endOf(EventId message) const
     {
         const auto ended = index.index().endOf(message);
         return ended <= lastKnown ? ended : EventId{};
     }
 
-    /// With the names that the picture shows.
+    /// Returns the RunInfo with the names that the picture shows.
     [[nodiscard]] const trace::RunInfo& about() const
     {
         return m_renamed ? *m_renamed : index.about();
     }
 
-    /// Whether a lesson shows the event; true outside of lessons.
+    /// Returns true unless a lesson hides the event.
     [[nodiscard]] bool shows(EventId) const;
 
-    /// Whether the person or a lesson has hidden the message.
+    /// Returns true if the user or a lesson has hidden the message.
     [[nodiscard]] bool hides(EventId id) const { return index.hides(trace[id]) || !shows(id); }
 
-    /// The last message on the route that is shown; none if there is none.
+    /// Returns the newest message on the route that is not hidden; none if there is no such
+    /// message.
     [[nodiscard]] EventId newestShown(Route) const;
 
-    /// The same in either direction.
+    /// Like newestShown(), but in either direction.
     [[nodiscard]] EventId newestShownBetween(NodeId one, NodeId other) const
     {
         return std::max(newestShown({one, other}), newestShown({other, one}));
     }
 
-    /// Whether a lesson shows only clients. Then their bars have the words.
+    /// Returns true if a lesson shows only clients. The clients' bars then carry the labels.
     [[nodiscard]] bool showsHistory() const;
 
-    /// Whether the event is highlighted: in the cone and among the matches.
+    /// Returns true if the event is in the causal cone and matches the filter.
     [[nodiscard]] bool isHighlighted(EventId) const;
     [[nodiscard]] bool isDimmingActive() const
     {
@@ -114,7 +116,7 @@ struct TimelineFrame
     }
     [[nodiscard]] bool matchesFilter(EventId) const;
 
-    /// Draws a text if it fits into the plot without overlapping another one.
+    /// Draws a text if it fits into the plot without overlapping another label.
     bool tryDrawLabel(Point at, const std::string& text, ColorRole, double size, Typeface,
                       HitTarget = {}, bool dimmed = false);
 
@@ -128,17 +130,18 @@ private:
     std::optional<trace::RunInfo> m_renamed;
 };
 
-/// Whether the timeline has the whole stage of a lesson.
+/// Returns true if the timeline fills the whole stage of a lesson.
 bool hasWholeStage(const TimelineOptions&);
 
-/// "read x → 2": the words on the bar of an operation, with its answer once it is known.
+/// Returns the label for an operation's bar, with the response once it is known: "read x → 2".
 std::string operationLabel(const TimelineFrame&, EventId request);
 
 void drawGrid(Drawing&, const TimeScale&);
 void drawRuler(Drawing&, const TimeScale&, const trace::RunInfo&, const Vocabulary&,
                const TextMeasure&);
 void drawLanes(TimelineFrame&);
-void labelRoles(TimelineFrame&); ///< those that have no label yet, wherever their bands have room
+/// Labels the roles that have no label yet, wherever their bands have space.
+void labelRoles(TimelineFrame&);
 void drawOperations(TimelineFrame&);
 void drawMessages(TimelineFrame&); ///< includes the dots or density of events on the lanes
 void drawLandmarks(TimelineFrame&); ///< faults, narration, notes
@@ -158,7 +161,7 @@ struct ArrowStyle
     double opacity = 0.7;
 };
 
-/// The arrow of a message, whose ends must have lanes.
+/// Draws the arrow of a message. Sender and receiver must both have lanes.
 void drawMessage(TimelineFrame&, EventId message, ArrowStyle);
 bool isDimmed(const TimelineFrame&, EventId message);
 
@@ -167,37 +170,39 @@ struct LandmarkStyle
 {
     IconKind icon = IconKind::Star;
     ColorRole color = ColorRole::Muted;
-    int weight = 0; ///< the mark with the largest weight is visible
+    int weight = 0; ///< of overlapping marks, the heaviest is visible
 };
 LandmarkStyle landmarkStyleOf(const trace::Event&);
 
-/// A landmark in a few words that are no query: "crashes", "3 links cut". `count`: how many of its
-/// kind happened at once.
+/// Returns a landmark's label in plain words, not query syntax: "crashes", "3 links cut". `count`
+/// is the number of such landmarks that happened at once.
 std::string landmarkLabel(const trace::RunInfo&, const trace::Event&, std::size_t count,
                           const Vocabulary&);
 
-/// Why a step refused or ignored something, also in a run that has only notes for that.
+/// Returns why a step refused or ignored something. Also works in a run that records reasons only
+/// as notes.
 std::optional<node::Reason> reasonAt(const TimelineIndex&, EventId step, EventId known);
 
-/// Whether a role is worth a band and a label: those of followers are not.
+/// Returns true if a role gets a band and a label. Followers' roles do not.
 bool isNotableRole(const trace::LaneChange&);
 bool showsRole(const trace::RunInfo&, const trace::LaneChange&, const Vocabulary&);
 ColorRole roleColor(const trace::RunInfo&, const trace::LaneChange&, const Vocabulary&);
 
-/// The name of a LaneChange's role in the protocol's source; empty if there is none.
+/// Returns the enumerator of a LaneChange's role, as in the protocol's source; empty if there is
+/// none.
 std::string roleEnumerator(const trace::RunInfo&, std::uint16_t role);
 
-/// "leader, term 3"; empty if the role has no name.
+/// Returns a label such as "leader, term 3"; empty if the role has no name.
 std::string roleLabel(const trace::RunInfo&, const trace::LaneChange&, const Vocabulary&);
 
-/// A message's label, as much of it as has at most that width. It cuts no word.
+/// Returns as much of a message's label as fits the width, without cutting a word.
 std::string labelWithinWidth(const TextMeasure&, const MessageLabel&, std::string_view type,
                              double size, double width);
 
-/// The colour of the type of a message, request or reply.
+/// Returns the colour for the type of a message, request or reply.
 ColorRole messageColor(const trace::Event&);
 
-/// The left edges of columns with that width, from `first` to before `end`.
+/// Returns the left edges of the columns of width `column` in [first, end).
 std::vector<double> columnEdges(double first, double end, double column);
 
 constexpr double rulerHeight = 34;

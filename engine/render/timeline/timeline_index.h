@@ -29,14 +29,15 @@ struct Route
     friend constexpr auto operator<=>(const Route&, const Route&) = default;
 };
 
-/// Whether the event only tells or judges the run: a text, a question, an act, an expectation.
+/// Returns true if the event only comments on the run: a text, a question, an action or an
+/// expectation.
 bool isNarration(const trace::Event&);
 
-/// Names of types of messages.
+/// The names of message types.
 using MessageTypes = std::set<std::string, std::less<>>;
 
 /// An index for drawing a timeline without reading the whole trace. Events are ordered by time, so
-/// a range of time is a range of numbers, found by two searches. Used on one thread.
+/// two searches turn a time range into a range of event numbers. Use it on one thread only.
 class TimelineIndex
 {
 public:
@@ -49,7 +50,7 @@ public:
         return !m_hidden.empty() && message.payload && m_hidden.contains(message.payload->name());
     }
 
-    /// The types of all messages so far, up to a few hundred.
+    /// Returns the types of all messages so far, up to a few hundred.
     [[nodiscard]] const MessageTypes& types() const { return m_types; }
 
     /// Indexes newly published events, at most up to `last`.
@@ -59,65 +60,67 @@ public:
     [[nodiscard]] const trace::EventIndex& index() const { return m_index; }
     [[nodiscard]] const analysis::requests::RequestModel& model() const { return m_model; }
 
-    /// The trace's, with short names for long ones.
+    /// Returns the trace's RunInfo, with long names shortened.
     [[nodiscard]] const trace::RunInfo& about() const
     {
         return m_shortened ? *m_shortened : trace().about();
     }
 
-    /// The number of indexed events; answers are about 1 … size().
+    /// Returns the number of indexed events. All queries cover the events 1 … size().
     [[nodiscard]] std::uint64_t size() const { return m_size; }
 
-    /// The first event at or after the instant; size() + 1 if there is none.
+    /// Returns the first event at or after the instant, or size() + 1 if there is none.
     [[nodiscard]] EventId firstAtOrAfter(Instant) const;
 
-    /// Messages (Send and Duplicate) by route, each list in order.
+    /// Returns the messages (Send and Duplicate) of each route, in order.
     [[nodiscard]] const std::map<Route, std::vector<std::uint32_t>>& routes() const
     {
         return m_routes;
     }
 
-    /// Messages and operations that were under way at `first`, in order.
+    /// Returns the messages in flight and the operations in progress at `first`, in order.
     [[nodiscard]] std::vector<EventId> inFlightAt(EventId first) const;
 
-    /// Faults, narration and other rare events that are always shown, in order.
+    /// Returns the landmarks, in order: faults, narration and other rare events that are always
+    /// shown.
     [[nodiscard]] const std::vector<std::uint32_t>& landmarks() const { return m_landmarks; }
     [[nodiscard]] const std::vector<std::uint32_t>& notes() const { return m_notes; }
 
-    /// The Request events of each client, in order.
+    /// Returns the Request events of each client, in order.
     [[nodiscard]] const std::map<NodeId, std::vector<std::uint32_t>>& requestsByClient() const
     {
         return m_requestsByClient;
     }
 
-    /// of all clients, in order
+    /// Returns the Request events of all clients, in order.
     [[nodiscard]] const std::vector<std::uint32_t>& requests() const { return m_requests; }
 
-    /// The lane changes of each node, in order.
+    /// Returns the lane changes of each node, in order.
     [[nodiscard]] const std::map<NodeId, std::vector<trace::LaneChange>>& lanes() const
     {
         return m_lanes;
     }
 
-    /// The request that this event began; nullptr unless it has ended.
+    /// Returns the request that this event began, or nullptr if the request has not ended.
     [[nodiscard]] const analysis::requests::Request* requestAt(EventId) const;
 
-    /// The event that ended the operation; none while it is under way.
+    /// Returns the event that ended the operation; none while the operation is in progress.
     [[nodiscard]] EventId replyOf(EventId request) const;
 
-    /// The nearest event before `id` that is more than routine; none if there is none. Heartbeats,
-    /// hidden messages, retries to a node that cannot be reached, timers, writes and narration are
-    /// routine, unless a role changes there or something is refused or ignored. Events are judged
-    /// once, when a picture first reaches them.
+    /// Returns the nearest event before `id` that is not routine; none if there is no such event.
+    /// Heartbeats, hidden messages, retries to an unreachable node, timers, writes and narration
+    /// are routine, unless a role changes there or something is refused or ignored. Each event is
+    /// classified once, when a picture first reaches it.
     [[nodiscard]] EventId notableBefore(EventId id) const;
 
-    /// The same after `id`, up to `last`.
+    /// Like notableBefore(), but searches after `id`, up to `last`.
     [[nodiscard]] EventId notableAfter(EventId id, EventId last) const;
 
-    /// A place for the clocks of the last picture, so that the next one need not count again.
+    /// Returns a cache for the logical clocks, so that the next picture need not count again.
     [[nodiscard]] std::shared_ptr<LogicalClocks>& clocks() const { return m_clocks; }
 
-    /// The elements of a sorted list within first … last.
+    /// Returns the half-open index range of the elements of a sorted list that are in [first,
+    /// last].
     static std::pair<std::size_t, std::size_t>
     indexRangeOf(const std::vector<std::uint32_t>& sorted, EventId first, EventId last);
 
@@ -132,10 +135,10 @@ private:
 
     struct NotableEvents
     {
-        std::uint64_t checkedCount = 0; ///< how many events of the stretch
+        std::uint64_t checkedCount = 0; ///< how many events of the block have been classified
         std::vector<std::uint32_t> events{};
     };
-    mutable std::vector<NotableEvents> m_notables; ///< by stretch
+    mutable std::vector<NotableEvents> m_notables; ///< by block
     mutable std::shared_ptr<LogicalClocks> m_clocks;
 
     trace::EventIndex m_index;
@@ -150,13 +153,15 @@ private:
     analysis::requests::RequestModel m_model{trace(), EventId{}};
     std::map<NodeId, std::vector<std::uint32_t>> m_requestsByClient;
     std::vector<std::uint32_t> m_requests;
-    std::vector<std::uint32_t> m_ends; ///< for each of them: its index in Model::ended(), from 1
+    /// For each of m_requests: its 1-based index in RequestModel::ended().
+    std::vector<std::uint32_t> m_ends;
     std::uint32_t m_endCount = 0;
     std::map<NodeId, std::vector<trace::LaneChange>> m_lanes;
     std::uint64_t m_laneChanges = 0; ///< how many lane changes of the trace are indexed
     bool m_lanesFromEvents = false;
-    std::vector<std::uint32_t> m_blockEnd; ///< by block: the last end of anything begun in it
-    std::vector<std::uint32_t> m_open; ///< messages and operations under way, in order
+    /// By block: the last end of any message or operation begun in the block.
+    std::vector<std::uint32_t> m_blockEnd;
+    std::vector<std::uint32_t> m_open; ///< messages and operations that have not ended, in order
 };
 
 } // namespace lightcone::render

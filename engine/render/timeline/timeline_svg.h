@@ -19,17 +19,19 @@ struct SvgOptions
     EventId last{}; ///< none: to the end
     /// Matching events are highlighted, the rest is dimmed; empty: no filter.
     std::function<bool(EventId, const trace::Event&)> where{};
-    TimelineOptions timelineOptions{}; ///< its words, groups and selection; steps, if they fit
+    /// Supplies the vocabulary, groups and selection; the "Steps" axis is used only if it fits.
+    TimelineOptions timelineOptions{};
     MessageTypes hidden{};
     std::vector<FoldedInterval> folds{};
-    std::optional<OverviewOptions> overview{}; ///< instead of the messages
+    /// If set, the overview is drawn instead of the messages.
+    std::optional<OverviewOptions> overview{};
 };
 
-/// A run's timeline as standalone SVG with all lanes, for the whole run or part of it. The same run
-/// and options give the same bytes on every machine. An error if there are no events in that range.
+/// Returns a run's timeline as standalone SVG with all lanes, for the whole run or a part. The same
+/// run and options give the same bytes on every machine. Fails if the range has no events.
 Result<std::string> timelineSvg(const trace::TracePtr&, const SvgOptions&);
 
-/// The drawing that timelineSvg() writes.
+/// Returns the drawing that timelineSvg() writes.
 Result<Drawing> timelinePicture(const trace::TracePtr&, const SvgOptions&, const TextMeasure&);
 
 } // namespace lightcone::render

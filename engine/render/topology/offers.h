@@ -8,16 +8,16 @@
 
 namespace lightcone::render {
 
-/// A request of the protocol that concerns one node, such as handing over its leadership.
+/// A request that the protocol offers for one node, such as transferring its leadership.
 struct OfferedNodeRequest
 {
     std::string label; ///< as on the card, not translated
-    std::string line; ///< of a scenario: "request drain b1 to lb1"
+    std::string line; ///< the scenario line: "request drain b1 to lb1"
 
     friend bool operator==(const OfferedNodeRequest&, const OfferedNodeRequest&) = default;
 };
 
-/// The card's offers that apply to the node in that state.
+/// Returns the card's offered requests that apply to the node in that state.
 std::vector<OfferedNodeRequest> offeredRequestsOf(const trace::RunInfo&, const trace::ClusterState&,
                                                   NodeId);
 

@@ -13,7 +13,8 @@ struct ReplayMoment
     friend bool operator==(const ReplayMoment&, const ReplayMoment&) = default;
 };
 
-/// The messages that were under way then. It reads the events from there to the state's.
+/// Returns the messages that were in flight at that moment. Reads all events from the moment up to
+/// the state's event.
 std::vector<trace::InFlightMessage> flightsAt(const ReplayMoment&, const trace::ClusterState&,
                                               const trace::Trace&);
 

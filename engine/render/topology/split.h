@@ -10,11 +10,11 @@ namespace lightcone::render {
 
 using PartitionSides = std::array<std::vector<NodeId>, 2>;
 
-/// The members on each side of a line that a person has drawn. Nothing unless it passes between two
-/// cards. Members that share a card are on its side.
+/// Returns the members on each side of a line that the user has drawn, or nullopt unless the line
+/// passes between two cards. Members that share a card are on that card's side.
 std::optional<PartitionSides> splitAlong(const TopologyLayout&, Point from, Point to);
 
-/// "partition {n1 n2} {n3}"
+/// Returns the scenario line for a partition: "partition {n1 n2} {n3}".
 std::string partitionLine(const trace::RunInfo&, const PartitionSides&);
 
 } // namespace lightcone::render

@@ -21,26 +21,27 @@ namespace lightcone::render {
 /// How much a node's card shows; small clusters have large cards.
 enum class CardSize : std::uint8_t {
     Large, ///< name, epoch, role, timer and a fact
-    Medium, ///< the same without the fact
+    Medium, ///< like Large, but without the fact
     Small, ///< the name; the border shows the role
 };
 
-/// The part of the picture that a user has zoomed to. The sizes are those of the picture.
+/// The part of the picture that the user has zoomed to. The functions take the picture's width and
+/// height.
 struct Zoom
 {
     static constexpr double maxFactor = 8;
 
-    double factor = 1; ///< from 1, the whole picture, to `most`
-    Point centre{0.5, 0.5}; ///< shares of the picture's width and height
+    double factor = 1; ///< from 1, the whole picture, to maxFactor
+    Point centre{0.5, 0.5}; ///< as fractions of the picture's width and height
 
-    /// Where a point of the whole picture appears, and back.
+    /// These convert a point between the whole picture and the zoomed viewport.
     [[nodiscard]] Point toViewport(Point whole, double width, double height) const;
     [[nodiscard]] Point toPicture(Point seen, double width, double height) const;
 
-    /// The zoom by another factor at which that visible point stays where it is.
+    /// Returns the zoom with the new factor that keeps the viewport's point `seen` in place.
     [[nodiscard]] Zoom zoomedAround(Point seen, double newFactor, double width,
                                     double height) const;
-    /// The same factor, with the picture moved by that many pixels.
+    /// Returns the zoom with the picture panned by that many pixels.
     [[nodiscard]] Zoom moved(Point by, double width, double height) const;
 
     friend bool operator==(const Zoom& a, const Zoom& b)
@@ -61,29 +62,31 @@ struct TopologyOptions
     Duration lostMessageLifetime{}; ///< how long a lost message remains visible; zero: not at all
     NodeId selected{};
     HitTarget hovered{};
-    /// Cards that the user has moved: shares of the picture's width and height.
+    /// The positions of cards that the user has moved, as fractions of the picture's width and
+    /// height.
     std::map<NodeId, Point> positions{};
     Highlight highlight{};
     /// The names of state fields that cards hide behind a "?" while a question about them is open.
     std::vector<std::string> coveredFields{};
-    /// Real nodes from which nothing is heard. Their states are old, and are drawn so.
+    /// Real nodes that do not respond. Their states are out of date, and are drawn as such.
     std::vector<NodeId> silentNodes{};
 
-    /// The size of cards and their type, compared with the window's other texts. Zero: as large as
-    /// the room allows.
+    /// The size of cards and their fonts, relative to the window's other texts. Zero: as large as
+    /// fits.
     double scale = 1;
     Zoom zoom{};
     Vocabulary vocabulary{};
-    /// Among more members than the room has full cards for, equal ones share a card until the
-    /// picture is zoomed.
+    /// If true, equal members share a card when there is no space for all full cards, until the
+    /// user zooms in.
     bool foldsEqual = true;
-    /// What a lesson draws at this instant. What it hides and renames is in `words`.
+    /// The gauges that a lesson draws at this instant. What the lesson hides and renames is in
+    /// `vocabulary`.
     std::vector<Gauge> gauges{};
-    /// The request that boards show; nullptr: they choose.
+    /// The request that boards show. If nullptr, each board chooses a request itself.
     std::shared_ptr<const FocusedRequest> request{};
     std::optional<ReplayMoment> replay{};
 
-    /// The moment whose messages are drawn.
+    /// Returns the moment whose messages are drawn.
     [[nodiscard]] ReplayMoment momentOfMessages(const trace::ClusterState& state) const
     {
         return replay.value_or(ReplayMoment{state.event, now});
@@ -98,19 +101,22 @@ struct TopologyLayout
     std::map<NodeId, Rect> clients;
     Rect sharedClientCard{}; ///< a single card for all clients, if there are too many
     std::uint64_t sharedClientCount = 0;
-    double scale = 1; ///< the size of type, including the zoom
-    /// For each member that shares a card, the first of them. Only that one is in `nodes`.
+    double scale = 1; ///< the scale of fonts, including the zoom
+    /// Maps each member that shares a card to the card's first member. Only the first member is in
+    /// `nodes`.
     std::map<NodeId, NodeId> folded{};
 
     [[nodiscard]] const Rect* find(NodeId) const;
 };
 
-/// The members' places follow from the plan and the options alone, so they stay while a run plays.
+/// Lays out the cards. The members' positions depend only on the plan and the options, so they do
+/// not move while a run plays.
 TopologyLayout layOutNodes(const trace::RunInfo&, const trace::ClusterState&,
                            const TopologyOptions&);
 
-/// The cluster at one instant: cards, links and messages under way. The trace has lost messages and
-/// what clients asked; it may be nullptr. Exactly the items that move with the instant have keys.
+/// Draws the cluster at one instant: cards, links and messages in flight. The trace supplies lost
+/// messages and the clients' requests, and may be nullptr. Exactly the items that move with time
+/// have keys.
 Drawing drawTopology(const trace::RunInfo&, const trace::ClusterState&, const trace::Trace*,
                      const TopologyOptions&, const TextMeasure&);
 

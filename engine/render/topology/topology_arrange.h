@@ -6,8 +6,8 @@
 #include <optional>
 #include <vector>
 
-/// Geometry: where cards of a size stand in an area. The functions return nothing if they do not
-/// fit.
+/// Functions that position cards of a given size in an area. They return nullopt if the cards do
+/// not fit.
 namespace lightcone::render {
 
 /// Width and height of a card.
@@ -19,23 +19,23 @@ struct CardExtent
 
 using CardRects = std::vector<Rect>;
 
-/// Clockwise from the top. No card stands at the bottom, where the lines of clients come in.
+/// Places the cards clockwise from the top. The bottom stays free for the clients' links.
 std::optional<CardRects> layOutOnRing(const Rect& area, CardExtent card, std::size_t count);
 
 /// Cards that stand side by side.
 struct CardRow
 {
     std::size_t count = 0;
-    double narrowest = 0; ///< its cards may shrink to this width
-    bool isChain = false; ///< messages go from neighbour to neighbour, so they need room
+    double narrowest = 0; ///< the min width to which the row's cards may shrink
+    bool isChain = false; ///< true if neighbours exchange messages, and so need wider gaps
 };
 
-/// Rows from top to bottom, with a gap of at least `between` before each; or columns from left to
-/// right. A row that is too long takes several.
+/// Places the rows from top to bottom, with a gap of at least `between` before each. With
+/// `asColumns`, places columns from left to right instead. A row that is too long wraps.
 std::optional<CardRects> layOutInRows(const Rect& area, CardExtent card,
                                       const std::vector<CardRow>&, double between, bool asColumns);
 
-/// The last resort, in which cards may overlap.
+/// Places the cards in a grid. This is the last resort, and the cards may overlap.
 CardRects layOutInGrid(const Rect& area, CardExtent card, std::size_t count);
 
 } // namespace lightcone::render

@@ -11,37 +11,38 @@
 
 namespace lightcone::render {
 
-/// Sizes in the picture's own units, and how they become pixels. Type has its normal size in units.
+/// A layout in the picture's own units, in which fonts have their normal size, and the transform
+/// from units to pixels.
 struct UnitLayout
 {
     TopologyOptions options{}; ///< with the picture's size in units
     TopologyLayout layout{};
     double factor = 1;
-    Point offset{}; ///< in pixels, after the factor
+    Point offset{}; ///< in pixels, applied after `factor`
 };
 UnitLayout layOutInUnits(const trace::RunInfo&, const trace::ClusterState&, const TopologyOptions&);
 
-/// The layout from the protocol's card, or tiers if the plan assigns some, because the best layout
-/// can depend on parameters.
+/// Returns the layout that the protocol's card names, or tiers if the plan assigns any, because the
+/// best layout can depend on parameters.
 node::Layout layoutOf(const trace::RunInfo&);
 
-/// The room for the name of a region, above its cards.
+/// The height reserved for the name of a region, above its cards.
 constexpr double regionHeading = 21;
 
-/// In a wide picture tiers are columns, and clients stand at the left.
+/// Returns true if the picture is so wide that tiers are columns, with the clients on the left.
 constexpr bool isWideStage(const TopologyOptions& options)
 {
     return options.width >= 2.1 * options.height;
 }
 
-/// The height that a card keeps for a lesson's gauges, at its lower edge.
+/// Returns the height that a card reserves at its lower edge for a lesson's gauges.
 inline double gaugeSpaceOf(const TopologyOptions& options, CardSize size)
 {
     const auto rows = size == CardSize::Small ? 0 : stagingOf(options.vocabulary).gaugesOnCards;
     return gaugeRowHeight * static_cast<double>(rows);
 }
 
-/// What drawing a card needs.
+/// The input for drawing a node's card.
 struct CardContext
 {
     const trace::RunInfo& about;
@@ -51,30 +52,33 @@ struct CardContext
     HighlightSet highlights{};
     const trace::Trace* trace = nullptr;
 
-    /// Whether a question is open about a field that this condition or these words name.
+    /// Returns true if an open question covers a field that is named in `paths`, which is a
+    /// condition or a template.
     [[nodiscard]] bool isHiddenByQuestion(std::string_view paths) const;
-    /// Whether a question is open about a node's field with that facet.
+    /// Returns true if an open question covers the state's field with that facet.
     [[nodiscard]] bool isHiddenByQuestion(const describe::Value& state, describe::Facet) const;
 };
 
-/// The side of the partition on which each node is; empty if there is none. Side 0 is the largest.
-/// A client that reaches several sides has none.
+/// The index of each node's side of the partition; empty without a partition. Side 0 is the
+/// largest. A client that reaches several sides has no entry.
 using SideByNode = std::map<NodeId, std::size_t>;
 SideByNode sidesOf(const trace::ClusterState&, const TopologyLayout&);
 
-/// What lies behind the cards of a side other than 0.
+/// Returns the background for the cards of a side other than 0.
 Fill tintOfSide(std::size_t side);
 
 /// Draws a muted "?" in place of a value that would answer an open question.
 void drawHiddenValue(Drawing&, const Rect&, double size, const HitTarget&);
 
-/// Draws what surrounds a card that is lit or selected.
+/// Draws the halo around a highlighted or selected card.
 void drawCardHalo(Drawing&, const CardContext&, NodeId, const Rect&, const HitTarget&);
 
-/// How far the marks of disk and clock faults stand out below a node's card; 0 if it has none.
+/// Returns how far the icons of disk and clock faults extend below a node's card; 0 without such
+/// faults.
 double faultIconOverhang(const trace::NodeState&);
 
-/// A card that equal members share is a stack, and says only what they have in common.
+/// Draws a node's card. A card that equal members share is drawn as a stack, and shows only what
+/// they have in common.
 void drawCard(Drawing&, const CardContext&, const trace::NodeState&, const Rect&, CardSize,
               bool isShared);
 

@@ -6,22 +6,23 @@
 
 namespace lightcone::render {
 
-/// A client's newest operation, as far as the recent events tell it.
+/// A client's newest operation, as far as the recent events show it.
 struct ClientOperation
 {
     NodeId client{};
     EventId request{};
-    EventId reply{}; ///< its end; none while the client waits
-    NodeId asked{}; ///< the node that it asked last
-    NodeId answered{}; ///< the node that ended it; in a chain another one
+    EventId reply{}; ///< none while the client waits
+    NodeId asked{}; ///< the node that the client asked last
+    NodeId answered{}; ///< the node that responded; differs from `asked` in a chain
 };
 
-/// By client. A crowd has only the newest of all, under its first client.
+/// The newest operation of each client. Clients that share a card have only one entry, under the
+/// first client, with the newest operation of all.
 using ClientOperations = std::map<NodeId, ClientOperation>;
 ClientOperations clientOperationsAt(const trace::Trace*, EventId, const TopologyLayout&);
 
-/// Draws the clients' cards: what each last asked, and what it was told. They stand outside a
-/// partition's wall, so they say which side they reach.
+/// Draws the clients' cards, each with its last request and response. The cards are outside a
+/// partition's wall, so each also says which side the client reaches.
 void drawClients(Drawing&, const CardContext&, const TopologyLayout&, const trace::Trace*,
                  const ClientOperations&, const SideByNode&);
 

@@ -7,16 +7,17 @@
 
 namespace lightcone::render {
 
-/// For each node, what a picture says of it: its tier, life, role, epoch and faults. Nodes with the
-/// same text look the same.
+/// Returns a key for each node that encodes what a picture shows: tier, life, role, epoch and
+/// faults. Nodes with the same key look the same.
 std::map<NodeId, std::string> appearanceKeysOf(const trace::RunInfo&, const trace::ClusterState&,
                                                const TopologyOptions&);
 
-/// Whether the node is selected, lit, or leads, and so is drawn however many there are.
+/// Returns true if the node is selected, highlighted or a leader. Such a node is drawn however many
+/// nodes there are.
 bool isAlwaysDrawn(const trace::RunInfo&, const trace::NodeState&, const TopologyOptions&);
 
-/// The cluster as the nodes' picture shows it: with short names or a lesson's, without what the
-/// lesson hides, and with one card for equal members if there are too many for the room.
+/// The cluster as the nodes' picture shows it. Nodes have short names or a lesson's names, whatever
+/// the lesson hides is removed, and equal members share a card if there are too many to fit.
 class ShownCluster
 {
 public:

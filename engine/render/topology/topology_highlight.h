@@ -17,8 +17,8 @@ namespace lightcone::render {
 using NodePair = std::pair<NodeId, NodeId>;
 NodePair pairOf(NodeId a, NodeId b);
 
-/// The highlighted elements of a picture: those that the options name, and related ones. A message
-/// also highlights its link and the log entries that it carries.
+/// The highlighted elements of a picture: those that the options name, and related elements. A
+/// message also highlights its link and the log entries that it carries.
 class HighlightSet
 {
 public:
@@ -26,7 +26,7 @@ public:
     HighlightSet(const Highlight&, const trace::ClusterState&, const trace::Trace*,
                  const describe::NodeNames&);
 
-    /// Whether anything lights up, so that the rest dims.
+    /// Returns true if anything is highlighted, so that the rest is dimmed.
     [[nodiscard]] bool isActive() const { return m_on; }
     [[nodiscard]] bool hasNode(NodeId node) const { return m_nodes.contains(node); }
     [[nodiscard]] bool hasLink(NodeId a, NodeId b) const { return m_links.contains(pairOf(a, b)); }
@@ -41,11 +41,11 @@ private:
     std::set<NodeId> m_nodes;
     std::set<NodePair> m_links;
     std::set<EventId> m_messages;
-    /// The text and epoch of each carried entry; epoch 0: any.
+    /// The text and epoch of each log entry in a highlighted message. Epoch 0 matches any epoch.
     std::vector<std::pair<std::string, std::uint64_t>> m_entries;
 };
 
-/// Dims the items from `first` on, but so little that their texts stay readable.
+/// Dims the items from index `first` on, slightly enough that their texts stay readable.
 void dimFrom(Drawing&, std::size_t first);
 
 } // namespace lightcone::render

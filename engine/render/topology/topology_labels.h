@@ -6,18 +6,18 @@
 
 namespace lightcone::render {
 
-/// A moving label: where it belongs, and where it goes.
+/// The label of a moving message: its ideal position, and its destination.
 struct MovingLabel
 {
     Point centre{};
-    Point goal{}; ///< tells labels apart that begin at the same place
+    Point goal{}; ///< separates labels that start at the same position
     double width = 0;
     double height = 0;
 };
 
-/// Pushes labels off each other and off the obstacles, each by as little as possible. A small step
-/// of the labels moves the result by a small step, too, so that the eye can follow them. Where the
-/// room is too small, labels may still overlap.
+/// Pushes labels off each other and off the given rectangles, each by as little as possible. A
+/// small move of the labels changes the result only a little, so that the eye can follow them.
+/// Labels may still overlap if space is short.
 std::vector<Rect> resolveLabelOverlaps(const std::vector<MovingLabel>&,
                                        const std::vector<Rect>& rootCauses, double width,
                                        double height);

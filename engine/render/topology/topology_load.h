@@ -13,11 +13,11 @@
 
 namespace lightcone::render {
 
-/// How long a request can wait before somebody gives up: the protocol's parameter `timeout`, or a
-/// quarter of a second.
+/// Returns how long a request can wait before it times out: the protocol's parameter `timeout`, or
+/// else 250 ms.
 Duration requestTimeoutOf(const trace::RunInfo&);
 
-/// The colour of a request that has waited that long: the longer, the warmer.
+/// Returns the colour of a request that has waited that long. Longer waits get warmer colours.
 ColorRole waitColor(Duration waited, Duration timeout);
 
 /// The status of the request that a message belongs to.
@@ -25,24 +25,25 @@ struct RequestStatus
 {
     enum class Kind : std::uint8_t { Waits, Served, Refused };
     Kind kind = Kind::Waits;
-    ColorRole color = ColorRole::Calm; ///< while it waits: the longer, the warmer
+    ColorRole color = ColorRole::Calm; ///< see waitColor() for a request that waits
 };
 
 /// Finds the status of the request of each message in flight.
 class RequestStatusFinder
 {
 public:
-    /// trace: finds out when requests began; may be nullptr.
+    /// The trace is used to find when requests began, and may be nullptr.
     RequestStatusFinder(const trace::RunInfo&, const trace::Trace*, EventId event, Instant now);
 
-    /// Nothing for messages that belong to no request.
+    /// Returns nullopt if the message belongs to no request.
     [[nodiscard]] std::optional<RequestStatus> statusOf(const trace::InFlightMessage&);
 
-    /// Whether clients have sent so many requests lately that nobody can read their names.
+    /// Returns true if clients have recently sent too many requests for their labels to be
+    /// readable.
     [[nodiscard]] bool isUnderLoad() const;
 
 private:
-    /// The fields of a kind of message that name its outcome and its request.
+    /// The indices of the fields that hold a message type's outcome and request.
     struct FieldIndices
     {
         std::optional<std::size_t> outcome{};

@@ -3,14 +3,14 @@
 #include "engine/render/drawing/label.h"
 #include "engine/render/topology/topology_card.h"
 
-/// What messages under way and lost ones have in common.
+/// Drawing code that messages in flight and lost messages share.
 namespace lightcone::render {
 
 constexpr double pillHeight = 19;
 
 enum class FlightPart : std::uint8_t { Dot, Tail, Glow, Pill, Text, Cross, OtherCross };
 
-/// Adds a part of a message, with a key that follows it from drawing to drawing.
+/// Adds a part of a message, with a key that identifies the part across drawings.
 inline void addFlightPart(Drawing& drawing, Shape shape, const HitTarget& target, FlightPart part)
 {
     constexpr std::uint64_t spread = 0x9E3779B97F4A7C15;
@@ -18,7 +18,8 @@ inline void addFlightPart(Drawing& drawing, Shape shape, const HitTarget& target
     drawing.items.push_back({std::move(shape), target, false, number * spread});
 }
 
-/// The words on a message: all of them only if a text is about it.
+/// Returns the label on a message. `whole` selects the full text instead of the short form, for a
+/// message that a lesson's text is about.
 inline TextItem pillText(const TextMeasure& measure, const MessageLabel& label, bool whole)
 {
     TextItem item{

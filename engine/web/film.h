@@ -6,8 +6,8 @@
 
 namespace lightcone::web {
 
-/// The key drawings of a story for a wide and a narrow screen, as JSON. README.md in this folder
-/// has the format. onlyStills: there is no way from one step to the next.
+/// Returns the keyframes of a storyboard for a wide and a narrow screen, as JSON. README.md in this
+/// folder has the format. `onlyStills` leaves out the animation between the steps.
 Result<std::string> filmOf(const Storyboard&, const Progress& = {}, bool onlyStills = false);
 
 } // namespace lightcone::web

@@ -8,19 +8,19 @@
 
 namespace lightcone::web {
 
-/// Keeps many drawings that are much alike. Each look, item and drawing is written once. README.md
-/// in this folder has the format.
+/// Stores many similar drawings compactly: each style, item and drawing is written only once.
+/// README.md in this folder has the format.
 class FrameStore
 {
 public:
-    /// The number of the drawing; equal drawings have the same one.
+    /// Adds a drawing and returns its number. Equal drawings get the same number.
     std::size_t add(const render::Drawing&);
 
-    /// The members "looks", "items" and "drawings" of a JSON object.
+    /// Returns the members "looks", "items" and "drawings" of a JSON object.
     [[nodiscard]] std::string json() const;
 
 private:
-    /// The elements of a JSON array, found by the hash of what they stand for.
+    /// The elements of a JSON array, indexed by the hash of their content.
     struct Table
     {
         std::unordered_map<std::uint64_t, std::size_t> numbers;

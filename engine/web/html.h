@@ -6,38 +6,42 @@
 #include <string>
 #include <string_view>
 
-/// What all pages have in common.
+/// The HTML helpers that all pages share.
 namespace lightcone::web {
 
-/// A text for an element or a quoted attribute. Nothing in it is markup.
+/// Escapes a text for use in an element or a quoted attribute.
 std::string escaped(std::string_view text);
 
-/// An element with a text in it; nothing for an empty text. `attributes` begins with a blank.
+/// Returns an element with the escaped text, or an empty string if the text is empty. `attributes`
+/// must begin with a space.
 std::string element(std::string_view tag, std::string_view text, std::string_view attributes = {});
 
-/// A path of a site as the value of `href`.
+/// Returns a path within a site as a value for `href`.
 std::string hrefOf(std::string_view path);
 
-/// Bytes that the player unpacks: zlib in base64.
+/// Compresses bytes with zlib and encodes them in base64, for the player to unpack.
 std::string compressToBase64(std::string_view bytes);
 
-/// A script of resources/web as an element. isEarly: it does not wait for the rest of the page.
+/// Returns a script of resources/web as an element. With `isEarly`, the script runs without waiting
+/// for the rest of the page.
 Result<std::string> scriptElement(const std::filesystem::path& resources, const std::string& name,
                                   bool isEarly = false);
 
-/// A file of resources/web. The error says that it is missing.
+/// Reads a file of resources/web. Fails if the file is missing.
 Result<std::string> webFile(const std::filesystem::path& resources, const std::string& name);
 
 struct HtmlDocument
 {
     std::string title;
     std::string description;
-    std::string body; ///< markup, with its element
-    bool plays = false; ///< it has the style of playable pages, and may run the engine
-    bool loadsEngine = false; ///< from the folder or the host of its site
+    std::string body; ///< markup, including the body element
+    /// True if the page has the style of playable pages, and may run the engine.
+    bool plays = false;
+    bool loadsEngine = false; ///< true if the engine is loaded from the site's folder or host
 };
 
-/// The whole file, with the style and the colours of both themes. It may load nothing else.
+/// Returns the whole file, with the style and the colours of both themes. The page is not allowed
+/// to load anything else.
 Result<std::string> html(const HtmlDocument&, const PageTranslations&,
                          const std::filesystem::path& resources);
 

@@ -9,23 +9,24 @@
 /// What a playable page has in addition to a film.
 namespace lightcone::web {
 
-/// Why a run stays a film.
+/// Why a run can be exported only as a film, and not as a playable page.
 struct NotPlayableReason
 {
     std::string_view sentence;
     bool isOwnProtocol = false;
 };
 
-/// Nothing if a page can run the source's scenario.
+/// Returns nullopt if a page can run the source's scenario.
 std::optional<NotPlayableReason> whyNotPlayable(const ExportSource&);
 
-/// A script that gives a page the engine of a protocol. The error names the command that builds it.
+/// Returns a script that gives a page the engine for a protocol. If the engine is missing, the
+/// error names the command that builds it.
 Result<std::string> engineScript(const std::filesystem::path& resources, std::string_view protocol);
 
-/// What Player::open() reads.
+/// Returns the JSON configuration that Player::open() reads.
 std::string playerConfigOf(const ExportSource&, const SiteNavigation&);
 
-/// The elements that the player fills, its engine and its scripts.
+/// Returns the markup of the player: the elements that it fills, its engine and its scripts.
 Result<std::string> playerMarkup(const ExportSource&, const PageTranslations&,
                                  const SiteNavigation&);
 

@@ -4,8 +4,8 @@
 
 namespace lightcone::web {
 
-/// The episodes of a run with their pictures and evidence, as one HTML file without a script. It
-/// has the episodes that reach into the source's events.
+/// Returns the episodes of a run with their pictures and evidence, as one HTML file without a
+/// script. Includes the episodes that overlap the source's range of events.
 Result<std::string> report(const ExportSource&, const Progress&);
 
 } // namespace lightcone::web

@@ -11,16 +11,17 @@ namespace lightcone::web {
 
 struct SiteOptions
 {
-    std::filesystem::path scenarios; ///< a folder for each path, and perhaps courses.txt
+    /// Has a folder for each learning path, and perhaps courses.txt.
+    std::filesystem::path scenarios;
     std::filesystem::path resources;
     std::string language = "en";
-    bool solutions = true; ///< these three as in Source
+    bool solutions = true; ///< `solutions`, `warn` and `play` are as in ExportSource
     std::function<void(const Error&)> warn{};
     bool play = false;
 };
 
-/// Writes index.html and PATH/LESSON.html for each scenario into the folder, which is made if it is
-/// missing. Other files in it stay. A playable site also has engines/PROTOCOL.js and
+/// Writes index.html, and PATH/LESSON.html for each scenario, into the folder. Creates the folder
+/// if it is missing, and keeps other files in it. A playable site also has engines/PROTOCOL.js and
 /// playground-PROTOCOL.html. Returns the number of pages with lessons.
 Result<std::size_t> writeSite(const SiteOptions&, const std::filesystem::path& folder,
                               const Progress&);

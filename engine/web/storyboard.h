@@ -12,25 +12,26 @@ namespace lightcone::web {
 
 using Step = lessons::ScheduledText;
 
-/// Something that people can do in the window. Pages and slides only say it.
+/// Something that readers can try in the window. Pages and slides only describe it.
 struct Suggestion
 {
     std::string text;
-    std::vector<std::pair<std::string, std::string>> details{}; ///< "Hint", and the hint
+    /// Heading and text, such as "Hint" and the hint.
+    std::vector<std::pair<std::string, std::string>> details{};
 };
 
-/// What a page or a set of slides tells. Its texts are translated.
+/// The content of a page or a set of slides. All texts are translated.
 struct Storyboard
 {
     session::Recording recording{};
     PageTranslations translations{};
     std::string title{};
     std::string summary{};
-    EventId from{}; ///< the event before the first one that is shown
-    std::vector<Step> steps{}; ///< at least one, in order; the last one's text may be empty
-    std::vector<std::string> learned{}; ///< these two belong to the last step
+    EventId from{}; ///< the event before the first shown event
+    std::vector<Step> steps{}; ///< at least one, in order; the last step's text may be empty
+    std::vector<std::string> learned{}; ///< this and `suggestions` belong to the last step
     std::vector<Suggestion> suggestions{};
-    bool isLesson = false; ///< its stage lines apply
+    bool isLesson = false; ///< true if the lesson's stage lines apply
 
     [[nodiscard]] const trace::Trace& trace() const { return *recording.trace; }
     [[nodiscard]] Instant instantOf(EventId event) const
@@ -38,18 +39,18 @@ struct Storyboard
         return event ? trace()[event].at : Instant{};
     }
 
-    /// Names the paper if the step cites one of its sections; otherwise empty.
+    /// Returns the name of the paper if the step cites one of its sections; otherwise empty.
     [[nodiscard]] std::string paperOf(const Step&) const;
 
-    /// The question that a verdict answers.
+    /// Returns the index of the question that a verdict answers.
     [[nodiscard]] std::optional<std::size_t> questionOf(std::size_t verdict) const;
 };
 
-/// A lesson stops at its texts. Any other run stops at its faults, and in between wherever much has
-/// happened.
+/// Builds the storyboard. A lesson has a step at each text. Any other run has a step at each fault,
+/// and between faults wherever much has happened.
 Result<Storyboard> storyboardOf(const ExportSource&, const Progress& = {});
 
-/// A story with one step without a text: the source's last event.
+/// Returns a storyboard with a single step, without a text, at the source's last event.
 Result<Storyboard> singleStepStoryboardOf(const ExportSource&);
 
 } // namespace lightcone::web

@@ -10,12 +10,13 @@
 
 namespace lightcone::web {
 
-/// The words after an input's verb.
+/// The arguments of an input: the words that follow its first word.
 struct Arguments
 {
     std::string_view text;
 
-    /// Nothing if that word is missing, or no whole number.
+    /// Returns the word at index `place` as an integer, or nullopt if it is missing or not an
+    /// integer.
     [[nodiscard]] std::optional<int> number(std::size_t place) const
     {
         auto rest = text;
@@ -27,7 +28,7 @@ struct Arguments
         return read.ec == std::errc{} ? std::optional(value) : std::nullopt;
     }
 
-    /// Nothing unless it is less than `count`.
+    /// Like number(), but returns nullopt unless the number is in [0, count).
     [[nodiscard]] std::optional<std::size_t> index(std::size_t count, std::size_t place = 0) const
     {
         const auto value = number(place).value_or(-1);

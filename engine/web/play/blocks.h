@@ -11,7 +11,7 @@ struct UiBlock
 {
     std::string_view kind;
     std::string text{};
-    std::string input{}; ///< what the script sends back; a control's value follows it
+    std::string input{}; ///< the input that the script sends back, followed by a control's value
     std::optional<bool> isOn{}; ///< for a switch
     bool isEnabled = true;
     std::string label{}; ///< for screen readers, if the text is a symbol
@@ -21,7 +21,7 @@ struct UiBlock
 
 using UiBlocks = std::vector<UiBlock>;
 
-/// Leaves out paragraphs without a text.
+/// Returns the blocks as JSON, except for paragraphs without a text.
 std::string toJson(const UiBlocks&);
 
 } // namespace lightcone::web

@@ -23,8 +23,8 @@ public:
     {
         double width = 0;
         double height = 0;
-        bool showsEverything = false; ///< in spite of the lesson's stage lines
-        std::optional<Picture> tab{}; ///< on a small stage; none: as many pictures as fit
+        bool showsEverything = false; ///< true to ignore the lesson's stage lines
+        std::optional<Picture> tab{}; ///< on a small stage; nullopt: as many pictures as fit
         std::size_t board = 0;
         NodeId selected{};
         std::optional<std::array<render::Point, 2>> drag{};
@@ -35,35 +35,36 @@ public:
     {
     }
 
-    /// A JSON array with the pictures that have changed. While the run moves, only the nodes are
-    /// drawn in each frame, unless `isUrgent`.
+    /// Returns a JSON array with the pictures that have changed. While the run moves, only the
+    /// nodes are drawn in every frame, unless `isUrgent`.
     std::string draw(const PageSession&, const ViewOptions&, Duration passed, bool isUrgent);
-    /// Whether a later draw() would differ although the session stands still.
+    /// Returns true if a later draw() would differ even if the session does not change.
     [[nodiscard]] bool isAnimating() const;
 
-    // Of the last draw():
+    // The results of the last draw():
     [[nodiscard]] const render::Vocabulary& vocabulary() const { return m_vocabulary; }
     [[nodiscard]] bool hasStageLines() const { return m_director && !m_director->empty(); }
-    /// The pictures among which a small stage lets people choose.
+    /// Returns the pictures among which the reader can choose on a small stage.
     [[nodiscard]] const std::vector<Picture>& tabs() const { return m_tabs; }
     [[nodiscard]] render::HitTarget subjectAt(render::Point) const;
-    /// A tap on the algorithm. Returns the step to which it leads, if any.
+    /// Handles a tap on the Algorithm board. Returns the step to which the tap leads, if any.
     EventId tapRule(render::Point);
     [[nodiscard]] std::optional<render::Rect> cardOf(NodeId) const;
-    /// The members on each side of a line; nothing unless it passes between two of them.
+    /// Returns the members on each side of a line, or nullopt unless the line passes between two
+    /// members.
     [[nodiscard]] std::optional<render::PartitionSides> splitAlong(render::Point from,
                                                                    render::Point to) const;
 
 private:
     struct PictureState
     {
-        render::Rect rect{}; ///< before scaling; empty if it is not shown
+        render::Rect rect{}; ///< before scaling; empty if the picture is not shown
         render::Drawing drawing{};
         EventId event{};
         Instant now{};
-        bool ages = true; ///< it changes with the instant, not only with the event
-        Duration age{}; ///< wall-clock time since it was drawn
-        bool isStale = false; ///< its drawing or description was put off
+        bool ages = true; ///< true if the picture changes with time, not only with the event
+        Duration age{}; ///< wall-clock time since the picture was drawn
+        bool isStale = false; ///< true if its drawing or description was postponed
         std::string json{};
     };
 
@@ -93,7 +94,7 @@ private:
     render::AlgorithmViewState m_algorithm;
     double m_scale = 1;
     render::TopologyLayout m_cards;
-    std::optional<render::Drawing> m_boardBefore; ///< while the board glides away from it
+    std::optional<render::Drawing> m_boardBefore; ///< the previous board, during the animation
     Duration m_glided{};
     Duration m_wall{};
     std::deque<std::pair<Duration, Instant>> m_recent; ///< the run's time at recent frames

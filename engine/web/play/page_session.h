@@ -13,8 +13,8 @@ namespace lightcone::web {
 /// A run in a page stops at this many events.
 constexpr std::uint64_t maxPageEvents = 500'000;
 
-/// Runs a scenario or a saved session up to where it was saved. The text may come from anybody. It
-/// must name that protocol, unless `protocol` is empty.
+/// Runs a scenario, or a saved session up to where it was saved. The text is untrusted, and must
+/// name `protocol` unless that is empty.
 Result<session::RestoredTree> restoreForPage(std::string_view text, std::string_view protocol);
 
 /// Grades a session within the limits of a page.
@@ -27,30 +27,30 @@ class PageSession
 public:
     explicit PageSession(session::RestoredTree);
 
-    /// Call settle() after an input to it.
+    /// Call runPendingCommands() after each input to the machine.
     [[nodiscard]] lessons::LessonMachine& machine() { return m_machine; }
     [[nodiscard]] const lessons::LessonMachine& machine() const { return m_machine; }
     [[nodiscard]] const session::SessionView& view() const { return *m_view; }
     [[nodiscard]] const session::Branch& branch() const { return m_view->snapshot.branch(); }
     [[nodiscard]] const trace::RunInfo& runInfo() const { return branch().trace->about(); }
 
-    /// The end of the run, as far as the lesson has uncovered it.
+    /// Returns the end of the run, as far as the lesson has revealed it.
     [[nodiscard]] lessons::LessonCursor end() const;
     [[nodiscard]] lessons::LessonCursor cursor() const;
-    /// The cluster at the cursor.
+    /// Returns the cluster's state at the cursor.
     [[nodiscard]] session::StatePtr state() const;
 
     /// Executes the machine's commands until it has no more.
     void runPendingCommands();
-    /// Wall-clock time has passed.
+    /// Reports that wall-clock time has passed.
     void advance(Duration);
     [[nodiscard]] bool needsTime() const;
-    /// Whether the lesson's stop, phase or trial has changed since the last call.
+    /// Returns true if the lesson's stop, phase or attempt has changed since the last call.
     bool takeChanged() { return std::exchange(m_changed, false); }
-    /// Why something could not be done, once; empty if all could.
+    /// Returns and clears the reason why an input failed; empty if none failed.
     std::string takeProblem() { return std::exchange(m_problem, {}); }
 
-    /// Jumps to a stop of the lesson, from 0, or to its end. It gives no new answers.
+    /// Jumps to the stop with this 0-based index, or to the lesson's end. Records no new answers.
     void jumpTo(std::size_t stop);
 
     [[nodiscard]] bool isPlaying() const { return m_plays; }
@@ -61,7 +61,7 @@ public:
     void setMoves(bool moves);
     [[nodiscard]] bool moves() const { return m_moves; }
 
-    /// These pause. A step leads to the next instant with an event.
+    /// The following functions pause the run. A step leads to the next instant with an event.
     void stepBack();
     void stepForward();
     void runFor(Duration);
@@ -70,7 +70,8 @@ public:
     void undo();
     void redo();
 
-    /// At the cursor; in the past it begins a branch. Then the run plays on.
+    /// Executes an action at the cursor, on a new branch if the cursor is in the past. The run then
+    /// plays on.
     void act(std::string_view line);
 
 private:
@@ -81,7 +82,7 @@ private:
     void startPlayback();
     void stopPlayback();
     void replay(Duration);
-    /// Says so if the run has reached maxPageEvents.
+    /// Returns true, and records the problem, if the run has reached maxPageEvents.
     bool checkEventLimit();
 
     session::SessionCore m_core;

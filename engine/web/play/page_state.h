@@ -9,36 +9,39 @@
 
 namespace lightcone::web {
 
-/// All that a playable page knows. Player changes it; the functions below only tell it.
+/// The whole state of a playable page. Player changes the state; the functions below only present
+/// it.
 struct PageState
 {
     PageTranslations translations{};
-    scenario::parser::Scenario lesson{}; ///< the page's own scenario, without anybody's acts
-    bool hasNext = false; ///< the page links to another lesson
+    scenario::parser::Scenario lesson{}; ///< the page's own scenario, without a reader's actions
+    bool hasNext = false; ///< true if the page links to another lesson
     std::unique_ptr<PageSession> session{};
     LiveStage stage{translations};
     LiveStage::ViewOptions choices{};
     render::HitTarget selected{};
-    std::optional<std::size_t> mistake{}; ///< that the current branch shows, of the card's
+    /// The current branch's injected bug, as an index into the card's list.
+    std::optional<std::size_t> mistake{};
     bool hasTraffic = false;
     explain::episodes::EpisodeLog episodeLog{}; ///< only while showsEpisodes()
-    explain::incidents::RunOutline outline{}; ///< of `story`
+    explain::incidents::RunOutline outline{}; ///< of `episodeLog`
     std::optional<explain::incidents::CostTableBuilder>
-        costs{}; ///< of the newest incident, while the run stands
-    std::pair<trace::TracePtr, explain::incidents::Incident> measured{}; ///< by `costs`
+        costs{}; ///< of the newest incident, while the run is paused
+    /// The trace and incident that `costs` measures.
+    std::pair<trace::TracePtr, explain::incidents::Incident> measured{};
     std::string notice{};
 
     [[nodiscard]] const lessons::LessonMachine& machine() const { return session->machine(); }
     [[nodiscard]] bool isLesson() const;
-    /// Whether the reader drives the run, and not the lesson.
+    /// Returns true if the reader controls the run, and not the lesson.
     [[nodiscard]] bool isFreePlay() const
     {
         return !machine().isOnLessonPath() && !machine().isInTransition();
     }
-    /// Episodes speak the protocol's language, which a lesson's stage may not have taught yet.
+    /// Episodes use the protocol's terms, which a staged lesson may not have taught yet.
     [[nodiscard]] bool showsEpisodes() const { return isFreePlay() && !stage.vocabulary().staging; }
 
-    /// One of the page's own texts in its language, with a value for each {}.
+    /// Translates one of the page's own texts, and fills each {} with a value.
     [[nodiscard]] std::string pageText(std::string_view pattern,
                                        std::initializer_list<std::string_view> values = {}) const
     {
@@ -46,11 +49,11 @@ struct PageState
     }
     [[nodiscard]] std::string nameOf(NodeId) const;
 
-    /// nullptr if there is none.
+    /// Returns nullptr if there is no incident.
     [[nodiscard]] const explain::incidents::Incident* newestIncident() const;
-    /// Begins `costs` anew if the newest incident has changed.
+    /// Restarts `costs` if the newest incident has changed.
     void updateIncidentCosts(const session::Branch& shown, bool isWanted);
-    /// Of the open question, translated.
+    /// Returns the choices of the open question, translated.
     [[nodiscard]] std::vector<std::string> answers() const;
 };
 
@@ -61,18 +64,18 @@ constexpr std::array<session::Pace, 4> pagePaces{session::lessonPace,
                                                  {session::Pace::Kind::Scaled, 1}};
 
 // lesson_column.cpp
-/// What the lesson, a try or a task says now. A screen reader is told of each change.
-/// The second part has the lists of the lesson's end, which stand below the offers.
+/// Returns the current text of the lesson, try or task. Screen readers announce each change. The
+/// second element has the lists at the lesson's end, which are shown below the offers.
 std::pair<UiBlocks, UiBlocks> narrationOf(const PageState&);
-/// The tries, tasks, controls and mistakes that can be chosen now.
+/// Returns the tries, tasks, controls and injected bugs that can be chosen now.
 UiBlocks offersOf(const PageState&);
-/// The large buttons.
+/// Returns the large buttons.
 UiBlocks footerOf(const PageState&);
 
 // free_play.cpp
-/// What can be done to the run, what has happened in it, and how it can be kept.
+/// Returns the blocks for acting on the run, for what has happened in it, and for saving it.
 UiBlocks toolsOf(const PageState&);
-/// What can be done to the selected node, link or message.
+/// Returns the actions for the selected node, link or message.
 UiBlocks menuOf(const PageState&);
 UiBlocks tabsOf(const PageState&);
 

@@ -7,16 +7,17 @@
 
 #include <string>
 
-/// A drawing as text: for the script that paints it, and for a screen reader.
+/// Converts a drawing to text, for the script that paints it and for screen readers.
 namespace lightcone::web {
 
-/// A JSON string of one line and valid UTF-8.
+/// Returns the text as a JSON string on one line, in valid UTF-8.
 std::string jsonText(std::string_view);
 
-/// README.md in this folder has the format.
+/// Returns the drawing's shapes as JSON. README.md in this folder has the format.
 std::string shapesAsJson(const render::Drawing&);
 
-/// The words of the drawing, by what they belong to. For a timeline, its newest messages.
+/// Returns a description for screen readers: the drawing's texts, grouped by the element that they
+/// belong to. For a timeline, describes the newest messages.
 std::string descriptionOf(const render::Drawing&, bool isTimeline, const trace::Trace&,
                           const trace::ClusterState&, const render::Vocabulary&);
 

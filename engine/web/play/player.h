@@ -9,19 +9,19 @@
 
 namespace lightcone::web {
 
-/// All that a playable page does, without a browser. The page's script passes input on, and paints
-/// the frames. README.md in this folder has both formats.
+/// The logic of a playable page, independent of a browser. The page's script forwards inputs and
+/// paints the frames. README.md in this folder has both formats.
 class Player
 {
 public:
-    /// The opening is JSON, as the page carries it.
+    /// `opening` is the JSON configuration that the page contains; see playerConfigOf().
     static Result<Player> open(std::string_view opening);
 
     Player(Player&&) noexcept;
     Player& operator=(Player&&) noexcept;
     ~Player();
 
-    /// Any text is safe. What cannot be done is said in the next frame.
+    /// Handles an input. Any text is safe to pass. If the input fails, the next frame says why.
     void handleInput(std::string_view input);
 
     /// Lets wall-clock time pass. Returns what has changed since the last frame, as JSON.

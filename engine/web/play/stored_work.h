@@ -5,26 +5,26 @@
 #include <string>
 #include <string_view>
 
-/// The browser keeps a student's session. If its current branch is an open attempt, a line before
-/// it names the task and the choices of the controls.
+/// The browser stores a student's session. If the current branch is an open attempt, an "attempt
+/// line" before the session names the task and the choices of the controls.
 namespace lightcone::web {
 
 class PageSession;
 
-/// Empty unless an attempt is under way that can still solve its task.
+/// Returns the attempt line; empty unless an attempt is in progress that can still solve its task.
 std::string attemptLineOf(const lessons::AttemptState&);
 
-/// Takes that line from the front of what the browser kept, if it is there.
+/// Removes the attempt line from the front of the stored text, if present, and returns it.
 std::string_view takeAttemptLine(std::string_view& stored);
 
-/// The session is one of lessons::restartedSession() that has kept its current branch. Returns the
-/// number of the lesson's stops.
+/// Resumes the attempt that the line names. The session must come from lessons::restartedSession()
+/// with `keepsCurrent`. Returns the number of the lesson's stops.
 std::size_t resumeAttempt(PageSession&, std::string_view line);
 
-/// "read" at the lesson's end, and "solved" once all its tasks are.
+/// Returns "read" at the lesson's end, and "solved" once all its tasks are solved.
 std::string progressOf(const lessons::LessonMachine&);
 
-/// A text that changes whenever the session may get other grades than before.
+/// Returns a text that changes whenever the session's grades may have changed.
 std::string gradingFingerprintOf(const lessons::LessonMachine&);
 
 } // namespace lightcone::web

@@ -18,10 +18,11 @@ struct PageTranslations
     scenario::parser::ScenarioTranslation narration{};
     render::Vocabulary pictures{};
 
-    /// The error says that the language is unknown, or what is wrong with the file's translation.
+    /// Loads the texts in the source's language. Fails if the language is unknown, or if the
+    /// translation of the scenario's file is invalid.
     static Result<PageTranslations> load(const ExportSource&, std::string_view protocol);
 
-    /// A text of the scenario or the protocol.
+    /// Translates a text of the scenario or the protocol.
     [[nodiscard]] std::string translate(std::string_view text) const;
 };
 

@@ -7,10 +7,11 @@
 
 namespace lightcone::web {
 
-/// The share of its opacity that a dimmed item keeps.
+/// The fraction of its opacity that a dimmed item keeps.
 constexpr double dimmedShare = 0.22;
 
-/// What a page's script can paint with one call. It has no arrows and no marks.
+/// A shape that a page's script can paint with one call. Arrows and icons are broken down into such
+/// shapes.
 struct Primitive
 {
     std::string_view tag; ///< as in SVG; "path" is an arc
@@ -22,7 +23,7 @@ struct Primitive
 
 std::vector<Primitive> primitivesOf(const render::Shape&);
 
-/// The value in units of 1/factor. Numbers far outside any picture are clamped.
+/// Returns the value in units of 1/factor. Numbers far outside any picture are clamped.
 std::int64_t scaled(double value, double factor);
 
 } // namespace lightcone::web

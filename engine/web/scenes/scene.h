@@ -9,7 +9,7 @@
 
 namespace lightcone::web {
 
-/// A moment of a story, and what its pictures point at or hide.
+/// A moment of a storyboard, and what its pictures highlight or hide.
 struct SceneState
 {
     EventId event{};
@@ -17,7 +17,7 @@ struct SceneState
     Duration lostMessageDuration{}; ///< how long a lost message remains visible
     render::Highlight highlight{};
     std::vector<std::string> covered{};
-    bool isClosing = false; ///< the lesson's last text has been read
+    bool isClosing = false; ///< true once the lesson's last text has been read
     NodeId selected{};
     std::optional<render::ReplayMoment> replay{};
 
@@ -32,10 +32,10 @@ public:
           const render::TimelineIndex&, const render::TextMeasure&, const render::Vocabulary&,
           std::vector<render::Gauge>);
 
-    /// What the lesson shows at this moment; nullptr: everything.
+    /// Returns what the lesson shows at this moment; nullptr if it shows everything.
     [[nodiscard]] const render::Staging* staging() const { return m_vocabulary.staging.get(); }
 
-    /// These five need a recording with states.
+    /// The next five functions need a recording with states.
     [[nodiscard]] render::Drawing nodes(const render::Rect& place) const;
     [[nodiscard]] render::TopologyLayout cards(const render::Rect& place) const;
     [[nodiscard]] render::Board board(const render::Rect& place, std::size_t which,
@@ -57,8 +57,8 @@ private:
     std::vector<render::Gauge> m_gauges;
 };
 
-/// Passes the scene of each moment, with its index, to see(). The moments must be in order. The
-/// error says that the work was cancelled.
+/// Calls see() with the index and the scene of each moment. The moments must be in order. Fails
+/// only if the work is cancelled.
 Result<void> forEachScene(const Storyboard&, std::span<const SceneState>,
                           const render::TextMeasure&, const Progress&,
                           const std::function<void(std::size_t, const Scene&)>& see);

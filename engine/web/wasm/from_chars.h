@@ -2,8 +2,8 @@
 
 #include <charconv>
 
-// libc++ reads floating-point numbers from version 20 on. Every source of the web's engine gets
-// this overload instead.
+// libc++ has from_chars() for floating-point numbers only from version 20 on. Every source file of
+// the web engine gets this overload instead.
 #if defined(_LIBCPP_VERSION) && _LIBCPP_VERSION < 200000
 
 namespace lightcone::web {

@@ -5,36 +5,36 @@
 
 namespace lightcone::lessons {
 
-/// Translates the pattern, then fills its places in order. They have names, because a template
-/// with {} would also match the texts of people's lessons.
+/// Translates the pattern, then fills its placeholders in order. The placeholders have names, as in
+/// "{part} of {whole}", because a template with {} would also match texts in users' lessons.
 std::string translateAndFill(const render::Vocabulary& vocabulary, std::string_view pattern,
                              std::initializer_list<std::string_view> values = {});
 
-/// The name that the pictures give a node.
+/// Returns the name that the pictures show for a node.
 std::string nodeDisplayName(const trace::RunInfo&, NodeId, const render::Vocabulary&);
 
-/// One figure of a control's last two choices: the one before, and the present one.
+/// One metric for a control's previous choice and its current choice.
 struct ComparedMetric
 {
     std::string title;
     std::array<MetricValue, 2> values{};
     std::array<std::string, 2> texts{};
-    std::optional<std::size_t> better{}; ///< the side that wins
+    std::optional<std::size_t> better{}; ///< the index of the better side
     double maxValue = 0; ///< the value that fills a bar
 };
 
 struct ComparedChoices
 {
-    std::string title; ///< the control and its present choice
+    std::string title; ///< names the control and its current choice
     std::array<std::string, 2> names{};
     std::vector<ComparedMetric> metrics{};
-    bool isLessonsOwn = false; ///< the lesson has chosen the figures
+    bool isLessonsOwn = false; ///< true if the lesson has chosen the metrics
     std::vector<std::string> failures{};
     std::vector<std::string> notes{};
 };
 
-/// What the window and playable pages say of a task or a control, in the reader's language and with
-/// the names that the pictures show.
+/// Formats the texts about a task or a control for the window and playable pages, in the reader's
+/// language and with the names that the pictures show.
 struct AttemptFormatter
 {
     const scenario::parser::Exercises& offers;
@@ -42,11 +42,13 @@ struct AttemptFormatter
     Translate translate; ///< for the lesson's texts
     render::Vocabulary vocabulary;
 
-    /// Why the open task is not solved: a headline, and perhaps a second line.
+    /// Returns why the open task is not solved: a headline, and perhaps a second line.
     [[nodiscard]] std::string statusText() const;
-    /// The open task's solution as a reader would do it, with its buttons and the controls.
+    /// Returns the open task's solution as the steps that a reader would take with buttons and
+    /// controls.
     [[nodiscard]] std::vector<std::string> solutionSteps() const;
-    /// Nothing before a choice. The texts of figures are "…" while they are measured.
+    /// Compares the last two choices. Returns nullopt before the first choice. The metrics' texts
+    /// are "…" while they are being measured.
     [[nodiscard]] std::optional<ComparedChoices> comparison() const;
 };
 

@@ -9,10 +9,10 @@ namespace lightcone::session {
 struct Recording;
 }
 
-/// The switches and sliders of a lesson, and the figures that compare their choices.
+/// The switches and sliders of a lesson, and the metrics that compare their choices.
 namespace lightcone::lessons {
 
-/// How one figure is measured.
+/// How one metric is measured.
 struct MetricDefinition
 {
     enum class Kind : std::uint8_t { P50, P99, Done, Failed, Violations, State, Events };
@@ -24,54 +24,56 @@ struct MetricDefinition
     std::string whole{}; ///< the expression after "of"
 };
 
-/// The value of one figure.
+/// The value of one metric.
 struct MetricValue
 {
-    std::optional<double> number{}; ///< a time in nanoseconds; none: a latency without answers
+    std::optional<double> number{}; ///< times are in ns; nullopt: a latency without responses
     bool isTime = false;
     std::optional<double> whole{};
 };
 
-/// What came of one choice.
+/// The measured result of one choice.
 struct ChoiceMetrics
 {
-    std::vector<MetricValue>
-        values{}; ///< one for each of metricDefinitionsOf(); none after a failure
+    std::vector<MetricValue> values{}; ///< as in metricDefinitionsOf(); empty after a failure
     std::string failure{}; ///< why the choice could not be run or measured
-    bool missesAWait = false; ///< something that the lesson waits for did not happen
+    bool missesAWait = false; ///< true if something that the lesson waits for did not happen
 };
 
-/// The control's own figures, or else broken promises, latencies and answers.
+/// Returns the control's own metrics, or else the defaults: violations, p50 and p99 latency, and
+/// the numbers of succeeded and failed requests.
 Result<std::vector<MetricDefinition>> metricDefinitionsOf(const scenario::parser::LessonControl&);
 
-/// Of a figure without a label of its own.
+/// Returns the default label for a metric of this kind.
 std::string_view labelOf(MetricDefinition::Kind);
 
-/// How long a choice runs on while it is measured.
+/// Returns how long the run continues after a choice while the choice is measured.
 Result<Duration> measuringTimeOf(const scenario::parser::LessonControl&);
 
 bool isBetter(const MetricDefinition&, const MetricValue&, const MetricValue& than);
 
-/// The number of the text, from 0, from which the control is offered. Nothing if no text has the
-/// words of its `from:`.
+/// Returns the 0-based index of the text from which the control is offered. Returns nullopt if no
+/// text contains the words of the control's `from:`.
 std::optional<std::size_t> firstTextOf(const scenario::parser::Scenario&,
                                        const scenario::parser::LessonControl&);
 
-/// A setting counts from the beginning; lines are executed at the variation's end.
+/// Adds a choice to the variation. A setting applies from the run's beginning; a choice's lines are
+/// executed at the variation's end.
 LessonVariation withChoice(LessonVariation, const scenario::parser::LessonControl&,
                            std::size_t choice);
 
-/// Runs a choice on for the control's span. A setting is measured over the whole run, and lines
-/// over the span alone.
+/// Runs a choice for the control's span, and measures it. A setting is measured over the whole run,
+/// and lines only over the span.
 ChoiceMetrics measureChoice(const scenario::parser::Scenario& lesson, const LessonEnd&,
                             const LessonVariation& before, const scenario::parser::LessonControl&,
                             std::size_t choice, const Progress& = {});
 
-/// What is wrong in `from:`, `figure:` and `span:` without a run.
+/// Checks `from:`, `figure:` and `span:` for the errors that can be found without a run.
 Result<void> checkMetricSyntax(const scenario::parser::Scenario&,
                                const scenario::parser::LessonControl&);
 
-/// Runs each choice after a recording of the whole lesson, and each claim for ten more seeds.
+/// Checks a control: runs each choice after a recording of the whole lesson, and tests each claim
+/// with ten more seeds.
 Result<void> checkControl(const session::Recording& lesson, const scenario::parser::LessonControl&,
                           const Progress& = {});
 

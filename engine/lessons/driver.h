@@ -7,31 +7,31 @@
 namespace lightcone::lessons {
 
 /// Hosts a LessonMachine on a simulated session, on the caller's thread. The run never plays by
-/// itself: its time passes only in runFor(). Transitions are jumps, unless setMoves() says
-/// otherwise.
+/// itself: its time passes only in runFor(). Transitions are jumps, unless
+/// LessonMachine::setAnimated() turns them on.
 class LessonDriver
 {
 public:
-    /// Cancelling ends settle() early.
+    /// Cancelling the Progress ends runUntilIdle() early.
     explicit LessonDriver(const scenario::parser::PlanPtr&, Progress = {});
 
-    /// Call settle() after an input.
+    /// Call runUntilIdle() after each input to the machine.
     [[nodiscard]] LessonMachine& machine() { return m_machine; }
     [[nodiscard]] const session::Snapshot& snapshot() const { return m_view->snapshot; }
 
     /// Executes the machine's commands and jobs until it has no more.
     void runUntilIdle();
 
-    /// Tells the lesson to its end, with the right answers.
+    /// Plays the lesson to its end, giving the right answers.
     void finish();
     [[nodiscard]] LessonEnd lessonEnd() const { return m_machine.lessonEnd(); }
 
-    /// Executes a line of the reader at the end of the current branch.
+    /// Executes a reader's scenario line at the end of the current branch.
     Result<void> executeLine(std::string_view line);
     void runFor(Duration);
 
-    /// Replays an attempt at a task after finish(), and judges it. An act that is impossible here
-    /// does nothing.
+    /// Replays an attempt at a task after finish(), and checks it. An action that is impossible in
+    /// this run is skipped.
     Result<TaskStatus> replayAttempt(std::size_t task, const LessonVariation&);
 
 private:
@@ -44,8 +44,8 @@ private:
     Progress m_progress;
     session::SessionViewPtr m_view;
     LessonMachine m_machine;
-    bool m_compares = true; ///< a choice's figures are measured
-    std::string m_problem; ///< the session's, when it last had one
+    bool m_compares = true; ///< true if the metrics of choices are measured
+    std::string m_problem; ///< the last problem that the session reported
 };
 
 } // namespace lightcone::lessons

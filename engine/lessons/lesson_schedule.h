@@ -20,15 +20,16 @@ struct ScheduledText
     Kind kind = Kind::Text;
     std::string text;
     EventId at{};
-    Duration appearsAfter{}; ///< from the beginning of the lesson
-    Duration displayTime{}; ///< its reading time, with a question's choices and a verdict's answer
+    Duration appearsAfter{}; ///< measured from the beginning of the lesson
+    /// The reading time, including a question's choices or a verdict's answer.
+    Duration displayTime{};
     scenario::pacing::Focus focus{};
-    std::vector<std::string> choices{}; ///< of a question and its verdict
+    std::vector<std::string> choices{}; ///< for a question and for its verdict
     std::string answer{}; ///< the right choice; empty if there is none
     std::vector<std::string> coveredFields{}; ///< the state fields that decide a question
 };
 
-/// How a lesson is told at the automatic pace.
+/// The timing of a lesson under autoplay.
 struct LessonSchedule
 {
     std::vector<ScheduledText> texts;
@@ -37,7 +38,8 @@ struct LessonSchedule
     Duration length{};
 };
 
-/// The recording must come from recordScenario() or a real system. The texts are translated.
+/// Computes a lesson's schedule, with translated texts. The recording must come from
+/// recordScenario() or from a real system.
 LessonSchedule scheduleOf(const session::Recording&,
                           const scenario::parser::ScenarioTranslation& = {});
 

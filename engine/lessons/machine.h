@@ -24,7 +24,8 @@ struct LessonCursor
     bool followsEnd = true;
 };
 
-/// The reader's language. The names of branches have {} for their arguments.
+/// The texts in the reader's language. The strings are names of branches, with {} for their
+/// arguments.
 struct LessonTranslations
 {
     Translate translate = [](const std::string& text) { return text; };
@@ -35,27 +36,27 @@ struct LessonTranslations
     std::string choice = "{}: {}";
 };
 
-/// A place in a lesson that can be found again after its text was edited.
+/// A position in a lesson that can be found again after the lesson's text was edited.
 struct Bookmark
 {
-    std::size_t number = 0; ///< of the text or question, from 0
+    std::size_t number = 0; ///< the 0-based index of the text or question
     std::string text{};
     bool isVerdict = false;
     bool isEnd = false;
     std::map<std::string, std::string> answers{}; ///< by question
 };
 
-/// What the reader does with a lesson's tries, tasks and controls.
+/// The state of the reader's work on a lesson's tries, tasks and controls.
 struct AttemptState
 {
     enum class Mode : std::uint8_t { FreePlay, Try, Solution };
 
-    /// The last two choices of a control: the one before, and the present one.
+    /// A control's previous choice and its current choice.
     struct ChoiceComparison
     {
         std::size_t control = 0;
         std::array<std::size_t, 2> choices{};
-        std::optional<std::array<ChoiceMetrics, 2>> metrics{}; ///< none while they are measured
+        std::optional<std::array<ChoiceMetrics, 2>> metrics{}; ///< nullopt while being measured
     };
 
     Mode mode = Mode::FreePlay;
@@ -63,18 +64,17 @@ struct AttemptState
     std::optional<std::size_t> task{};
     bool showsHint = false;
     TaskStatus status{}; ///< of the task on this branch
-    bool counts =
-        true; ///< false if this branch continues a try or a solution, or leaves the lesson early
-    std::string problem{}; ///< why the task cannot be judged
-    std::vector<std::size_t> chosen{}; ///< for each control
+    bool counts = true; ///< false if this branch continues a try or a solution, or forks early
+    std::string problem{}; ///< why the task cannot be checked
+    std::vector<std::size_t> chosen{}; ///< the current choice of each control
     std::optional<ChoiceComparison> comparison{};
-    /// Controls and their choices that wait until the engine has executed all commands.
+    /// Pairs of control and choice that are postponed until the engine has executed all commands.
     std::vector<std::pair<std::size_t, std::size_t>> deferred{};
 };
 
-/// The course of a lesson: its stops, questions, tries, tasks and controls. It has no thread, clock
-/// or session. Its host reports what the engine, the reader and the clock have done, and executes
-/// takeOutput() after each report.
+/// The state machine of a lesson: its stops, questions, tries, tasks and controls. The machine has
+/// no thread, clock or session. Its host reports what the engine, the reader and the clock have
+/// done, and executes takeOutput() after each report.
 class LessonMachine // NOLINT(clang-analyzer-optin.performance.Padding): a window has only one
 {
 public:
@@ -84,34 +84,35 @@ public:
         Asking, ///< a question waits for its answer
         Moving, ///< on the way to the next text
         Over, ///< the lesson has ended
-        Trying, ///< the story waits, and the run shows what follows from the reader's acts
+        Trying, ///< the lesson is suspended, and the run shows the effects of the reader's actions
     };
 
     // From the host
 
-    /// Another session; a snapshot without a branch stands for none.
+    /// Switches to another session. A snapshot without a branch means that there is no session.
     void open(const session::Snapshot&);
-    /// The snapshot or the cursor has changed. A host without a cursor of its own passes none.
+    /// Reports a new snapshot or cursor. A host without its own cursor passes nullopt.
     void updateSnapshot(const session::Snapshot&, const std::optional<LessonCursor>& = {});
-    /// Call it after see() whenever the snapshot is new. hasExecutedAll: the snapshot shows the
-    /// effects of all commands so far. If it is not running either, the engine has finished.
+    /// Call this after updateSnapshot() whenever the snapshot is new. `hasExecutedAll` is true if
+    /// the snapshot shows the effects of all commands so far. If the snapshot is also not running,
+    /// the engine has finished.
     void engineReported(bool hasExecutedAll);
-    /// Wall-clock time has passed. It matters only while needsTime().
+    /// Reports that wall-clock time has passed. Needed only while needsTime() is true.
     void advance(Duration);
     void jobDone(const LessonJob&, const LessonJob::Outcome&);
-    /// The jobs under way will not be reported, so they are asked for again.
+    /// Reports that the pending jobs will never finish, so that the machine requests them again.
     void jobsLost();
-    /// Takes the answers and the solved tasks from the grades of this session.
+    /// Restores the answers and the solved tasks from the grades of this session.
     void restoreFromGrades(const Grades&);
     void setTranslations(LessonTranslations);
     void setAutoplay(bool automatic);
-    /// Without motion, each transition is a jump.
+    /// If false, each transition is a jump.
     void setAnimated(bool moves) { m_animated = moves; }
-    /// Whether the messages that led to a text repeat while the text stands.
+    /// Sets whether the messages that led to a text repeat while the text is shown.
     void setRepeats(bool repeats) { m_repeats = repeats; }
 
-    /// Whether the reader has turned the stage lines off. From the next transition on, the messages
-    /// that they hide take time again.
+    /// Sets whether the reader has turned the stage lines off. If so, the messages that those lines
+    /// hide take time again, from the next transition on.
     void setShowsEverything(bool everything) { m_showsEverything = everything; }
 
     [[nodiscard]] LessonOutput takeOutput() { return std::exchange(m_output, {}); }
@@ -123,57 +124,63 @@ public:
 
     // From the reader
 
-    /// Starts the lesson, or returns to the place where it was left.
+    /// Starts the lesson, or returns to where the reader left it.
     void startOrResume();
-    /// Tells it without transitions up to that place. Questions on the way get the bookmark's
-    /// answer, or else the right one.
+    /// Skips to the bookmark without transitions. Questions on the way get the bookmark's answer,
+    /// or else the right answer.
     void skipTo(Bookmark);
     /// Goes to the next text. If the picture is already moving, jumps there at once.
     void goForward();
     void goBack();
     /// Shows a stop that the lesson has already reached.
     void goTo(std::size_t stop);
-    /// Shows an earlier event, and keeps the text. None: the text's own moment again.
+    /// Shows an earlier event, and keeps the text. An empty id returns to the text's own moment.
     void peek(EventId);
     /// Ends the repetitions of this step, and shows the text's own moment.
     void stopRepeating();
-    /// The first answer to a question counts. An empty one passes the question.
+    /// Answers the open question. Only the first answer to a question counts. An empty answer skips
+    /// the question.
     void answer(const std::string& choice);
     /// Repeats a question that is already decided. The argument is an index into lines().
     void askAgain(std::size_t line);
 
-    /// Leaves the lesson; the reader plays freely, and the scenario's lines go on.
+    /// Leaves the lesson. The reader plays freely, and the scenario's lines keep executing.
     void explore();
-    /// The same on a new branch without the scenario's lines and questions. It begins to play.
+    /// Like explore(), but on a new branch without the scenario's lines and questions. Starts
+    /// playback.
     void exploreFreely();
-    /// Sets the story aside and lets the run go on; or keeps it from going on by itself.
+    /// If true, suspends the lesson and lets the run play on. If false, keeps the run from playing
+    /// on by itself.
     void setPlaying(bool plays = true);
-    /// The session was given an act of the reader.
+    /// Reports that the reader has sent an action to the session.
     void handleUserAct();
-    /// Forgets where the lesson was left, because the run is another one.
+    /// Forgets where the reader left the lesson. Call this when the run has been replaced.
     void forgetResumePoint();
 
-    /// Tries and tasks begin at the lesson's end. Before it, these do nothing.
+    /// These start a try or a task from the lesson's end. They do nothing before the lesson has
+    /// ended.
     void startTry(std::size_t index);
     void startTask(std::size_t index);
-    /// Goes on with an attempt that counted in an earlier session, on the branch that has kept it.
+    /// Resumes a valid attempt from an earlier session, on the branch that holds the attempt.
     void resumeTask(std::size_t index, session::BranchId, const std::vector<std::size_t>& chosen);
-    /// Shows another run of the lesson, such as one with a mistake, from where it differs.
+    /// Shows another run of the lesson, such as a run with an injected bug, from where the runs
+    /// differ.
     void showOtherRun(std::string scenario, std::string name);
     void showSolution();
     void showHint();
-    /// Goes on from the present moment with another choice of an offered control.
+    /// Continues from the current moment with another choice of an offered control.
     void choose(std::size_t control, std::size_t choice);
 
     // The state
 
     [[nodiscard]] Phase phase() const { return m_phase; }
     [[nodiscard]] bool isNarrating() const { return m_phase != Phase::Exploring; }
-    /// Whether the story itself is shown.
+    /// Returns true if the lesson's own run is shown, and not a try or free play.
     [[nodiscard]] bool isOnLessonPath() const { return isNarrating() && m_phase != Phase::Trying; }
-    /// Whether the story's branch is awaited.
+    /// Returns true while the machine waits for the session to switch back to the lesson's branch.
     [[nodiscard]] bool isReturning() const { return m_resumePoint && m_resumePoint->returns; }
-    /// Whether the picture moves at the lesson's pace towards a known end, or is about to.
+    /// Returns true if the picture is moving, or about to move, at the lesson's pace towards a
+    /// known end.
     [[nodiscard]] bool isInTransition() const
     {
         return m_transition || m_variant != PendingVariant::Nothing;
@@ -183,63 +190,65 @@ public:
         return m_display.repeat && m_display.repeated >= Duration{};
     }
     [[nodiscard]] bool isAutoplay() const { return m_autoplay; }
-    /// Whether the run has texts that can be told.
+    /// Returns true if the run has any texts to show.
     [[nodiscard]] bool hasTexts() const { return !m_outline.texts().empty() || m_resumePoint; }
-    /// Whether the run goes on without the scenario's lines.
+    /// Returns true if the run continues without the scenario's lines.
     [[nodiscard]] bool hasLeftScript() const { return m_resumePoint && m_resumePoint->script; }
-    /// Whether the lesson is over, or was when it was set aside.
+    /// Returns true if the lesson is over, or was over when it was suspended.
     [[nodiscard]] bool hasEnded() const;
-    /// The story's branch; nullptr if it was removed.
+    /// Returns the lesson's own branch, or nullptr if that branch was removed.
     [[nodiscard]] const session::Branch* lessonBranch() const;
     [[nodiscard]] const std::string& scenario() const { return m_lesson->text; }
-    /// Where the story stands, or stood when it was set aside.
+    /// Returns how far the lesson has come, or had come when it was suspended.
     [[nodiscard]] LessonEnd lessonEnd() const;
     [[nodiscard]] Bookmark bookmark() const;
 
     [[nodiscard]] const LessonOutline& outline() const { return m_outline; }
     [[nodiscard]] const LessonOutline::Lines& lines() const { return m_snapshot.lineResults; }
-    /// The present place as an index of Story::stops(); its size before the first.
+    /// Returns the current index in LessonOutline::stops(); stops().size() before the first stop.
     [[nodiscard]] std::size_t stopIndex() const { return m_stopIndex; }
     [[nodiscard]] const StopPoint* currentStop() const;
-    /// The line of the present place; nullptr before the first.
+    /// Returns the line of the current stop, or nullptr before the first stop.
     [[nodiscard]] const session::LineResult* currentLine() const;
-    /// The event to show for a text: its own, advanced past the nodes' starts at the same instant.
+    /// Returns the event to show for a text: the text's own event, advanced past the nodes' starts
+    /// at the same instant.
     [[nodiscard]] EventId eventShownFor(EventId text) const;
-    /// Whether the present place is a question that waits for its answer.
+    /// Returns true if the current stop is a question that waits for its answer.
     [[nodiscard]] bool isAwaitingAnswer() const;
-    /// The reader's newest answer to that line's question.
+    /// Returns the reader's newest answer to that line's question.
     [[nodiscard]] std::optional<std::string> latestAnswer(std::size_t line) const;
     [[nodiscard]] QuizScore score() const { return scoreOf(lines(), m_firstAnswers); }
     [[nodiscard]] const Answers& firstAnswers() const { return m_firstAnswers; }
     [[nodiscard]] const session::Snapshot& snapshot() const { return m_snapshot; }
 
-    /// What the present text is about. Nothing while the picture moves.
+    /// Returns what the current text is about; empty while the picture moves.
     [[nodiscard]] const scenario::pacing::Focus& focus() const;
-    /// The moment whose messages are repeated now. The cursor stays at the text.
+    /// Returns the moment whose messages are being repeated. The cursor stays at the text.
     [[nodiscard]] std::optional<render::ReplayMoment> replay() const;
     [[nodiscard]] EventId peekedEvent() const { return m_display.peeked; }
-    /// The refusal that the present text is about; none if there is none.
+    /// Returns the refusal that the current text is about, if any.
     [[nodiscard]] EventId refusal() const { return m_display.refusal; }
-    /// The state fields that would give the answer to the open question away.
+    /// Returns the state fields that would reveal the answer to the open question.
     [[nodiscard]] std::vector<std::string> coveredFields() const;
-    /// The idle time that is passing now.
+    /// Returns the length of the idle time that the transition is skipping right now.
     [[nodiscard]] std::optional<Duration> skippedIdleTime() const;
     [[nodiscard]] Duration readingTime() const;
-    /// The share of the reading time that has passed, from 0 to 1; 0 without the automatic pace.
+    /// Returns the fraction of the reading time that has passed, from 0 to 1; 0 without autoplay.
     [[nodiscard]] double readingProgress() const;
     [[nodiscard]] const LessonTranslations& translations() const { return m_translations; }
 
     [[nodiscard]] const scenario::parser::Exercises& offers() const { return m_lesson->exercises; }
-    /// The typos in the offers that can be found without a run.
+    /// Returns the errors in the tries, tasks and controls that can be found without a run.
     [[nodiscard]] std::vector<scenario::parser::ExerciseDiagnostic> typos() const;
-    /// Whether a control can be used now: from the text that speaks of it.
+    /// Returns true if a control can be used now. A control is offered from the text that
+    /// introduces it.
     [[nodiscard]] bool isOffered(std::size_t control) const;
     [[nodiscard]] const AttemptState& attempt() const { return m_attempt; }
-    /// How much of the time has passed for which the task's step must hold, from 0 to 1.
+    /// Returns the elapsed fraction, from 0 to 1, of the time for which the task's step must hold.
     [[nodiscard]] std::optional<double> holdProgress() const;
-    /// Whether a line of the try did not come true. The lesson's own lines do not count.
+    /// Returns true if a line of the try has failed. The lesson's own lines do not count.
     [[nodiscard]] bool hasTryFailed() const;
-    /// Whether the reader has ever solved that task in this lesson.
+    /// Returns true if the reader has ever solved that task in this lesson.
     [[nodiscard]] bool isSolved(std::size_t task) const { return m_solved.contains(task); }
 
 private:
@@ -253,9 +262,9 @@ private:
     {
         EventId from{};
         EventId to{};
-        std::optional<std::size_t> targetStop{}; ///< the target stop; none: a new stop
-        bool hidden = false; ///< views do not see the events ahead
-        std::optional<scenario::pacing::Pacing> pacing{}; ///< none while the engine still runs
+        std::optional<std::size_t> targetStop{}; ///< nullopt: a stop that is not reached yet
+        bool hidden = false; ///< true if views do not see the events ahead
+        std::optional<scenario::pacing::Pacing> pacing{}; ///< nullopt while the engine still runs
     };
 
     /// Where the reader left the lesson.
@@ -263,12 +272,13 @@ private:
     {
         session::BranchId branch{};
         EventId at{};
-        EventId last{}; ///< of the branch
+        EventId last{}; ///< the last event of the branch
         LessonEnd end{};
         Bookmark bookmark{};
-        bool changed = false; ///< the branch has had acts since then, or may have lost its script
-        bool script = false; ///< the scenario's lines are left out
-        bool returns = false; ///< the branch is asked for again
+        /// True if the branch has had actions since then, or may have lost its script.
+        bool changed = false;
+        bool script = false; ///< true if the run continues without the scenario's lines
+        bool returns = false; ///< true if the machine has asked to return to the branch
     };
 
     struct StopDisplay
@@ -283,20 +293,21 @@ private:
     struct SkipTarget
     {
         Bookmark to{};
-        std::optional<std::pair<std::size_t, std::size_t>> choice{}; ///< to make there
+        /// The control and choice to apply at the bookmark.
+        std::optional<std::pair<std::size_t, std::size_t>> choice{};
     };
 
     struct TaskCheckState
     {
         trace::TracePtr trace{};
-        std::shared_ptr<TaskChecker> checker{}; ///< while isBusy, only its job uses it
+        std::shared_ptr<TaskChecker> checker{}; ///< while isBusy, only the job may use the checker
         EventId after{};
         std::optional<std::pair<EventId, Instant>> checkedUpTo{};
-        Instant awaited{}; ///< up to here, time was let pass in an idle cluster
+        Instant awaited{}; ///< an idle cluster was told to run up to this instant
         bool isBusy = false;
     };
 
-    // machine.cpp: the story
+    // machine.cpp: from stop to stop
     void runToNextStop();
     void startTransition(Transition);
     void prepareTransition();
@@ -332,7 +343,7 @@ private:
     [[nodiscard]] Instant timeOf(EventId) const;
     [[nodiscard]] bool hasFinished() const { return !m_waits && !m_snapshot.running; }
 
-    // machine_suspend.cpp: leaving the story, and coming back
+    // machine_suspend.cpp: leaving the lesson, and coming back
     void saveResumePoint();
     void suspendLesson();
     void showVariant(std::string scenario, std::string name, PendingVariant);
@@ -359,9 +370,9 @@ private:
     LessonOutput m_output;
 
     session::Snapshot m_snapshot;
-    bool m_waits = false; ///< the engine has not executed all commands
+    bool m_waits = false; ///< true until the engine has executed all commands
     LessonCursor m_cursor;
-    std::optional<std::pair<EventId, Instant>> m_limit; ///< of what views see
+    std::optional<std::pair<EventId, Instant>> m_limit; ///< views see the run only up to here
 
     std::shared_ptr<const scenario::parser::Scenario> m_lesson =
         std::make_shared<scenario::parser::Scenario>();
@@ -369,23 +380,25 @@ private:
     std::size_t m_stopIndex = 0;
     Phase m_phase = Phase::Exploring;
     StopDisplay m_display;
-    EventId m_stopCursor{}; ///< where the cursor was put for this place
-    Duration m_elapsed{}; ///< on the way, or at the text
+    EventId m_stopCursor{}; ///< where the cursor was put for the current stop
+    Duration m_elapsed{}; ///< in the current transition, or at the current text
     std::optional<Transition> m_transition;
     std::optional<SkipTarget> m_skip;
-    std::optional<std::size_t> m_asked; ///< the line that is asked again
+    std::optional<std::size_t> m_asked; ///< the line whose question is asked again
     Answers m_firstAnswers; ///< on any branch
     Answers m_repeatedAnswers;
-    bool m_starting = false; ///< the nodes were asked to start
-    EventId m_stepped{}; ///< the end of the run at that time
+    bool m_starting = false; ///< true if the nodes were asked to start
+    EventId m_stepped{}; ///< the run's last event when the nodes were asked to start
 
     std::optional<ResumePoint> m_resumePoint;
     PendingVariant m_variant = PendingVariant::Nothing;
-    bool m_plays = false; ///< set aside, the run goes on, also on another branch
-    bool m_wantsPlay = false; ///< as soon as the engine has executed all commands
+    bool m_plays = false; ///< true if the run plays on while the lesson is suspended, on any branch
+    bool m_wantsPlay = false; ///< true to start playback once the engine has executed all commands
 
     AttemptState m_attempt;
-    session::BranchId m_resumed{}; ///< it shares no events with the story, but has the same ones
+    /// The branch of a resumed attempt. It is not forked from the lesson's branch, but has equal
+    /// events.
+    session::BranchId m_resumed{};
     bool m_hurries = false;
     std::set<std::size_t> m_solved;
     LessonVariation m_compared; ///< the run up to the newest choice

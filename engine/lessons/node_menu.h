@@ -19,17 +19,17 @@ struct MenuGroup
         Requests,
         Cpu
     };
-    Kind kind = Kind::Bar; ///< the bar has the acts of Life with short labels
+    Kind kind = Kind::Bar; ///< Bar has the actions of Life, with short labels
     std::vector<faults::actions::MenuAction> acts{};
     std::string title{}; ///< of a submenu
 };
 
-/// What the window and playable pages offer for a member, in the words of its picture. Whether a
-/// line is possible now, only the session knows.
+/// Returns the menu that the window and playable pages offer for a member, with the names that the
+/// picture shows. Only the session knows whether an action is possible right now.
 std::vector<MenuGroup> nodeMenuOf(const trace::RunInfo&, const trace::ClusterState&, NodeId,
                                   const render::Vocabulary&);
 
-/// In either direction.
+/// Returns true if the link between the nodes is cut in either direction.
 bool isCut(const trace::ClusterState&, NodeId, NodeId);
 
 } // namespace lightcone::lessons

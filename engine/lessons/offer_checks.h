@@ -9,18 +9,18 @@
 
 namespace lightcone::lessons {
 
-/// What becomes of a task if these lines follow the lesson. The error is the task's, or that of the
-/// first line that fails.
+/// Returns a task's status after the lesson and these lines have run. The error comes from the
+/// task, or from the first line that fails.
 Result<TaskStatus> checkTaskAfterLines(const scenario::parser::Scenario& lesson,
                                        const scenario::parser::Task&,
                                        const std::vector<std::string>& lines, const Progress& = {});
 
-/// The mistakes in a lesson's offers that show without a run, by line: unknown parts, and words
-/// that the lesson's protocol does not have.
+/// Returns the errors in a lesson's tries, tasks and controls that can be found without a run,
+/// ordered by line: unknown parts, and words that the lesson's protocol does not have.
 std::vector<scenario::parser::ExerciseDiagnostic> typosInOffers(const scenario::parser::Plan&);
 
-/// The typos. If there are none, runs every try, solution and choice of a lesson, and each
-/// claim for ten seeds. One sentence for each that fails.
+/// Returns typosInOffers() if there are any. Otherwise runs every try, solution and choice of a
+/// lesson, tests each claim with ten seeds, and returns one sentence for each failure.
 std::vector<scenario::parser::ExerciseDiagnostic> diagnoseOffers(const scenario::parser::PlanPtr&,
                                                                  const Progress& = {});
 

@@ -17,18 +17,18 @@ namespace lightcone::lessons {
 /// Translates a text of the scenario, or returns it unchanged.
 using Translate = std::function<std::string(const std::string&)>;
 
-/// A place where a lesson waits for the person.
+/// A point at which a lesson waits for the reader.
 struct StopPoint
 {
     enum class Kind : std::uint8_t { Text, Question, Verdict };
     Kind kind = Kind::Text;
-    std::size_t line = 0; ///< its index in Snapshot::lessons
+    std::size_t line = 0; ///< index in Snapshot::lineResults
     EventId at{};
     friend bool operator==(const StopPoint&, const StopPoint&) = default;
 };
 
-/// The user's answers, by the index of their line in Snapshot::lessons. They override the session's
-/// answers.
+/// The reader's answers, by the index of their line in Snapshot::lineResults. They override the
+/// session's answers.
 using Answers = std::map<std::size_t, std::string>;
 
 /// How many of the decided questions were answered right.
@@ -36,10 +36,10 @@ struct QuizScore
 {
     std::size_t right = 0;
     std::size_t decided = 0;
-    std::vector<std::size_t> wrong{}; ///< indices into Snapshot::lessons
+    std::vector<std::size_t> wrong{}; ///< indices into Snapshot::lineResults
 };
 
-/// The places of a lesson, read from the lines of its scenario.
+/// The stops of a lesson, read from the lines of its scenario.
 class LessonOutline
 {
 public:
@@ -47,23 +47,23 @@ public:
 
     LessonOutline() = default;
 
-    /// The lesson has shown the first `events` events. Later events are still to come.
+    /// `events` is the number of events that the lesson has shown so far.
     LessonOutline(const Lines& lines, std::uint64_t events);
 
-    /// The stops that the lesson has reached, in run order.
+    /// Returns the stops that the lesson has reached, in run order.
     [[nodiscard]] const std::vector<StopPoint>& stops() const { return m_stops; }
 
-    /// All texts and questions in the order of the scenario, as indices into Snapshot::lessons.
+    /// Returns all texts and questions in scenario order, as indices into Snapshot::lineResults.
     [[nodiscard]] const std::vector<std::size_t>& texts() const { return m_texts; }
 
-    /// The position of a stop's line in texts().
+    /// Returns the index of a stop's line in texts().
     [[nodiscard]] std::size_t textIndexOf(const StopPoint&) const;
 
-    /// Whether a text or a question is still to come.
+    /// Returns true if a text or a question is still to come.
     [[nodiscard]] bool hasMore() const { return m_ahead > 0; }
 
-    /// The last place at or before an event, as an index of stops(); stops().size() if there is
-    /// none.
+    /// Returns the index in stops() of the last stop at or before an event, or stops().size() if
+    /// there is none.
     [[nodiscard]] std::size_t stopIndexAt(EventId event) const;
 
 private:
@@ -74,18 +74,20 @@ private:
 
 QuizScore scoreOf(const LessonOutline::Lines& lines, const Answers& answers);
 
-/// The time that the texts after the first `told` texts take at the automatic pace.
+/// Estimates how long autoplay takes for the texts after the first `reported` texts.
 Duration timeLeft(const LessonOutline& outline, const LessonOutline::Lines& lines,
                   std::size_t reported, const Translate& translate);
 
-/// The pace between two events of a lesson. A message that its stage lines hide takes no time,
-/// unless a board shows what it does.
+/// Returns the pacing between two events of a lesson. A message that the stage lines hide takes no
+/// time, unless a board shows its effect.
 scenario::pacing::Pacing stagedPacing(const trace::TracePtr&, EventId from, EventId to);
 
-/// Two digits are enough for a time that is read in passing: 160 ms, not 162.82 ms.
+/// Rounds to two significant digits, which suffice for a time read in passing: 160 ms, not 162.82
+/// ms.
 Duration roundedToTwoDigits(Duration time);
 
-/// The time to read a text, a question with its choices, or a verdict with its answer.
+/// Returns the time needed to read a text, a question with its choices, or a verdict with its
+/// answer.
 Duration timeToRead(const session::LineResult& line, StopPoint::Kind, const Translate& translate);
 
 } // namespace lightcone::lessons

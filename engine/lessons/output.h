@@ -22,17 +22,17 @@ namespace lightcone::lessons {
 struct LessonCommand
 {
     enum class Kind : std::uint8_t {
-        // For the session, which explains them.
+        // For the session; see session::Session for their meaning.
         RunToNextStop,
         Step, ///< `number` steps
         RunFor, ///< `number` nanoseconds
-        Answer, ///< `text`
+        Answer, ///< answers with `text`
         Pause,
-        SetPace, ///< of a run that plays
-        FollowScript, ///< if `number` is not 0
+        SetPace, ///< sets `pace` for playback
+        FollowScript, ///< on if `number` is not 0, otherwise off
         Fork, ///< at `event`, named `text`
-        SwitchTo, ///< the branch `number`
-        RunVariant, ///< `scenario`, named `text`
+        SwitchTo, ///< to the branch `number`
+        RunVariant, ///< runs `scenario` on a branch named `text`
 
         // For the player's controls and the views.
         StartPlayback, ///< from the cursor on, at the reader's pace
@@ -40,7 +40,7 @@ struct LessonCommand
         HideAfter, ///< views see the branch only up to `event` and `instant`
         HideNothing,
         MoveCursor, ///< to `event` and `instant`
-        FollowEnd, ///< the same, and the cursor follows the end from there
+        FollowEnd, ///< like MoveCursor, and the cursor then follows the run's end
     };
     Kind kind = Kind::Pause;
     EventId event{};
@@ -51,17 +51,18 @@ struct LessonCommand
     session::Pace pace{};
 };
 
-/// Does nothing for a command that is not for the session.
+/// Executes a command on the session. Ignores the commands for the player and the views.
 void sendToSession(session::Session&, const LessonCommand&);
 void sendToSession(session::SessionCore&, const LessonCommand&);
 
-/// Slow work, which any thread may do. It shares nothing with the machine that either changes.
+/// Slow work that may run on any thread. A job shares no mutable state with the machine.
 struct LessonJob
 {
     enum class Kind : std::uint8_t { Checking, Comparing };
     using Outcome = std::variant<TaskStatus, std::array<ChoiceMetrics, 2>>;
     Kind kind = Kind::Checking;
-    std::uint64_t number = 0; ///< it can be cancelled once LessonMachine::requestedJob() is another
+    /// The job can be cancelled once LessonMachine::requestedJob() returns another number.
+    std::uint64_t number = 0;
     std::function<Outcome(const Progress&)> run{};
 };
 
@@ -69,7 +70,7 @@ struct LessonOutput
 {
     std::vector<LessonCommand> commands{}; ///< to be executed in this order
     std::vector<LessonJob> jobs{};
-    bool changed = false; ///< the stop, the text, the phase or the trial
+    bool changed = false; ///< true if the stop, the text, the phase or the attempt has changed
 };
 
 } // namespace lightcone::lessons

@@ -8,8 +8,9 @@
 
 namespace lightcone::lessons {
 
-/// The scenario lines that end all faults of a state. Nodes come back after their links and disks.
-/// Clocks are reset only if `isSimulated`, because a real clock is always a little off.
+/// Returns the scenario lines that end all faults of a state. Links and disks are repaired before
+/// nodes come back. Clocks are reset only if `isSimulated`, because a real clock is always a little
+/// off.
 std::vector<std::string> repairLines(const trace::RunInfo&, const trace::ClusterState&,
                                      bool isSimulated);
 

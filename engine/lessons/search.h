@@ -7,38 +7,40 @@
 
 namespace lightcone::lessons {
 
-/// What a search reads of a lesson.
+/// The texts of a lesson that a search looks at.
 struct SearchableLesson
 {
     std::vector<std::string> topics{};
     std::vector<std::string> titles{};
-    std::string path{}; ///< its title
+    std::string path{}; ///< the title of the lesson's learning path
     std::string summary{};
     std::string narration{};
     bool core = false;
 };
 
-/// The texts of a lesson's file in English and in that language; empty if it cannot be read.
+/// Returns the texts of a lesson's file in English and in that language; empty if the file cannot
+/// be read.
 std::string narrationIn(const std::filesystem::path& file, std::string_view language);
 
-/// A text without case, hyphens, plurals and words such as "and".
+/// A normalised text: without case, hyphens, plurals and stop words such as "and".
 struct SearchTerm
 {
     std::string text;
-    int exactMatchRank = 0; ///< the rank if exactly this is typed
-    int partialMatchRank = 0; ///< the rank if it contains what is typed
+    int exactMatchRank = 0; ///< the rank if the query equals the text
+    int partialMatchRank = 0; ///< the rank if the text contains the query
 };
 
-/// A site carries these terms, and resources/web/site.js looks them up as rankOf() does.
+/// Returns a lesson's search terms. An exported site contains these terms, and
+/// resources/web/site.js looks them up as rankOf() does.
 std::vector<SearchTerm> termsOf(const SearchableLesson&);
 
-/// From this rank on, the typed words are exactly a lesson's topic or title, or its path's title.
+/// From this rank on, the query is exactly a lesson's topic or title, or the title of its path.
 constexpr int exactRank = 80;
-/// Below this rank, a lesson only mentions them.
+/// Below this rank, a lesson only mentions the query's words.
 constexpr int relevantRank = 20;
 
-/// How well a lesson answers what is typed; zero unless it has at least half of the words. Of equal
-/// ranks, the earlier lesson should be shown first.
+/// Returns how well a lesson matches the query; zero unless the lesson has at least half of the
+/// words. Of lessons with equal ranks, show the earlier lesson first.
 int rankOf(std::string_view typed, const std::vector<SearchTerm>&);
 
 } // namespace lightcone::lessons

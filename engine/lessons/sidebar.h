@@ -4,16 +4,17 @@
 
 #include <span>
 
-/// The column beside a lesson's pictures. The window and playable pages only draw it.
+/// An entry of the sidebar beside a lesson's pictures. The window and playable pages only draw the
+/// entries.
 namespace lightcone::lessons {
 
 struct SidebarEntry
 {
     enum class Kind : std::uint8_t {
-        Earlier, ///< muted: the text before, or what is being tried
+        Earlier, ///< muted: the previous text, or what is being tried
         Right, ///< the right answer, or that a task is solved
-        Wrong, ///< another answer, or why an attempt is lost
-        Status, ///< what an open task lacks
+        Wrong, ///< a wrong answer, or why an attempt has failed
+        Status, ///< what is still missing in an open task
         Text,
         Choice,
         Button,
@@ -23,12 +24,12 @@ struct SidebarEntry
         Note,
         Alarm,
         Paper, ///< the source whose section the text cites
-        Bar, ///< stands for LessonMachine::held()
-        Metrics, ///< stands for Column::compared
+        Bar, ///< a progress bar for LessonMachine::holdProgress()
+        Metrics, ///< stands for LessonSidebar::compared
     };
     Kind kind = Kind::Note;
     std::string text{};
-    std::string input{}; ///< for follow()
+    std::string input{}; ///< for handleSidebarInput()
     std::optional<bool> isOn{};
 };
 
@@ -38,14 +39,14 @@ struct LessonSidebar
     std::optional<ComparedChoices> compared{};
 };
 
-/// What only the host knows.
+/// The input of the sidebar that only the host knows.
 struct SidebarContext
 {
-    render::Vocabulary vocabulary; ///< of the pictures, with their stage
+    render::Vocabulary vocabulary; ///< that of the pictures, with their staging
     std::vector<std::string> learned{}; ///< translated
-    std::string howToAct{}; ///< with its mouse or finger, translated
+    std::string howToAct{}; ///< how to act with the host's mouse or touch screen, translated
     bool plays = false;
-    const node::MistakeCard* mistake = nullptr; ///< that the current branch shows
+    const node::MistakeCard* mistake = nullptr; ///< the injected bug of the current branch
 };
 
 LessonSidebar sidebarOf(const LessonMachine&, const SidebarContext&);
@@ -58,20 +59,23 @@ struct OfferGroup
     std::string title{};
     bool isShown = false;
     std::vector<SidebarEntry> entries{};
-    std::vector<std::string> tips{}; ///< for each try
+    std::vector<std::string> tips{}; ///< a tooltip for each try
 };
 
-/// A lesson always has the same groups and entries, so that each can keep its place.
+/// Returns a lesson's tries, tasks and controls. A lesson always has the same groups and entries,
+/// so that each can keep its position.
 std::vector<OfferGroup> offersOf(const LessonMachine&, const render::Vocabulary&);
 
-/// Does what an entry's input says. Returns the acts that the host must give to the session. Any
-/// text is safe.
+/// Executes an entry's `input`. Returns the actions that the host must send to the session. Any
+/// text is safe to pass.
 std::vector<std::string> handleSidebarInput(LessonMachine&, std::string_view input);
 
-/// The key of an answer: its number, or a letter if any answer begins with a digit.
+/// Returns the keyboard key for an answer: its number, or a letter if any answer begins with a
+/// digit.
 char keyOfChoice(std::span<const std::string> choices, std::size_t index);
 
-/// Where the keys are letters, a digit chooses the answer that is this digit.
+/// Returns the answer that a keyboard key chooses. If the keys are letters, a digit chooses the
+/// answer that equals this digit.
 std::optional<std::size_t> choiceOfKey(std::span<const std::string> choices, char key);
 
 } // namespace lightcone::lessons

@@ -12,10 +12,10 @@
 
 namespace lightcone::lessons {
 
-/// What a saved session has made of one task.
+/// The grade of one task in a saved session.
 struct TaskGrade
 {
-    /// From the worst to the best. A session gets the best of its branches.
+    /// Ordered from worst to best. A session gets the best outcome of its branches.
     enum class Outcome : std::uint8_t {
         NotTried,
         AfterTry,
@@ -25,19 +25,19 @@ struct TaskGrade
         Solved
     };
     Outcome outcome = Outcome::NotTried;
-    std::string branch{}; ///< its name may be empty
-    TaskStatus status{}; ///< in the teacher's run
-    Instant at{}; ///< of the event of the status
-    bool sawSolution = false; ///< in any branch
-    std::size_t branchIndex = 0; ///< of the branch in the session
+    std::string branch{}; ///< the name of the deciding branch; may be empty
+    TaskStatus status{}; ///< as replayed on the teacher's lesson
+    Instant at{}; ///< the time of status.event
+    bool sawSolution = false; ///< true if any branch shows the solution
+    std::size_t branchIndex = 0; ///< the deciding branch's index in the session
     std::size_t solutionBranchIndex = 0;
 };
 
 struct AnswerGrade
 {
     std::string question;
-    std::optional<std::string> answer{}; ///< the student's first one
-    std::optional<bool> isRight{}; ///< nothing without an answer, or if none is the right one
+    std::optional<std::string> answer{}; ///< the student's first answer
+    std::optional<bool> isRight{}; ///< nullopt if unanswered, or if no choice is the right one
 };
 
 /// One grade for each task and each question of the lesson.
@@ -47,17 +47,18 @@ struct Grades
     std::vector<AnswerGrade> answers{};
 };
 
-/// The questions of a lesson, without answers.
+/// Returns the questions of a lesson, without answers.
 std::vector<AnswerGrade> questionsOf(const scenario::parser::Plan&);
 
-/// Replays the lesson with the acts and choices of each branch of the session, placed by their time
-/// from the lesson's end. The session's own goals and lines decide nothing.
+/// Grades a saved session. Replays the lesson with the actions and choices of each branch, each at
+/// its time after the lesson's end. The goals and lines stored in the session do not affect the
+/// grade.
 Result<Grades> grade(const scenario::parser::PlanPtr& lesson, std::string_view session,
                      const std::string& file, const Progress& = {});
 
-/// A session that stands at the lesson's beginning, and gets the same grades as this one. It keeps
-/// the answers, and the branches that decide a grade. keepsCurrent: the current branch stays too,
-/// as the last but one.
+/// Returns a session that is at the lesson's beginning, but gets the same grades as `session`. The
+/// result keeps the answers, and the branches that decide a grade. With `keepsCurrent`, it also
+/// keeps the current branch, as the last but one.
 std::string restartedSession(const scenario::parser::Plan& lesson, std::string_view session,
                              const Grades&, bool keepsCurrent = false);
 

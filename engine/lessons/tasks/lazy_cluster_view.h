@@ -9,8 +9,9 @@
 
 namespace lightcone::lessons {
 
-/// The members at one moment after the other. Describing whole states after each step is slow, so
-/// running members are asked for single fields. The rest comes from `setup`, an older state.
+/// A view of the members that advances from moment to moment. Describing whole states after each
+/// step is slow, so running members are asked only for single fields. Everything else comes from
+/// `setup`, an older state.
 class LazyClusterView final : public analysis::query::ClusterView
 {
 public:

@@ -9,26 +9,28 @@
 #include <string>
 #include <vector>
 
-/// Separates what a student did in a saved branch from the lesson that it continues.
+/// What a student did in a saved branch, separated from the lesson that the branch continues.
 namespace lightcone::lessons {
 
 struct StudentBranch
 {
     std::string name;
-    LessonVariation variation{}; ///< its acts name no event by its number
+    LessonVariation variation{}; ///< its actions refer to no event by number
     Instant lessonEndsAt{};
-    std::set<std::size_t> solutionsShown{}; ///< the tasks whose solution it plays or continues
+    /// The tasks whose solution the branch plays or continues.
+    std::set<std::size_t> solutionsShown{};
     bool continuesTry = false;
-    bool isOtherRun = false; ///< its lines are not the lesson's, so only acts by hand count
+    /// True if the branch's lines are not the lesson's, so only manual actions count.
+    bool isOtherRun = false;
 };
 
-/// The settings that turn the lesson's cluster into this one. Nothing if it differs in a way that
-/// no control of the lesson offers.
+/// Returns the settings that turn the lesson's cluster into the given cluster. Returns nullopt if
+/// the clusters differ in a way that no control of the lesson offers.
 std::optional<std::vector<scenario::parser::Setting>>
 choicesIn(const scenario::parser::ClusterLine&, const scenario::parser::Scenario& lesson);
 
-/// Nothing if the branch shows no solution, and the student has done nothing in it after the
-/// lesson's end.
+/// Returns nullopt if the branch shows no solution, and the student has done nothing in it after
+/// the lesson's end.
 std::optional<StudentBranch> studentBranchOf(const session::RestoredBranch&,
                                              const scenario::parser::Plan& lesson,
                                              std::vector<scenario::parser::Setting> choices);

@@ -11,13 +11,13 @@
 
 namespace lightcone::lessons {
 
-/// Judges an attempt at a task while its run grows.
+/// Checks an attempt at a task while the attempt's run grows.
 class TaskChecker
 {
 public:
-    /// The attempt is what follows the event `after`. changedSettings: the run has another cluster
-    /// line than the lesson, which counts as the act `set`. The error has the line of the task's
-    /// part that cannot be read.
+    /// Creates a checker for the events that follow `after`. `changedSettings` is true if the run's
+    /// cluster line differs from the lesson's, which counts as the action `set`. An error has the
+    /// line of the task's invalid part.
     static Result<TaskChecker> create(const scenario::parser::Task&, trace::TracePtr, EventId after,
                                       bool changedSettings = false);
 
@@ -25,10 +25,10 @@ public:
     TaskChecker& operator=(TaskChecker&&) noexcept;
     ~TaskChecker();
 
-    /// Judges the events up to `last`, and the quiet time from there until `now`. Returns the event
-    /// at which the task was solved; none if it is not. The cost grows with the new events, but
-    /// "not linearizable" reads the whole history. Cancelling ends the reading of states. The judge
-    /// is of no use after that.
+    /// Checks the events up to `last`, and the idle time from there until `now`. Returns the event
+    /// at which the task was solved; none if it is unsolved. The cost grows with the new events,
+    /// but "not linearizable" reads the whole history. Cancelling stops the reading of states, and
+    /// leaves the checker unusable.
     EventId advance(const trace::StateSource&, EventId last, const Progress& = {},
                     Instant now = {});
 

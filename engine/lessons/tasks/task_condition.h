@@ -15,7 +15,7 @@ namespace lightcone::lessons {
 class TaskCondition
 {
 public:
-    /// The error has the condition's line.
+    /// An error has the condition's line number.
     static Result<TaskCondition> create(const scenario::parser::ConditionSpec&,
                                         const trace::TracePtr&);
 
@@ -25,15 +25,17 @@ public:
     [[nodiscard]] bool needsSettings() const { return m_kind == Kind::OtherSettings; }
     [[nodiscard]] bool needsStates() const;
 
-    /// For "not linearizable": the first answer that no order explains.
+    /// For "not linearizable": sets the first response that no order can explain.
     void setNonLinearizableReply(EventId answer) { m_violation = answer; }
 
-    /// Ask it for the events in order. The cluster and the network of the state are those after the
-    /// event's step. What is broken stays broken, if that happened after `since`.
+    /// Returns true if the condition holds at the event. Call it for the events in order. The
+    /// cluster and the state's network must be those after the event's step. A violation after
+    /// `since` keeps counting at all later events.
     [[nodiscard]] bool holdsAt(EventId, EventId since, const trace::ClusterState&,
                                const analysis::query::ClusterView&);
 
-    /// False for a condition that is not about states alone.
+    /// Returns true if the condition holds in the state. Always false for a condition that needs
+    /// more than a state.
     [[nodiscard]] bool holdsIn(const trace::ClusterState&,
                                const analysis::query::ClusterView&) const;
 
@@ -62,7 +64,7 @@ private:
     std::optional<analysis::query::Query> m_query;
     std::optional<analysis::query::EventFilter> m_filter; ///< for a query about events
     std::optional<std::size_t> m_invariant;
-    EventId m_violation{}; ///< the newest violation, or the impossible answer
+    EventId m_violation{}; ///< the newest violation, or the non-linearizable response
     std::set<std::string> m_nodes;
     std::optional<analysis::query::EventFilter> m_sends; ///< for "arrival of"
     std::set<EventId> m_inFlight;
@@ -73,7 +75,7 @@ private:
 struct BoundTaskStep
 {
     std::vector<TaskCondition> conditions;
-    scenario::parser::ConditionSpec written; ///< its duration
+    scenario::parser::ConditionSpec written; ///< the duration as written
     Duration duration{};
 };
 

@@ -19,12 +19,12 @@ namespace lightcone::cli {
 
 namespace options = boost::program_options;
 
-/// Does the work of a verb, or its work on one of several files. Returns the work's exit status,
-/// or `refusal` after it has reported what was refused.
+/// Runs a subcommand's work, or its work on one of several files, and returns the exit status. If
+/// the work throws WrongInput, prints the error and returns `refusal`.
 int runReportingErrors(std::string_view verb, const std::function<int()>& work,
                        int refusal = exitBadInput);
 
-/// The options of one verb, including --help.
+/// The options of one subcommand, including --help.
 class Options
 {
 public:
@@ -32,19 +32,19 @@ public:
 
     options::options_description_easy_init add() { return m_named.add_options(); }
 
-    /// For options that a verb got after a release: an abbreviation that fits one of its other
-    /// options keeps meaning that one.
+    /// Adds options that are newer than a release. An abbreviation that matches one of the older
+    /// options keeps meaning the older option.
     options::options_description_easy_init addUnabbreviated() { return m_later.add_options(); }
 
-    /// A positional argument: the next one or, with `all`, all remaining ones.
+    /// These declare the next positional argument, or a list of all remaining arguments.
     void addPositional(const std::string& name);
     void addPositionalList(const std::string& name);
 
-    /// Parses the arguments, with their common forms. Ends the verb if they are wrong, and after
-    /// --help.
+    /// Parses the arguments, and applies applyCommonForms(). Ends the subcommand if the arguments
+    /// are wrong, and after --help.
     void parse(const Arguments& arguments);
 
-    /// Gives a value to an option that has none.
+    /// Sets an option, unless it already has a value.
     void setIfMissing(const std::string& name, std::string value);
 
     [[nodiscard]] bool has(const std::string& name) const { return m_values.count(name) != 0; }
@@ -65,15 +65,16 @@ public:
         return has(name) ? std::optional(get<T>(name)) : std::nullopt;
     }
 
-    /// The names of all that was given.
+    /// Returns the names of all options and arguments that the user gave.
     [[nodiscard]] std::vector<std::string> specifiedNames() const;
 
     [[nodiscard]] std::vector<std::string> list(const std::string& name) const;
 
-    /// The positional argument of which there must be one; otherwise `expected` is refused.
+    /// Returns the only value of a positional list. Calls refuse() with the message `expected`
+    /// unless there is exactly one value.
     [[nodiscard]] std::string requireSingle(const std::string& name, std::string expected) const;
 
-    /// Prints a line to stderr, after the names of the program and the verb.
+    /// Prints a line to stderr, after the names of the program and the subcommand.
     void warn(std::string_view text) const;
 
 private:
@@ -85,11 +86,11 @@ private:
     options::variables_map m_values;
 };
 
-/// A duration as in scenarios: "5s". The error names the option.
+/// Parses an option as a duration in scenario syntax, such as "5s". The error names the option.
 Duration durationOf(const Options&, const std::string& option);
 
-/// Refuses an output that is one of the inputs, by whatever name. The error names the purpose:
-/// "-o".
+/// Refuses an output file that is also an input, even under another name. The error names the
+/// `purpose`, such as "-o".
 void refuseIfOutputIsInput(const std::string& output, std::string_view purpose,
                            const Arguments& inputs);
 
@@ -97,7 +98,7 @@ void refuseIfOutputIsInput(const std::string& output, std::string_view purpose,
 void refuseIfOutputIsScenario(const std::string& output, const std::string& purpose,
                               const std::string& scenario);
 
-/// Prints what there is to say about a file to stderr, if there is anything.
+/// Prints a warning about a file to stderr, if `text` is set.
 void warnOfFile(const std::string& file, const std::optional<std::string>& text);
 
 /// Prints the error to stderr and returns the exit status.

@@ -10,12 +10,12 @@
 
 namespace lightcone::cli {
 
-/// JSON that is easy to read and to compare: two blanks per level, one member per line, small
-/// arrays and objects on one line.
+/// Formats JSON so that it is easy to read and to compare: two spaces per level, one member per
+/// line, small arrays and objects on one line.
 std::string prettyJson(const boost::json::value&);
 
-/// Streams JSON in the same format, for output that is too large to hold as one value. An array or
-/// object opened with begin() always gets its own lines.
+/// Streams JSON in the format of prettyJson(), for output that is too large to hold as one value.
+/// An array or object opened with begin() always gets its own lines.
 class JsonStream
 {
 public:
@@ -26,7 +26,7 @@ public:
 
     void begin(char bracket); ///< '[' or '{'
     void end();
-    void name(std::string_view member); ///< before each value of an object
+    void name(std::string_view member); ///< call it before each value of an object
     void value(const boost::json::value&);
 
 private:

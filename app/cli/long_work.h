@@ -30,7 +30,7 @@ private:
     Progress m_progress;
 };
 
-/// While it lives, SIGINT and SIGTERM only make wasInterrupted() true.
+/// While this object exists, SIGINT and SIGTERM only make wasInterrupted() true.
 class InterruptGuard
 {
 public:
@@ -46,7 +46,7 @@ private:
     void (*m_onTerminate)(int);
 };
 
-/// Whether Ctrl+C has ended some work.
+/// Returns true if Ctrl+C has interrupted some work.
 bool wasInterrupted();
 
 } // namespace lightcone::cli

@@ -4,19 +4,21 @@
 #include <string>
 #include <string_view>
 
-/// At its memory limit, a verb ends with a sentence that has file, line and limit.
+/// Ends a subcommand that reaches its memory limit, with a message that names the file, the line
+/// and the limit.
 namespace lightcone::cli {
 
-/// Call it once, before threads start.
+/// Installs the guard. Call it once, before threads start.
 void guardMemory(std::string_view verb);
 
-/// The file that the sentence names from now on. Its lines follow by themselves.
+/// Sets the file that the message names from now on. The guard tracks the line by itself.
 void setGuardedInput(const std::string& file);
 
-/// So many runs share the memory. With more than one, the sentence also proposes fewer.
+/// Sets how many parallel runs share the memory. With more than one, the message also suggests
+/// fewer.
 void setGuardedThreadCount(unsigned count);
 
-/// Ends the program with the sentence if this exception comes from a lack of memory.
+/// Ends the program with the message if this exception was caused by a lack of memory.
 void endIfOutOfMemory(const std::exception&);
 
 } // namespace lightcone::cli

@@ -11,31 +11,31 @@
 #include <utility>
 #include <vector>
 
-/// How the verbs that measure print numbers.
+/// Number formatting for the subcommands that measure.
 namespace lightcone::cli {
 
 constexpr std::array<std::pair<const char*, double>, 5> theQuantiles{
     {{"p50", 0.5}, {"p90", 0.9}, {"p99", 0.99}, {"p999", 0.999}, {"p9999", 0.9999}}};
 
-/// {count, mean, least, most, p50, …}
+/// Returns the summary {count, mean, least, most, p50, …}.
 boost::json::object latencyJson(const Histogram& latency);
 
-/// [[upTo, count], …]: the complete histogram.
+/// Returns the complete histogram as [[upTo, count], …].
 boost::json::array bucketsOf(const Histogram& latency);
 
-/// "3 aborted, ", to stand before further counts; empty without failures.
+/// Returns a prefix for further counts, such as "3 aborted, "; empty without failures.
 std::string failuresText(const std::map<std::string, std::uint64_t>& byWord);
 
-/// "4.2 kB"
+/// Formats a size, such as "4.2 kB".
 std::string bytesText(double bytes);
 
-/// The width of a text in a table: its characters, not its bytes.
+/// Returns the width of a text in a table, counted in characters and not in bytes.
 std::size_t charactersIn(std::string_view);
 
-/// Column widths follow the contents.
+/// Prints rows in columns that are as wide as their contents.
 void printTable(const std::vector<std::vector<std::string>>&);
 
-/// The heading and the rows of a latency table.
+/// These format the heading and the rows of a latency table.
 std::string latencyHeading();
 std::string latencyRow(std::string_view name, const Histogram& latency);
 

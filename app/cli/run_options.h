@@ -12,31 +12,33 @@
 /// The values of the options that set up a run, or that select a part of it.
 namespace lightcone::cli {
 
-/// The folder with scenarios and the theme.
+/// Returns the folder with the scenarios and the theme.
 std::filesystem::path resources();
 
-/// The KEY=VALUE settings of an option, for a scenario's cluster line.
+/// Returns the KEY=VALUE settings of an option, for a scenario's cluster line.
 std::vector<scenario::parser::Setting> settingsOf(const Options&, const std::string& option);
 
-/// The settings from --set and --seed.
+/// Returns the settings from --set and --seed.
 std::vector<scenario::parser::Setting> overridesOf(const Options&);
 
-/// The condition of --where; call it for all events in order. An empty function if the option is
-/// missing.
+/// The condition of --where, which must be called for all events in order. whereFilterOf() returns
+/// an empty function if the option is missing.
 using EventPredicate = std::function<bool(EventId, const trace::Event&)>;
 EventPredicate whereFilterOf(const Options&, const trace::TracePtr&);
 
-/// Which event a time stands for. The first from a time on may lie behind the run's end.
+/// Whether a time means the last event up to that time, or the first event from that time on. The
+/// latter may be past the run's end.
 enum class TimeRounding : bool { LastUpTo, FirstFrom };
 
-/// The event that an option names: "812", "#812", or a time of the run, "200ms".
+/// Returns the event that an option names by number ("812", "#812") or by the run's time ("200ms").
 EventId eventOf(const Options&, const std::string& option, const trace::Trace&,
                 TimeRounding = TimeRounding::LastUpTo);
 
-/// The node or client of --node; nothing without the option.
+/// Returns the node or client that --node names, or nullopt without the option.
 std::optional<NodeId> nodeNamedIn(const Options&, const trace::RunInfo&);
 
-/// The word of --request, with the request's name in place of "slowest". Empty without it.
+/// Returns the value of --request, with "slowest" replaced by that request's name. Empty without
+/// the option.
 std::string requestNameOf(const Options&, const session::Recording&);
 
 } // namespace lightcone::cli

@@ -5,21 +5,21 @@
 #include <string_view>
 #include <vector>
 
-/// The verbs of lightcone-cli, one file each. They end with one of these exit statuses.
+/// The subcommands of lightcone-cli, one file each. Each ends with one of these exit statuses.
 namespace lightcone::cli {
 
 constexpr int exitSuccess = 0;
 constexpr int exitFailed = 1; ///< an expectation failed, a replay differed, or a history is not
                               ///< linearizable
 constexpr int exitBadInput = 2; ///< wrong usage or input
-constexpr int exitUndecided = 3; ///< not judged within the time or memory that was given
-constexpr int exitTestBadInput = 254; ///< `wrong` of `maelstrom test`
+constexpr int exitUndecided = 3; ///< not checked within the time or memory limit
+constexpr int exitTestBadInput = 254; ///< replaces exitBadInput for `test`, as in `maelstrom test`
 
 using Arguments = std::vector<std::string>;
 
 struct Subcommand
 {
-    std::string_view category; ///< its heading in --help
+    std::string_view category; ///< the subcommand's heading in --help
     std::string_view name;
     std::string_view usage;
     std::string_view summary;

@@ -4,15 +4,17 @@
 #include <string_view>
 #include <vector>
 
-/// Keeps the passwords of a command line out of all output. Words that have no use for one lose it
-/// before a verb sees them. The others, such as a program's arguments, lose it when printed.
+/// Keeps the passwords of a command line out of all output. An argument that does not need its
+/// password loses it before a subcommand sees the argument. Other arguments, such as those of a
+/// user's program, are redacted when printed.
 namespace lightcone {
 
-/// "postgresql://me:***@host", "host=a password=***". Where the end of a password is in doubt, more
-/// is hidden.
+/// Masks the password in an argument: "postgresql://me:***@host", "host=a password=***". If the end
+/// of a password is ambiguous, more is masked.
 std::string withoutPassword(std::string_view word);
 
-/// The same for a word that nobody knows. A misspelled flag loses its value too.
+/// Like withoutPassword(), for an unrecognised argument. Also removes the value of a misspelled
+/// flag.
 std::string redactUnknownArgument(std::string_view word);
 
 class PasswordRedactor
@@ -22,14 +24,15 @@ public:
 
     [[nodiscard]] bool empty() const { return m_all.empty(); }
 
-    /// Hides them where the text repeats their word, also with escapes or cut short. The same
-    /// letters elsewhere stay: hiding each "postgres" would tell that password.
+    /// Masks the passwords wherever the text repeats their argument, even if escaped or truncated.
+    /// The same letters elsewhere stay, because masking every "postgres" would reveal that
+    /// password.
     [[nodiscard]] std::string redact(std::string_view text) const;
 
 private:
     struct Password
     {
-        std::string lead; ///< what stands right before it
+        std::string lead; ///< the text right before the password in its argument
         std::string text;
     };
 

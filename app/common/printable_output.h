@@ -9,8 +9,9 @@
 
 namespace lightcone {
 
-/// While it exists, all that is written to the stream is made printable. So no verb can pass a
-/// file's control characters to a terminal, directly or through a pipe, or repeat a password.
+/// While this object exists, everything written to the stream is made printable. So no subcommand
+/// can repeat a password, or pass a file's control characters to a terminal, directly or through a
+/// pipe.
 class PrintableOutput final : public std::streambuf
 {
 public:
@@ -19,7 +20,7 @@ public:
     PrintableOutput& operator=(const PrintableOutput&) = delete;
     ~PrintableOutput() override;
 
-    /// Writes the program's own control sequence to a stream as it is.
+    /// Writes one of the program's own control sequences to a stream, unfiltered.
     static void writeControlSequence(std::ostream&, std::string_view sequence);
 
 private:
@@ -31,8 +32,7 @@ private:
     std::ostream& m_stream;
     const PasswordRedactor& m_passwords;
     std::streambuf* m_target;
-    std::string
-        m_incomplete; ///< the beginning of a character or of "\r\n", which waits for its end
+    std::string m_incomplete; ///< a partial character or "\r\n" that waits for its remaining bytes
 };
 
 } // namespace lightcone

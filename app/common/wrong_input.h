@@ -7,8 +7,8 @@
 
 namespace lightcone {
 
-/// Ends a verb of the command line whose arguments or input are wrong. Each program reports it in
-/// one place. The engine never throws it: it returns an Error.
+/// The exception that ends a subcommand whose arguments or input are wrong. Each program reports it
+/// in one place. The engine never throws it, and returns an Error instead.
 struct WrongInput
 {
     Error error;
@@ -30,7 +30,8 @@ inline Error withFileName(Error error, std::string file)
     return error;
 }
 
-/// The value of a result; its error is refused. file: if given, the error is about it.
+/// Returns the result's value, or calls refuse() with its error. If `file` is given, the error
+/// names that file.
 template <class T>
 T required(Result<T> result, const std::string& file = {})
 {

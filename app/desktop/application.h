@@ -6,7 +6,7 @@
 
 namespace lightcone::desktop {
 
-/// Ends the program with status 3 if it opens a window and there is no display.
+/// Creates the application. Exits with status 3 if `opensWindow` is true and there is no display.
 std::unique_ptr<QApplication> makeApplication(int& argc, char** argv, bool opensWindow);
 
 } // namespace lightcone::desktop

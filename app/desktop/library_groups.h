@@ -10,13 +10,13 @@
 
 namespace lightcone::desktop {
 
-/// The folder with the lessons and the manual.
+/// Returns the folder with the lessons and the manual.
 QString resources();
 
-/// The protocols in the order of the library, then those without a scenario.
+/// Returns the protocols in the order of the library, followed by those without a scenario.
 std::vector<const node::Protocol*> inCourseOrder(const std::vector<session::LibraryEntry>& entries);
 
-/// The learning paths, with texts in that language.
+/// Returns the learning paths, with texts in that language.
 std::vector<panels::library::LessonGroup> libraryGroups(const QString& language);
 
 } // namespace lightcone::desktop

@@ -5,14 +5,16 @@
 
 #include <string>
 
-/// A note outside the data directory that a member has run. Without it, members whose volumes are
-/// not mounted would found a second cluster, and acknowledge writes that vanish later.
+/// A marker outside the data directory records that a member has run before. Without the marker,
+/// members whose volumes are not mounted would form a second cluster, and acknowledge writes that
+/// vanish later.
 namespace lightcone::node_program {
 
-/// Fails if the member has run before and its data directory is unused. `again`: see Repair.
+/// Fails if the member has run before and its data directory is unused. `again` is the
+/// nodeOptionsText() for the commands that the error suggests.
 Result<void> checkFirstStart(const Settings&, const std::string& again);
 
-/// Makes the note durable, unless it is there already.
+/// Writes the marker durably, unless it exists already.
 Result<void> recordFirstStart(const Settings&);
 
 } // namespace lightcone::node_program

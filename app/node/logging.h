@@ -6,8 +6,8 @@
 
 namespace lightcone::node_program {
 
-/// Writes log lines to stderr, as text (time, level, message, key=value …) or as one JSON object
-/// per line.
+/// Returns a log that writes to stderr, as text (time, level, message, key=value …) or as one JSON
+/// object per line.
 real::cluster::Log openLog(const Settings&, const PasswordRedactor&);
 
 } // namespace lightcone::node_program

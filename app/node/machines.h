@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-/// Which member of a new cluster runs on which machine, and how it gets there.
+/// A machine of a new cluster, and the members that run on it.
 namespace lightcone::node_program {
 
 struct Machine
@@ -17,23 +17,24 @@ struct Machine
     std::vector<real::cluster::MemberAddress> members{};
 };
 
-/// A text as one word of a shell.
+/// Quotes a text as a single shell word.
 std::string shellQuoted(const std::string&);
 
-/// Whether the hosts name more than one machine.
+/// Returns true if the hosts name more than one machine.
 bool hasSeveralMachines(const std::vector<std::string>& hosts);
 
-/// Whether a host is beyond loopback.
+/// Returns true if any host is not a loopback address.
 bool hasRemoteHost(const std::vector<std::string>& hosts);
 
-/// Gives each member its host and ports. The members beyond the hosts go to the last host; with
-/// `spread` they go round the hosts, beginning at the last.
+/// Assigns each member its host and ports. If there are more members than hosts, the remaining
+/// members go to the last host. With `spread`, they go round-robin instead, beginning at the last
+/// host.
 std::vector<Machine> assignMachines(const InitOptions&, const node::Setup&, bool spread);
 
-/// What is unwise about these places, one sentence each.
+/// Returns a sentence for each risk of this placement.
 std::vector<std::string> placementWarnings(const node::Setup&, const std::vector<Machine>&);
 
-/// Lines for a shell that copy and start the nodes. Comments name the ports to open.
+/// Returns the shell lines that copy and start the nodes. Comments in them name the ports to open.
 std::vector<std::string> startCommands(const InitOptions&, const std::vector<Machine>&);
 
 } // namespace lightcone::node_program

@@ -6,14 +6,14 @@
 #include <string>
 #include <string_view>
 
-/// The verbs for a node that does not run: the ways out after its data was lost, damaged or put
-/// back from a copy.
+/// The options of the subcommands that repair a stopped node whose data was lost, damaged or
+/// restored from a backup.
 namespace lightcone::node_program {
 
 struct RepairOptions
 {
     Settings settings{};
-    std::string nodeOptions{}; ///< the options that name this node in the next command
+    std::string nodeOptions{}; ///< the options that identify this node, for suggested commands
     bool yes = false;
     bool alone = false;
     bool dump = false;
@@ -28,13 +28,13 @@ struct RepairCommand
     void (*work)(const RepairOptions&);
 };
 
-/// nullptr if there is none of that name.
+/// Returns nullptr if no command has that name.
 const RepairCommand* findRepairCommand(std::string_view name);
 
-/// One line for each verb.
+/// Returns the help text, with one line for each subcommand.
 std::string repairHelp();
 
-/// For Repair::again, ready to paste. Each argument may be empty.
+/// Returns the text for RepairOptions::nodeOptions, ready to paste. Each argument may be empty.
 std::string nodeOptionsText(const std::string& config, const std::string& data);
 
 } // namespace lightcone::node_program

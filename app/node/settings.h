@@ -13,7 +13,7 @@
 
 namespace lightcone::node_program {
 
-/// A setting that the file and an option can give; the option wins.
+/// A setting from the configuration file or from an option. The option takes precedence.
 struct RawSetting
 {
     std::string text{};
@@ -45,17 +45,17 @@ struct RawSettings
     real::cluster::TlsFiles tls{};
 };
 
-/// Reads a node's configuration file. Relative paths start at its folder.
+/// Reads a node's configuration file. Relative paths are resolved against the file's folder.
 RawSettings readNodeFile(const std::string& path);
 
 enum class LogFormat : unsigned char { Text, Json };
 
-/// The interpreted configuration, checked as far as possible without opening anything. So the
-/// plan's `tls` is not yet read from `tlsFiles`.
+/// The interpreted configuration, checked as far as possible without opening anything. In
+/// particular, the plan's `tls` is not yet read from `tlsFiles`.
 struct Settings : real::cluster::DaemonPlan
 {
     std::string name{};
-    std::string stateDirectory{}; ///< for the note of its first start; empty: it has none
+    std::string stateDirectory{}; ///< holds the marker of the first start; empty: no marker
     real::cluster::TlsFiles tlsFiles{};
     std::string logLevel = "info";
     LogFormat logFormat = LogFormat::Text;

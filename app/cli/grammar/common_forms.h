@@ -6,14 +6,15 @@
 #include <string_view>
 #include <vector>
 
-/// The forms that all verbs share. Options::read() applies them, so no verb knows of them.
+/// The argument forms that all subcommands share. Options::parse() applies them, so no subcommand
+/// has to.
 namespace lightcone::cli {
 
-/// The verb's own name for --duration; empty if it has no other.
+/// Returns the subcommand's own name for --duration, such as "time"; empty if it has no other name.
 std::string otherNameOfDuration(std::string_view verb);
 
-/// Turns `-` and the names of lessons into paths, and takes passwords out of the words that have no
-/// use for them.
+/// Turns `-` and the names of lessons into paths, and removes passwords from the arguments that do
+/// not need them.
 void applyCommonForms(std::string_view verb, std::vector<boost::program_options::option>&);
 
 } // namespace lightcone::cli

@@ -8,7 +8,8 @@
 
 namespace lightcone::cli {
 
-/// The -o of a verb that prints a report. While it exists, std::cout writes to that file.
+/// The -o option of a subcommand that prints a report. While this object exists, std::cout writes
+/// to the option's file.
 class ReportFile
 {
 public:
@@ -16,7 +17,8 @@ public:
 
     static void addOption(Options&);
 
-    /// The extension .json implies --json. One of a format that the verb does not write is refused.
+    /// The extension .json implies --json. Refuses the extension of a format that the subcommand
+    /// does not write.
     ReportFile(Options&, const Arguments& arguments, Table = Table::None);
     ReportFile(const ReportFile&) = delete;
     ReportFile& operator=(const ReportFile&) = delete;
@@ -25,7 +27,7 @@ public:
 
     [[nodiscard]] bool isCsv() const { return m_isCsv; }
 
-    /// Returns the status that it is given.
+    /// Completes the file, and returns `status` unchanged.
     int finish(int status);
 
 private:

@@ -3,20 +3,23 @@
 #include <string>
 #include <string_view>
 
-/// `-` as a file. It becomes a path, so every reader and writer of files takes it.
+/// Supports `-` as a file name. `-` is replaced by a path, so that all code that reads or writes
+/// files accepts it.
 namespace lightcone::cli {
 
 constexpr std::string_view standardInputPath = "/dev/stdin";
 constexpr std::string_view standardOutputPath = "/proc/self/fd/1";
 
-/// Reads the standard input to its end. The path that it returns can be opened again and again.
+/// Reads the standard input to its end. Returns a path to the content that can be opened
+/// repeatedly.
 std::string claimStandardInput();
 
-/// Keeps the standard output for a file: the verb's report goes to stderr from now on.
+/// Reserves the standard output for a file, and returns its path. The subcommand's report goes to
+/// stderr from now on.
 std::string claimStandardOutput(bool isBinary);
 
-/// Whether the file is of this kind: ".scenario" or ".lightcone". The standard input has no
-/// extension, so its content decides.
+/// Returns true if the file has this extension, ".scenario" or ".lightcone". The standard input has
+/// no extension, so its content decides.
 bool hasExtension(const std::string& path, std::string_view extension);
 
 } // namespace lightcone::cli

@@ -17,19 +17,18 @@ struct CheckInput
     analysis::history::History history;
     trace::TracePtr trace{}; ///< nullptr if the input is a history file
     bool damaged = false;
-    std::string name{}; ///< of the file
-    std::vector<analysis::history::FileTimestamps>
-        times{}; ///< of a history file, in the order of its lines
+    std::string name{}; ///< the file's name
+    std::vector<analysis::history::FileTimestamps> times{}; ///< of a history file, in line order
 
-    /// Instead of the history, for a workload that is not judged by a search for an order.
+    /// Replaces `history` for a workload that is not checked by searching for an order.
     std::optional<analysis::checkers::CheckedHistory> workloadResult{};
 
-    /// The file, if it has transactions for which no model was named.
+    /// The file, if it has transactions for which no consistency model was named.
     std::string transactions{};
 
     [[nodiscard]] std::string processName(const analysis::history::Operation&) const;
 
-    /// "lines 10 to 11", "events #10 to #19".
+    /// Returns where an operation is in the input: "lines 10 to 11", "events #10 to #19".
     [[nodiscard]] std::string locationText(const analysis::history::Operation&) const;
 };
 
@@ -40,7 +39,8 @@ CheckInput openCheckInput(const std::string& path, const Options&,
 /// Sets the initial values: "0" for every key, "x=0" for one key.
 Result<void> setInitials(analysis::history::History&, const std::vector<std::string>& values);
 
-/// The option that sets this initial value: "--initial x=0", or "--initial 0" without a key.
+/// Returns the option that sets this initial value: "--initial x=0", or "--initial 0" without a
+/// key.
 std::string initialOption(const std::string& key, const analysis::history::Datum& value);
 
 } // namespace lightcone::cli

@@ -14,19 +14,21 @@ struct CheckReport
     const CheckInput& input;
     analysis::checkers::ObjectModel model;
     analysis::checkers::LinearizabilityResult result;
-    std::string memory; ///< the bound that was set: "1GB"
+    std::string memory; ///< the memory limit: "1GB"
 
-    /// Options that would make an impossible history linearizable: "--initial 0"; empty where none
-    /// do.
+    /// The options that would make a failed history linearizable, such as "--initial 0"; empty if
+    /// there are none.
     std::string initials{};
 
-    /// Where the times of a history contradict its lines, and what follows; empty if they do not.
+    /// Says where a history's timestamps contradict its line order, and what follows from that;
+    /// empty if they agree.
     std::string disagreement{};
 
-    /// Of transactions for which no model was named: the models that hold.
+    /// For transactions without a named consistency model: the models that hold.
     analysis::checkers::CheckedHistory models{};
 
-    /// Without a read there is always an order, so nothing was judged.
+    /// Returns the verdict. A history without a read always has an order, so it counts as not
+    /// checked.
     [[nodiscard]] analysis::checkers::VerdictStatus status() const;
 };
 

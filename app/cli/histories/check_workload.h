@@ -11,13 +11,13 @@
 
 namespace lightcone::cli {
 
-/// The lines of a history file by the numbers that a verdict uses; empty for a run.
+/// Maps the event numbers in a verdict to the lines of a history file; empty for a run.
 using EventLines = std::map<std::uint64_t, std::size_t>;
 
-/// The operations and steps of an anomaly, in indented lines; nothing if there are none.
+/// Formats the operations and steps of an anomaly as indented lines; empty if there are none.
 std::string explanationText(const trace::Explanation&, const EventLines& = {});
 
-/// A breach as a JSON object. resources/manual/reference/json.md lists its members.
+/// Returns a violation as a JSON object. resources/manual/reference/json.md lists its members.
 boost::json::object violationJson(const analysis::checkers::Verdict&, const EventLines& = {});
 
 /// Prints the verdict on a workload, as JSON if there is a stream. Returns the exit status.

@@ -10,21 +10,21 @@
 
 namespace lightcone::cli {
 
-/// A scenario's `expect` line, for a run that is over.
+/// A scenario's `expect` line, to be checked against a finished run.
 struct LogExpectation
 {
 
     std::string line; ///< without "expect"
     scenario::parser::Expect expect{};
-    std::string file{}; ///< and `number`: where it is written, if in a file
+    std::string file{}; ///< `file` and `number` locate the line, if it is from a file
     std::size_t number = 0;
 };
 
-/// "never QUERY", "always QUERY", "eventually QUERY [within D]" or "QUERY"; "expect" may come
-/// first.
+/// Parses "never QUERY", "always QUERY", "eventually QUERY [within D]" or "QUERY", with an optional
+/// leading "expect".
 Result<LogExpectation> parseLogExpectation(std::string_view line);
 
-/// One for each line that is not empty and no comment.
+/// Reads an expectation from each line of the file, except for empty lines and comments.
 std::vector<LogExpectation> readLogExpectations(const std::string& path);
 
 } // namespace lightcone::cli

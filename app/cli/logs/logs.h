@@ -9,18 +9,18 @@
 #include <string>
 #include <vector>
 
-/// Other people's files as the FILE of any verb.
+/// Lets any subcommand take other programs' logs as its FILE.
 namespace lightcone::cli {
 
-/// --mapping, --format and --run.
+/// Adds --mapping, --format and --run.
 void addLogOptions(Options&);
 
-/// Whether one of them is given.
+/// Returns true if any of the options of addLogOptions() is given.
 bool hasLogOptions(const Options&);
 
 real::logs::ImportOptions importOptionsOf(const Options&);
 
-/// A run of the inputs, with its number among them.
+/// One of the runs in the input files, with its number among those runs.
 struct NumberedRun
 {
     real::logs::ImportedRun run;
@@ -28,10 +28,11 @@ struct NumberedRun
     std::size_t total = 1;
 };
 
-/// All runs, or those that --run names. Says on stderr if the format had to be guessed.
+/// Imports all runs, or those that --run names. Warns on stderr if the format had to be guessed.
 std::vector<NumberedRun> runsOfLogs(std::span<const real::logs::InputFile>, const Options&);
 
-/// The first of these. Says on stderr if there are others, or lines that were not understood.
+/// Returns the first of runsOfLogs(). Warns on stderr if there are other runs, or lines that were
+/// not understood.
 real::logs::ImportedRun chosenRun(std::span<const real::logs::InputFile>, const Options&);
 
 } // namespace lightcone::cli

@@ -7,17 +7,17 @@
 #include <memory>
 #include <string>
 
-/// `watch` on logs that grow.
+/// The `watch` subcommand on logs that grow.
 namespace lightcone::cli {
 
 void addFollowOptions(Options&);
 
-/// Whether the words are logs, not addresses.
+/// Returns true if the arguments name logs, and not addresses.
 bool asksToFollow(const Options&);
 
 std::unique_ptr<session::Session> watchLogs(const Options&);
 
-/// Prints to stderr what has changed about the logs. `printed` is kept between calls.
+/// Prints the changes in the logs' states to stderr. Keep `printed` between calls.
 void printLogStates(const session::Snapshot&, const Options&,
                     std::map<std::string, std::string>& printed);
 

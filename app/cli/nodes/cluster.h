@@ -12,31 +12,35 @@
 #include <memory>
 #include <string>
 
-/// Shared functions of the verbs for real nodes.
+/// Shared functions of the subcommands for real nodes.
 namespace lightcone::cli {
 
 void addClusterOptions(Options&);
 
-/// Whether the argument names a cluster file, and no addresses.
+/// Returns true if the argument names a cluster file, and not addresses.
 bool isClusterFile(const std::string& where);
 
-/// The token in the file of --token-file; nothing without that option.
+/// Reads the token from the file of --token-file. Returns nullopt without that option.
 std::optional<std::string> tokenOf(const Options&);
 
-/// The cluster's addresses: HOST:PORT[,HOST:PORT…], or a cluster file from `lightcone-node init`.
+/// Returns the plan for a client. `where` is HOST:PORT[,HOST:PORT…], or a cluster file from
+/// `lightcone-node init`.
 real::cluster::ClientPlan clientPlanOf(const Options&, const std::string& where);
 
-/// The same cluster's control ports. Here, addresses in `where` are control ports.
+/// Returns the plan for the same cluster's control ports. Here, addresses in `where` are control
+/// ports.
 real::cluster::AdminPlan adminPlanOf(const Options&, const std::string& where,
                                      const real::cluster::ClientPlan&);
 
-/// The files that are read to reach the cluster: its own, the certificates, the key and the token.
+/// Returns the files that are read to reach the cluster: the cluster file, the certificates, the
+/// key and the token.
 Arguments filesOfCluster(const Options&, const std::string& where);
 
-/// The request of the cluster's protocol with these words.
+/// Parses the words as a request of the cluster's protocol.
 Result<node::PayloadPtr> requestFor(const real::cluster::ClusterClient&, const std::string& words);
 
-/// Sends a request such as "get x" and waits. Fails unless it is executed.
+/// Sends a request such as "get x" and waits for the response. Fails unless the request is
+/// executed.
 Result<real::cluster::OperationResult>
 execute(boost::asio::io_context&, real::cluster::ClusterClient&, const std::string& words);
 

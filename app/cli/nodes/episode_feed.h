@@ -11,8 +11,8 @@
 
 namespace lightcone::cli {
 
-/// Prints a story while it grows. A new episode is named at once. Its lines follow when they have
-/// stopped changing, and none is printed twice.
+/// Prints an episode log while it grows. A new episode's title is printed at once. Its lines follow
+/// when they have stopped changing, and no line is printed twice.
 class EpisodeFeed
 {
 public:
@@ -22,7 +22,8 @@ public:
     {
     }
 
-    /// clock: any that goes on in real time. isLast: print what is left, settled or not.
+    /// Prints what is new. `clock` is any clock that advances in real time. With `isLast`, also
+    /// prints the lines that have not settled yet.
     void printUpdates(const explain::episodes::EpisodeLog&, const trace::Trace&, Duration clock,
                       bool isLast);
 
@@ -30,7 +31,7 @@ private:
     struct PrintedLines
     {
         std::set<std::string> printed{};
-        std::map<std::string, Duration> waiting{}; ///< since when a text has been the same
+        std::map<std::string, Duration> waiting{}; ///< since when each text has been unchanged
     };
 
     void printEpisode(const explain::episodes::Episode&, const trace::Trace&,
@@ -44,7 +45,7 @@ private:
     bool m_isLast = false;
     std::map<std::string, PrintedLines> m_printedLines;
     std::string m_newest; ///< the key of the episode whose lines are at the end of the output
-    std::vector<std::string> m_present; ///< its sentences, without what grows all the time
+    std::vector<std::string> m_present; ///< the cluster's status, without the ever-growing metrics
     Duration m_presentSince{};
     std::vector<std::string> m_printedPresent;
     std::vector<std::string> m_conditions;

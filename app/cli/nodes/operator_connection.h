@@ -9,24 +9,24 @@ namespace lightcone::cli {
 
 void addOperatorOptions(Options&);
 
-/// A cluster as the verbs for operators use it: its control ports, and a client.
+/// A connection to a cluster for the operators' subcommands: its control ports, and a client.
 class OperatorConnection
 {
 public:
-    /// Tries until --timeout for one member to answer.
+    /// Retries until a member responds, or until --timeout expires.
     OperatorConnection(const Options&, const std::string& where);
 
     [[nodiscard]] real::cluster::AdminClient& admin() { return m_admin; }
     [[nodiscard]] boost::asio::io_context& context() { return m_context; }
 
-    /// As of the last successful refresh().
+    /// Returns the health as of the last successful refresh().
     [[nodiscard]] const real::cluster::ClusterHealth& health() const { return m_health; }
     Result<void> refresh();
 
-    /// A new client, which knows the current members.
+    /// Returns a new client that knows the current members.
     Result<std::unique_ptr<real::cluster::ClusterClient>> client();
 
-    /// Sends a request with a new client. Fails unless it is executed.
+    /// Sends a request with a new client. Fails unless the request is executed.
     Result<real::cluster::OperationResult> request(const std::string& words);
 
 private:

@@ -8,11 +8,11 @@
 
 namespace lightcone::cli {
 
-/// The lines of a report about the targets of the run's challenge; none if it has no challenge.
+/// Returns the report's lines about the targets of the run's challenge; empty without a challenge.
 std::string targetsText(const real::programs::ProgramSettings&,
                         const real::programs::ProgramRunResult&);
 
-/// The same as the keys "challenge" and "targets".
+/// Adds the content of targetsText() to a JSON report, as the keys "challenge" and "targets".
 void addTargets(boost::json::object& report, const real::programs::ProgramSettings&,
                 const real::programs::ProgramRunResult&);
 

@@ -16,19 +16,19 @@ namespace lightcone::cli {
 struct ReportOptions
 {
     std::optional<std::string> record{};
-    bool needsProof = false; ///< a run that proves nothing is not called good
+    bool needsProof = false; ///< true if a run that proves nothing must not be reported as passed
 };
 
 struct ReportedRun
 {
     Result<real::programs::ProgramRunResult>
-        run; ///< an error also if the nodes did not get to a first request
+        run; ///< also an error if the nodes never reached a first request
     bool recorded = false;
     std::optional<real::programs::RepeatResult>
-        repeated{}; ///< if the settings ask for several runs; `run` is the worst
+        repeated{}; ///< set for repeated runs; `run` is then the worst
 };
 
-/// Refuses a recording, and a file of --shrink, that cannot be written.
+/// Refuses the recording's file and the file of --shrink if they cannot be written.
 void checkOutputs(const real::programs::ProgramSettings&, const Options& given,
                   const std::optional<std::string>& record);
 
@@ -36,7 +36,7 @@ void checkOutputs(const real::programs::ProgramSettings&, const Options& given,
 ReportedRun reportRun(const real::programs::ProgramSettings&, const Options& given,
                       const ReportOptions&);
 
-/// Both, with the file of --record. Returns the exit status.
+/// Calls checkOutputs() and reportRun() with the file of --record. Returns the exit status.
 int runAndReport(const real::programs::ProgramSettings&, const Options& given);
 
 /// Runs a scenario that begins with `cluster program`, and returns the exit status. The report is

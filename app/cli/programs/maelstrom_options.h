@@ -9,8 +9,8 @@
 /// The options that `host` and `test` share.
 namespace lightcone::cli {
 
-/// The value of an option, and an option without one. As in Maelstrom, they may be repeated, and
-/// the last one counts.
+/// An option, with or without a value, that may be repeated. As in Maelstrom, the last occurrence
+/// counts.
 template <class Base>
 class Repeatable final : public Base
 {
@@ -33,25 +33,25 @@ options::typed_value<Value>* repeatableValue()
 
 options::value_semantic* repeatableSwitch();
 
-/// "echo, unique-ids, …"
+/// Returns the list "echo, unique-ids, …".
 std::string workloadNames();
 
 void addMaelstromOptions(Options&);
 
-/// Needs the number of nodes.
+/// Applies the options to the settings, which must already have the number of nodes.
 void readMaelstromOptions(const Options&, real::programs::ProgramSettings&);
 
-/// Spreads the latency of the settings as --latency-dist says.
+/// Applies the distribution of --latency-dist to the latency in the settings.
 void readLatencyDistribution(const Options&, real::programs::ProgramSettings&);
 
 /// Applies a setting of a cluster line. The error names the option.
 void applyOption(real::programs::ProgramSettings&, const std::string& option,
                  const std::string& setting, const std::string& value);
 
-/// Adds the unit to a plain number.
+/// Appends the unit if the value is a plain number.
 std::string withUnit(const std::string& value, std::string_view unit);
 
-/// Prints to stderr what the log flags ask for.
+/// Returns a listener that prints to stderr what the log flags ask for.
 real::programs::LineListener listenerOf(const Options&);
 
 } // namespace lightcone::cli

@@ -10,13 +10,13 @@
 #include <string_view>
 #include <vector>
 
-/// What became of a scenario's lines, in the same words for every source of runs.
+/// Prints the results of a scenario's lines, in the same words for every source of runs.
 namespace lightcone::cli {
 
-/// " (#12 at 3 ms)"; empty for no event.
+/// Returns a suffix such as " (#12 at 3 ms)"; empty for no event.
 std::string eventLocationText(const trace::Trace&, EventId);
 
-/// Returns the verdict as users read it. nameOf(Standing) is the JSON value.
+/// Returns the verdict as users read it. nameOf(VerdictStatus) is the JSON value.
 std::string_view verdictLabel(analysis::checkers::VerdictStatus);
 
 void printLines(const trace::Trace&, const std::vector<scenario::interpreter::LineReport>&);
@@ -24,7 +24,7 @@ void printRemarks(const std::string& file, const trace::Trace&,
                   const std::vector<scenario::interpreter::RunWarning>&);
 void printFailures(const std::string& file, const std::vector<analysis::checkers::Verdict>&);
 
-/// Of the lines that stand in the scenario.
+/// Returns the verdicts of the failed lines. Counts only lines that are written in the scenario.
 std::vector<analysis::checkers::Verdict>
 failuresOf(const std::vector<scenario::interpreter::LineReport>&);
 

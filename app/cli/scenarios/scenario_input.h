@@ -7,26 +7,27 @@
 #include <string>
 #include <vector>
 
-/// The scenario that a word of the command line stands for: a file, or a protocol.
+/// Resolves a command-line argument, which names a file or a protocol, to a scenario.
 namespace lightcone::cli {
 
 using Overrides = std::vector<scenario::parser::Setting>;
 
-/// --set and --seed, for a verb that looks into runs of any kind.
+/// Adds --set and --seed, for a subcommand that inspects runs of any kind.
 void addScenarioOptions(Options&);
 
-/// A file of that name comes first.
+/// Returns true if the word names a protocol. A file of that name takes precedence.
 bool namesProtocol(const std::string& word);
 
-/// A protocol runs as a new run does in the window: with the settings and the traffic that it
-/// proposes beside the overrides. length: up to when the run goes on.
+/// Returns the scenario of a file or a protocol. A protocol runs like a new run in the window, with
+/// its proposed settings and traffic, plus the overrides. `length` is the time at which the run
+/// ends.
 std::string scenarioTextFor(const std::string& word, const Overrides&,
                             std::optional<Duration> length = {});
 
 scenario::parser::PlanPtr planFor(const Options&, const std::string& word, const Overrides&,
                                   std::optional<Duration> length = {});
 
-/// Refuses a scenario's file for that error, and for those in its other lines.
+/// Refuses a scenario's file with this error, and also reports the errors in its other lines.
 [[noreturn]] void refuseScenario(const Options&, const std::string& file, const Error&,
                                  const Overrides&);
 

@@ -5,8 +5,8 @@
 
 namespace lightcone::cli {
 
-/// Prints the results of several `find --json` as one, with the shortest scenario of each finding.
-/// Returns the exit status.
+/// Merges and prints the results of several `find --json` runs, with the shortest scenario of each
+/// finding. Returns the exit status.
 int mergeFindings(const std::vector<std::string>& files, bool asJson);
 
 } // namespace lightcone::cli

@@ -11,11 +11,11 @@
 
 namespace lightcone::cli {
 
-/// `find` for a scenario that begins with `cluster program`. Returns the exit status.
+/// Runs `find` for a scenario that begins with `cluster program`. Returns the exit status.
 int findInPrograms(scenario::parser::Scenario, const Options& given);
 
-/// Shrinks a run that has broken a rule, and writes its scenario to the file, and a failed run of
-/// that beside it. Nothing if the run has broken none.
+/// Shrinks a run that has a violation. Writes the shrunk scenario to the file, and a failed run of
+/// that scenario beside it. Returns nullopt if the run has no violation.
 Result<std::optional<real::programs::ShrinkResult>>
 shrinkInto(const std::string& file, const real::programs::ProgramSettings&,
            const real::programs::ProgramRunResult&);
@@ -24,7 +24,8 @@ shrinkInto(const std::string& file, const real::programs::ProgramSettings&,
 void checkOutput(const std::optional<std::string>& path, const real::support::process::Program&,
                  std::string_view option);
 
-/// file: where its scenario was written; if it is empty, the scenario is printed.
+/// Prints the result of shrinking. `file` is where the scenario was written. If `file` is empty,
+/// the scenario itself is printed.
 void printShrunk(const real::programs::ShrinkResult&, const std::string& file);
 boost::json::object jsonOfShrunk(const real::programs::ShrinkResult&, const std::string& file);
 

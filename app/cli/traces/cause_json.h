@@ -7,14 +7,14 @@
 
 namespace lightcone::cli {
 
-// Null for none.
+// These return JSON null for an empty id.
 boost::json::value nodeNameJson(NodeId, const trace::RunInfo&);
 boost::json::value eventNumberJson(EventId);
 
 boost::json::array nodeNamesJson(const std::vector<NodeId>&, const trace::RunInfo&);
 boost::json::array eventNumbersJson(const std::vector<EventId>&);
 
-/// {text, waits, obstacles, faults}; null if the cause is not known.
+/// Returns {text, waits, obstacles, faults}, or null if the cause is unknown.
 boost::json::value causeJson(const analysis::requests::CauseChain&, const trace::RunInfo&);
 boost::json::value causeJson(const analysis::requests::CausePtr&, const trace::RunInfo&);
 

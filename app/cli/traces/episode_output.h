@@ -10,7 +10,8 @@
 /// Episodes on the command line.
 namespace lightcone::cli {
 
-/// Its time and title, and its lines below them. It ends with a newline.
+/// Formats an episode: its time and title, and below them its lines. The result ends with a
+/// newline.
 std::string episodeText(const explain::episodes::Episode&, const trace::RunInfo&);
 
 boost::json::object episodeJson(const explain::episodes::Episode&, const trace::RunInfo&);

@@ -4,10 +4,11 @@
 
 #include <boost/json.hpp>
 
-/// Incidents on the command line. A table is nothing if it was not measured.
+/// Incidents on the command line. A cost table is nullopt if it was not measured.
 namespace lightcone::cli {
 
-/// Its time and headline, and its lines below them. It ends with a newline.
+/// Formats an incident: its time and headline, and below them its lines. The result ends with a
+/// newline.
 std::string incidentText(const explain::incidents::Incident&,
                          const std::optional<explain::incidents::CostTable>&, const trace::RunInfo&,
                          bool isUnfolded);

@@ -9,40 +9,42 @@
 
 namespace lightcone::explain::compare {
 
-/// Two runs over the same span of time.
+/// Two runs that were extended or truncated to cover the same time range.
 struct AlignedRuns
 {
     std::array<session::RunPrefix, 2> runs{};
 
-    /// Where each had ended before. Before `to`: it was simulated further. After `to`: it was cut,
-    /// because the other one cannot go on.
+    /// The original end of each run. A run that ended before `to` was simulated further. A run that
+    /// ended after `to` was truncated, because the other run cannot be extended.
     std::array<Instant, 2> endedAt{};
 
-    /// The last event of their common past. None unless they have the same settings and parted
-    /// after their start.
+    /// The last event that both runs share. Set only if the runs have the same settings and
+    /// diverged after their start.
     EventId fork{};
-    Instant from{}; ///< the fork, or else the start of the time that both have
+    Instant from{}; ///< the time of the fork, or else the start of the time that both runs cover
     Instant to{};
-    bool overlap = true; ///< otherwise they share no time, or know none; each is whole
+    /// False if the runs share no time or have no timestamps; both then stay whole.
+    bool overlap = true;
 
     [[nodiscard]] bool sameProtocol() const
     {
         return runs[0].trace().about().card.id == runs[1].trace().about().card.id;
     }
 
-    /// The last event of a run that is not measured.
+    /// Returns the last event of the given run that precedes the measured range.
     [[nodiscard]] EventId lastEventBeforeRange(std::size_t side) const;
 };
 
-/// Simulates the shorter run up to the end of the longer one. If it cannot go on, the longer one
-/// is cut. The error says that this was cancelled.
+/// Simulates the shorter run up to the end of the longer run. If the shorter run cannot be
+/// extended, truncates the longer run instead. Returns an error if cancelled.
 Result<AlignedRuns> alignRuns(session::RunPrefix left, session::RunPrefix right,
                               const Progress& = {});
 
-/// The settings in which two runs of one protocol differ: "seed", "preVote", "latency".
+/// Returns the names of the settings that differ between two runs of one protocol, such as "seed",
+/// "preVote" or "latency".
 std::vector<std::string> settingsThatDiffer(const trace::RunInfo&, const trace::RunInfo&);
 
-/// The figures that need the nodes' states. Slow, because a simulation is repeated for them.
+/// Computes the metrics that need the nodes' states. Slow, because it repeats the simulation.
 analysis::metrics::StateMetrics measureStates(const AlignedRuns&, std::size_t side,
                                               const Progress& = {});
 

@@ -8,18 +8,20 @@
 
 namespace lightcone::explain::compare {
 
-/// Which episodes two runs have in common. Two episodes are the same if their kinds, names and
-/// nodes are; times, costs and counts do not matter. All lists are in order of time.
+/// The episodes of two runs, split into shared and unique episodes. Two episodes match if their
+/// kinds, names and nodes are equal; times, impact and counts are ignored. All lists are sorted by
+/// time.
 struct EpisodePairs
 {
-    /// What only one run has. A consequence stands here by itself if its episode is in both runs.
+    /// The episodes that only one run has. A consequence is listed on its own if its parent episode
+    /// is in both runs.
     std::array<std::vector<episodes::Episode>, 2> only{};
 
-    /// As each run has it, without consequences.
+    /// The matching episodes, one from each run, without their consequences.
     std::vector<std::array<episodes::Episode, 2>> both{};
 };
 
-/// Of several episodes that are the same, those that are nearest in time make a pair.
+/// Matches the episodes of two runs. If several episodes match, the nearest in time form a pair.
 EpisodePairs pairEpisodes(const episodes::EpisodeLog& left, const trace::RunInfo& leftAbout,
                           const episodes::EpisodeLog& right, const trace::RunInfo& rightAbout);
 

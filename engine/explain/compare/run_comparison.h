@@ -18,28 +18,28 @@ struct RunComparison
 {
     struct RunSummary
     {
-        episodes::EpisodeLog episodeLog{}; ///< of the whole run
-        std::vector<analysis::checkers::Check> checks{}; ///< at its end
+        episodes::EpisodeLog episodeLog{}; ///< covers the whole run
+        std::vector<analysis::checkers::Check> checks{}; ///< the verdicts at the end of the run
 
-        // From AlignedRuns::from on:
-        analysis::metrics::RunTotals totals{}; ///< without `ofStates`, see measureStates()
-        std::uint64_t elections = 0; ///< that were won, and failovers
+        // These members count from AlignedRuns::from on.
+        analysis::metrics::RunTotals totals{}; ///< without `stateMetrics`; see measureStates()
+        std::uint64_t elections = 0; ///< the number of won elections and failovers
     };
 
     AlignedRuns aligned{};
     std::array<RunSummary, 2> sides{};
     EpisodePairs episodes{};
     std::vector<analysis::metrics::Divergence> divergences{};
-    std::optional<EventId> firstDifference{}; ///< only for one protocol
+    std::optional<EventId> firstDifference{}; ///< set only if both runs use the same protocol
 };
 
 struct ComparisonOptions
 {
-    std::optional<Duration> timeout{}; ///< see analysis::requests::Availability
+    std::optional<Duration> timeout{}; ///< see analysis::requests::OutageDetector
     analysis::metrics::Expectations expectations = analysis::metrics::Expectations::Compared;
 };
 
-/// The error says that this was cancelled.
+/// Compares the episodes, checks and metrics of two runs. Returns an error if cancelled.
 Result<RunComparison> compareRuns(AlignedRuns, const ComparisonOptions& = {}, const Progress& = {});
 
 } // namespace lightcone::explain::compare

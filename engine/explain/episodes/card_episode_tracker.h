@@ -12,27 +12,28 @@ namespace lightcone::explain::episodes {
 
 using trace::fieldPathOf;
 
-/// The first row of that name that fits the run's parameters; nullptr if there is none.
+/// Returns the first episode row of the protocol's card that has this name and applies to the run's
+/// parameters, or nullptr.
 const node::EpisodeCard* findEpisodeCard(const trace::RunInfo&, std::string_view name);
 
-/// See Present::stuck.
+/// Returns the value of ClusterStatus::stuck for the given findings.
 std::vector<Episode> stuckEpisodesIn(const std::vector<Episode>& findings, const trace::RunInfo&);
 
-/// Finds the kinds of episodes that a protocol's card adds. A file brings its own card, so a row
-/// that makes no sense finds nothing.
+/// Detects the protocol-specific episodes that the rows of a protocol's card declare. A trace file
+/// contains its own card, so invalid rows are possible; they match nothing.
 class CardEpisodeTracker
 {
 public:
-    /// `changed` gets the episodes of rows that are faults or recoveries.
+    /// `changed` is called for each episode whose row declares a fault or a recovery.
     CardEpisodeTracker(const ClusterTracker&, EpisodeCollector&,
                        std::function<void(Episode)> changed);
 
     [[nodiscard]] bool needsStates() const;
-    /// A copy that adds to other findings.
+    /// Returns a copy of this tracker that adds its episodes to the given collector.
     [[nodiscard]] CardEpisodeTracker copyFor(EpisodeCollector&) const;
 
-    /// Returns the episode of a reply that reports a failure, which is not yet a finding. `states`
-    /// may be nullptr.
+    /// If the event is a reply that reports a failure, returns its episode without adding it to the
+    /// collector. `states` may be nullptr.
     std::optional<Episode> handleEvent(EventId, const trace::Event&,
                                        const trace::StateSource* states);
     void handleLaneChange(const trace::LaneChange& before, const trace::LaneChange& after);
@@ -42,7 +43,7 @@ public:
     void appendOpenEpisodes(Instant now, std::vector<Episode>&) const;
 
 private:
-    /// "Type condition"
+    /// A row's pattern, split from the text "Type condition".
     struct Pattern
     {
         std::string_view type{};
@@ -54,9 +55,9 @@ private:
         const node::EpisodeCard* card = nullptr;
         Pattern pattern{};
         trace::Kind eventKind = trace::Kind::Write;
-        std::vector<bool> roles{}; ///< by enumerator
+        std::vector<bool> roles{}; ///< indexed by the role's enumerator
         std::vector<std::string> waits{};
-        std::vector<std::string> paths{}; ///< that its words name
+        std::vector<std::string> paths{}; ///< the field paths that the row's texts refer to
     };
 
     struct OpenEpisode
@@ -64,10 +65,11 @@ private:
         Episode episode;
         NodeId awaited{};
         node::Subject subject{};
-        bool isReported = true; ///< it has lasted long enough
+        bool isReported = true; ///< true once the episode has lasted long enough to be listed
     };
 
-    /// The row, the node, and the node that its state speaks of or the number of a subject.
+    /// Identifies an open episode by its row, its node, and either the peer that the node's state
+    /// refers to or the number of a subject.
     using Key = std::tuple<std::size_t, NodeId, std::uint64_t>;
 
     void addRow(const node::EpisodeCard&);
@@ -90,9 +92,9 @@ private:
     EpisodeCollector* m_findings;
     std::function<void(Episode)> m_changed;
     std::vector<CompiledRow> m_rows;
-    std::bitset<256> m_eventKinds; ///< that rows are about
+    std::bitset<256> m_eventKinds; ///< the event kinds that at least one row matches
     bool m_hasWaitRows = false;
-    std::uint64_t m_marks = 0; ///< that were read
+    std::uint64_t m_marks = 0; ///< the number of marks read so far
     std::map<Key, OpenEpisode> m_openEpisodes;
     Duration m_timeout{};
     std::uint64_t m_statesRead = 0;

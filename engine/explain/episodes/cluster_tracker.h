@@ -9,15 +9,15 @@
 
 namespace lightcone::explain::episodes {
 
-/// What a role means for elections.
+/// The meaning of a protocol's role in an election.
 enum class ElectionRole : std::uint8_t {
     Other,
     Campaigns,
     Leads,
-    Proposes, ///< it has won a campaign, but in a protocol without leaders
+    Proposes, ///< the node has won a campaign in a protocol without leaders
 };
 
-/// A trigger with the cause behind it.
+/// An episode's trigger together with its underlying cause.
 struct TriggerWithCause
 {
     Trigger trigger{};
@@ -27,22 +27,23 @@ struct TriggerWithCause
     void applyTo(Episode&) const;
 };
 
-/// The roles of members at the event that is being read, and who heard whom last.
+/// Tracks the members' roles as of the current event, and the last delivery on each link.
 class ClusterTracker
 {
 public:
     struct MemberState
     {
         NodeId id{};
-        trace::LaneChange lane{}; ///< has no event before the first
-        bool isStopped = false; ///< down or paused
-        Instant listensSince{}; ///< its boot, or the end of a gap in its events
+        /// The latest lane change; its event is unset until the first change.
+        trace::LaneChange lane{};
+        bool isStopped = false; ///< true if the member is down or paused
+        Instant listensSince{}; ///< when the member booted, or when a gap in its events ended
         bool inGap = false;
-        EventId step{}; ///< its newest
+        EventId step{}; ///< the member's latest step
         Instant steppedAt{};
-        EventId
-            contactLostNote{}; ///< the note since which the explorer hears nothing from a real node
-        bool isUnrecorded = false; ///< only its peers' records show that it runs
+        EventId contactLostNote{}; ///< the note that reports lost contact with a real node
+        /// True if only the records of its peers show that the member runs.
+        bool isUnrecorded = false;
         bool isRemoved = false;
 
         [[nodiscard]] bool isUp() const
@@ -67,52 +68,56 @@ public:
     [[nodiscard]] const trace::Capabilities& capabilities() const { return m_capabilities; }
     [[nodiscard]] bool hasFacet(describe::Facet) const;
 
-    /// Whether a node that takes no step may be silent, which its trace says only seconds later.
+    /// Returns true if the trace reports a silent node only seconds later, so a node that takes no
+    /// step may already be silent.
     [[nodiscard]] bool detectsSilenceLate() const
     {
         return !m_capabilities.seesStart && m_capabilities.seesCrashes;
     }
 
     [[nodiscard]] const std::vector<MemberState>& members() const { return m_members; }
-    /// nullptr for clients and unknown nodes.
+    /// Returns nullptr for clients and unknown nodes.
     [[nodiscard]] MemberState* find(NodeId);
     [[nodiscard]] const MemberState* find(NodeId) const;
 
     [[nodiscard]] bool hasLeaders() const;
     [[nodiscard]] ElectionRole electionRoleOf(const trace::LaneChange&) const;
-    [[nodiscard]] bool isLeader(NodeId) const; ///< it is up, and has a leader's role
+    [[nodiscard]] bool isLeader(NodeId) const; ///< true if the node is up and has a leader role
 
-    /// The winner of the newest election.
+    /// The winner of the latest election.
     NodeId leader{};
     std::uint64_t leaderEpoch = 0;
-    bool hasShards = false; ///< several nodes lead by design
-    std::uint64_t quorum = 0; ///< 0 if it is not known
+    bool hasShards = false; ///< true if several nodes lead by design
+    std::uint64_t quorum = 0; ///< the quorum size; 0 if unknown
 
     void handleEvent(EventId, const trace::Event&);
 
     [[nodiscard]] bool isCut(NodeId from, NodeId to) const;
     [[nodiscard]] bool isHealedAt(NodeId from, NodeId to, Instant) const;
 
-    [[nodiscard]] std::uint64_t cutLinkCount() const; ///< both directions count once
+    /// Both directions together count as one link.
+    [[nodiscard]] std::uint64_t cutLinkCount() const;
 
-    /// The sides of the partition, the largest last. Empty unless the cuts between members are
-    /// exactly those of a partition.
+    /// Returns the sides of the partition, with the largest last. The result is empty unless the
+    /// cut links between members form exactly a partition.
     [[nodiscard]] std::vector<std::vector<NodeId>> partitionSides() const;
 
-    /// Why `receiver` has heard nothing from `sender` until now.
+    /// Returns the reason why `receiver` has received nothing from `sender` up to `now`.
     [[nodiscard]] TriggerWithCause causeOfSilence(NodeId sender, NodeId receiver,
                                                   Instant now) const;
 
-    /// What has just kept all members from a node that it has ever heard.
+    /// Returns the reason why the node has just received nothing from any of the members that have
+    /// reached it before.
     [[nodiscard]] analysis::requests::CausePtr causeOfIsolation(NodeId, Instant now) const;
 
-    /// Why the node has no leader, or a new one, as its marks say.
+    /// Returns the reason, according to the node's marks, why the node has no leader or a new
+    /// leader.
     [[nodiscard]] analysis::requests::CausePtr whyLeaderless(NodeId, EventId, Instant now) const;
 
-    /// Call this after each change of a life, a role, a cut or the quorum.
+    /// Call this whenever a node's life cycle state or role, a cut or the quorum changes.
     void updateUnavailability(Instant now);
 
-    /// The lack of a quorum or a leader that covers two thirds of this time.
+    /// Returns the missing quorum or missing leader that covers two thirds of [from, to].
     [[nodiscard]] TriggerWithCause causeOfUnavailability(Instant from, Instant to) const;
 
 private:
@@ -125,11 +130,11 @@ private:
     const trace::Trace* m_trace;
     trace::Capabilities m_capabilities;
     std::vector<MemberState> m_members;
-    std::vector<std::uint32_t> m_memberIndices; ///< by id: the place in m_members, plus 1
-    std::vector<ElectionRole> m_electionRoles; ///< by role
-    /// By link: the newest Deliver. Empty if the source does not see every message.
+    std::vector<std::uint32_t> m_memberIndices; ///< by node id: the index in m_members, plus 1
+    std::vector<ElectionRole> m_electionRoles; ///< indexed by role
+    /// The latest Deliver event of each link. Empty if the source does not see every message.
     std::vector<EventId> m_lastDeliveries;
-    std::vector<TriggerWithCause> m_unavailability; ///< in order
+    std::vector<TriggerWithCause> m_unavailability; ///< sorted by time
 };
 
 } // namespace lightcone::explain::episodes

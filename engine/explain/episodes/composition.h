@@ -4,14 +4,14 @@
 
 namespace lightcone::explain::episodes {
 
-/// Adds what only all findings together show, and orders them by time.
+/// Adds the causes and episodes that can only be derived from all findings together, and sorts the
+/// findings by time.
 void completeFindings(std::vector<Episode>&, const trace::Trace&);
 
-/// Nests the findings under the faults and recoveries that their evidence leads to, and folds
-/// repeats.
+/// Nests each finding under the fault or recovery that its evidence leads to, and folds repeats.
 std::vector<Episode> nestFindings(std::vector<Episode> findings, const ClusterTracker&);
 
-/// Replaces the oldest episodes of a long list by one digest.
+/// Replaces the oldest episodes of a long list by a single digest episode.
 void digestOldEpisodes(std::vector<Episode>&);
 
 } // namespace lightcone::explain::episodes

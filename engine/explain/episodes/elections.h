@@ -5,19 +5,20 @@
 
 namespace lightcone::explain::episodes {
 
-/// Finds the start, elections, failovers and failed campaigns in the changes of roles.
+/// Detects the cluster's start, elections, failovers and failed campaigns from role changes.
 class ElectionTracker
 {
 public:
     ElectionTracker(ClusterTracker&, EpisodeCollector&);
 
-    /// The first event.
     void handleFirstEvent(EventId, Instant);
-    /// A fault has happened, so a first leader is no longer part of the start.
+    /// Records a fault or a recovery. After a fault, the first election is no longer part of the
+    /// start episode.
     void handleFaultOrRecovery(const Episode&);
     void handleUnrecordedSend(const trace::Event&);
     void handleTimer(EventId, const trace::Event&);
-    /// The cluster has `after` already. Returns whether its node has replaced another leader.
+    /// Call this after the ClusterTracker has applied `after`. Returns true if the node has
+    /// replaced another leader.
     bool handleLaneChange(const trace::LaneChange& before, const trace::LaneChange& after);
     void tick(Instant now);
 
@@ -25,16 +26,16 @@ public:
     void updateStatus(ClusterStatus&) const;
 
 private:
-    /// A node's campaigns that follow each other closely.
+    /// The campaigns of one node that follow each other closely.
     struct CampaignSeries
     {
-        Episode episode; ///< open while the node campaigns; amount: the campaigns
+        Episode episode; ///< open while the node campaigns; `amount` counts the campaigns
         EventId newest{};
         Instant newestAt{};
-        std::optional<std::uint16_t> timer{}; ///< that began a campaign
-        analysis::requests::CausePtr startCause{}; ///< why its first campaign began
-        analysis::requests::CausePtr failureCause{}; ///< why its newest failed campaign has failed
-        std::optional<Instant> recoveredAt{}; ///< when a recovery ended that
+        std::optional<std::uint16_t> timer{}; ///< the timer that started a campaign
+        analysis::requests::CausePtr startCause{}; ///< why the first campaign began
+        analysis::requests::CausePtr failureCause{}; ///< why the latest failed campaign failed
+        std::optional<Instant> recoveredAt{}; ///< when a recovery removed the failure's cause
         EventId recovery{};
         bool hasFollowed = false;
     };
@@ -56,9 +57,9 @@ private:
     Episode m_start;
     bool m_isDisturbed = false;
     std::uint64_t m_unrecordedEpoch =
-        0; ///< the newest in which a node without a record may have led
+        0; ///< the latest epoch in which an unrecorded node may have led
     std::map<NodeId, CampaignSeries> m_series;
-    std::optional<Episode> m_stepDown; ///< while nobody leads after it
+    std::optional<Episode> m_stepDown; ///< set from a step-down until there is a leader again
 };
 
 } // namespace lightcone::explain::episodes

@@ -18,7 +18,8 @@ namespace lightcone::faults::actions {
 enum class Verb : std::uint8_t;
 }
 
-/// What happened in a run, what it cost and why, as values. README.md lists the names of each kind.
+/// The category of an episode. An episode describes something that happened in a run, with its
+/// impact and its causes. README.md lists the names of each kind.
 namespace lightcone::explain::episodes {
 
 enum class EpisodeKind : std::uint8_t {
@@ -30,15 +31,15 @@ enum class EpisodeKind : std::uint8_t {
     CatchUp,
     LostWrite,
     BrokenCheck,
-    OfProtocol, ///< a row of the protocol's card
+    OfProtocol, ///< declared by a row of the protocol's card
 };
 
-/// Finer than the kind. JSON has these names.
+/// A subdivision of EpisodeKind. The names appear in JSON output.
 enum class EpisodeType : std::uint8_t {
-    Labelled, ///< a row of the card, or a check
+    Labelled, ///< a row of the card, or a check; Episode::label has its name
     Start,
     Earlier, ///< the digest of many old episodes
-    // Faults. The last five are recoveries too.
+    // Faults. The last five types are also used for recoveries.
     Crash,
     Stop,
     DiskFull,
@@ -47,7 +48,7 @@ enum class EpisodeType : std::uint8_t {
     Partition,
     Cut,
     Close,
-    Request, ///< of an operator, once something leads back to it
+    Request, ///< an operator's request; listed only if it is the cause of another episode
     Message,
     DiskReplaced,
     Link,
@@ -67,7 +68,7 @@ enum class EpisodeType : std::uint8_t {
     Unwon,
     StepDown,
     Rival,
-    // What clients notice.
+    // Impact on clients.
     Outage,
     Refused,
     Failed,
@@ -82,8 +83,8 @@ enum class EpisodeType : std::uint8_t {
     CatchUp,
     Divergence,
     LostWrite,
-    // Of watches and logs.
-    Condition, ///< `symptoms` begin, or end
+    // Episodes of watched clusters and imported logs.
+    Condition, ///< the symptoms in Episode::symptoms begin or end
     SilentAddress,
     Unasked,
     Leads,
@@ -92,45 +93,46 @@ enum class EpisodeType : std::uint8_t {
     Full,
     Cpu, ///< a fault, or its recovery
     FailedSpan,
-    MissedWrite, ///< a read that is stale, unless a write was not seen
-    HeardLate, ///< the observer had no contact, and has got the record of that time since
+    MissedWrite, ///< a read that is stale, unless the trace has missed a write
+    HeardLate, ///< the observer lost contact, and later received the records of that interval
 };
 
-/// What began an election or a silence, in short. Each kind but Unknown has evidence in the trace.
+/// The immediate reason for an election or a silence. Every kind except Unknown has evidence in the
+/// trace.
 struct Trigger
 {
     enum class Kind : std::uint8_t {
         Unknown,
-        // Why `receiver` heard nothing from `sender`.
+        // Why `receiver` received nothing from `sender`.
         Down, ///< `node` had crashed
         Paused, ///< `node` was paused
         Cut, ///< the link was cut
         Lost, ///< `count` messages were lost
-        Late, ///< a message was still under way
-        SteppedDown, ///< `node` no longer led
+        Late, ///< a message was still in flight
+        SteppedDown, ///< `node` was no longer the leader
         // Why an election began without a silence.
-        HandOver, ///< `node` told the winner to take over
-        Request, ///< a client asked for it
-        Timer, ///< a person fired the timer of `node`
+        HandOver, ///< `node` transferred leadership to the winner
+        Request, ///< a client requested the election
+        Timer, ///< the user fired the timer of `node`
         // Why clients were not served.
-        NoQuorum, ///< no `count` nodes were up and connected
+        NoQuorum, ///< fewer than `count` nodes were up and connected
         NoLeader,
-        WrongNode, ///< they waited for `node`, which was down, paused, cut off or deposed
+        WrongNode, ///< the clients waited for `node`, which was down, paused, cut off or deposed
     };
 
     Kind kind = Kind::Unknown;
     NodeId node{};
     NodeId sender{};
     NodeId receiver{};
-    Instant from{}; ///< the time that the cause explains
+    Instant from{}; ///< the start of the interval that the trigger explains
     Instant to{};
     std::uint64_t count = 0;
-    EventId evidence{}; ///< the crash, the cut, the lost message
+    EventId evidence{}; ///< the event of the crash, the cut or the lost message
 
     friend bool operator==(const Trigger&, const Trigger&) = default;
 };
 
-/// One cause of an episode, and how much of it that explains.
+/// One cause of an episode, weighted by how much of the episode it explains.
 struct WeightedCause
 {
     analysis::requests::CauseChain cause{};
@@ -139,17 +141,17 @@ struct WeightedCause
     friend bool operator==(const WeightedCause&, const WeightedCause&) = default;
 };
 
-/// What the clients noticed.
+/// The impact of an episode on the clients.
 struct ClientImpact
 {
-    Duration outage{}; ///< they asked, and no request succeeded
-    std::uint64_t refused = 0; ///< requests
-    std::uint64_t timedOut = 0; ///< requests that their clients gave up
-    std::uint64_t failed = 0; ///< requests that were answered with a failure
-    std::uint64_t slow = 0; ///< requests that succeeded late
-    std::uint64_t stale = 0; ///< reads
-    Duration latency{}; ///< the longest of late answers
-    Duration baselineLatency{}; ///< before them; zero if it is not known
+    Duration outage{}; ///< the time in which clients sent requests and none succeeded
+    std::uint64_t refused = 0; ///< the number of refused requests
+    std::uint64_t timedOut = 0; ///< the number of requests that their clients abandoned
+    std::uint64_t failed = 0; ///< the number of requests whose response reported a failure
+    std::uint64_t slow = 0; ///< the number of requests that succeeded late
+    std::uint64_t stale = 0; ///< the number of stale reads
+    Duration latency{}; ///< the max latency of the slow requests
+    Duration baselineLatency{}; ///< the latency before the slow requests; zero if unknown
 
     friend bool operator==(const ClientImpact&, const ClientImpact&) = default;
 };
@@ -160,60 +162,73 @@ struct Episode
     EpisodeType type = EpisodeType::Start;
     Instant from{};
     Instant to{};
-    bool open = false; ///< it has not ended; a fault ends when it is mended
-    bool dropped = false; ///< the trace no longer has its events, and `event` is only its identity
-    std::uint64_t count = 1; ///< of folded repeats
+    bool open = false; ///< true until the episode ends; a fault ends when it is repaired
+    /// True if the trace has dropped the episode's events; `event` then only identifies the
+    /// episode.
+    bool dropped = false;
+    std::uint64_t count = 1; ///< the number of repeats folded into this episode
     std::vector<NodeId> nodes{};
-    EventId event{}; ///< where it begins; with kind and name, its identity while the run grows
-    EventId act{}; ///< the Act event that made a fault or a recovery; none for other episodes
-    std::vector<EventId> evidence{}; ///< the few events that show it, in order
-    std::vector<Episode> consequences{}; ///< told under its title, and not again in the list
+    /// The first event; with the kind and the name, it identifies the episode while the run grows.
+    EventId event{};
+    EventId act{}; ///< the Act event that caused a fault or a recovery; unset for other episodes
+    std::vector<EventId> evidence{}; ///< the few events that show the episode, in order
+    /// Nested episodes, which are not repeated at the top level.
+    std::vector<Episode> consequences{};
 
-    std::vector<Episode> shared{}; ///< of a fault: the costs that met it and another fault too
-    std::vector<Episode> first{}; ///< of a card's row with repeats: the first one alone
-    std::string label{}; ///< of Type::Labelled: "inDoubt"
-    faults::actions::Verb verb{}; ///< of `act`
+    /// For a fault: the impact episodes that it shares with another fault.
+    std::vector<Episode> shared{};
+    /// For a card's row with folded repeats: the first occurrence alone.
+    std::vector<Episode> first{};
+    std::string label{}; ///< the name of an EpisodeType::Labelled episode, such as "inDoubt"
+    faults::actions::Verb verb{}; ///< the verb of `act`
     analysis::requests::FaultIds
-        parts{}; ///< of a fault: all ids by which the analysis knows it; of a
-                 ///< catch-up: the faults before it; of a joint effect: its faults
+        parts{}; ///< for a fault: all its ids in the request analysis. For a catch-up: the faults
+                 ///< that preceded it. For a joint effect: the faults that caused it
     Trigger trigger{};
-    std::vector<WeightedCause> reasons{}; ///< the largest first
-    analysis::requests::FaultIds
-        faults{}; ///< all that its evidence leads to; of a change, those that it ends
-    ClientImpact
-        impact{}; ///< with that of its consequences; of a fault, that of the requests that met it
-    EventId
-        follows{}; ///< id() of the fault or recovery under which it is told; none: it stands alone
+    std::vector<WeightedCause> reasons{}; ///< sorted by weight, largest first
+    analysis::requests::FaultIds faults{}; ///< all faults that the evidence leads to; for a fault
+                                           ///< or a recovery, the faults that it ends
+    ClientImpact impact{}; ///< includes the impact of the consequences. For a fault: the impact on
+                           ///< the requests that it affected
+    EventId follows{}; ///< the id() of the fault or recovery under which this episode is nested;
+                       ///< unset for a top-level episode
 
     NodeId formerLeader{}; ///< the leader before an election
-    std::uint64_t epoch = 0; ///< that an election began; 0 if it is not known
-    std::uint64_t amount = 0; ///< of campaigns, entries, writes, requests or links
-    std::vector<std::vector<NodeId>> groups{}; ///< the sides of a partition; from and to of a link
-    std::string text{}; ///< quoted: a fault's settings, a check's explanation, a line of a log
-    std::vector<std::pair<std::string, std::string>> values{}; ///< for the words of a card's row
+    std::uint64_t epoch = 0; ///< the epoch that an election began; 0 if unknown
+    std::uint64_t amount = 0; ///< the number of campaigns, entries, writes, requests or links
+    /// The sides of a partition, or the two ends of a link.
+    std::vector<std::vector<NodeId>> groups{};
+    std::string text{}; ///< verbatim text: a fault's settings, a check's explanation or a log line
+    /// Placeholder values for the texts of a card's row.
+    std::vector<std::pair<std::string, std::string>> values{};
 
-    std::vector<NodeId> clients{}; ///< whose requests it has held up
-    std::vector<std::string> keys{}; ///< of those requests, or that were locked; in order
-    EventId sample{}; ///< the event after which states showed it, or its figures
-    std::map<NodeId, Duration> timeByNode{}; ///< by its requests, if spans tell it; no node: travel
+    std::vector<NodeId> clients{}; ///< the clients whose requests the episode delayed
+    /// The keys of the delayed requests, or the locked keys; sorted.
+    std::vector<std::string> keys{};
+    EventId sample{}; ///< the event after which a state sample showed the episode or its numbers
+    /// The time that the requests spent on each node, if spans record it. The unset NodeId stands
+    /// for time in transit.
+    std::map<NodeId, Duration> timeByNode{};
     std::vector<std::pair<NodeId, NodeId>> healed{}; ///< the cut links that a partition heals
 
     std::vector<trace::Symptom> symptoms{};
 
-    /// It sums up unlike parts: `amount` is the largest, there are more `keys`, or some of the
-    /// campaigns ended earlier.
+    /// true if the episode merges dissimilar parts: `amount` is a maximum, `keys` is incomplete, or
+    /// some of the campaigns ended earlier.
     bool isAggregate = false;
-    bool isFullyHealed = false; ///< no link is cut after this healing
-    bool isWon = false; ///< the first leader was elected
-    bool isCondition = false; ///< the present is told with its title while it lasts
-    bool isOfNemesis = false; ///< a test has chosen its act at random
-    Duration timeResolution{}; ///< how exact its times are; zero: exact
-    std::optional<LoggedEpisode> logged{}; ///< if an import has found it; then it has no `trigger`
+    bool isFullyHealed = false; ///< true if no link remains cut after this heal
+    bool isWon = false; ///< true if the first leader was elected
+    /// True if the cluster status shows the episode's title while it is open.
+    bool isCondition = false;
+    bool isOfNemesis = false; ///< true if a test's nemesis chose the act at random
+    Duration timeResolution{}; ///< the precision of `from` and `to`; zero if they are exact
+    /// Set if a log import found the episode, which then has no `trigger`.
+    std::optional<LoggedEpisode> logged{};
 
-    /// "crash", "inDoubt"
+    /// Returns the episode's name, such as "crash" or "inDoubt".
     [[nodiscard]] std::string name() const;
 
-    /// How the analysis knows a fault or a recovery.
+    /// Returns the id by which the request analysis refers to this fault or recovery.
     [[nodiscard]] EventId id() const { return act ? act : event; }
 
     template <class... Types>
@@ -227,7 +242,7 @@ struct Episode
 
 using analysis::requests::Outage;
 
-/// The cluster at the end of a story.
+/// The state of the cluster at the end of an EpisodeLog.
 struct ClusterStatus
 {
     enum class Availability : std::uint8_t {
@@ -236,46 +251,50 @@ struct ClusterStatus
         Served,
         Partly, ///< some requests fail or hang
         Unserved,
-        NoneSeen, ///< answers have stopped, and the clients are not watched
+        NoneSeen, ///< responses have stopped, but the clients are not observed
     };
 
-    bool hasLeaders = false; ///< whether somebody should lead
-    std::vector<NodeId> leaders{}; ///< one, or one for each shard
-    std::vector<NodeId> staleLeaders{}; ///< they have not noticed their successor
+    bool hasLeaders = false; ///< true if the cluster is expected to have a leader
+    std::vector<NodeId> leaders{}; ///< one leader, or one for each shard
+    std::vector<NodeId> staleLeaders{}; ///< leaders that have not noticed their successor
     Availability service = Availability::Unknown;
-    Duration outage{}; ///< for how long
+    Duration outage{}; ///< the length of the current outage
     std::vector<NodeId> down{};
     std::vector<NodeId> paused{};
-    std::vector<NodeId> silent{}; ///< they do not answer polls, and nobody knows why
-    std::vector<NodeId> unseen{}; ///< only their peers' records show them
+    std::vector<NodeId> silent{}; ///< nodes that do not respond to polls, for an unknown reason
+    std::vector<NodeId> unseen{}; ///< nodes that appear only in the records of their peers
     std::vector<NodeId> removed{};
-    std::vector<NodeId> cutOff{}; ///< from the largest side of a partition
+    std::vector<NodeId> cutOff{}; ///< nodes outside the largest side of a partition
     std::vector<trace::Symptom> symptoms{};
-    std::uint64_t cutLinks = 0; ///< if they form no partition
-    std::uint64_t disturbances = 0; ///< open faults of links, rules, clocks and disks
-    std::vector<Episode> stuck{}; ///< for each row with words for `now`: who waits, and for whom
+    std::uint64_t cutLinks = 0; ///< the number of cut links, if they do not form a partition
+    std::uint64_t disturbances = 0; ///< the number of open link, rule, clock and disk faults
+    /// One episode for each card row that has a `now` text and open episodes: which nodes wait, and
+    /// for whom.
+    std::vector<Episode> stuck{};
 
     friend bool operator==(const ClusterStatus&, const ClusterStatus&) = default;
 };
 
 struct EpisodeLog
 {
-    EventId last{}; ///< the newest event that was read
+    EventId last{}; ///< the latest event that was read
     Instant now{};
-    std::vector<Episode> episodes{}; ///< by time; short also for a run of hours
-    std::vector<Outage> outages{}; ///< by time; for the timeline's strip of answers
+    std::vector<Episode> episodes{}; ///< sorted by time; stays short even for a run of hours
+    std::vector<Outage> outages{}; ///< sorted by time; for the timeline's response strip
     ClusterStatus status{};
 
-    /// What `episodes` are made of: by time, and neither nested nor shortened.
+    /// The raw episodes from which `episodes` is built: sorted by time, and neither nested nor
+    /// shortened.
     std::vector<Episode> findings{};
-    /// Where nodes own keys: for how many each has answered. Empty if they are too many to count.
+    /// If nodes own keys: the number of keys that each node has served. Empty if there are too many
+    /// keys to count.
     std::map<NodeId, std::uint64_t> keysServed{};
     std::uint64_t keysRequested = 0;
 
     // For the overview.
-    std::vector<Episode> nodeStates{}; ///< the newest states of single nodes, not folded
-    std::vector<Instant> slow{}; ///< when requests succeeded late, in order
-    std::vector<Instant> stale{}; ///< when reads returned an old value
+    std::vector<Episode> nodeStates{}; ///< the latest state episodes of single nodes, not folded
+    std::vector<Instant> slow{}; ///< the times at which slow requests succeeded, in order
+    std::vector<Instant> stale{}; ///< the times at which reads returned an old value
 
     friend bool operator==(const EpisodeLog&, const EpisodeLog&) = default;
 };

@@ -7,25 +7,25 @@
 
 namespace lightcone::explain::episodes {
 
-/// Adds a repeat to an episode of the same kind and name. The first one's trigger and words stay.
+/// Merges a repeat into an episode of the same kind and name. `into` keeps its trigger and texts.
 void mergeRepeat(Episode& into, const Episode& repeat);
 
-/// Adds a reason, unless `cause` is nullptr. The episode then follows the newest fault of its
-/// largest reason: the one that completed a joint cause.
+/// Adds a weighted cause, unless `cause` is nullptr. Episode::follows then becomes the latest fault
+/// of the heaviest cause, which is the fault that completed a joint cause.
 void addCause(Episode&, const analysis::requests::CausePtr& cause, Duration weight = Duration(1));
 
-/// An episode that begins at that event, which is its first evidence.
+/// Returns an episode that begins at the given event, with that event as its first evidence.
 Episode episodeAt(EpisodeKind, EpisodeType, EventId, Instant from, Instant to);
 
 void addImpact(ClientImpact& into, const ClientImpact&);
 
-/// Adds the cost, the clients and the keys of another episode.
+/// Adds the impact, the clients and the keys of another episode to `into`.
 void addRequestsOf(Episode& into, const Episode&);
 
-/// Inserts into an ordered list without duplicates.
+/// Inserts the node into a sorted list, unless the list contains it.
 void addNode(std::vector<NodeId>& nodes, NodeId);
 
-/// Faults and recoveries, under which other episodes are told.
+/// Returns true for faults and recoveries, under which other episodes are nested.
 inline bool isFaultOrRecovery(const Episode& episode)
 {
     return episode.kind == EpisodeKind::Fault || episode.kind == EpisodeKind::Recovery;
@@ -47,23 +47,24 @@ inline bool isRepeatOf(const Episode& first, const Episode& second)
     return first.kind == second.kind && first.type == second.type && first.label == second.label;
 }
 
-/// Adds an episode and its consequences to a digest, folded by kind and name.
+/// Adds an episode and its consequences to a digest, folding them by kind and name.
 void addToDigest(Episode& digest, const Episode&);
 
-/// The episodes that have ended, not yet nested. Its size is bounded.
+/// Collects the episodes that have ended (the findings), before they are nested. The number of
+/// stored episodes is bounded.
 class EpisodeCollector
 {
 public:
     void add(Episode);
 
-    /// Folds it into the previous one of its name and fault, if that has just ended and no fault or
-    /// recovery came between.
+    /// Folds the episode into the previous episode with the same name and fault, if that episode
+    /// has just ended and no fault or recovery came between them. Otherwise adds it.
     void addRepeat(Episode);
     void stopMergingRepeats() { m_repeats.clear(); }
 
     [[nodiscard]] const std::vector<Episode>& all() const { return m_all; }
 
-    /// See Story::spells.
+    /// See EpisodeLog::nodeStates.
     void addNodeState(const Episode&);
     [[nodiscard]] const std::deque<Episode>& nodeStates() const { return m_nodeStates; }
 
@@ -74,7 +75,8 @@ private:
 
     std::vector<Episode> m_all;
     std::deque<Episode> m_nodeStates;
-    /// Indices of m_all, by name, by what they follow, and by the faults that a cost has met.
+    /// Indices into m_all. The key is the episode's type and label, Episode::follows, and the
+    /// faults behind its impact.
     std::map<std::tuple<EpisodeType, std::string, EventId, analysis::requests::FaultIds>,
              std::size_t>
         m_repeats;

@@ -15,36 +15,40 @@ namespace lightcone::explain::episodes {
 struct RequestSelector;
 struct RequestExplanation;
 
-/// Reads a trace while it grows, each event once. The story does not depend on the portions in
-/// which it was read. Use it on one thread; the trace may grow on another.
+/// Finds the episodes of a growing trace, reading each event once. The result does not depend on
+/// how the events are divided among calls of grow(). Use the finder on one thread; the trace may
+/// grow on another.
 class EpisodeFinder
 {
 public:
-    /// Without states, it finds no episodes that need them, such as a node that lags.
+    /// Without a state source, the finder misses the episodes that need states, such as a lagging
+    /// node.
     EpisodeFinder(trace::TracePtr, std::shared_ptr<const trace::StateSource>);
     EpisodeFinder(EpisodeFinder&&) noexcept;
     EpisodeFinder& operator=(EpisodeFinder&&) noexcept;
     ~EpisodeFinder();
 
-    /// Replaces the states, for a source whose states cover only the events up to a view.
+    /// Replaces the state source. Needed for a source whose states cover only the events up to its
+    /// latest view.
     void setStates(std::shared_ptr<const trace::StateSource>);
 
-    /// Keeps what `earlier` has found before this trace begins. Call it when a live run drops old
-    /// events and goes on in a new trace. The times of these episodes are negative. Nothing is kept
-    /// unless both traces tell their time of day.
+    /// Keeps the episodes that `earlier` found before this trace begins. Call this when a live run
+    /// drops old events and continues in a new trace. The inherited episodes have negative times.
+    /// Does nothing unless both traces record their time of day.
     void inheritEpisodes(const EpisodeFinder& earlier);
 
-    /// Callers pass a bounded number of new events if they must stay responsive.
+    /// Reads the events up to `last`. A caller that must stay responsive limits the number of new
+    /// events in each call.
     void grow(EventId last);
     [[nodiscard]] EventId size() const;
 
-    /// Of the events that were read.
+    /// Returns the analysis of the events read so far.
     [[nodiscard]] const analysis::requests::RequestAnalysis& requestAnalysis() const;
 
-    /// `now` may be later than the newest event.
+    /// Returns the episodes as of `now`, which may be later than the latest event.
     [[nodiscard]] EpisodeLog episodeLog(Instant now) const;
 
-    /// nullptr if no request fits.
+    /// Returns nullptr if no request matches the selector.
     [[nodiscard]] std::shared_ptr<const RequestExplanation> explainRequest(const RequestSelector&,
                                                                            Instant now) const;
 

@@ -7,16 +7,16 @@
 
 namespace lightcone::explain::episodes {
 
-/// Follows the story of a session's current branch. When a live run drops its old events, their
-/// episodes stay. Use it on one thread, which need not be the session's.
+/// Keeps the EpisodeLog of a session's current branch up to date. When a live run drops its old
+/// events, their episodes stay. Use the reader on one thread, which need not be the session's.
 class EpisodeLogReader
 {
 public:
-    /// Reads some more events, up to those that the branch has published. Returns whether it has
-    /// read them all.
+    /// Reads another batch of the events that the branch has published. Returns true if no unread
+    /// events remain.
     bool read(const session::Branch&);
 
-    /// Of the events that were read. Call read() first.
+    /// Returns the episodes of the events read so far. Call read() first.
     [[nodiscard]] EpisodeLog episodeLog() const { return m_current->finder.episodeLog(m_now); }
     [[nodiscard]] auto explainRequest(const RequestSelector& pick) const
     {
@@ -36,7 +36,8 @@ private:
     void switchToBranch(const session::Branch&);
 
     std::optional<BranchFinder> m_current;
-    std::optional<BranchFinder> m_live; ///< waits while a simulation that continues it is current
+    /// The live run's finder, kept while a simulated fork of that run is the current branch.
+    std::optional<BranchFinder> m_live;
     Instant m_now{};
 };
 

@@ -14,28 +14,32 @@ namespace lightcone::explain::episodes {
 struct EpisodeText
 {
     std::string title; ///< "You crashed n3"
-    std::vector<std::string> lines{}; ///< "n1 took over in term 2.", "No answers for 212 ms."
-    describe::Tone tone = describe::Tone::Neutral; ///< Bad: fault; Good: recovery; Strong: election
+    std::vector<std::string> lines{}; ///< "n1 took over in term 2."
+    /// Bad for a fault, Good for a recovery, Strong for an election.
+    describe::Tone tone = describe::Tone::Neutral;
 };
 
-/// The episode with its consequences.
+/// Formats the episode together with its consequences.
 EpisodeText formatEpisode(const Episode&, const trace::RunInfo&, const render::Vocabulary&);
 
-/// "n1 waited for a backup, but n2 was paused". Empty if there are no words for it.
+/// Returns a clause such as "n1 waited for a backup, but n2 was paused", or an empty string if the
+/// cause has no text.
 std::string causeText(const analysis::requests::CauseChain&, const trace::RunInfo&,
                       const render::Vocabulary&);
 
-/// "n4 leads.", "Clients are served.", "n1 and n2 are cut off."
+/// Returns sentences such as "n4 leads." and "n1 and n2 are cut off."
 std::vector<std::string> formatClusterStatus(const EpisodeLog&, const trace::RunInfo&,
                                              const render::Vocabulary&);
 
-/// "212 ms", "1.3 s": no more exact than the source of the run. Empty if it has no times.
+/// Formats a duration, such as "212 ms" or "1.3 s", no more precisely than the run's source allows.
+/// Returns an empty string if the run has no timestamps.
 std::string durationText(Duration, const trace::RunInfo&, const render::Vocabulary&);
 
-/// When an episode begins, for a list: "0.2 s", "58.0 s", "12:05". Empty if the run has no times.
+/// Formats an episode's start time for a list: "0.2 s", "58.0 s", "12:05". Returns an empty string
+/// if the run has no timestamps.
 std::string instantText(Instant, const trace::RunInfo&);
 
-/// The words of JSON: "brokenCheck", "noQuorum".
+/// Return the names used in JSON, such as "brokenCheck" or "noQuorum".
 std::string_view toText(EpisodeKind);
 std::string_view toText(Trigger::Kind);
 std::string_view toText(ClusterStatus::Availability);

@@ -7,24 +7,26 @@
 
 namespace lightcone::explain::episodes {
 
-/// Faults that are mended one by one, and disturb for as long as they last.
+/// Returns true for a fault that degrades the cluster for as long as it lasts, and is repaired
+/// individually.
 bool isDegradingFault(const Episode&);
 
-/// Turns the events of each act into one fault or recovery. It sees each event before the
-/// analysis does, and adds the silences of members to its conditions.
+/// Turns the events of each act into one fault or recovery episode. The tracker sees each event
+/// before the request analysis does, and adds silent members to the analysis' fault conditions.
 class FaultTracker
 {
 public:
-    /// `changed` hears of each fault and recovery when all its events are known.
+    /// `changed` is called for each fault and recovery once all its events are known.
     FaultTracker(ClusterTracker&, analysis::requests::FaultConditions&, EpisodeCollector&,
                  std::function<void(const Episode&)> changed);
 
     void handleEvent(EventId, const trace::Event&);
 
-    /// A polled member has stopped or begun to answer.
+    /// Call this when a polled member stops or starts responding.
     void handlePollChange(const trace::LaneChange& before, const trace::LaneChange& after);
 
-    /// A fault or recovery that a card's row has found. A recovery mends those of its node.
+    /// Adds a fault or recovery that a card's row has detected. A recovery ends such faults on its
+    /// node.
     void addProtocolEpisode(Episode);
 
     void appendOpenEpisodes(Instant now, std::vector<Episode>&) const;
@@ -43,7 +45,8 @@ private:
     void handleAddress(EventId, const trace::Event&);
     void trackUnobserved(EpisodeType, EventId, const std::string& what, bool lasts);
 
-    /// The episode to which the event belongs; a new one unless it continues the current one.
+    /// Returns the episode to which the event belongs. Starts a new episode unless the event
+    /// continues the current episode.
     Episode& currentEpisode(EpisodeKind, EpisodeType, EventId, const trace::Event&);
     [[nodiscard]] Episode withFinalDetails(Episode) const;
     void finishCurrentEpisode();
@@ -55,9 +58,10 @@ private:
     analysis::requests::FaultConditions* m_conditions;
     EpisodeCollector* m_findings;
     std::function<void(const Episode&)> m_changed;
-    std::optional<Episode> m_current; ///< more of its events may follow
+    std::optional<Episode> m_current; ///< the episode that may still receive more events
     std::vector<Episode> m_open;
-    std::map<std::string, Episode> m_unobserved; ///< of a watch: by address, or by member's name
+    /// What a watch cannot see, by address or member name.
+    std::map<std::string, Episode> m_unobserved;
     std::map<NodeId, std::string> m_whyStopping;
 };
 

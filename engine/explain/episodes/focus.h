@@ -5,11 +5,13 @@
 
 namespace lightcone::explain::episodes {
 
-/// Where to look for an episode.
+/// The event and the time range that a view should show for an episode.
 struct EpisodeFocus
 {
-    EventId event{}; ///< after which its first result can be seen; none if its events are gone
-    Instant from{}; ///< the time of the messages that lead there
+    /// The event after which the episode's first result is visible; unset if its events were
+    /// dropped.
+    EventId event{};
+    Instant from{}; ///< [from, to] covers the messages that lead to `event`
     Instant to{};
 };
 

@@ -13,11 +13,12 @@
 
 namespace lightcone::explain::episodes {
 
-/// A line of a log.
+/// A line quoted from a log.
 struct Quote
 {
     NodeId node{};
-    std::string time{}; ///< as exact as its stamp: "10:00:09.250"; empty without one
+    /// With the precision of the timestamp: "10:00:09.250"; empty if the line has none.
+    std::string time{};
     std::string text{};
     std::string place{}; ///< "n1.log:57"
 
@@ -37,7 +38,7 @@ BOOST_DESCRIBE_STRUCT(RefusedVote, (), (voter, candidate, why))
 
 enum class LoggedKind : std::uint8_t {
     Elected,
-    Leads, ///< the first leader that the lines name, without its election
+    Leads, ///< the first leader that the log names, without its election
     Unwon,
     StepDown,
     Stop,
@@ -45,7 +46,7 @@ enum class LoggedKind : std::uint8_t {
     Added,
     Removed,
     Full,
-    FailedSpan, ///< in a trace whose operation did not fail
+    FailedSpan, ///< a failed span in a trace whose operation did not fail
 };
 BOOST_DESCRIBE_ENUM(LoggedKind, Elected, Leads, Unwon, StepDown, Stop, Crash, Added, Removed, Full,
                     FailedSpan)
@@ -65,57 +66,57 @@ enum class LoggedReason : std::uint8_t {
     LostLock,
     SlowDisk,
     LateHeartbeats,
-    Unreachable, ///< for the witness
-    HeartbeatsStopped, ///< for the witness
-    HigherTerm, ///< of the witness, which had campaigned alone
-    Stated, ///< only the quoted line says what it is
+    Unreachable, ///< the witness logged a peer as unreachable
+    HeartbeatsStopped, ///< as seen by the witness
+    HigherTerm, ///< the witness had campaigned alone, and has a higher term
+    Stated, ///< only the quoted line gives the reason
 };
 BOOST_DESCRIBE_ENUM(LoggedReason, Unknown, Start, Shutdown, ShutdownAndHandOver, HandOver, Request,
                     Removed, Fatal, Restart, LostQuorum, LostLock, SlowDisk, LateHeartbeats,
                     Unreachable, HeartbeatsStopped, HigherTerm, Stated)
 
-/// What the log has that could say more than the reason does.
+/// Why a node's log, which could explain more than the LoggedReason, does not show the cause.
 enum class LogGap : std::uint8_t {
     None,
-    Missing, ///< no line of that time
+    Missing, ///< the log has no line from that time
     Silent,
-    Ends, ///< before the election
-    Restarts, ///< it goes on with a start
+    Ends, ///< the log ends before the election
+    Restarts, ///< the log continues with a restart
 };
 BOOST_DESCRIBE_ENUM(LogGap, None, Missing, Silent, Ends, Restarts)
 
-/// An episode that an import has found in the lines of logs. Events do not show all that these
-/// say, so the import stores it in a Say event, in the field `loggedEpisodeField`.
+/// An episode that an import found in log lines. The trace's events carry less information than the
+/// lines, so the import stores the episode in the field `loggedEpisodeField` of a Say event.
 struct LoggedEpisode
 {
     LoggedKind kind = LoggedKind::Elected;
     NodeId node{};
-    std::optional<std::uint64_t> term{}; ///< only one that a line states
+    std::optional<std::uint64_t> term{}; ///< set only if a log line states the term
     NodeId former{};
     std::optional<std::uint64_t> formerTerm{};
-    bool skipsTerms = false; ///< other leaders may have come between
+    bool skipsTerms = false; ///< true if other leaders may have come in between
 
     LoggedReason reason = LoggedReason::Unknown;
     NodeId witness{};
     std::vector<Quote> quotes{};
     LogGap gap = LogGap::None;
     NodeId gapOf{};
-    std::string gapTime{}; ///< of that log's end, or of its start
+    std::string gapTime{}; ///< when the log of `gapOf` ends or restarts
 
-    std::uint64_t campaigns = 0; ///< 1 also for several that cannot be counted
+    std::uint64_t campaigns = 0; ///< the number of campaigns; also 1 if they cannot be counted
     std::vector<NodeId> candidates{};
     std::vector<NodeId> voters{};
     std::vector<RefusedVote> refusals{};
-    std::optional<Duration> leaderless{}; ///< from the former leader's own line
-    std::optional<Duration> campaigned{}; ///< by the winner
-    Duration grain{}; ///< of these two
+    std::optional<Duration> leaderless{}; ///< counted from the former leader's own log line
+    std::optional<Duration> campaigned{}; ///< how long the winner campaigned
+    Duration grain{}; ///< the precision of `leaderless` and `campaigned`
     std::vector<EventId> evidence{};
 
-    // Of Unwon: the peers that the candidate could not reach.
+    // For Unwon: the peers that the candidate could not reach.
     std::vector<NodeId> refusedConnections{};
-    std::vector<NodeId> unreached{}; ///< for other reasons
+    std::vector<NodeId> unreached{}; ///< unreachable for other reasons than a refused connection
 
-    // Of FailedSpan.
+    // For FailedSpan.
     std::string span{};
     std::uint64_t failures = 0;
 

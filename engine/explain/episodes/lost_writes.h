@@ -5,8 +5,8 @@
 
 namespace lightcone::explain::episodes {
 
-/// A loss with its joint cause: what kept the writes from the others, and what took their node
-/// away.
+/// Returns the episode of a write loss with its joint cause: what kept the writes from reaching
+/// other nodes, and what removed the node that had them.
 Episode episodeOfLoss(const ClusterTracker&, const trace::WriteLoss&);
 
 } // namespace lightcone::explain::episodes

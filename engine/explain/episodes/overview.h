@@ -5,8 +5,8 @@
 
 namespace lightcone::explain::episodes {
 
-/// Adds what the overview takes from the story, in the options' words: gaps, slow and stale
-/// answers, and the faults and states that only a card knows.
+/// Adds the episode log's data to the overview options: outages, slow and stale responses, and the
+/// faults and states that only a protocol's card declares. Labels use the options' vocabulary.
 void showInOverview(const EpisodeLog&, const trace::RunInfo&, render::OverviewOptions&);
 
 } // namespace lightcone::explain::episodes

@@ -7,17 +7,18 @@
 
 namespace lightcone::explain::episodes {
 
-/// Empty if the reply gives none.
+/// Returns the reason that the reply gives for a refusal; empty if it gives none.
 std::string reasonOfRefusal(const trace::Event& reply);
 
-/// Turns what the analysis knows of requests into episodes: outages, requests that fail or are
-/// slow, and those that wait in line. Each request is told at most once.
+/// Turns the results of the request analysis into episodes: outages, and failed, slow or queued
+/// requests. Each request is reported at most once.
 class RequestTracker
 {
 public:
     RequestTracker(const ClusterTracker&, EpisodeCollector&);
 
-    /// `request` is what the analysis has returned for the event. `failure` is the card's episode.
+    /// `request` is the analysis' result for the event. `failure` is the result of
+    /// CardEpisodeTracker::handleEvent().
     void handleEvent(EventId, const trace::Event&, const analysis::requests::Request* request,
                      std::optional<Episode> failure);
     void handleFaultOrRecovery(const Episode&);
@@ -29,7 +30,7 @@ public:
     void updateEpisodeLog(Instant now, EpisodeLog&) const;
 
 private:
-    /// The time for which the line has not been empty.
+    /// An interval in which the request queue has not been empty.
     struct Backlog
     {
         Episode episode;
@@ -56,15 +57,16 @@ private:
     const ClusterTracker* m_cluster;
     const analysis::requests::RequestTracker* m_requests;
     EpisodeCollector* m_findings;
-    std::set<NodeId> m_owners; ///< of keys
-    std::size_t m_outages = 0; ///< that are told
+    std::set<NodeId> m_owners; ///< the nodes that own keys
+    std::size_t m_outages = 0; ///< the number of outages reported so far
     std::optional<Backlog> m_backlog;
     std::vector<Instant> m_slow;
     std::vector<Instant> m_stale;
-    std::map<std::string, std::vector<NodeId>> m_keys; ///< with the owners that have answered
+    /// For each key, the owners that have responded.
+    std::map<std::string, std::vector<NodeId>> m_keys;
     std::optional<Instant> m_servedAt;
     std::optional<Instant> m_failedAt;
-    EventId m_untestedFault{}; ///< the newest one, until a request that began after it succeeds
+    EventId m_untestedFault{}; ///< the latest fault, until a request that began after it succeeds
 };
 
 } // namespace lightcone::explain::episodes

@@ -4,15 +4,15 @@
 
 namespace lightcone::explain::episodes {
 
-/// Chooses the events at which states are read. The choice depends only on the events so far, and
-/// the number of samples grows at most in proportion to them.
+/// Chooses the events at which node states are sampled. The choice depends only on the events so
+/// far, and the number of samples grows at most linearly with the number of events.
 class StateSampler
 {
 public:
     [[nodiscard]] bool shouldSample(const trace::Event&);
 
 private:
-    /// A sample costs this much, and each event earns 1.
+    /// The credit that a sample costs. Each event earns 1.
     static constexpr std::int64_t price = 500;
     static constexpr std::int64_t maxCredit = 1000 * price;
 

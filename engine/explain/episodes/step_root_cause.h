@@ -5,8 +5,9 @@
 
 namespace lightcone::explain::episodes {
 
-/// Of the grounds that a step has marked, the one with the newest fault. Without any, what held up
-/// the waits that it continues or ends. The analysis reads on up to `last` if the step has marks.
+/// Returns the root cause of a step: of the reasons that the step has marked, the reason with the
+/// latest fault. If there is none, returns what delayed the waits that the step continues or ends.
+/// If the step has marks, the analysis reads on up to `last`.
 render::StepRootCause rootCauseOfStep(analysis::requests::RequestAnalysis&, EventId step,
                                       EventId last, const render::Vocabulary&);
 

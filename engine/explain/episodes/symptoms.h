@@ -5,8 +5,9 @@
 
 namespace lightcone::explain::episodes {
 
-/// Tells when the symptoms of a real cluster begin and end. Those of one name that come together
-/// are one episode. It sees notes and deliveries after the analysis.
+/// Reports when the symptoms of a real cluster begin and end. Symptoms with the same name that
+/// occur together form one episode. The tracker sees notes and deliveries after the request
+/// analysis does.
 class SymptomTracker
 {
 public:
@@ -14,7 +15,8 @@ public:
 
     void handleEvent(EventId, const trace::Event&);
 
-    /// Also marks the silences that are the observer's: of all nodes, or of one that peers hear.
+    /// Also marks the silences that are the observer's problem: all nodes are silent, or the peers
+    /// of a silent node still receive its messages.
     void appendOpenEpisodes(Instant now, std::vector<Episode>&) const;
 
     /// Call this after the other trackers.
@@ -30,21 +32,24 @@ private:
 
     ClusterTracker* m_cluster;
     EpisodeCollector* m_findings;
-    std::vector<Episode> m_recent; ///< those that last, or that others may still join
-    std::set<EventId> m_reported; ///< the symptoms that last and have an episode
+    std::vector<Episode> m_recent; ///< episodes that are open, or that more symptoms may join
+    std::set<EventId> m_reported; ///< the active symptoms that have an episode
 
-    /// From when to when peers have heard a node that was silent to the observer.
+    /// The intervals (start to end) in which peers received messages from a node that was silent to
+    /// the observer.
     std::map<NodeId, std::map<Instant, Instant>> m_heard;
-    std::map<NodeId, EventId> m_heardLate; ///< the note since which a node's record came late
+    /// For each node, the note from which its records arrived late.
+    std::map<NodeId, EventId> m_heardLate;
 };
 
-/// Real machines and disks stall for a moment now and then. Without a fault, that is routine.
+/// Real machines and disks stall briefly now and then. Without a fault, a stall up to this length
+/// is routine.
 constexpr Duration maxRoutineStall = std::chrono::seconds(1);
 bool isRoutineStall(const Episode&);
 
-/// A fault from outside is noticed seconds after its first effects, whose causes were then sought
-/// in vain. Places those under it that involve its nodes and begin with it. Joins the
-/// silences that begin and end together.
+/// An external fault is detected seconds after its first effects, so those effects initially have
+/// no cause. Nests the effects under the fault if they involve its nodes and begin with it. Also
+/// merges silences that begin and end together.
 void explainByLateFaults(std::vector<Episode>& findings, Instant now);
 
 } // namespace lightcone::explain::episodes

@@ -6,51 +6,52 @@
 
 namespace lightcone::explain::incidents {
 
-/// What an incident cost as it ran, and in reruns without its suspects.
+/// The impact of an incident in the original run, and in reruns without its suspected faults.
 struct CostTable
 {
     enum class State : std::uint8_t { Measuring, Done, TooLong, NotRepeatable };
     State state = State::Measuring;
-    std::string problem{}; ///< why it is not repeatable
+    std::string problem{}; ///< the reason for State::NotRepeatable
 
-    /// For each row, the indices of the suspects that it leaves out. The first row leaves out none,
-    /// and the last one all.
+    /// For each row, the indices of the suspected faults that its rerun omits. The first row omits
+    /// none, and the last row omits all.
     std::vector<std::vector<std::size_t>> rows{};
-    /// The impact in each row: first with the run's own seed, and then with the seeds 1, 2, …
+    /// The impact by seed and row. The run's own seed comes first, followed by the seeds 1, 2, …
     std::vector<std::vector<Impact>> seeds{};
     friend bool operator==(const CostTable&, const CostTable&) = default;
 };
 
-/// What a table shows.
+/// The conclusion drawn from a CostTable.
 struct CostConclusion
 {
     enum class Kind : std::uint8_t {
-        NoWorse, ///< than without any suspect
+        NoWorse, ///< the run is no worse than the rerun without any suspected fault
         Chance, ///< other seeds do not confirm a difference
-        Needed, ///< without any one of `needed`, less than a quarter of the harm is left
+        Needed, ///< omitting any one fault of `needed` leaves less than a quarter of the impact
         NoneNeeded,
-        Together, ///< there are too many suspects to leave out each
+        Together, ///< there are too many suspected faults to omit each separately
     };
     Kind kind = Kind::NoWorse;
-    ImpactMetric column = ImpactMetric::Errors; ///< the gravest one that shows harm
-    bool coversAllImpact =
-        false; ///< the same holds of the other columns, and of nearly the whole figure
-    std::vector<std::size_t> needed{}; ///< indices of suspects
-    std::size_t agreeing = 0; ///< of the other seeds
+    ImpactMetric column = ImpactMetric::Errors; ///< the most severe metric that shows an impact
+    bool coversAllImpact = false; ///< true if the conclusion also holds for the other columns, and
+                                  ///< explains nearly the whole value
+    std::vector<std::size_t> needed{}; ///< indices into Incident::suspects
+    std::size_t agreeing = 0; ///< the number of other seeds that agree
 };
 
 constexpr std::size_t otherSeeds = 8;
 constexpr std::size_t maxSuspectRows = 6;
-/// Of all reruns of one incident together. Each counts with the events before the incident.
+/// The event budget for all reruns of one incident together. The events before the incident count
+/// for each rerun.
 constexpr std::uint64_t maxRerunEvents = 4'000'000;
 
-/// Whether reruns can tell what it cost.
+/// Returns true if reruns can measure the incident's cost.
 inline bool hasCostTable(const Incident& incident)
 {
     return incident.isSimulated && !incident.suspects.empty();
 }
 
-/// Whether a table of the one is also that of the other, which is of the same trace.
+/// Returns true if one cost table is valid for both incidents, which must belong to the same trace.
 inline bool shareCostTable(const Incident& one, const Incident& other)
 {
     return one.range == other.range && one.impact == other.impact
@@ -58,22 +59,24 @@ inline bool shareCostTable(const Incident& one, const Incident& other)
                               &SuspectedFault::acts);
 }
 
-/// The columns in which some row has harm. With none, or under a closed load, the successes too.
+/// Returns the metrics for which some row shows an impact. Adds Successes if there are none, or if
+/// the load is a closed loop.
 std::vector<ImpactMetric> columnsOf(const Incident&, const CostTable&);
 
-/// The table must have its first seed.
+/// The table must contain the results of its first seed.
 CostConclusion conclusionOf(const Incident&, const CostTable&);
 
-/// Fills a table, one rerun at a time. The result does not depend on the machine.
+/// Fills a cost table, one rerun at a time. The result does not depend on the machine.
 class CostTableBuilder
 {
 public:
-    /// The incident must have suspects. `source` is the simulation behind the run, or the reason
-    /// why there is none.
+    /// The incident must have suspected faults. `source` is the simulation behind the run, or the
+    /// error that explains why there is none.
     CostTableBuilder(const session::RunPrefix&, const Result<session::ResumableRun>& source,
                      const Incident&);
 
-    /// Does nothing once the state is not Measuring, and changes nothing if it is cancelled.
+    /// Performs the next rerun. Does nothing unless the state is Measuring, and changes nothing if
+    /// cancelled.
     void step(const Progress& = {});
 
     [[nodiscard]] const CostTable& table() const { return m_table; }
@@ -83,12 +86,12 @@ private:
     std::vector<SuspectedFault> m_suspects;
     std::optional<session::IntervalReplayer> m_reruns;
     CostTable m_table;
-    std::vector<Impact> m_seed; ///< the rows so far of the next seed
+    std::vector<Impact> m_seed; ///< the rows measured so far for the next seed
     std::uint64_t m_eventsLeft = maxRerunEvents;
-    std::uint64_t m_eventsOfRow = 0; ///< in the run as it was
+    std::uint64_t m_eventsOfRow = 0; ///< the original run's events up to the end of the range
 };
 
-/// Measures a whole table. `grown` hears of each further seed.
+/// Measures a whole table. `grown` is called after each further seed.
 CostTable costTableOf(const session::RunPrefix&, const Incident&, const Progress& = {},
                       const std::function<void(const CostTable&)>& grown = {});
 

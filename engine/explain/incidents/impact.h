@@ -6,7 +6,7 @@
 
 namespace lightcone::explain::incidents {
 
-/// The columns of a cost table, the gravest first.
+/// The columns of a cost table, the most severe first.
 enum class ImpactMetric : std::uint8_t {
     LostWrites,
     Outage,
@@ -21,7 +21,7 @@ inline constexpr std::array allImpactMetrics{ImpactMetric::LostWrites, ImpactMet
                                              ImpactMetric::Slow,       ImpactMetric::Waiting,
                                              ImpactMetric::Successes};
 
-/// A range of time with both its bounds, and the latency above which a request is slow in it.
+/// A time range that includes both bounds, and the latency above which a request counts as slow.
 struct ImpactRange
 {
     Instant from{};
@@ -30,28 +30,30 @@ struct ImpactRange
     friend bool operator==(const ImpactRange&, const ImpactRange&) = default;
 };
 
-/// What clients met in a range.
+/// The impact on clients within a time range.
 struct Impact
 {
     analysis::metrics::OutcomeCounts tally{};
-    std::uint64_t slow = 0; ///< of those that succeeded
-    std::uint64_t waiting = 0; ///< slow, and not ended at the range's end
+    std::uint64_t slow = 0; ///< the number of requests that succeeded, but were slow
+    /// The number of slow requests still pending at the end of the range.
+    std::uint64_t waiting = 0;
     std::uint64_t staleReads = 0;
     std::uint64_t lostWrites = 0;
 
-    /// A count, or nanoseconds.
+    /// Returns the metric as a count or in nanoseconds.
     [[nodiscard]] std::int64_t valueOf(ImpactMetric) const;
     friend bool operator==(const Impact&, const Impact&) = default;
 };
 
-/// Whether a client may still wait for a request. Clients of real nodes can vanish.
+/// Returns true if a client may still be waiting for the request. Clients of real nodes can vanish.
 bool isAwaited(const analysis::requests::RequestTracker&, const analysis::requests::Request&);
 
-/// `stale` has the instants of stale reads, in order. The run ends at `now`.
+/// Measures the impact in the range. `stale` lists the times of stale reads, in order. The run ends
+/// at `now`.
 Impact impactOf(const trace::Trace&, const analysis::requests::RequestTracker&,
                 std::span<const Instant> stale, const ImpactRange&, Instant now);
 
-/// The same for a run that has not been read.
+/// Measures the impact in a run whose requests have not been analysed yet.
 Impact impactOf(const trace::Trace&, const ImpactRange&, Instant now);
 
 } // namespace lightcone::explain::incidents

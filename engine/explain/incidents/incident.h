@@ -5,7 +5,8 @@
 
 #include <variant>
 
-/// The stretches of a run in which faults overlap or their harm lasts. README.md has the rules.
+/// An incident is an interval of a run in which faults overlap or their impact lasts. README.md has
+/// the rules.
 namespace lightcone::explain::incidents {
 
 /// One thing that happened in an incident.
@@ -15,23 +16,23 @@ struct IncidentEvent
         Change, ///< a fault or a recovery
         LoadRise,
         LoadFall,
-        Reaction, ///< of the cluster
-        State, ///< of a node at the end of the run
+        Reaction, ///< the cluster's reaction
+        State, ///< a node's state at the end of the run
         Recovered, ///< clients are served as before
     };
     Kind kind = Kind::Change;
     Instant at{};
-    EventId event{}; ///< its step
-    episodes::Episode episode{}; ///< of a load: only its `act`, and its rate as `text`
+    EventId event{}; ///< the step in which it happened
+    episodes::Episode episode{}; ///< for a load change, only `act` and `text` (the rate) are set
     bool hasRepeats = false;
-    std::uint64_t keys = 0; ///< for which the node of a fault has answered
+    std::uint64_t keys = 0; ///< for a fault: the number of keys that its node has served
     friend bool operator==(const IncidentEvent&, const IncidentEvent&) = default;
 };
 
-/// A fault or a rise of the load that a rerun can leave out.
+/// A fault or a load increase that a rerun can omit.
 struct SuspectedFault
 {
-    std::size_t line = 0; ///< an index of Incident::lines
+    std::size_t line = 0; ///< an index into Incident::lines
     std::vector<EventId> acts{}; ///< never empty
     friend bool operator==(const SuspectedFault&, const SuspectedFault&) = default;
 };
@@ -41,61 +42,63 @@ struct TypicalRequest
     analysis::requests::Request request{};
     Duration latency{};
     bool isStale = false;
-    bool wasQueued = false; ///< for most of its time
+    bool wasQueued = false; ///< true if the request was queued for most of its latency
     std::optional<analysis::requests::CauseChain> cause{};
-    bool hasOtherWaits = false; ///< that of `cause` took at most half of its time
+    bool hasOtherWaits = false; ///< true if the wait in `cause` took at most half of the latency
     friend bool operator==(const TypicalRequest& one, const TypicalRequest& other)
     {
         return one.request.begin == other.request.begin && one.latency == other.latency;
     }
 };
 
-/// Harm that has outlasted the last repair.
+/// Impact that continued after the last repair.
 struct LingeringImpact
 {
-    Duration length{}; ///< from that repair
-    bool hasErrors = false; ///< `length` ends with the last of them
+    Duration length{}; ///< measured from the last repair
+    bool hasErrors = false; ///< if true, `length` ends with the last error
     friend bool operator==(const LingeringImpact&, const LingeringImpact&) = default;
 };
 
 struct Incident
 {
-    EventId event{}; ///< its first step, and its identity while the run grows
+    EventId event{}; ///< the first step; identifies the incident while the run grows
     Instant begins{}; ///< an outage can make `range` begin a little earlier
     ImpactRange range{};
-    bool open = false; ///< a fault still acts, or the harm may go on
+    bool open = false; ///< true if a fault is still active, or the impact may continue
     bool isSimulated = false;
-    bool hasClosedLoad = false; ///< a slow cluster got fewer requests
+    /// True for a closed-loop load, which sends fewer requests to a slow cluster.
+    bool hasClosedLoad = false;
 
     Impact impact{};
     std::vector<analysis::requests::Outage> outages{};
-    analysis::metrics::OutcomeCounts
-        before{}; ///< up to the run's first fault, if that is not after `begins`
-    bool areFailuresUsual = false; ///< their share is no larger than `before`
-    bool isOutageDominant = false; ///< it is graver than the errors
-    Duration median{}; ///< of the successes
-    Duration baselineLatency{}; ///< zero: not known
+    analysis::metrics::OutcomeCounts before{}; ///< the outcomes before the run's first fault,
+                                               ///< unless that fault comes after `begins`
+    bool areFailuresUsual = false; ///< true if the share of failures is no larger than in `before`
+    bool isOutageDominant = false; ///< true if the outage is more severe than the errors
+    Duration median{}; ///< the median latency of the successful requests
+    Duration baselineLatency{}; ///< zero if unknown
     std::uint64_t keysRequested = 0;
     std::optional<LingeringImpact> aftermath{};
 
-    std::vector<IncidentEvent> lines{}; ///< by time; states come last
+    std::vector<IncidentEvent> lines{}; ///< sorted by time; node states come last
     std::vector<SuspectedFault> suspects{};
     std::optional<TypicalRequest> typical{};
-    std::vector<std::size_t> episodes{}; ///< that it tells: indices of Story::episodes
+    /// The incident's episodes, as indices into EpisodeLog::episodes.
+    std::vector<std::size_t> episodes{};
     friend bool operator==(const Incident&, const Incident&) = default;
 };
 
-/// What a reader gets of a run: its incidents, and the episodes outside of them, by time.
+/// The summary of a run: its incidents and the episodes outside them, sorted by time.
 struct RunOutline
 {
     using Entry = std::variant<episodes::Episode, Incident>;
     std::vector<Entry> entries{};
 };
 
-/// An incident goes on with any harm that comes within this time of its end.
+/// Any impact within this time after an incident's end extends the incident.
 constexpr Duration settlingTime = std::chrono::seconds(2);
 
-/// `story` is the finder's, of all the events that it has read.
+/// `episodeLog` must come from the finder, and cover all events that the finder has read.
 RunOutline outlineOf(const episodes::EpisodeFinder&, const episodes::EpisodeLog& episodeLog);
 
 } // namespace lightcone::explain::incidents

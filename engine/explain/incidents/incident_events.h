@@ -5,17 +5,17 @@
 
 namespace lightcone::explain::incidents {
 
-/// A `load` act.
+/// A change of the load by a `load` act.
 struct LoadChange
 {
     IncidentEvent line{};
-    bool changesRate = false; ///< of a load that was running
+    bool changesRate = false; ///< true if the act changes the rate of a running load
     bool isClosed = false;
 };
 
 std::vector<LoadChange> loadChangesOf(const trace::Trace&, EventId last);
 
-/// Gives an incident, whose range is known, its lines and its suspects.
+/// Fills Incident::lines and Incident::suspects. The incident's range must be set.
 void addEventsAndSuspects(Incident&, const analysis::requests::RequestAnalysis&,
                           const episodes::EpisodeLog&, std::span<const LoadChange>);
 

@@ -5,21 +5,21 @@
 
 namespace lightcone::explain::incidents {
 
-/// An incident in the reader's language.
+/// An incident, formatted in the reader's language.
 struct IncidentText
 {
     struct Row
     {
-        std::string time{}; ///< empty for a state
+        std::string time{}; ///< empty for a node's state
         std::string text{};
         std::vector<std::string> details{};
         describe::Tone tone = describe::Tone::Neutral;
-        bool isFolded = false; ///< shown only on request
+        bool isFolded = false; ///< true if the row is hidden until the user expands the list
     };
-    std::string headline{}; ///< "No answers for 3.3 s"
+    std::string headline{}; ///< the main impact, such as the length of the outage
     describe::Tone tone = describe::Tone::Bad;
-    std::vector<std::string> summary{}; ///< the other figures, a sentence each
-    std::vector<Row> lines{}; ///< one for each of Incident::lines
+    std::vector<std::string> summary{}; ///< one sentence for each other metric
+    std::vector<Row> lines{}; ///< one row for each of Incident::lines
     std::string more{}; ///< "4 more"; empty if no line is folded
     std::string typical{};
 };
@@ -30,9 +30,9 @@ struct CostTableText
     {
         std::string label{}; ///< "without the crash of n3"
         std::vector<std::string> cells{};
-        EventId act{}; ///< if it leaves out only that one
+        EventId act{}; ///< set if the row omits only this act
     };
-    std::string conclusion{}; ///< or why there are no rows
+    std::string conclusion{}; ///< the conclusion, or the reason why there are no rows
     std::vector<std::string> columns{};
     std::vector<Row> rows{};
     std::string seeds{}; ///< "8 other seeds agree."
@@ -42,11 +42,11 @@ IncidentText textOf(const Incident&, const trace::RunInfo&, const render::Vocabu
 CostTableText textOf(const Incident&, const CostTable&, const trace::RunInfo&,
                      const render::Vocabulary&);
 
-/// For a terminal: the lines below the headline. `table` may be nullptr.
+/// Returns the lines below the headline as plain text for a terminal. `table` may be nullptr.
 std::vector<std::string> plainLinesOf(const IncidentText&, const CostTableText* table,
                                       bool isUnfolded);
 
-/// The words of JSON: "staleReads", "loadRise", "tooLong", "noneNeeded".
+/// Return the names used in JSON, such as "staleReads", "loadRise", "tooLong" or "noneNeeded".
 std::string_view toText(ImpactMetric);
 std::string_view toText(IncidentEvent::Kind);
 std::string_view toText(CostTable::State);

@@ -5,26 +5,26 @@
 
 namespace lightcone::explain::incidents {
 
-/// A time in which faults act or harm lasts.
+/// An interval in which faults are active or their impact lasts.
 struct IncidentInterval
 {
     Instant from{};
     Instant to{};
-    EventId event{}; ///< with which it begins
-    std::optional<Instant> repaired{}; ///< the end of its last fault; nothing without a fault
+    EventId event{}; ///< the event that begins the interval
+    std::optional<Instant> repaired{}; ///< when the last fault ended; nullopt without a fault
     bool hasOpenFault = false;
     std::optional<Instant> lastError{};
-    std::optional<Instant> outageFrom{}; ///< of its first outage
+    std::optional<Instant> outageFrom{}; ///< the start of the first outage
     std::optional<Instant> impactEnds{};
 };
 
-/// The latency above which a request is slow, rounded up to the digits with which it is told.
+/// Returns the latency above which a request is slow, rounded up to the displayed precision.
 Duration slowThresholdOf(const analysis::requests::RequestAnalysis&);
 
-/// Whether a request has ended without success, and not as it could have without any fault.
+/// Returns true if a request ended unsuccessfully, in a way that it could not have without a fault.
 bool isHarmfulError(const analysis::requests::RequestAnalysis&, const analysis::requests::Request&);
 
-/// By time. They do not overlap.
+/// Returns the intervals sorted by time. They do not overlap.
 std::vector<IncidentInterval> incidentIntervalsOf(const analysis::requests::RequestAnalysis&,
                                                   const episodes::EpisodeLog&);
 

@@ -8,44 +8,48 @@
 
 namespace lightcone::explain::incidents {
 
-/// Requests that spent the largest part of their time within a range on the same wait.
+/// A group of requests whose longest wait within a time range is the same.
 struct WaitGroup
 {
     static constexpr std::size_t maxExamples = 6;
 
     std::uint64_t count = 0;
     std::uint64_t errors = 0;
-    Duration median{}; ///< of their whole latencies
-    std::string label{}; ///< the wait of the first example; empty: neither slow nor failed
-    std::vector<analysis::requests::Request> examples{}; ///< the slowest first
+    Duration median{}; ///< the median of the requests' total latencies
+    /// Describes the first example's wait; empty for the group of requests that were neither slow
+    /// nor failed.
+    std::string label{};
+    std::vector<analysis::requests::Request> examples{}; ///< sorted by latency, slowest first
 };
 
 struct RangeSummary
 {
-    Impact impact{}; ///< of the requests that ended in the range
-    /// Each request that was under way in the range is in one. The largest comes first, and the one
-    /// without a label last.
+    Impact impact{}; ///< counts the requests that ended in the range
+    /// Each request that was in progress in the range belongs to one group. The largest group comes
+    /// first, and the group without a label last.
     std::vector<WaitGroup> groups{};
 };
 
-/// Grows the analysis to `last`; the run ends at `now`. The result is incomplete if cancelled.
+/// Summarises the requests in [from, to]. Extends the analysis to `last`; the run ends at `now`.
+/// The result is incomplete if cancelled.
 RangeSummary summarizeRange(analysis::requests::RequestAnalysis&, EventId last, Instant now,
                             Instant from, Instant to, const render::Vocabulary&,
                             const Progress& = {});
 
-/// What clients met in a whole run.
+/// The impact on clients over a whole run.
 struct RunImpact
 {
     Impact impact{};
     Duration slowAfter{};
-    episodes::EpisodeLog episodeLog{}; ///< only its outages, and its slow and stale answers
+    episodes::EpisodeLog episodeLog{}; ///< has only the outages and the slow and stale responses
 };
 
-/// Pass the `slowAfter` of the run that this one is compared with. Finding it takes a whole
-/// Analysis, so that is also faster.
+/// Measures the impact over a whole run. To compare two runs, pass the other run's `slowAfter`.
+/// That is also faster, because computing the threshold takes a full RequestAnalysis.
 RunImpact runImpactOf(const trace::Trace&, Instant now, std::optional<Duration> slowAfter);
 
-/// The heading and the cell that a cost table has for this figure: "outage", "3.3 s".
+/// Returns the column heading and the cell text of a metric in a cost table, such as "outage" and
+/// "3.3 s".
 std::pair<std::string, std::string> metricText(const Impact&, ImpactMetric, const trace::RunInfo&,
                                                const render::Vocabulary&);
 

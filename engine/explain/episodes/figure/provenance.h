@@ -4,7 +4,8 @@
 
 namespace lightcone::explain::episodes {
 
-/// What others need to repeat a run. The scenario loses its solutions and its other branches.
+/// Returns the information that a reader needs to reproduce a run. Solutions and other branches are
+/// removed from the scenario.
 FigureProvenance provenanceOf(const trace::RunInfo&, const std::string& scenario,
                               const std::string& version, const render::Vocabulary&);
 

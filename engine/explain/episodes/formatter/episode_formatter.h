@@ -6,8 +6,8 @@
 
 namespace lightcone::explain::episodes {
 
-/// Words one episode. A pattern is translated before its places are filled, so that names and
-/// quotations stay as they are. resources/scenarios/words.LANGUAGE.txt has each pattern.
+/// Formats one episode as text. A pattern is translated before its placeholders are filled, so
+/// names and quotations stay unchanged. resources/scenarios/words.LANGUAGE.txt lists every pattern.
 class EpisodeFormatter
 {
 public:
@@ -15,29 +15,30 @@ public:
 
     EpisodeFormatter(const Episode&, const trace::RunInfo&, const render::Vocabulary&);
 
-    /// Without its consequences and its causes.
+    /// Formats the episode without its consequences and causes.
     [[nodiscard]] EpisodeText formatWithoutCauses(bool isNested) const;
 
-    /// Without its consequences.
+    /// Formats the episode with its causes, but without its consequences.
     [[nodiscard]] EpisodeText formatWithCauses() const;
 
-    /// Its lines under the title of another episode; of a cost, without reason().
+    /// Returns the episode's lines for display under the title of `parent`. For an impact episode,
+    /// the lines omit reasonSentence().
     [[nodiscard]] std::vector<std::string> nestedLines(const Episode& parent) const;
 
     // causes.cpp
     [[nodiscard]] std::string causeClause(const analysis::requests::CauseChain&) const;
 
-    /// Only what was waited for; empty if that is not known.
+    /// Returns only the part of the cause that names what was awaited; empty if that is unknown.
     [[nodiscard]] std::string waitClause(const analysis::requests::CauseChain&) const;
 
-    /// The few words of its bar in the overview; empty if it has none.
+    /// Returns the short label of the episode's bar in the overview; empty if it has none.
     [[nodiscard]] std::string overviewLabel() const;
 
-    /// The sentence of its first reason; empty if there is none.
+    /// Returns the sentence for the episode's first reason; empty if there is none.
     [[nodiscard]] std::string reasonSentence() const;
 
-    /// Fills `places`, and {node}, {former}, {count}, {amount}, {duration}, {epoch} and {text} from
-    /// the episode.
+    /// Fills the pattern's placeholders from `places`. {node}, {former}, {count}, {amount},
+    /// {duration}, {epoch} and {text} come from the episode.
     [[nodiscard]] std::string formatPattern(std::string_view pattern,
                                             const Placeholders& places = {}) const;
     [[nodiscard]] std::string asSentence(const std::string& title) const;
@@ -98,7 +99,8 @@ private:
     const render::Vocabulary& m_vocabulary;
 };
 
-/// What can be said of the clients of real nodes; nullptr if the usual words are true.
+/// Returns the status pattern for real nodes whose clients are not observed, or nullptr if the
+/// standard text applies.
 const char* patternOfUnwatchedClients(const ClusterStatus&, const trace::RunInfo&);
 
 } // namespace lightcone::explain::episodes

@@ -5,11 +5,12 @@
 
 namespace lightcone::explain::episodes {
 
-/// nullptr if none fits. A request that still waits in line cannot be picked.
+/// Returns the request that matches the selector, or nullptr. A request that is still queued cannot
+/// be selected.
 const analysis::requests::Request* selectRequest(const analysis::requests::RequestAnalysis&,
                                                  const RequestSelector&, Instant now);
 
-/// `findings` has the faults of the run.
+/// `findings` must contain the run's faults.
 RequestExplanation buildExplanation(const analysis::requests::RequestAnalysis&,
                                     const RequestTracker&, const analysis::requests::Request&,
                                     const std::vector<Episode>& findings, Instant now);

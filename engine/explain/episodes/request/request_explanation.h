@@ -9,20 +9,22 @@
 
 namespace lightcone::explain::episodes {
 
-/// Which request somebody means.
+/// Selects one request of a run: by event, by name or by time range.
 struct RequestSelector
 {
-    EventId event{}; ///< its Request event
-    std::string name{}; ///< or "c2#4"
+    EventId event{}; ///< the Request event
+    std::string name{}; ///< alternatively a name, such as "c2#4"
 
-    // Or else the slowest one of a time. Those that have ended in it come first.
+    // Otherwise selects the slowest request in [from, to], preferring requests that ended in that
+    // range.
     Instant from{};
     Instant to{};
     bool prefersFailed = false;
-    analysis::requests::FaultIds faults{}; ///< those that these have hit come before all others
+    analysis::requests::FaultIds faults{}; ///< requests affected by these faults take precedence
 };
 
-/// The request that shows an episode's cost best; nothing if no request has suffered.
+/// Selects the request that best illustrates an episode's impact. Returns nullopt if no request was
+/// affected.
 std::optional<RequestSelector> exampleRequestOf(const Episode&, const trace::RunInfo&);
 
 /// How one request ended, where its time went, and why.
@@ -30,29 +32,32 @@ struct RequestExplanation
 {
     analysis::requests::Request request{};
     Duration latency{};
-    Duration baselineLatency{}; ///< zero: not known
+    Duration baselineLatency{}; ///< zero if unknown
     bool isSlow = false;
     bool isStale = false;
     analysis::requests::CausePtr failure{};
     std::vector<SegmentGroup>
-        segmentGroups{}; ///< they add up to its latency; none if the run has no times
+        segmentGroups{}; ///< their lengths add up to `latency`; empty if the run has no timestamps
 
-    /// All that it names, the weightiest first. One that no episode tells has only its `event`.
+    /// All faults that the explanation names, the most important first. For a fault without an
+    /// episode, only Episode::event is set.
     std::vector<std::pair<EventId, Episode>> faults{};
 
     std::uint64_t similarCount =
-        0; ///< other requests with the same outcome and faults, if it suffered
-    EventId nextSimilar{}; ///< its Request event
+        0; ///< for an affected request: the number of others with the same outcome and faults
+    EventId nextSimilar{}; ///< the Request event of the next similar request
 
     render::SequenceEvents diagramEvents{};
     render::FocusedRequest shown{};
-    bool isComplete = true; ///< otherwise these two lack the middle of its events
-    std::vector<EventId> stops{}; ///< of stepping within it, in order; never empty
+    /// False if `diagramEvents` and `shown` omit the middle of the request's events.
+    bool isComplete = true;
+    std::vector<EventId> stops{}; ///< the events to step through, in order; never empty
 
     std::optional<analysis::requests::LateOutcome>
-        sequel{}; ///< if its outcome is unknown, and the run can tell
-    EventId refusal{}; ///< the step that refused it
-    std::map<EventId, Instant> pastFaults{}; ///< those that were over before it began, and when
+        sequel{}; ///< set if the client does not know the outcome, but the run shows it
+    EventId refusal{}; ///< the step that refused the request
+    /// The faults that ended before the request began, with their end times.
+    std::map<EventId, Instant> pastFaults{};
 
     [[nodiscard]] bool wentWrong() const
     {
@@ -61,7 +66,8 @@ struct RequestExplanation
     }
 };
 
-/// Reads the whole run. `name` is "c2#4", or the number of a Request event.
+/// Reads the whole run and explains one request. `name` is a name such as "c2#4", or the number of
+/// a Request event.
 Result<RequestExplanation> explainRequest(const trace::TracePtr&, std::string_view name,
                                           EventId last, Instant now);
 
@@ -82,15 +88,15 @@ struct RequestText
     };
 
     std::string title{}; ///< "c2#4: start trip"
-    std::string outcome{}; ///< "Undone after 2.3 s"
+    std::string outcome{}; ///< the outcome and the latency
     render::ColorRole color = render::ColorRole::Good;
-    std::string remarks{}; ///< its answer and tries, and the usual latency
-    Paragraph failure{}; ///< why it went wrong; without a text if it did not
+    std::string remarks{}; ///< the response, the attempts and the baseline latency
+    Paragraph failure{}; ///< why the request went wrong; the text is empty if it did not
     std::vector<Paragraph> segmentGroups{};
     std::string similar{}; ///< "3 more requests ended like this."
     std::string mainFault{}; ///< "You crashed hotels"
 
-    /// All that follows the title, as plain text.
+    /// Returns everything after the title as plain text.
     [[nodiscard]] std::vector<std::string> lines() const;
 };
 

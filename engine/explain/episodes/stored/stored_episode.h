@@ -6,10 +6,10 @@
 
 namespace lightcone::explain::episodes {
 
-/// The payload of a Say event that holds the episode, and its words in English.
+/// Returns the payload of a Say event that stores the episode and its English text.
 node::PayloadPtr payloadOf(const LoggedEpisode&, const trace::RunInfo&, const trace::Logged&);
 
-/// The episode that such an event holds.
+/// Returns the episode stored in a Say event, or nullopt if the event has none.
 std::optional<Episode> storedEpisodeOf(const trace::Trace&, EventId);
 
 } // namespace lightcone::explain::episodes

@@ -7,21 +7,22 @@ namespace lightcone::search::experiment {
 
 enum class ChartKind : std::uint8_t { Curve, Distribution };
 
-/// A chart without pixels. Both axes go from 0 to 1, from the lower left corner.
+/// A chart in normalised coordinates. Both axes run from 0 to 1, starting at the lower left corner.
 struct Chart
 {
     struct Tick
     {
         double at;
         std::string text;
-        std::string below{}; ///< "yours"
+        std::string below{}; ///< a second label below `text`, such as "yours"
     };
     struct Series
     {
         std::string name;
         render::ColorRole color;
         std::vector<render::Point> line{};
-        std::vector<render::Point> low{}; ///< the edges of its band, if it has one
+        /// `low` and `high` are the edges of the band; empty without a band.
+        std::vector<render::Point> low{};
         std::vector<render::Point> high{};
     };
     struct Dot
@@ -32,17 +33,18 @@ struct Chart
     };
 
     std::string title{};
-    std::string legend{}; ///< what dots, lines and bands mean
+    std::string legend{}; ///< explains the dots, lines and bands
     std::vector<Tick> xTicks{};
     std::vector<Tick> yTicks{};
     std::vector<Series> series{};
-    std::vector<Dot> dots{}; ///< by case, then by figure; of many runs evenly spaced ranks
+    /// Sorted by case, then by value. Of many runs, only evenly spaced ranks get a dot.
+    std::vector<Dot> dots{};
     std::vector<std::pair<render::Point, std::string>> published{};
 };
 
 Chart chartOf(const ExperimentResults&, ChartKind, const TextTranslator&);
 
-/// Where the plot stands in a picture of that size.
+/// Returns the plot area within a picture of the given size.
 render::Rect plotRectOf(const Chart&, double width, double height, const render::TextMeasure&);
 
 inline render::Point toPlotPixels(const render::Rect& plot, render::Point point)
@@ -50,10 +52,11 @@ inline render::Point toPlotPixels(const render::Rect& plot, render::Point point)
     return {plot.x + point.x * plot.width, plot.y + (1 - point.y) * plot.height};
 }
 
-/// All but the grid, the bands and the lines, which the window leaves to Qt Charts.
+/// Draws everything except the grid, the bands and the lines, which the window draws with Qt
+/// Charts.
 render::Drawing dotsAndLabels(const Chart&, const render::Rect& plot, const render::TextMeasure&);
 
-/// The whole chart, with the key and further lines of text below it.
+/// Draws the whole chart, with the legend and the captions below it.
 render::Drawing drawingOf(const Chart&, const std::vector<std::string>& captions,
                           const render::TextMeasure&);
 

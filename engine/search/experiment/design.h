@@ -13,7 +13,7 @@ constexpr std::size_t maxVariations = 2;
 constexpr std::size_t maxCases = 64;
 constexpr std::size_t maxRuns = 1'000'000;
 
-/// The place of what does not come from a file.
+/// The source position of an element that does not come from a file.
 constexpr SourcePosition noLocation{0, 0};
 
 struct Variation
@@ -21,7 +21,7 @@ struct Variation
     std::string key;
     std::vector<std::string> values;
     SourcePosition location = noLocation;
-    std::string withoutPercent{}; ///< the first value that was written without the % of others
+    std::string withoutPercent{}; ///< the first value written without the % sign that others have
 };
 
 struct MeasureLine
@@ -35,12 +35,12 @@ struct MeasureLine
 struct RunLine
 {
     scenario::parser::Line line;
-    std::optional<Setting> condition{}; ///< of an `if` line
-    bool isProposed =
-        false; ///< a fault for a run that had none; see ExperimentDesign::takesProposal
+    std::optional<Setting> condition{}; ///< the condition of an `if` line
+    bool isProposed = false; ///< true for a fault added to a run that had none; see
+                             ///< ExperimentDesign::takesProposal
 };
 
-/// A figure from the literature.
+/// A value from the literature.
 struct PublishedValue
 {
     std::string figure;
@@ -61,7 +61,8 @@ struct Expectation
     std::vector<Setting> than{};
 };
 
-/// An experiment as it is written. resources/manual/reference/experiments.md has its lines.
+/// A parsed experiment, before names are resolved. resources/manual/reference/experiments.md
+/// describes its lines.
 struct ExperimentDesign
 {
     std::string file{};
@@ -73,40 +74,41 @@ struct ExperimentDesign
     std::size_t seeds = 100;
     SourcePosition seedsLocation = noLocation;
     MeasureLine measure{};
-    Duration from{}; ///< nothing before it is measured
+    Duration from{}; ///< measuring starts at this time
     std::vector<PublishedValue> published{};
     std::vector<Expectation> expectations{};
-    std::vector<std::string> leftOut{}; ///< acts of the original run that no other run can have
+    /// Acts of the original run that cannot be transferred to other runs.
+    std::vector<std::string> leftOut{};
     bool takesProposal = false;
-    bool isDelayed = false; ///< its faults come 2 s later than in the original run
+    bool isDelayed = false; ///< true if the faults come 2 s later than in the original run
 };
 
-/// Any input is safe. Names are looked up by prepare().
+/// Parses an experiment. Any input is safe. Names are resolved later, by prepare().
 Result<ExperimentDesign> parseDesign(std::string_view text, const std::string& file);
 
-/// Reads one more line, such as "seeds 200". The error has no place.
+/// Parses one more line, such as "seeds 200", into the design. An error has no source position.
 Result<void> addLine(ExperimentDesign&, const std::string& line);
 
-/// The text of its file.
+/// Returns the design as the text of an experiment file.
 std::string textOf(const ExperimentDesign&);
 
-/// "75ms, 150ms", as a `vary` line reads them.
+/// Formats values for a `vary` line: "75ms, 150ms".
 std::string valuesText(const std::vector<std::string>&);
 
 /// Replaces or adds a setting.
 void assignSetting(std::vector<Setting>&, const std::string& key, const std::string& value);
 
-/// Empty if there is no such setting.
+/// Returns the setting's value, or an empty string if there is no such setting.
 std::string valueOf(const std::vector<Setting>&, std::string_view key);
 
-/// The act of a line if it has that form, otherwise nullptr.
+/// Returns the line's act if it has the type `Form`, otherwise nullptr.
 template <class Form, class AnyLine>
 auto* actAs(AnyLine& line)
 {
     return std::get_if<Form>(std::get_if<faults::actions::Act>(&line.statement));
 }
 
-/// Whether an act ends a fault.
+/// Returns true if the act ends a fault.
 bool isRepairAct(const faults::actions::Act&);
 
 inline bool isAtEvent(const scenario::parser::Line& line)
@@ -114,7 +116,7 @@ inline bool isAtEvent(const scenario::parser::Line& line)
     return line.when && line.when->kind == scenario::parser::LineTiming::Kind::Event;
 }
 
-/// Whether the seeds begin at a `reseed` line, after a past that all runs share.
+/// Returns true if all runs share a common past, and the seeds take effect only at a `reseed` line.
 inline bool hasFork(const ExperimentDesign& design)
 {
     return std::ranges::any_of(design.lines, [](const RunLine& each) {
@@ -122,7 +124,8 @@ inline bool hasFork(const ExperimentDesign& design)
     });
 }
 
-/// The line of an experiment that only compares runs with and without it; otherwise nullptr.
+/// If the experiment only compares runs with and without one line, returns that line; otherwise
+/// nullptr.
 inline const RunLine* comparedLine(const ExperimentDesign& design)
 {
     const auto line = std::ranges::find_if(design.lines, [](const RunLine& each) {

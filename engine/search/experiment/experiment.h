@@ -8,26 +8,27 @@ namespace lightcone::search::experiment {
 /// One combination of the varied values.
 struct ExperimentCase
 {
-    std::vector<Setting> values{}; ///< one for each variation
-    bool isBaseline = false; ///< the scenario has these values
-    scenario::parser::PlanPtr plan{}; ///< nullptr if it cannot run
+    std::vector<Setting> values{}; ///< one value for each variation
+    bool isBaseline = false; ///< true if these are the scenario's own values
+    scenario::parser::PlanPtr plan{}; ///< nullptr if the case cannot run
     Error whyNot{};
-    std::optional<analysis::query::Query> query{}; ///< of the measure
+    std::optional<analysis::query::Query> query{}; ///< the measure's query
     std::optional<double> published{};
 };
 
-/// A design that is checked and ready to run. Runs are numbered from 0: all cases with the first
-/// seed, then all with the second. So more seeds only add runs.
+/// A validated design that is ready to run. Runs are numbered from 0: first all cases with the
+/// first seed, then all cases with the second seed. So adding seeds only appends runs.
 struct Experiment
 {
     ExperimentDesign design; ///< with canonical values
     scenario::parser::PlanPtr cluster{};
-    std::vector<Variable> variables{}; ///< one for each variation
+    std::vector<Variable> variables{}; ///< one variable for each variation
     std::vector<ExperimentCase> cases{}; ///< the first variation changes fastest
     MeasureCard measure{};
     std::uint64_t firstSeed = 0;
-    bool opensLoad = false; ///< a closed loop has become an open one
-    std::uint32_t originalClients = 0; ///< if `cluster` got more clients than the design has: those
+    bool opensLoad = false; ///< true if a closed-loop load was converted to an open loop
+    /// The design's number of clients, if `cluster` was given more.
+    std::uint32_t originalClients = 0;
 
     [[nodiscard]] std::size_t runs() const { return design.seeds * cases.size(); }
     [[nodiscard]] const ExperimentCase& caseOf(std::size_t run) const
@@ -44,37 +45,39 @@ struct Experiment
     }
 };
 
-/// A case that cannot run is an error only if no other can.
+/// Validates a design and builds its cases. A case that cannot run causes an error only if no case
+/// can run.
 Result<Experiment> prepare(ExperimentDesign);
 
-/// The places of the cases that have all these canonical values.
+/// Returns the indices of the cases that have all the given canonical values.
 std::vector<std::size_t> casesWith(const Experiment&, const std::vector<Setting>&);
 
-/// "500ms", "5%", "200/s", "2.5": a figure in the measure's unit.
+/// Parses a value in the measure's unit, such as "500ms", "5%", "200/s" or "2.5".
 Result<double> parseMetricValue(std::string_view, analysis::metrics::Unit);
 
-/// The plan of one run, whose case can run.
+/// Returns the plan of one run. The run's case must be able to run.
 scenario::parser::PlanPtr planOf(const Experiment&, std::size_t run);
 
-/// The same as a plain scenario.
+/// Returns one run as the text of a plain scenario.
 std::string scenarioOf(const Experiment&, std::size_t run);
 
-/// The cluster of that run with its first load, and without faults or an end.
+/// Returns a scenario with only the run's cluster and first load, without faults or an end.
 std::string faultFreeScenarioOf(const Experiment&, std::size_t run);
 
-using Samples = std::vector<Sample>; ///< by run
+using Samples = std::vector<Sample>; ///< indexed by run
 
 constexpr const char* outOfMemory = "out of memory: use fewer threads or a shorter run";
 
 struct ExecutionOptions
 {
-    unsigned threads = 0; ///< 0: one for each processor
-    std::size_t shard = 0; ///< takes every `shards`th seed, from this one on
+    unsigned threads = 0; ///< 0 means one thread for each CPU
+    std::size_t shard = 0; ///< runs every `shards`th seed, starting with this index
     std::size_t shards = 1;
-    std::function<bool()> shouldPause = [] { return false; }; ///< true: no further run begins
+    std::function<bool()> shouldPause = [] { return false; }; ///< true stops new runs from starting
 };
 
-/// Does the runs that are missing. All threads ask `pauses` and `cancelled`.
+/// Executes the runs that have no sample yet. Every thread calls `shouldPause` and
+/// Progress::cancelled.
 Result<void> runMissing(const Experiment&, Samples&, const ExecutionOptions&, const Progress&);
 
 } // namespace lightcone::search::experiment

@@ -14,11 +14,11 @@ struct ExportStyle
     TextTranslator translate{};
 };
 
-/// The content of a file in one of the fileFormats.
+/// Returns the results as the content of a file. `format` is one of fileFormats.
 std::string exportResults(const ExperimentResults&, std::string_view format, const ExportStyle&);
 
-/// Adds the runs in the JSON of a shard. The first one also brings the experiment. Any input is
-/// safe.
+/// Merges the runs from a shard's JSON into the results. The first shard also supplies the
+/// experiment. Any input is safe.
 Result<void> mergeShard(std::optional<ExperimentResults>&, std::string_view json);
 
 } // namespace lightcone::search::experiment

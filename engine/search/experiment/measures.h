@@ -10,10 +10,10 @@
 
 namespace lightcone::search::experiment {
 
-/// The figure of a run in which the awaited thing did not happen. It is worse than any other.
+/// The value of a run in which the awaited event never happened. It is worse than any other value.
 constexpr double never = std::numeric_limits<double>::infinity();
 
-/// What a measure reads of a finished run.
+/// The data of a finished run from which a measure is computed.
 struct MeasuredRun;
 
 struct MeasureCard // NOLINT(clang-analyzer-optin.performance.Padding): a short, constant table
@@ -24,18 +24,21 @@ struct MeasureCard // NOLINT(clang-analyzer-optin.performance.Padding): a short,
     std::string_view label;
     analysis::metrics::Unit unit;
     Needs needs;
-    std::optional<double> (*read)(const MeasuredRun&); ///< nothing: there was nothing to measure
-    /// Of a measure that is often zero, and whose mean counts: says that {a} of {b} runs have more.
+    /// Returns nullopt if there was nothing to measure.
+    std::optional<double> (*read)(const MeasuredRun&);
+    /// Set for a measure that is often zero, and is compared by its mean: the text pattern which
+    /// says that {a} of {b} runs are above zero.
     std::string_view incidence{};
     bool moreIsBetter = false;
 };
 
 std::span<const MeasureCard> measureCards();
 
-/// An error unless runs of that cluster can have this measure.
+/// Returns an error if the measure cannot be taken on runs of this cluster.
 Result<void> checkMeasure(const MeasureCard&, const scenario::parser::Plan& cluster);
 
-/// No measure reads marks or reasons, so the protocol is spared them.
+/// A sink that records only events. No measure reads marks or reasons, so the protocol need not
+/// produce them.
 class EventsOnlySink final : public trace::EventSink
 {
 public:
@@ -49,38 +52,40 @@ private:
     trace::Trace& m_trace;
 };
 
-/// All that is kept of a run.
+/// The result of one run. Nothing else of the run is kept.
 struct Sample
 {
     enum class State : std::uint8_t { Missing, Measured, NotApplied, NoValue };
     struct Problems
     {
         std::string failedCheck{}; ///< the first check or `expect` line that failed
-        std::string notApplied{}; ///< why a line could not be done, or not at its time
+        std::string notApplied{}; ///< why a line could not be executed, or not on time
     };
 
     State state = State::Missing;
     std::uint32_t events = 0;
     double value = 0;
-    std::uint8_t failedPercent = 0; ///< of its requests, beside a latency: failing can be quick
+    /// The share of failed requests; reported beside a latency, because failures can be fast.
+    std::uint8_t failedPercent = 0;
     std::shared_ptr<const Problems> trouble{};
     std::shared_ptr<const std::vector<scenario::interpreter::RunWarning>>
-        remarks{}; ///< the first of each line
+        remarks{}; ///< the first warning of each line
 
     [[nodiscard]] bool isMeasured() const { return state == State::Measured; }
     [[nodiscard]] bool hasFailedCheck() const { return trouble && !trouble->failedCheck.empty(); }
 };
 
-/// To whole nanoseconds or to six decimals, so that a figure comes back from a file as it was.
+/// Rounds to whole nanoseconds or to six decimals, so that a value survives a round trip through a
+/// file.
 double rounded(double figure, analysis::metrics::Unit);
 
-/// Runs a plan and measures it. A cancelled run is Missing. The error says that the run is too
-/// long, or that the query cannot be judged.
+/// Runs a plan and measures it. A cancelled run gets the state Missing. Returns an error if the run
+/// is too long or the query cannot be evaluated.
 Result<Sample> runAndMeasure(const scenario::parser::PlanPtr&, const MeasureCard&,
                              const std::optional<analysis::query::Query>&, Instant from,
                              const Progress&);
 
-/// Whether an act disturbs the cluster or mends it, and is no traffic.
+/// Returns true for an Act event that injects or repairs a fault, as opposed to client traffic.
 bool isFault(const trace::RunInfo&, const trace::Event&);
 
 } // namespace lightcone::search::experiment

@@ -4,54 +4,57 @@
 #include "engine/search/experiment/summary_text.h"
 #include "engine/session/replay/run_prefix.h"
 
-/// "What would have helped?": the settings under which an incident does less harm.
+/// "What would have helped?": a search for the settings that reduce the impact of an incident.
 namespace lightcone::search::experiment {
 
-/// The seeds after the run's own one that choose the finalists. Later ones confirm them.
+/// The number of seeds, after the run's own seed, that select the finalists. Later ("fresh") seeds
+/// confirm the finalists.
 constexpr std::size_t screeningSeeds = 3;
 
-/// What a setting costs without faults.
+/// The metrics that show the cost of a setting in a run without faults.
 inline constexpr std::array costMeasures{
     analysis::metrics::Measure::WaitP50, analysis::metrics::Measure::WaitP99,
     analysis::metrics::Measure::FailedShare, analysis::metrics::Measure::MessagesPerOperation};
 
-/// One value of one setting, or the unchanged settings.
+/// A candidate mitigation: one value of one setting, or the unchanged settings as the baseline.
 struct Mitigation
 {
-    /// A graver harm that it adds.
+    /// A more severe problem that the mitigation introduces.
     enum class Drawback : std::uint8_t { None, BrokenChecks, LostWrites, StaleReads, Unserved };
 
     Variable variable{};
     std::string value{};
-    std::string scenario{}; ///< with the run's own seed
-    explain::incidents::Impact impact{}; ///< in that run
+    std::string scenario{}; ///< the rerun's scenario, with the run's own seed
+    explain::incidents::Impact impact{}; ///< the impact in the run of `scenario`
     Drawback drawback = Drawback::None;
 
-    double meanImpact = 0; ///< over the fresh seeds
-    std::size_t wins = 0; ///< the fresh seeds in which it does less harm than the baseline
+    double meanImpact = 0; ///< the mean over the fresh seeds
+    std::size_t wins = 0; ///< the number of fresh seeds with less impact than the baseline
     std::size_t losses = 0;
-    bool isConfirmed = false; ///< by the sign test on them
+    bool isConfirmed = false; ///< true if the sign test on the fresh seeds confirms the gain
 
-    /// Means over the run's own seed and the screening seeds.
+    /// The values of costMeasures, averaged over the run's own seed and the screening seeds.
     std::array<std::optional<double>, costMeasures.size()> costs{};
 };
 
 struct MitigationResults
 {
     explain::incidents::ImpactMetric impactMetric = explain::incidents::ImpactMetric::Errors;
-    explain::incidents::ImpactRange range{}; ///< the incident's, or the beginning of a long one
+    /// The incident's range, or only its beginning if the incident is long.
+    explain::incidents::ImpactRange range{};
     bool isShortened = false;
     bool isDone = false;
 
     Mitigation baseline{};
-    std::vector<Mitigation> ranked{}; ///< confirmed ones first, and then by the harm that they save
-    std::vector<Mitigation> rejected{}; ///< they lessen this harm, but have a drawback
+    /// Confirmed mitigations first, then by how much they reduce the impact.
+    std::vector<Mitigation> ranked{};
+    std::vector<Mitigation> rejected{}; ///< mitigations that reduce the impact, but have a drawback
     std::size_t freshSeeds = 0;
 
     std::vector<Variable> tried{}; ///< the settings that changed the run
-    std::size_t withoutEffect = 0; ///< the other settings
-    std::vector<Variable> untried{}; ///< with none of their values could the run be repeated
-    std::vector<std::string> leftOut{}; ///< acts on single messages
+    std::size_t withoutEffect = 0; ///< the number of settings that did not change the run
+    std::vector<Variable> untried{}; ///< the settings for which no value gave a repeatable run
+    std::vector<std::string> leftOut{}; ///< the omitted acts, which target single messages
 
     [[nodiscard]] const Mitigation* winner() const
     {
@@ -59,8 +62,9 @@ struct MitigationResults
     }
 };
 
-/// Uses all processors; the result does not depend on their number. All threads ask `cancelled`.
-/// `grown` hears of each intermediate result, on the calling thread.
+/// Searches for mitigations on all CPUs; the result does not depend on their number. Every thread
+/// calls Progress::cancelled. `grown` is called with each intermediate result, on the calling
+/// thread.
 Result<MitigationResults>
 findMitigations(const session::RunPrefix&, const explain::incidents::Incident&, const Progress&,
                 const std::function<void(const MitigationResults&)>& grown);
@@ -69,16 +73,16 @@ struct MitigationsText
 {
     struct Row
     {
-        std::string label{}; ///< "election time-out: 75 ms instead of 150 ms"
-        std::string meaning{}; ///< of the setting
+        std::string label{}; ///< the setting, its new value and its old value
+        std::string meaning{}; ///< explains the setting
         std::string caveat{};
         std::vector<std::string> cells{};
     };
     std::string conclusion{};
-    std::string impactHeading{}; ///< above the first columns
-    std::string costHeading{}; ///< above those of the costMeasures
+    std::string impactHeading{}; ///< the heading above the first columns
+    std::string costHeading{}; ///< the heading above the columns of costMeasures
     std::vector<std::string> columns{};
-    std::vector<Row> rows{}; ///< the baseline, and then MitigationResults::ranked
+    std::vector<Row> rows{}; ///< the baseline, followed by MitigationResults::ranked
     std::vector<std::string> remarks{};
 };
 

@@ -6,7 +6,7 @@
 
 namespace lightcone::search::experiment {
 
-/// The functions of experiments, for a program that loads them with modules::load().
+/// The entry points of the experiment module, for a program that loads it with modules::load().
 struct Module
 {
     static constexpr const char* name = "experiment";

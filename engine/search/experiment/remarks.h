@@ -4,8 +4,8 @@
 
 namespace lightcone::search::experiment {
 
-/// What people should know besides the verdict: runs that are counted apart, the remarks of single
-/// runs, and what the experiment has changed or left out.
+/// Returns the notes that accompany the verdict: runs that are counted separately, warnings of
+/// single runs, and what the experiment has changed or omitted.
 std::vector<std::string> remarksBesideVerdict(const ExperimentResults&, const TextTranslator&);
 
 } // namespace lightcone::search::experiment

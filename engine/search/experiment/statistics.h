@@ -7,7 +7,7 @@
 
 namespace lightcone::search::experiment {
 
-/// The chance that a statement of an experiment is wrong.
+/// The accepted probability that a conclusion of an experiment is wrong.
 constexpr double significanceLevel = 0.05;
 
 struct Interval
@@ -16,43 +16,47 @@ struct Interval
     double high = 0;
 };
 
-/// Clopper and Pearson's: it misses the true share with at most that chance.
+/// Returns the Clopper-Pearson interval, which misses the true share with a probability of at most
+/// `chance`.
 Interval intervalOfShare(std::size_t part, std::size_t whole, double chance);
 
-/// It misses the true share with at most that chance, for all looks at a growing sample together.
-/// It leaves out a half just when the sign test shows a difference.
+/// Returns an interval that misses the true share with a probability of at most `chance`, however
+/// often a growing sample is inspected. The interval excludes 1/2 exactly when the sign test shows
+/// a difference.
 Interval sequentialIntervalOfShare(std::size_t part, std::size_t whole, double chance);
 
-// These take at least one figure, in rising order. Figures may be infinite.
+// These functions take at least one value, in ascending order. Values may be infinite.
 
 double medianOf(std::span<const double>);
 double meanOf(std::span<const double>);
 
-/// The range without the lowest and the highest twentieth.
+/// Returns the range of the values without the lowest and the highest 5 %.
 Interval bandOf(std::span<const double>);
 
-/// Two of the figures, which miss the true median with at most the `risk`, whatever the
-/// distribution. Nothing if there are too few.
+/// Returns two of the values as a distribution-free confidence interval of the median, at
+/// significanceLevel. Returns nullopt if there are too few values.
 std::optional<Interval> intervalOfMedian(std::span<const double>);
 
-/// That of a share if all figures are 0 or 1 and `isCount`. Otherwise Student's, and nothing
-/// for fewer than 30 figures, for infinite ones, or if all are equal.
+/// Returns the confidence interval of the mean. If `isCount` is true and all values are 0 or 1,
+/// that is the interval of a share. Otherwise it is Student's t interval, or nullopt if there are
+/// fewer than 30 values, a value is infinite, or all values are equal.
 std::optional<Interval> intervalOfMean(std::span<const double>, bool isCount);
 
-/// The sequential two-sided sign test on the pairs that differ. Its risk holds for all looks at a
-/// growing sample together.
+/// The result of a sequential two-sided sign test on the pairs that differ. Its error probability
+/// holds however often a growing sample is inspected.
 struct SignTest
 {
     std::size_t pairs = 0;
     std::size_t wins = 0;
     std::size_t losses = 0;
-    std::optional<Interval> gain{}; ///< of the median of the gains that are not zero
+    std::optional<Interval> gain{}; ///< the confidence interval of the median non-zero gain
 
     [[nodiscard]] bool showsGain() const { return gain && gain->low > 0; }
     [[nodiscard]] bool showsLoss() const { return gain && gain->high < 0; }
 };
 
-/// With fewer, even winning all of them shows nothing if so many comparisons share the risk.
+/// Returns the min number of seeds that can show a difference if `comparisons` tests share the
+/// significance level. With fewer seeds, even winning all of them is not significant.
 std::size_t minSeedsFor(std::size_t comparisons);
 
 SignTest signTest(std::vector<double> gains, double chance);

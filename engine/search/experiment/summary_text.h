@@ -5,14 +5,14 @@
 
 namespace lightcone::search::experiment {
 
-/// English by default.
+/// Translates the texts of experiments. The default language is English.
 struct TextTranslator
 {
-    language::Phrases phrases{}; ///< resources/experiments/words.LANGUAGE.txt
+    language::Phrases phrases{}; ///< from resources/experiments/words.LANGUAGE.txt
     render::Vocabulary protocol{};
     std::string code = "en";
 
-    /// Translates a text, and fills its places {a}, {b}, … in that order.
+    /// Translates a text, and fills its placeholders {a}, {b}, … with `parts` in that order.
     [[nodiscard]] std::string operator()(std::string_view text,
                                          const std::vector<std::string>& parts = {}) const
     {
@@ -34,34 +34,37 @@ struct TextTranslator
     }
 };
 
-/// "a, b and c". Of many it names the first three.
+/// Joins the items: "a, b and c". Names only the first three items of a long list.
 std::string listText(std::vector<std::string> items, const TextTranslator&);
 
-/// Three significant digits: "350 ms", "5.2 %", "never".
+/// Formats a metric with three significant digits: "350 ms", "5.2 %", "never".
 std::string metricText(double, analysis::metrics::Unit, const TextTranslator&);
 
-/// "150 ms", "on", "two regions"
+/// Formats the value of a setting: "150 ms", "on", "two regions".
 std::string valueText(const std::string& value, const TextTranslator&);
 
-/// The same where no axis says what it is: "150 ms", "pre-vote on", "nodes=3".
+/// Like valueText(), for places where no axis names the setting: "150 ms", "pre-vote on",
+/// "nodes=3".
 std::string settingText(const Experiment&, std::size_t variation, const std::string& value,
                         const TextTranslator&);
 std::string caseText(const Experiment&, const ExperimentCase&, const TextTranslator&);
 std::string measureText(const Experiment&, const TextTranslator&);
 
-/// What was measured where an expectation fails: "612 ms with nodes=3".
+/// Returns the measured value that fails an expectation: "612 ms with nodes=3".
 std::string measuredValueText(const ExperimentResults&, const Expectation&, const TextTranslator&);
 
-/// "Seed 87 with nodes=3 · time without answers: 1.15 s"
+/// Describes one run by its seed, its case and its measured value.
 std::string runText(const ExperimentResults&, std::size_t run, const TextTranslator&);
 
-/// What window, terminal and report say. A part that does not apply is empty.
+/// The summary that the window, the terminal and the report show. Parts that do not apply are
+/// empty.
 struct SummaryText
 {
     std::string cluster{}; ///< "Raft · 5 nodes · 20 clients"
-    std::string checks{}; ///< comes first if one is broken
+    std::string checks{}; ///< shown first if a check has failed
     std::string result{};
-    std::vector<std::string> remarks{}; ///< ties, runs that are counted apart, published figures
+    /// Ties, runs that are counted separately, published values.
+    std::vector<std::string> remarks{};
     std::string method{};
     std::string assumptions{};
     std::vector<std::vector<std::string>> table{}; ///< the headings, and a row for each case

@@ -5,25 +5,29 @@
 
 namespace lightcone::search::experiment {
 
-/// Turns the scenario of one run into lines that mean the same under other seeds and settings.
-/// Clicks become times, and nodes become the roles that they had. It varies nothing yet.
+/// Converts the scenario of one run into a design whose lines keep their meaning under other seeds
+/// and settings. Clicks become timed lines, and node names become the roles that the nodes had. The
+/// design has no variation yet.
 Result<ExperimentDesign> designOfRun(const std::string& scenario, const Progress&);
 
-/// Compares that run with a what-if of it, over many seeds from their fork on.
+/// Returns a design that compares a run with one of its what-ifs, over many seeds that take effect
+/// at the fork.
 Result<ExperimentDesign> designOfFork(const std::string& scenario, const session::WhatIfRun&,
                                       const Progress&);
 
-/// Reads a file's text. The clicks of a saved session are transferred, unless it has a fork.
+/// Parses the text of a file. Converts the clicks of a saved session as designOfRun() does, unless
+/// the design has a fork.
 Result<ExperimentDesign> readDesign(const std::string& text, const std::string& file,
                                     const Progress&);
 
-/// The roles and the members that a fault can be aimed at.
+/// Returns the roles and members that a fault can target.
 std::vector<std::string> targetsOf(const scenario::parser::Plan& cluster);
 
-/// The roles of the running members, where these are won and lost.
+/// Returns the roles of the running members, if the protocol's roles move between nodes.
 std::map<NodeId, std::string> changingRoles(const session::ScenarioRunner&);
 
-/// Members that are not named form a group, also in a cluster of another size.
+/// Removes the largest group from a partition that names all members. The unnamed members form a
+/// group implicitly, so the partition also works in a cluster of another size.
 void leaveLargestGroupUnnamed(faults::actions::Partition&, const trace::RunInfo&);
 
 } // namespace lightcone::search::experiment

@@ -4,9 +4,9 @@
 
 namespace lightcone::search::experiment {
 
-/// Writes out the short forms in a `vary` line: "1..3" for 1, 2 and 3, and "2, 5, 10%" for three
-/// percentages. What is a value by itself stays one. The error names a number whose unit is in
-/// doubt.
+/// Expands the shorthands in a `vary` line: "1..3" to 1, 2 and 3, and "2, 5, 10%" to three
+/// percentages. A text that is already a valid value stays unchanged. Returns an error that names a
+/// number whose unit is ambiguous.
 Result<void> expandValues(Variation&, const Variable&, const scenario::parser::Plan& cluster);
 
 } // namespace lightcone::search::experiment

@@ -11,35 +11,38 @@ struct Variable
     enum class Scope : std::uint8_t { Protocol, World, Load, Lines };
 
     Scope scope = Scope::Protocol;
-    node::VariableCard card{}; ///< with at least one parameter; without words if few people ask
-    std::string text{}; ///< a sentence on it
-    std::string baselineValue{}; ///< its value in the scenario; empty if it has none
-    bool isOffered = true; ///< if not, only a `vary` line can name it
+    /// Has at least one parameter; `words` is empty if the variable is rarely used.
+    node::VariableCard card{};
+    std::string text{}; ///< a description in one sentence
+    std::string baselineValue{}; ///< the value in the scenario; empty if there is none
+    bool isOffered = true; ///< if false, the variable can only be named in a `vary` line
     std::string zeroMeaning{}; ///< what the value 0 stands for, such as "a majority"; often empty
 };
 
-/// The plan of the cluster line alone.
+/// Returns the plan of the design's cluster line alone.
 Result<scenario::parser::PlanPtr> clusterOf(const ExperimentDesign&);
 
-/// Those with words come first. The measures that they propose see the design's faults.
+/// Returns the variables, those with VariableCard::words first. The measure that a variable
+/// proposes takes the design's faults into account.
 std::vector<Variable> variablesOf(const ExperimentDesign&, const scenario::parser::Plan& cluster);
 
-/// The one way to write that value. The error says that it is no value of this type.
+/// Returns the canonical spelling of the value, or an error if it is not valid for the variable's
+/// type.
 Result<std::string> canonicalValue(const Variable&, const std::string& value,
                                    const scenario::parser::Plan& cluster);
 
-/// Sets it, and what moves with it. Requires a canonical value.
+/// Sets the variable, and the settings that depend on it, in the design. `value` must be canonical.
 void applyValue(const Variable&, const std::string& value, const scenario::parser::Plan& cluster,
                 ExperimentDesign&);
 
-/// A few values around its own, with which the cluster can start.
+/// Returns a few values around the variable's baseline with which the cluster can start.
 std::vector<std::string> proposedValues(const Variable&, const scenario::parser::Plan& cluster);
 
-/// Requests per second; nothing if the answers set the pace.
+/// Returns the load's requests per second, or nullopt for a closed loop.
 std::optional<double> rateOf(const faults::actions::Load&);
 
-/// The clients that an open load needs, so that a slow case does not measure the line in front of
-/// them: one for each request of a second, up to 64.
+/// Returns the number of clients that an open load needs, so that a slow case does not measure the
+/// wait for a free client: one client for each request per second, up to 64.
 std::uint32_t clientsFor(const faults::actions::Load&);
 
 } // namespace lightcone::search::experiment

@@ -12,14 +12,14 @@
 
 namespace lightcone::search::find {
 
-/// What clients can suffer although no invariant breaks.
+/// A failure that clients can observe even if no invariant is violated.
 enum class Anomaly : std::uint8_t { None, LostWrite, NotLinearizable, ErasedWrite };
 
 constexpr std::string_view expectsNoWriteLost = "expect no write lost";
 constexpr std::string_view expectsNoWriteErased = "expect no write erased";
 constexpr std::string_view expectsLinearizable = "expect history linearizable";
 
-/// The anomaly on which this line of a scenario fails.
+/// Returns the anomaly that makes this scenario line fail.
 constexpr Anomaly anomalyOf(std::string_view line)
 {
     return line == expectsNoWriteLost  ? Anomaly::LostWrite
@@ -28,10 +28,11 @@ constexpr Anomaly anomalyOf(std::string_view line)
                                        : Anomaly::None;
 }
 
-/// The error says why no run of this protocol can be judged for it.
+/// Returns an error if runs of this protocol cannot be checked for the anomaly.
 Result<void> requireCheckable(Anomaly, const scenario::parser::Plan&);
 
-/// Broken if the run so far has the anomaly. Only NotLinearizable needs the trace.
+/// Returns a failed verdict if the run so far has the anomaly. Only NotLinearizable needs the
+/// trace.
 analysis::checkers::Verdict checkAnomaly(Anomaly, const sim::Simulation&,
                                          const analysis::checkers::InvariantMonitor&,
                                          const trace::TracePtr&);

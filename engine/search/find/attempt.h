@@ -15,15 +15,16 @@
 
 namespace lightcone::search::find {
 
-/// What a search looks for, and a smaller run must show again: an invariant that breaks, or a line
-/// that fails.
+/// The failure that a search looks for, and that a shrunk run must reproduce: a violated invariant
+/// or a failed line.
 struct Symptom
 {
     std::string what{}; ///< the invariant's name or the line's text
     bool isInvariant = true;
-    std::string details{}; ///< with nodes and values
+    std::string details{}; ///< an explanation that names nodes and values
     Instant at{};
-    bool afterRepairs = false; ///< the line asks for recovery, and counts only after `repairs`
+    /// True if the line expects recovery, and so counts only after `repairs`.
+    bool afterRepairs = false;
     RepairPolicy repairs = RepairPolicy::All;
 
     [[nodiscard]] Anomaly anomaly() const { return isInvariant ? Anomaly::None : anomalyOf(what); }
@@ -33,13 +34,14 @@ struct Symptom
     }
 };
 
-/// A scenario that is being written, without comments. Each statement has one line of its own.
+/// A scenario under construction, without comments. Each statement takes exactly one line.
 struct ScenarioDraft
 {
     scenario::parser::ClusterLine cluster{};
     std::vector<scenario::parser::Line> lines{};
 
-    /// Parses the text and appends it as a line at that time. Ignores a text with a syntax error.
+    /// Parses the text and appends it as a line at the given time. Ignores a text with a syntax
+    /// error.
     void add(const std::string& text, std::optional<Instant> at);
 
     /// Replaces a setting of the cluster line, or adds it.
@@ -51,35 +53,36 @@ std::string textOf(const ScenarioDraft&);
 /// Parses and prepares the text of a scenario.
 Result<scenario::parser::PlanPtr> planOfText(const std::string&);
 
-/// The line's act if it is of that kind, otherwise nullptr.
+/// Returns the line's act if it has the type `Kind`, otherwise nullptr.
 template <class Kind>
 auto* actOfKind(auto& line)
 {
     return std::get_if<Kind>(std::get_if<scenario::parser::Act>(&line.statement));
 }
 
-/// A run up to the first breach or to its end.
+/// The result of running a scenario up to its first violation, or to its end.
 struct AttemptResult
 {
     std::optional<Symptom> violation{};
     std::optional<std::size_t>
-        stuckLine{}; ///< the line whose act could not be done; it ends the run
+        stuckLine{}; ///< the line whose act could not be executed, which ends the run
     std::size_t reached = 0; ///< the number of lines that were executed
 
-    // For a breach that is a line:
-    std::size_t line = 0; ///< the one that failed
-    bool held = false; ///< the wanted line was judged, and did not fail
-    std::set<std::size_t> unserved{}; ///< the requests that had no answer when it failed
+    // If the violation is a failed line:
+    std::size_t line = 0; ///< the line that failed
+    bool held = false; ///< true if the requested line was checked and did not fail
+    std::set<std::size_t> unserved{}; ///< the requests without a response when the line failed
 };
 
-/// Runs a scenario. If the wanted breach is a failing line, other breaches are ignored. If it is an
-/// invariant, the run ends at the first violated invariant. Lines count as in Plan::lines.
+/// Runs a scenario up to a violation. If `requested` is a failed line, other violations are
+/// ignored. If it is an invariant, the run ends at the first violated invariant. Line numbers in
+/// the result are indices into Plan::lines.
 AttemptResult runUntilViolation(const scenario::parser::PlanPtr&,
                                 const Symptom* requested = nullptr);
 
 struct DraftAttempt
 {
-    scenario::parser::PlanPtr plan{}; ///< nullptr if the draft is no scenario
+    scenario::parser::PlanPtr plan{}; ///< nullptr if the draft is not a valid scenario
     AttemptResult result{};
     std::size_t runCount = 0;
 
@@ -89,10 +92,10 @@ struct DraftAttempt
     }
 };
 
-/// Runs the draft. Lines that cannot be executed are removed from it, and it runs again.
+/// Runs the draft. Removes the lines that cannot be executed from the draft, and runs it again.
 DraftAttempt tryPossibleLines(ScenarioDraft&, const Symptom& requested);
 
-/// A trial ends after this many events.
+/// An attempt ends after this many events.
 constexpr std::uint64_t maxAttemptEvents = 3'000'000;
 
 } // namespace lightcone::search::find

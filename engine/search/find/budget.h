@@ -18,19 +18,22 @@ struct FaultBudget
     std::uint32_t doubled = 2;
     std::uint32_t late = 4;
     std::uint32_t reordered = 4;
-    std::uint32_t disks = 0; ///< a node with a slow disk may answer and not write
-    std::uint32_t clocks = 0; ///< protocols with leases rely on clocks
-    std::uint32_t forgetful = 0; ///< no protocol survives a disk that lies
+    /// Off by default: a node with a slow disk may respond without writing.
+    std::uint32_t disks = 0;
+    std::uint32_t clocks = 0; ///< off by default: protocols with leases rely on clocks
+    /// Off by default: no protocol survives a disk that forgets writes.
+    std::uint32_t forgetful = 0;
     std::uint32_t requests = 15;
-    std::uint32_t narrow = 0; ///< it shows little without a load
+    std::uint32_t narrow = 0; ///< off by default: a narrow link shows little without a load
     std::uint32_t closed = 0;
-    std::uint32_t replaced = 0; ///< papers assume that no disk is lost
-    std::uint32_t restored = 0; ///< or put back from an older copy
+    std::uint32_t replaced = 0; ///< off by default: papers assume that no disk is lost
+    /// Off by default: papers assume that no disk is restored from a backup.
+    std::uint32_t restored = 0;
 };
 
 constexpr FaultBudget noBudget{0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0};
 
-/// Which faults end before the recovery of a run is judged.
+/// Which faults are repaired before a run is checked for recovery.
 enum class RepairPolicy : std::uint8_t { All, AllButCrashes, None };
 
 struct BudgetCard
@@ -40,7 +43,7 @@ struct BudgetCard
     std::string_view text;
 };
 
-/// One card for each member of Budget, in order.
+/// Returns one card for each member of FaultBudget, in order.
 std::span<const BudgetCard> budgetCards();
 
 } // namespace lightcone::search::find

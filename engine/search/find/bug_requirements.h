@@ -7,7 +7,8 @@
 
 namespace lightcone::search::find {
 
-/// A search with what the scenario's known mistake needs, and with clients for added requests.
+/// A search, extended by the requirements of the scenario's injected bug and by clients for the
+/// added requests.
 struct PreparedSearch
 {
     SearchGoal goal;
@@ -15,8 +16,8 @@ struct PreparedSearch
     BugRequirements needs{};
 };
 
-/// Adds only what the scenario's lines and the question still work with. The context is that of
-/// the scenario as it is written.
+/// Adds the requirements of the injected bug, as far as the scenario's lines and the goal's query
+/// still work with them. `written` is the context of the unchanged scenario.
 Result<PreparedSearch> addBugRequirements(const SearchContext& written, SearchGoal);
 
 } // namespace lightcone::search::find

@@ -9,24 +9,26 @@
 
 namespace lightcone::search::find {
 
-/// Why a line of a scenario fails. Many lines also fail in a cluster in which nothing happens, so
-/// the failure alone does not show that a shorter draft tells the same story. The reason is found
-/// by control runs: the draft without some acts or settings, in which the line holds.
+/// The reason why a line of a scenario fails. Many lines also fail in an idle cluster, so the
+/// failure alone does not show that a shorter draft fails for the same reason. The reason is found
+/// by control runs, which omit some acts or settings from the draft and check whether the line then
+/// holds.
 ///
-/// Lines are recognised by `place.line`, which must differ for all lines of the draft.
+/// Lines are identified by `position.line`, which must be unique within the draft.
 class FailureCause
 {
 public:
-    /// The attempt is that of the draft, and shows the breach.
+    /// The attempt must be a run of the draft that shows the violation.
     FailureCause(const ScenarioDraft&, const DraftAttempt&, Symptom);
 
-    /// False if the line fails in every control run. Then nothing may be left out.
+    /// Returns false if the line fails in every control run. Shrinking must then remove nothing.
     [[nodiscard]] bool isKnown() const { return m_known; }
 
-    /// Whether the draft still has each act and setting that caused the failure.
+    /// Returns true if the draft still has every act and setting that caused the failure.
     [[nodiscard]] bool mayExplain(const ScenarioDraft&) const;
 
-    /// Whether a draft that shows the breach does so for this reason. Adds its runs to `trials`.
+    /// Returns true if a draft that shows the violation fails for this reason. Adds the number of
+    /// control runs to `trials`.
     [[nodiscard]] bool explains(const ScenarioDraft&, const DraftAttempt&,
                                 std::size_t& trials) const;
 
@@ -44,8 +46,8 @@ private:
 
     Symptom m_violation;
     bool m_known = true;
-    std::vector<ControlRun> m_controls; ///< those in which the line holds
-    std::vector<std::size_t> m_served; ///< the requests that got their answer
+    std::vector<ControlRun> m_controls; ///< the control runs in which the line holds
+    std::vector<std::size_t> m_served; ///< the requests that got a response
 };
 
 } // namespace lightcone::search::find

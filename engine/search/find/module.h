@@ -6,7 +6,7 @@
 
 namespace lightcone::search::find {
 
-/// The functions of the search, for a program that loads it with modules::load().
+/// The entry points of the search module, for a program that loads it with modules::load().
 struct Module
 {
     static constexpr const char* name = "find";

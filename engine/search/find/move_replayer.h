@@ -6,8 +6,8 @@
 
 namespace lightcone::search::find {
 
-/// Repeats moves in a whole simulated world, and writes the lines that cause them. A rule holds
-/// all messages, and a line delivers each.
+/// Replays the moves of a systematic search in a full Simulation, and writes the scenario lines
+/// that cause them. A rule holds back all messages, and each delivery is a line.
 class MoveReplayer
 {
 public:

@@ -6,8 +6,9 @@
 
 namespace lightcone::search::find {
 
-/// The draft as a lesson: with a title, a summary, and a sentence for each act. The draft must be
-/// valid. If its failure is not `explained`, the summary says that no act is known to cause it.
+/// Returns the draft as a lesson, with a title, a summary and a sentence for each act. The draft
+/// must be valid. If `explained` is false, the summary says that no act is known to cause the
+/// failure.
 std::string narratedScenario(const ScenarioDraft&, const Symptom&, bool explained = true);
 
 } // namespace lightcone::search::find

@@ -10,8 +10,9 @@
 
 namespace lightcone::search::find {
 
-/// The kinds of messages that members have recently sent to each other. A rule for one of them
-/// will probably meet a message. A rule for a random type between random nodes rarely does.
+/// The kinds of messages that members have recently sent to each other. A rule for one of these
+/// flows will probably match a message, whereas a rule for a random type between random nodes
+/// rarely does.
 class RecentFlows
 {
 public:
@@ -19,7 +20,7 @@ public:
     {
         NodeId from{};
         NodeId to{};
-        std::uint16_t tag = 0; ///< the alternative of the protocol's Message
+        std::uint16_t tag = 0; ///< the index of the type in the protocol's Message variant
     };
 
     void observe(const node::Observation& step)
@@ -33,7 +34,8 @@ public:
         }
     }
 
-    /// Rare flows are as likely as frequent ones. Empty until a message was sent.
+    /// Returns a random flow; rare flows are as likely as frequent flows. Returns nullopt until a
+    /// message has been sent.
     [[nodiscard]] std::optional<Flow> randomFlow(Dice& dice) const
     {
         std::optional<Flow> chosen;

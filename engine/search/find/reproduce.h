@@ -7,9 +7,9 @@
 
 namespace lightcone::search::find {
 
-/// Shrinks a run that has no scenario, such as one that began on real nodes. Its faults and
-/// requests up to event `last` are done again in simulations, until one fails in the same way.
-/// The error says that the run does not fail, or that no simulation did.
+/// Finds and shrinks a scenario for a run that has none, such as a run that began on real nodes.
+/// Repeats the run's faults and requests up to event `last` in simulations, until a simulation
+/// fails in the same way. Returns an error if the run does not fail, or if no simulation does.
 Result<FailingScenario> reproduceInSimulation(const trace::TracePtr&, EventId last,
                                               const Progress& = {});
 

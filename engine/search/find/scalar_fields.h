@@ -8,11 +8,12 @@
 
 namespace lightcone::search::find {
 
-/// Reads a flag, an enumerator or a whole number of a node's state without describing the state.
+/// Reads a bool, enum or integer field directly from a node's state, without converting the state
+/// to a describe::Value.
 class ScalarField
 {
 public:
-    /// For all nodes with the sample's protocol.
+    /// The reader works for all nodes that run the same protocol as `sample`.
     ScalarField(const node::Node& sample, std::size_t index)
     {
         const auto state = sample.object();
@@ -22,7 +23,7 @@ public:
             - static_cast<const std::byte*>(state.address);
     }
 
-    /// An enumerator is given by its position.
+    /// Returns the field's value; for an enum, the enumerator's index.
     [[nodiscard]] std::int64_t readFrom(describe::Object state) const
     {
         using namespace describe::detail;

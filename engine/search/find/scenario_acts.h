@@ -19,27 +19,29 @@ struct TimedAct
     std::string text{}; ///< a line of a scenario, without its time
 };
 
-/// What the scenario itself does, with fixed times. A line with a time runs before the events of
-/// that instant. So an act that followed an event of its instant is some nanoseconds later here.
+/// The scenario's own acts, with fixed times. A timed line runs before the events of its instant.
+/// So an act that originally followed an event of the same instant is moved a few nanoseconds
+/// later.
 struct ScenarioActs
 {
     std::vector<TimedAct> acts{};
     Instant end{};
 
-    /// The first act or `run` line that the scenario did not get to, and why.
+    /// Names the first act or `run` line that the scenario did not reach, and the reason.
     std::optional<Error> unreached{};
 };
 
 struct RecordActsOptions
 {
-    std::optional<std::size_t> line{}; ///< this one of Plan::lines counts as an act
+    std::optional<std::size_t> line{}; ///< the index of a line in Plan::lines to treat as an act
     Instant until = Instant::max(); ///< the run ends here at the latest
 };
 
-/// Runs the scenario once and notes its acts.
+/// Runs the scenario once and records its acts.
 Result<ScenarioActs> recordActs(const scenario::parser::PlanPtr&, const RecordActsOptions& = {});
 
-/// The name of a message under way in a scenario: "Prepare from tm1 to p1 number 1".
+/// Returns the name by which a scenario refers to a message in flight: "Prepare from tm1 to p1
+/// number 1".
 std::string nameInScenario(const sim::Packet&, const sim::Simulation&);
 
 } // namespace lightcone::search::find

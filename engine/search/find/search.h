@@ -16,10 +16,10 @@
 namespace lightcone::search::find {
 
 enum class Strategy : std::uint8_t {
-    Automatic, ///< random, and from time to time one of the others
+    Automatic, ///< mostly Random, and occasionally Orders or All
     Random,
-    Orders, ///< all runs with no deviation from the usual order, then with one, with two, …
-    All, ///< the whole space
+    Orders, ///< all runs with no deviation from the default order, then with one, with two, …
+    All, ///< the whole state space
 };
 
 /// The step limit of a random run. It is needed because messages can keep causing new messages.
@@ -29,94 +29,104 @@ constexpr std::uint64_t maxStepsPerRun = 500'000;
 struct SearchGoal
 {
     std::string question{}; ///< the query to satisfy; empty: any invariant violation
-    std::string invariant{}; ///< if not empty, runs that break another one first do not count
-    /// If not zero, the search is for a run in which the query does not come to hold within this
-    /// time after the faults were repaired. With a budget of no restarts, crashed nodes stay down.
+    std::string invariant{}; ///< if set, runs that first violate another invariant do not count
+    /// If not zero, the search looks for a run in which the query does not become true within this
+    /// time after the faults were repaired. If the budget allows no restarts, crashed nodes stay
+    /// down.
     Duration within{};
     FaultBudget budget{};
-    std::vector<std::string> requests{}; ///< those that clients may send; empty: the usual ones
+    /// The requests that clients may send; empty for the default set.
+    std::vector<std::string> requests{};
     Duration from{}; ///< no act is added before this time of a run
-    Duration settle = std::chrono::seconds(2); ///< how long a run goes on after its last line
-    std::uint64_t steps = 0; ///< ends the search after so many steps; 0: no limit
-    Duration time{}; ///< ends the search after this time; 0: no limit
-    bool endsWithFirst = true; ///< otherwise the search continues after a finding
+    Duration settle = std::chrono::seconds(2); ///< how long a run continues after its last line
+    std::uint64_t steps = 0; ///< the max number of steps of the search; 0 for no limit
+    Duration time{}; ///< the max duration of the search; 0 for no limit
+    bool endsWithFirst = true; ///< if false, the search continues after a counterexample
     bool shrinks = true;
-    unsigned threads = 0; ///< 0: one for each processor
+    unsigned threads = 0; ///< 0 means one thread for each CPU
     Strategy strategy = Strategy::Automatic;
 
     // For Orders and All:
     Duration delay{}; ///< how long a message may take without being late
-    bool anyNetwork = false; ///< each message may arrive at any time, any number of times
-    bool reduced = false; ///< All shows the invariants one order of steps that commute
-    std::optional<std::uint32_t> deviations{}; ///< Orders tries only this bound
+    bool anyNetwork = false; ///< if true, each message may arrive at any time, any number of times
+    /// If true, All tries only one order of steps that commute, even for invariants.
+    bool reduced = false;
+    std::optional<std::uint32_t> deviations{}; ///< if set, Orders tries only this bound
 
-    bool leavesFaults = false; ///< for `within`: nothing is repaired
-    /// The names of the amounts in `budget` that a person has set. A known mistake that needs such
-    /// a fault does not raise them.
+    bool leavesFaults = false; ///< if true, no fault is repaired before `within` starts
+    /// The names of the `budget` entries that the user has set. They are not raised, even if an
+    /// injected bug needs such a fault.
     std::vector<std::string> explicitBudgets{};
-    bool needsAllLines = true; ///< an act of the scenario that is never reached is an error
+    bool needsAllLines = true; ///< if true, a scenario act that is never reached is an error
 
-    /// Instead of a question: the search is for a run that ends with this anomaly. A run that
-    /// breaks the invariant which watches for lost writes counts for LostWrite too.
+    /// Used instead of `question`: the search looks for a run that ends with this anomaly.
+    /// Violating the invariant that watches for lost writes also counts as LostWrite.
     Anomaly anomaly = Anomaly::None;
 };
 
 struct Counterexample
 {
     Symptom violation{};
-    std::string scenario{}; ///< its run shows the breach
-    std::uint64_t steps = 0; ///< of the search until then
+    std::string scenario{}; ///< a scenario that reproduces the violation
+    std::uint64_t steps = 0; ///< the search's steps up to this counterexample
     std::uint64_t runs = 0;
-    Duration after{}; ///< the time of the search until then, without shrinking
-    bool asWritten = false; ///< the scenario shows it with nothing added
+    Duration after{}; ///< the search time up to this counterexample, without shrinking
+    bool asWritten = false; ///< true if the unchanged scenario shows the violation
 };
 
-/// What a search has taken from the card of the scenario's known mistake.
+/// The settings, faults and requests that a search took from the card of the scenario's injected
+/// bug.
 struct BugRequirements
 {
-    std::string mistake{}; ///< its name; empty: the scenario has none
+    std::string mistake{}; ///< the bug's name; empty if the scenario injects none
     std::string settings{}; ///< added to the cluster line: "strategy=quorum"
     std::vector<std::string> faults{}; ///< added to the budget: "disks"
-    std::vector<std::string> requests{}; ///< the only ones that clients were given
-    std::vector<std::string> missingFaults{}; ///< needed, but the budget was kept without them
-    std::string cannotAct{}; ///< a sentence if the settings keep the mistake from acting
+    std::vector<std::string> requests{}; ///< the only requests that clients were allowed to send
+    /// Faults that the bug needs, but the budget excludes.
+    std::vector<std::string> missingFaults{};
+    std::string cannotAct{}; ///< a sentence, if the settings prevent the bug from triggering
 };
 
-/// What a systematic search has seen to the end without a finding.
+/// The part of the state space that a systematic search has exhausted without a counterexample.
 struct Coverage
 {
-    bool whole = false; ///< there is no such run within the bounds
-    std::optional<std::uint32_t> deviations{}; ///< all runs with up to so many were tried
-    std::string uncompared{}; ///< an invariant whose memory keeps `whole` from being true
+    bool whole = false; ///< true if no counterexample exists within the bounds
+    /// All runs with up to this many deviations were tried.
+    std::optional<std::uint32_t> deviations{};
+    /// An invariant whose memory cannot be hashed, which keeps `whole` false.
+    std::string uncompared{};
     bool lackedMemory = false;
     std::uint64_t states = 0;
     Instant until{};
     std::uint64_t seed =
-        0; ///< the protocol's random choices were not varied: all are those of this seed
+        0; ///< the seed of all the protocol's random choices, which were not varied
 };
 
 struct Findings
 {
-    std::vector<Counterexample> list{}; ///< each breach once
+    std::vector<Counterexample> list{}; ///< one counterexample for each distinct violation
     std::uint64_t steps = 0;
     std::uint64_t runs = 0;
-    std::uint64_t states = 0; ///< the number of different states; coarsely in random runs
-    /// Findings dropped because their scenario did not reproduce them.
+    std::uint64_t states = 0; ///< the number of distinct states; random runs use a coarse hash
+    /// The number of counterexamples that were dropped because their scenario did not reproduce
+    /// them.
     std::uint64_t unreproduced = 0;
     Coverage coverage{};
-    std::uint64_t events = 0; ///< of the random runs
-    std::uint64_t unfinished = 0; ///< runs that were stopped at `maxStepsPerRun`
+    std::uint64_t events = 0; ///< the number of events in the random runs
+    std::uint64_t unfinished = 0; ///< the number of runs that were stopped at `maxStepsPerRun`
     BugRequirements needs{};
-    FaultBudget budget{}; ///< with the faults that the mistake needs
-    std::optional<Error> unreached{}; ///< the first act of the scenario that the runs lack
-    bool repairedOwnFaults = false; ///< the scenario ends with faults, and they were repaired
-    std::uint64_t unchecked = 0; ///< runs of which it is unknown whether they have the anomaly
+    FaultBudget budget{}; ///< includes the faults that the injected bug needs
+    std::optional<Error> unreached{}; ///< the first act of the scenario that the runs did not reach
+    /// True if the search repaired faults that the scenario leaves active.
+    bool repairedOwnFaults = false;
+    /// The number of runs whose check for the anomaly was inconclusive.
+    std::uint64_t unchecked = 0;
 };
 
-/// Judges the scenario as it is written. Then adds what its known mistake needs, and faults and
-/// requests, and searches for a run that fails. The same plan, search and `steps` find the same
-/// runs with any number of threads. A cancelled search returns its findings so far. `found` is
-/// called immediately for each finding.
+/// Searches for a run that fails. First checks the unchanged scenario, and then adds the
+/// requirements of its injected bug, faults and requests. The same plan, goal and `steps` find the
+/// same runs with any number of threads. A cancelled search returns its findings so far. `found` is
+/// called immediately for each counterexample.
 Result<Findings> search(const scenario::parser::PlanPtr&, const SearchGoal&, const Progress& = {},
                         const std::function<void(const Counterexample&)>& found = {});
 

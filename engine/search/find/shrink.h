@@ -10,28 +10,28 @@
 
 namespace lightcone::search::find {
 
-/// A scenario that shows a breach.
+/// A scenario that reproduces a violation.
 struct FailingScenario
 {
     std::string scenario{};
     Symptom violation{};
 };
 
-/// Returns the shortest scenario found that still fails in the same way and, for a line, for the
-/// same Reason. It has fewer lines, nodes and settings, simpler times, and narration. Returns
-/// nothing if the draft does not reproduce the breach. If cancelled, returns the best result so
-/// far.
+/// Returns the shortest scenario found that still fails in the same way and, for a failed line,
+/// with the same FailureCause. The result has fewer lines, nodes and settings, simpler times, and
+/// narration. Returns nullopt if the draft does not reproduce the violation. If cancelled, returns
+/// the best result so far.
 std::optional<FailingScenario> shrink(const ScenarioDraft&, const Symptom&, const Progress& = {});
 
-/// The same for a scenario and its trial, which has a breach.
+/// Shrinks a scenario, given the result of an attempt that found a violation.
 FailingScenario shrink(const scenario::parser::PlanPtr&, const AttemptResult&,
                        const Progress& = {});
 
-/// The same for any failing scenario. A broken invariant comes before a line that fails. Returns an
-/// error if the scenario does not fail.
+/// Shrinks any failing scenario. A violated invariant takes precedence over a failed line. Returns
+/// an error if the scenario does not fail.
 Result<FailingScenario> shrink(const scenario::parser::PlanPtr&, const Progress& = {});
 
-/// The draft as it is. Nothing if it does not show the breach.
+/// Returns the draft without shrinking it, or nullopt if it does not reproduce the violation.
 std::optional<FailingScenario> reproduceUnshrunk(const ScenarioDraft&, const Symptom&);
 
 } // namespace lightcone::search::find

@@ -11,15 +11,14 @@
 
 namespace lightcone::search::support {
 
-/// The threads of a search or an experiment. They stay from one batch to the next: memory that
-/// outlives its thread is slow to free and to use again.
+/// The threads of a search or an experiment. The threads persist across batches, because memory
+/// that outlives its thread is slow to free and to reuse.
 class ThreadPool
 {
 public:
     using Work = std::function<void(std::size_t job, unsigned thread)>;
 
-    /// The caller of run() counts as thread 0. A size of 0 stands for one thread for each
-    /// processor.
+    /// The caller of run() counts as thread 0. A size of 0 means one thread for each CPU.
     explicit ThreadPool(unsigned size);
     ThreadPool(const ThreadPool&) = delete;
     ThreadPool& operator=(const ThreadPool&) = delete;
@@ -27,7 +26,8 @@ public:
 
     [[nodiscard]] unsigned size() const { return m_size; }
 
-    /// Returns when all jobs are done. A thread takes its jobs in rising order.
+    /// Runs a batch of jobs, and returns when all are done. Each thread takes its jobs in ascending
+    /// order.
     void run(std::size_t jobs, const Work&);
 
 private:
@@ -41,7 +41,7 @@ private:
     std::mutex m_mutex; ///< guards the members below
     std::condition_variable m_begun;
     std::condition_variable m_idle;
-    const Work* m_work = nullptr; ///< nullptr: no thread may join the batch any more
+    const Work* m_work = nullptr; ///< nullptr once no further thread may join the batch
     std::size_t m_jobs = 0;
     std::uint64_t m_batch = 0;
     unsigned m_busy = 0;

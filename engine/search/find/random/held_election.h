@@ -17,33 +17,34 @@
 
 namespace lightcone::search::find {
 
-/// Holds messages across an election. It cuts off the leader, holds back a few messages of the
-/// election that follows, may let the old leader return, and delivers them in a random order. Then
-/// it writes at the new leader and reads at the old one. Independent random faults almost never
-/// make such a run. It knows a protocol only by its roles.
+/// A tactic that holds back messages across an election. It cuts off the leader, holds back a few
+/// messages of the following election, may reconnect the old leader, and delivers the held messages
+/// in random order. Then it writes at the new leader and reads at the old leader. Independent
+/// random faults almost never produce such a run. The tactic relies only on the protocol's roles.
 class HeldElectionTactic
 {
 public:
-    /// Whether the cluster has members that can replace a leader, and the budget allows it.
+    /// Returns true if the cluster has members that can replace a leader, and the budget allows the
+    /// tactic.
     static bool isPossible(const scenario::parser::Plan&, const FaultBudget&);
 
     HeldElectionTactic(const scenario::parser::Plan&, const RequestGenerator&);
 
-    /// Whether it has waited for this step. Then next() is due at once.
+    /// Returns true if the tactic was waiting for this step. Call next() immediately in that case.
     bool awaits(const node::Observation&);
 
     struct Move
     {
         std::optional<sim::Action> action{};
-        std::string text{}; ///< the action's line, if it names a message
-        Duration pause{}; ///< until the next move, unless an awaited step comes first
+        std::string text{}; ///< the action's scenario line, if the action names a message
+        Duration pause{}; ///< the time until the next move, unless an awaited step comes first
     };
 
-    /// Charges the move to the budget.
+    /// Returns the next move, and charges it to the budget.
     Move next(const sim::Simulation&, FaultBudget& left, Dice&);
     [[nodiscard]] bool isOver() const { return m_stage == Stage::Over; }
 
-    /// The messages under way between two members whose link is not cut.
+    /// Returns the messages in flight between members whose link is not cut.
     static std::vector<sim::Packet> messagesOnOpenLinks(const sim::Simulation&);
     static Move holdBack(const sim::Packet&, const sim::Simulation&, FaultBudget&);
     static Move deliveryOf(EventId message, const sim::Simulation&, Duration pause);
@@ -54,7 +55,7 @@ private:
         Campaign, ///< waits for a node that changes its role
         Hold,
         Return,
-        Greet, ///< waits until the old leader gets an answer
+        Greet, ///< waits until the old leader gets a response
         Release,
         Elect, ///< waits for the new leader
         Read,
@@ -76,16 +77,16 @@ private:
     std::optional<ScalarField> m_role;
     std::vector<std::int64_t> m_memberRoles; ///< the role of each member
     Stage m_stage = Stage::Depose;
-    NodeId m_leader{}; ///< the old one
-    std::vector<NodeId> m_minority; ///< it and those that are cut off with it
-    NodeId m_sender{}; ///< whose messages are to be held
-    NodeId m_receiver{}; ///< of the first message of the election that is held
+    NodeId m_leader{}; ///< the old leader
+    std::vector<NodeId> m_minority; ///< the old leader and the nodes that are cut off with it
+    NodeId m_sender{}; ///< the node whose messages will be held
+    NodeId m_receiver{}; ///< the receiver of the first election message that is held
     Instant m_changed{}; ///< when the sender changed its role
-    std::uint64_t m_skips = 0; ///< changes of roles that pass before a message is held
-    std::uint64_t m_steps = 0; ///< changes of roles whose messages are still to be held
+    std::uint64_t m_skips = 0; ///< the number of role changes to skip before holding a message
+    std::uint64_t m_steps = 0; ///< the number of role changes whose messages are still to be held
     std::uint32_t m_asked = 0;
     std::vector<EventId> m_held;
-    EventId m_old{}; ///< a message from before the election, which arrives after it
+    EventId m_old{}; ///< a message that is sent before the election and delivered after it
 };
 
 } // namespace lightcone::search::find

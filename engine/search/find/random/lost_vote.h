@@ -9,10 +9,10 @@
 
 namespace lightcone::search::find {
 
-/// Replaces a voter's disk during an election. It cuts off the leader with a minority, and pauses
-/// a candidate that lacks one vote. A node that has voted gets a new disk and joins the old leader,
-/// which takes a write. Then the candidate gets its last vote. It knows a protocol only by its
-/// positions and by the field that has its votes.
+/// A tactic that replaces a voter's disk during an election. It cuts off the leader with a
+/// minority, and pauses a candidate that lacks one vote. A node that has voted gets a new disk and
+/// joins the old leader, which accepts a write. Then the candidate gets its last vote. The tactic
+/// relies only on the protocol's positions and on the state field that holds the votes.
 class LostVoteTactic
 {
 public:
@@ -22,7 +22,7 @@ public:
 
     LostVoteTactic(const scenario::parser::Plan&, const RequestGenerator&);
 
-    /// Charges the move to the budget.
+    /// Returns the next move, and charges it to the budget.
     Move next(const sim::Simulation&, FaultBudget& left, Dice&);
     [[nodiscard]] bool isOver() const { return m_stage == Stage::Over; }
 
@@ -51,11 +51,11 @@ private:
     const node::Rescue* m_rescue;
     std::string m_votesField;
     Stage m_stage = Stage::Depose;
-    std::uint32_t m_polls = 0; ///< in this stage
-    std::uint64_t m_epoch = 0; ///< of the old leader
+    std::uint32_t m_polls = 0; ///< the number of polls in this stage
+    std::uint64_t m_epoch = 0; ///< the old leader's epoch
     std::vector<NodeId> m_minority; ///< the old leader is first
     std::vector<NodeId> m_majority;
-    std::size_t m_joined = 0; ///< so many of the minority reach the voter again
+    std::size_t m_joined = 0; ///< the number of minority nodes that are reconnected to the voter
     NodeId m_candidate{};
     NodeId m_voter{};
     EventId m_held{};

@@ -16,17 +16,18 @@
 
 namespace lightcone::search::find {
 
-/// The random preferences of one run. A run that omits some kinds of faults and requests reaches
-/// states that a run with all kinds misses.
+/// The randomly chosen preferences of one run (swarm testing). A run that omits some kinds of
+/// faults and requests reaches states that a run with all kinds misses.
 struct SwarmProfile
 {
-    std::vector<std::uint32_t> weights{}; ///< of each kind of act; 0: this run has none
+    std::vector<std::uint32_t> weights{}; ///< one weight for each kind of act; 0 disables the kind
     std::vector<std::size_t> requests{};
     Duration gap{}; ///< the mean time between two acts
-    bool usesTrigger = false; ///< crashes and cuts wait for a Trigger
-    double aimedCrash = 0; ///< the chance that such a fault is a crash
-    double extraIsolationChance = 0; ///< the chance that another node is cut off with the target
-    double aimedRequest = 0; ///< the chance that the target first gets a request
+    bool usesTrigger = false; ///< true if crashes and cuts wait for a FaultTrigger
+    double aimedCrash = 0; ///< the probability that a triggered fault is a crash
+    /// The probability that another node is cut off together with the target.
+    double extraIsolationChance = 0;
+    double aimedRequest = 0; ///< the probability that the target gets a request before the fault
 };
 
 /// Proposes random faults and requests within a budget.
@@ -41,16 +42,16 @@ public:
     [[nodiscard]] const RequestGenerator& requests() const { return m_requests; }
     [[nodiscard]] SwarmProfile randomProfile(Dice&) const;
 
-    /// Picks an act that is possible now and charges it to the budget. Returns nothing if the
-    /// random choice is impossible.
+    /// Picks an act that is possible now, and charges it to the budget. Returns nullopt if the
+    /// randomly chosen act is impossible.
     std::optional<sim::Action> pick(const sim::Simulation&, const RecentFlows&, const SwarmProfile&,
                                     FaultBudget& left, Dice&) const;
 
-    /// A crash of this node, or a cut around it.
+    /// Returns a crash of the node, or a cut that isolates it.
     static std::optional<sim::Action> faultAt(NodeId, const sim::Simulation&, const SwarmProfile&,
                                               FaultBudget& left, Dice&);
 
-    /// A request; without a node, to the one that the client chooses.
+    /// Returns a request to the node. If the node is unset, the client chooses the receiver.
     std::optional<sim::Action> requestTo(NodeId, const sim::Simulation&, const SwarmProfile&,
                                          FaultBudget& left, Dice&) const;
 
@@ -58,7 +59,8 @@ private:
     RequestGenerator m_requests;
 };
 
-/// What ends all faults: links, rules, disks, clocks, and nodes that are paused or down.
+/// Returns the actions that repair all faults: links, rules, disks, clocks, and nodes that are
+/// paused or down.
 std::vector<sim::Action> repairsFor(const sim::Simulation&, RepairPolicy = RepairPolicy::All);
 
 } // namespace lightcone::search::find

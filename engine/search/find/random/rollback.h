@@ -8,18 +8,20 @@
 
 namespace lightcone::search::find {
 
-/// Lets some members return from older copies of their disks while others are away. They take
-/// writes and may restart, and then all meet again. Who does what is drawn for each run.
+/// A tactic that restores some members from older copies of their disks while other members are
+/// away. The restored members accept writes and may restart, and then all members reconnect. Each
+/// run assigns these parts at random.
 class DiskRollbackTactic
 {
 public:
     using Move = HeldElectionTactic::Move;
 
-    /// Its acts lie between these two instants.
+    /// Plans the tactic's acts between `from` and `until`.
     DiskRollbackTactic(const sim::Simulation&, const RequestGenerator&, const FaultBudget&,
                        Instant from, Instant until, Dice&);
 
-    /// Charges the move to the budget. It leaves out what is impossible or beyond the budget.
+    /// Returns the next move, and charges it to the budget. Skips acts that are impossible or
+    /// exceed the budget.
     Move next(const sim::Simulation&, FaultBudget& left, Dice&);
     [[nodiscard]] bool isOver() const { return m_next == m_acts.size(); }
 
@@ -28,7 +30,7 @@ private:
     {
         sim::Action action; ///< a Request has no body yet
         std::uint32_t FaultBudget::*cost = nullptr;
-        std::int64_t pause = 0; ///< after it, as a share of all pauses
+        std::int64_t pause = 0; ///< the pause after the act, as a share of all pauses
     };
 
     void addWrites(std::uint64_t count);

@@ -10,9 +10,9 @@
 
 namespace lightcone::search::find {
 
-/// A coarse fingerprint of a cluster: roles, flags, and which node is ahead of which. Two states in
-/// which the nodes have only swapped their places are equal, and so are two that differ only in how
-/// large the numbers are.
+/// A coarse fingerprint of a cluster: roles, flags, and which node is ahead of which. Two states
+/// have the same hash if they differ only by a permutation of the nodes, or only in the magnitude
+/// of their numbers.
 class StateHash
 {
 public:
@@ -27,7 +27,8 @@ private:
         bool isNumber = false;
     };
     std::vector<Field> m_fields;
-    std::vector<std::uint64_t> m_members; ///< equal for members of the same kind
+    /// One value for each member; equal for members of the same kind.
+    std::vector<std::uint64_t> m_members;
 };
 
 } // namespace lightcone::search::find

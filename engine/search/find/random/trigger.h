@@ -12,14 +12,15 @@
 
 namespace lightcone::search::find {
 
-/// Notices the steps in which a node takes a leading role or changes a number of its state. A fault
-/// right after such a step meets a decision that no other node knows yet. Random times rarely do.
+/// Detects the steps in which a node takes a leader role or changes a numeric state field. A fault
+/// right after such a step hits a decision that no other node knows yet, which a randomly timed
+/// fault rarely does.
 class FaultTrigger
 {
 public:
     FaultTrigger(const node::Card&, Dice&);
 
-    /// Whether a fault is to follow this step.
+    /// Returns true if a fault should follow this step.
     bool fires(const node::Observation&, Dice&);
 
 private:
@@ -28,8 +29,8 @@ private:
     const describe::Shape* m_state;
     std::optional<std::size_t> m_role;
     std::vector<std::size_t> m_numbers;
-    std::optional<std::size_t> m_field; ///< the next fault waits for a change in this one
-    std::optional<ScalarField> m_reader; ///< of m_field, from the first step on
+    std::optional<std::size_t> m_field; ///< the field whose change triggers the next fault
+    std::optional<ScalarField> m_reader; ///< reads m_field; set at the first step
     bool m_leadersOnly = false;
     double m_chance = 0;
     std::vector<std::optional<std::int64_t>> m_lastValues; ///< the field's value in each member

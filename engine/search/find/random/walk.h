@@ -31,7 +31,7 @@
 
 namespace lightcone::search::find {
 
-/// What all runs of a search share.
+/// The data that all runs of a search share.
 struct SearchContext
 {
     scenario::parser::PlanPtr plan;
@@ -39,35 +39,38 @@ struct SearchContext
     std::vector<scenario::parser::PlannedLine>
         scenarioLines; ///< the scenario's own acts, from `past`
     std::vector<scenario::parser::PlannedLine> loads; ///< loads that a run can begin with
-    std::optional<analysis::query::Query> question; ///< without one, the invariants are judged
+    std::optional<analysis::query::Query> question; ///< if unset, the search checks the invariants
     ActPicker picker;
     StateHash hash;
     FaultBudget budget;
     Instant from; ///< no act is added before this time
     Instant end;
-    Duration within{}; ///< see Search::within
+    Duration within{}; ///< see SearchGoal::within
     RepairPolicy repairs = RepairPolicy::All;
     Anomaly anomaly = Anomaly::None;
 };
 
 struct SearchGoal;
 
-/// The error says what is wrong with the question or the requests.
+/// Returns an error if the goal's query or requests are invalid.
 Result<SearchContext> contextOf(const scenario::parser::PlanPtr&, const SearchGoal&);
 
-/// What all runs with one seed share. Loads are made once, because that takes long.
+/// The data that all runs with one seed share. Loads are built only once, because that is slow.
 struct SeedSetup
 {
-    /// If the scenario does not get through its acts with this seed, it keeps its own.
+    /// Falls back to the scenario's own seed if the scenario does not reach all its acts with
+    /// `seed`.
     SeedSetup(const SearchContext&, std::uint64_t seed);
 
     scenario::parser::PlanPtr plan;
-    std::vector<Instant> times; ///< of the scenario's acts, which may wait longer with this seed
+    /// The times of the scenario's acts, which may be later with this seed.
+    std::vector<Instant> times;
     std::vector<std::optional<sim::Action>> own;
     std::vector<std::optional<sim::Action>> loads;
 };
 
-/// An executed act. Few runs need the lines of their random acts, so those are written on demand.
+/// An executed act. Few runs need the scenario lines of their random acts, so the lines are
+/// formatted on demand.
 struct ExecutedAct
 {
     Instant at{};
@@ -79,7 +82,7 @@ struct RunSnapshot
 {
     RunSnapshot(const SearchContext&, std::shared_ptr<const SeedSetup>);
 
-    /// The acts of this run so far, as lines of a scenario.
+    /// Returns the run's acts so far as scenario lines.
     [[nodiscard]] std::vector<TimedAct> lines() const;
 
     std::shared_ptr<const SeedSetup> origin;
@@ -98,16 +101,16 @@ struct WalkResult
     std::uint64_t steps = 0;
     std::uint64_t events = 0;
     std::optional<Symptom> violation{};
-    std::vector<TimedAct> acts{}; ///< what led to the breach
+    std::vector<TimedAct> acts{}; ///< the acts that led to the violation
     std::uint64_t seed = 0;
-    std::vector<std::uint64_t> states{}; ///< hashes that were not known when the run began
-    std::shared_ptr<const RunSnapshot> snapshot{}; ///< a snapshot in one of these states
-    std::string problem{}; ///< why the question cannot be judged
-    bool repaired = false; ///< faults were ended before its recovery was judged
-    bool isUnchecked = false; ///< it is unknown whether the run has the anomaly
+    std::vector<std::uint64_t> states{}; ///< the state hashes that were unknown when the run began
+    std::shared_ptr<const RunSnapshot> snapshot{}; ///< taken in one of the new states
+    std::string problem{}; ///< why the query cannot be evaluated
+    bool repaired = false; ///< true if faults were repaired before the check for recovery
+    bool isUnchecked = false; ///< true if the check for the anomaly was inconclusive
 };
 
-/// Continues a run with random acts until something is found or its time is over.
+/// Continues a run with random acts until it finds a violation or the run's time is over.
 class RandomWalk
 {
 public:
@@ -117,18 +120,19 @@ public:
     enum class Kind : std::uint8_t {
         Undisturbed, ///< only the scenario itself
         Random,
-        HoldsElection, ///< a HeldElection comes before the random acts
-        LosesVote, ///< a LostVote does
-        RollsBack, ///< a Rollback does
+        HoldsElection, ///< HeldElectionTactic runs before the random acts
+        LosesVote, ///< LostVoteTactic runs before the random acts
+        RollsBack, ///< DiskRollbackTactic runs before the random acts
     };
 
     WalkResult run(Kind);
 
-    /// Runs only the scenario itself, up to that instant. Returns the run if it fails by then.
+    /// Runs only the scenario's own acts, up to the given instant. Returns a result if the run
+    /// fails by then.
     std::optional<WalkResult> runUntil(Instant);
     [[nodiscard]] const RunSnapshot& snapshot() const { return m_state; }
 
-    /// Runs the rest of the scenario, and returns its acts with the nodes that they have selected.
+    /// Runs the rest of the scenario, and returns its acts together with the resolved actions.
     std::vector<std::pair<TimedAct, sim::Action>> remainingActs();
 
 private:
@@ -161,10 +165,11 @@ private:
     std::optional<HeldElectionTactic> m_election;
     std::optional<LostVoteTactic> m_lostVote;
     std::optional<DiskRollbackTactic> m_rollback;
-    NodeId m_target{}; ///< the next act is aimed at this node
+    NodeId m_target{}; ///< the target of the next act
     bool m_repaired = false;
     analysis::query::RunningCluster m_cluster;
-    std::shared_ptr<trace::Trace> m_trace; ///< only for a question about events, or for the history
+    /// Recorded only for a query about events, or for a history check.
+    std::shared_ptr<trace::Trace> m_trace;
     std::optional<analysis::query::EventFilter> m_filter;
 };
 

@@ -14,19 +14,20 @@
 
 namespace lightcone::search::find {
 
-/// Visits each state of a space once. The result does not depend on the number of threads.
+/// Visits each state of a state space once. The result does not depend on the number of threads.
 class Exploration
 {
 public:
-    /// With `deviations`, moves are reduced, and a run has at most so many that deviate.
+    /// If `deviations` is set, reduceMoves() applies, and a run has at most that many deviating
+    /// moves.
     Exploration(const StateSpace&, std::optional<std::uint32_t> deviations, support::ThreadPool&);
 
-    /// Visits some thousand states. Returns the runs to breaches that it had not met before.
+    /// Visits a few thousand more states. Returns the runs that lead to violations not seen before.
     std::vector<WalkResult> advance();
 
     [[nodiscard]] bool isOver() const { return m_waiting.empty(); }
 
-    /// Whether the bound on deviations has excluded a move.
+    /// Returns true if the bound on deviations has excluded a move.
     [[nodiscard]] bool wasBounded() const { return m_bounded; }
     [[nodiscard]] std::uint64_t states() const { return m_parentEdges.size(); }
     [[nodiscard]] std::uint64_t steps() const { return m_steps; }
@@ -42,13 +43,13 @@ private:
     struct Visit
     {
         SearchState state{};
-        std::uint32_t number = 0; ///< in m_trail
+        std::uint32_t number = 0; ///< the index in m_parentEdges
         ParentEdge edge{};
         std::uint64_t hash = 0;
-        std::uint8_t stepped = 0; ///< the site whose step has led here; 0 after other moves
+        std::uint8_t stepped = 0; ///< the site whose step led to this state; 0 after other moves
     };
 
-    /// The new states and breaches that one job has found.
+    /// The new states and violations that one job has found.
     struct JobResult
     {
         std::vector<std::unique_ptr<Visit>> visits{};
@@ -65,9 +66,9 @@ private:
         }
 
         Stepper stepper;
-        std::vector<std::uint64_t> recent{}; ///< hashes that it has met; most come again soon
+        std::vector<std::uint64_t> recent{}; ///< recently seen hashes; most of them recur soon
         std::vector<Move> moves{};
-        std::vector<std::unique_ptr<Visit>> spare{}; ///< their memory is used again
+        std::vector<std::unique_ptr<Visit>> spare{}; ///< kept to reuse their memory
     };
 
     void collectMoves(const SearchState&, std::vector<Move>&) const;

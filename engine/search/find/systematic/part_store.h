@@ -10,18 +10,19 @@
 
 namespace lightcone::search::find {
 
-/// What a site does with an input.
+/// The result of one input to a site (a node or a client).
 struct SiteStep
 {
-    const SitePart* site = nullptr; ///< nullptr: the input is impossible
+    const SitePart* site = nullptr; ///< the site's new state; nullptr if the input is impossible
     std::vector<const MessagePart*> sent{};
     std::optional<node::Effects> effects{};
     bool restarted = false;
     std::optional<node::TimerId> timer{};
 };
 
-/// Owns the parts that one thread has made, each once, and remembers the steps between them. So the
-/// protocol's code runs once for a site and an input, whatever the other nodes have done.
+/// Owns and deduplicates the state parts that one thread has created, and caches the steps between
+/// them. So the protocol's code runs only once for each site state and input, regardless of the
+/// other nodes.
 class PartStore
 {
 public:
@@ -33,16 +34,17 @@ public:
     const SitePart* intern(sim::DetachedNode);
     const MessagePart* intern(sim::Packet);
 
-    /// Without a hash, the memory is always copied, and its part has the hash 0.
+    /// Without a hash, the invariant's memory is always copied, and the part gets the hash 0.
     const InvariantPart* intern(const node::Invariant&, std::optional<std::uint64_t> hash);
 
-    /// The result is valid until the next step(). `key` tells the actions of a site apart.
+    /// Applies an action to a site. The result is valid until the next step(). `key` distinguishes
+    /// the actions of a site.
     const SiteStep& step(const SitePart&, Instant now, const sim::Action&, std::uint64_t key);
     const SiteStep& step(const SitePart&, Instant now, const MessagePart&);
 
     [[nodiscard]] std::size_t size() const { return m_parts.size() + m_steps.size(); }
 
-    /// Forgets all steps, and the parts that no state has marked.
+    /// Discards all cached steps, and all parts that SearchState::markUsed() has not marked.
     void sweep();
 
 private:

@@ -14,25 +14,25 @@ namespace lightcone::search::find {
 struct SpaceAct
 {
     sim::Action action{};
-    std::optional<sim::Slot> slot{}; ///< nothing: it changes links
-    std::vector<SlotMask> cuts{}; ///< for each sender
+    std::optional<sim::Slot> slot{}; ///< nullopt if the act changes links
+    std::vector<SlotMask> cuts{}; ///< for each sender, the receivers that the act cuts off
     std::vector<SlotMask> heals{};
     std::uint32_t FaultBudget::*cost = nullptr;
-    Instant at{}; ///< for the scenario's own acts
+    Instant at{}; ///< set only for the scenario's own acts
 };
 
-/// Where a systematic search begins, and what may happen from there.
+/// The start state of a systematic search, and the acts that are possible from there.
 struct StateSpace
 {
     const SearchContext& context;
     const SearchGoal& goal;
     RunSnapshot start;
-    std::optional<WalkResult> earlyFailure{}; ///< a run that fails before the start
+    std::optional<WalkResult> earlyFailure{}; ///< set if the run fails before the start state
     std::vector<SpaceAct> scenarioActs{};
     std::vector<SpaceAct> offered{};
 };
 
-/// The error says what only a random search can do.
+/// Returns an error if the goal needs something that only a random search supports.
 Result<StateSpace> spaceOf(const SearchContext&, const SearchGoal&);
 
 } // namespace lightcone::search::find

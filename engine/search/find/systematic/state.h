@@ -8,7 +8,8 @@
 
 namespace lightcone::search::find {
 
-/// An immutable part that many states share. Parts with the same hash are interchangeable.
+/// An immutable part of a SearchState, shared by many states. Parts with the same hash are
+/// interchangeable.
 struct StatePart
 {
     explicit StatePart(std::uint64_t fingerprint)
@@ -20,7 +21,7 @@ struct StatePart
     virtual ~StatePart() = default;
 
     std::uint64_t hash;
-    mutable bool used = false; ///< see State::markUsed()
+    mutable bool used = false; ///< see SearchState::markUsed()
 };
 
 struct SitePart final : StatePart
@@ -62,33 +63,33 @@ struct InvariantPart final : StatePart
     std::unique_ptr<const node::Invariant> invariant;
 };
 
-/// A message under way.
 struct InFlightMessage
 {
     const MessagePart* message = nullptr;
-    Instant deadline{}; ///< after it the message counts as late
+    Instant deadline{}; ///< the message counts as late after this time
     std::uint8_t to = 0;
     std::uint8_t from = 0;
-    bool loose = false; ///< it has left its link's order
+    bool loose = false; ///< true if the message is no longer bound to its link's order
 };
 
-/// A set of members and clients.
+/// A bit set of members and clients.
 using SlotMask = std::uint32_t;
 constexpr std::size_t maxSlots = 32;
 
-/// A cluster at one moment, with what its invariants remember and what may still happen to it.
+/// A cluster at one moment, with the memory of its invariants and the remaining fault budget.
 struct SearchState
 {
     Instant now{};
     FaultBudget remainingBudget{};
-    std::uint32_t ownActs = 0; ///< how many of the scenario's acts are done
+    std::uint32_t ownActs = 0; ///< the number of the scenario's acts that were executed
     std::uint32_t deviations = 0;
-    SlotMask waiting = 0; ///< these make no step before they get another message
+    SlotMask waiting = 0; ///< the sites that take no step until they receive another message
     std::vector<const SitePart*> sites{};
     std::vector<const InvariantPart*> memories{};
-    std::vector<InFlightMessage>
-        flights{}; ///< by receiver and sender; a link's queue, then its loose ones
-    std::vector<SlotMask> cuts{}; ///< for each sender; empty if no link is cut
+    std::vector<InFlightMessage> flights{}; ///< sorted by receiver and sender. A link's ordered
+                                            ///< messages come before its loose messages
+    /// For each sender, the receivers that are cut off; empty if no link is cut.
+    std::vector<SlotMask> cuts{};
 
     void add(const InFlightMessage&);
     [[nodiscard]] bool isCut(const InFlightMessage& flight) const
@@ -97,7 +98,7 @@ struct SearchState
     }
     [[nodiscard]] std::uint64_t fingerprint() const;
 
-    /// Protects its parts from the next PartStore::sweep().
+    /// Protects the state's parts from the next PartStore::sweep().
     void markUsed() const;
 };
 

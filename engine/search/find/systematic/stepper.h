@@ -9,25 +9,26 @@
 
 namespace lightcone::search::find {
 
-/// Makes moves and judges their results. Each thread of a search has one.
+/// Applies moves and checks the resulting states. Each thread of a search has its own Stepper.
 class Stepper
 {
 public:
-    /// `number` differs between the steppers of a search.
+    /// `number` must be unique among the steppers of a search.
     Stepper(const StateSpace&, unsigned number);
 
     [[nodiscard]] SearchState start();
 
-    /// Returns false if the move is impossible or changes nothing. Sets `breach` and `problem` if
-    /// the move leads to one.
+    /// Returns false if the move is impossible or changes nothing. Sets `violation` or `problem` if
+    /// the move causes one.
     bool applyMove(const SearchState& from, const Move&, SearchState& to);
 
     PartStore parts;
     std::optional<Symptom> violation;
-    std::string problem; ///< why the question cannot be judged
+    std::string problem; ///< why the query cannot be evaluated
 
 private:
-    /// An invariant to work on. Most steps do not change its memory, so it is seldom copied.
+    /// A working copy of an invariant. Most steps do not change the invariant's memory, so it is
+    /// rarely copied.
     struct Observer
     {
         std::unique_ptr<node::Invariant> invariant{};

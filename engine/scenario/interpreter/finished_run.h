@@ -7,9 +7,9 @@
 
 namespace lightcone::scenario::interpreter {
 
-/// Judges an expectation on a run that is over, as if its line had stood at the beginning. A plain
-/// query about states stands at the end, and one about events asks for any event. The error says
-/// why the query cannot be put to this run.
+/// Checks an expectation against a finished run, as if it had been the scenario's first line. A
+/// plain query about states is evaluated at the end of the run, and a plain query about events
+/// holds if any event matches. Returns an error if the query cannot be applied to this run.
 Result<LineReport> checkFinishedRun(parser::Expect, const analysis::query::RecordedRun&);
 
 } // namespace lightcone::scenario::interpreter

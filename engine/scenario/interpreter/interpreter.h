@@ -15,42 +15,45 @@
 
 namespace lightcone::scenario::interpreter {
 
-/// The state of one line. A question that an event decides is Done until then.
+/// The execution state of one line. A question that an event decides has the status Done until that
+/// event.
 struct LineState
 {
     using Status = LineReport::Status;
     Status status = Status::NotReached;
     EventId at{};
     EventId decidedAt{}; ///< for a question: the event that decided it
-    EventId verdictAt{}; ///< for a question: the Expect event that says so
-    std::shared_ptr<const pacing::Focus> about{}; ///< for a text that says what it is about
-    std::uint64_t examined = 0; ///< events, states or operations, when it has held
+    EventId verdictAt{}; ///< for a question: the Expect event that records the verdict
+    std::shared_ptr<const pacing::Focus> about{}; ///< set for a text that names its focus
+    /// For a line that held: the number of events, states or operations checked.
+    std::uint64_t examined = 0;
 };
 
-/// The newest moment at which a lesson stops.
+/// The latest point at which a lesson stops for its reader.
 struct LessonStop
 {
-    EventId at{}; ///< the text, question or verdict; none yet
-    std::optional<std::size_t> verdictOf{}; ///< the question's line
+    EventId at{}; ///< the event of the text, question or verdict; unset before the first stop
+    std::optional<std::size_t> verdictOf{}; ///< for a verdict: the question's line
 };
 
-/// Where a run has left the rest of its scenario out.
+/// The point at which a run skipped the rest of its scenario.
 struct ScriptEnd
 {
     EventId at{};
-    std::size_t line = 0; ///< the first line that was not done
+    std::size_t line = 0; ///< the first line that was not executed
 };
 
 struct InterpreterOptions
 {
-    Duration maxWait = std::chrono::minutes(10); ///< of a line without `within`
+    Duration maxWait = std::chrono::minutes(10); ///< the timeout of a line without `within`
 
-    /// The run does not wait for its lines. README.md lists what follows from that.
+    /// true if the run does not wait for its lines. README.md lists the consequences.
     bool realTime = false;
 };
 
-/// Executes the lines of a scenario on any source of runs. It is a value: a copy continues with a
-/// copy of the run. It reads no clock, and when a line runs depends only on the run's events.
+/// Executes the lines of a scenario on any source of runs. An Interpreter is a value: a copy
+/// continues with a copy of the run. It reads no clock, so the time at which a line runs depends
+/// only on the run's events.
 class Interpreter
 {
 public:
@@ -60,88 +63,91 @@ public:
         std::size_t line = 0;
     };
 
-    /// The lines must outlive it. A query that is not bound is read from its text.
+    /// The lines must outlive the interpreter. An unbound query is parsed from its text.
     explicit Interpreter(std::span<const parser::PlannedLine>, InterpreterOptions = {});
 
-    // A driver calls observe() after new events, and the other functions in their time.
+    // A driver calls observe() after new events, and the other functions when they are due.
 
-    /// The end of a wait for a time; then settle() is due.
+    /// Returns when the current timed wait ends. Call completeReadyLines() at that time.
     [[nodiscard]] std::optional<Instant> waitEnds(Instant now) const;
 
-    /// The line that performLine() would do now; nullptr if there is none.
+    /// Returns the line that performLine() would execute now, or nullptr.
     [[nodiscard]] const parser::PlannedLine* dueLine(Instant now) const;
     [[nodiscard]] std::optional<Deadline> deadline(Instant now) const;
 
-    /// Judges the open queries, and settles.
+    /// Evaluates the open queries, and then calls completeReadyLines().
     void observe(RunPort&);
 
-    /// Completes lines that need no event: waits that are over, and conditions that hold.
+    /// Completes the lines that need no event: waits that have ended, and conditions that hold.
     void completeReadyLines(RunPort&);
 
-    /// False if the line waits for a judge; call it again later.
+    /// Executes the due line. Returns false if the line waits for a checker; call it again later.
     bool performLine(RunPort&);
     void handleDeadline(std::size_t line, RunPort&);
 
-    /// For a driver that has no order of its own to keep: does all that is due.
+    /// Executes everything that is due. For a driver that has no event order of its own to keep.
     void runDueLines(RunPort&);
 
-    /// When serve() is due without a new event; Instant::max() if never.
+    /// Returns when runDueLines() must be called if no new event occurs; Instant::max() if never.
     [[nodiscard]] Instant nextDue(Instant now) const;
 
-    /// The run has ended: concludes the lines that are still open.
+    /// Concludes the lines that are still open. Call this when the run has ended.
     void finish(RunPort&);
 
-    // Acts and texts that are no lines of the script
+    // Acts and texts that are not lines of the scenario
 
-    /// Does an act, and keeps what there is to say about it.
+    /// Executes an act, and records the warnings that it causes.
     Result<void> performAct(const parser::PlannedLine&, RunPort&);
 
-    /// Rules have gone in another way. before: the network's rules until then.
+    /// Call this when rules were removed other than by performAct(). `before` lists the network's
+    /// previous rules.
     void onRulesRemoved(const std::vector<faults::network::Network::ActiveRule>& before,
                         const faults::network::Network&);
     void recordNarration(const parser::Say&, RunPort&);
     void addWarning(RunWarning);
 
-    /// Fails the run for a line.
+    /// Marks the run as failed because of the given line.
     void fail(const parser::PlannedLine&, analysis::checkers::Verdict);
     void setStopped(bool stopped) { m_stopped = stopped; }
 
-    /// Skips all lines that are left. Expectations that have begun are still judged, so the run is
-    /// that of the scenario without those lines.
+    /// Skips all remaining lines. Expectations that have begun are still checked, so the run equals
+    /// the run of the scenario without the skipped lines.
     void skipRemainingLines(EventId at);
 
-    /// Repeats what another run of the same events did.
+    /// Skips the lines that another run with the same events has skipped.
     void skipRemainingLines(const ScriptEnd&);
 
-    /// Whether these lines would have done the same as its own up to `now`.
+    /// Returns true if the given lines would have behaved like the current lines up to `now`.
     [[nodiscard]] bool canAdopt(std::span<const parser::PlannedLine>, Instant now) const;
 
-    /// Continues with them. Requires canAdopt().
+    /// Continues with the given lines. Requires canAdopt().
     void adopt(std::span<const parser::PlannedLine>);
 
     // Results
 
     [[nodiscard]] bool isStopped() const { return m_stopped; }
 
-    /// Whether no line is left, and none waits for something to happen.
+    /// Returns true if no line remains and no line is waiting.
     [[nodiscard]] bool isDone() const;
     [[nodiscard]] const std::vector<LineState>& lines() const { return m_states; }
 
-    /// over: no further event counts, so a line that watches the whole run has its verdict.
+    /// Returns the report of the lines. If `over` is true, no further event counts, so the lines
+    /// that watch the whole run get their verdict.
     [[nodiscard]] std::vector<LineReport> report(bool over) const;
     [[nodiscard]] const std::vector<analysis::checkers::Verdict>& failures() const
     {
         return m_failures;
     }
 
-    /// By event. A rule that is still in force is idle only if the run is over.
+    /// Returns the warnings, sorted by event. A rule that is still active is reported as unused
+    /// only if `over` is true.
     [[nodiscard]] std::vector<RunWarning> warnings(bool over, const faults::network::Network*,
                                                    EventId last) const;
 
-    /// Whether a line expects that invariant to break.
+    /// Returns true if a line expects the invariant to be violated.
     [[nodiscard]] bool expectsViolation(std::string_view invariant) const;
 
-    /// The line with the newest question, until a later line is executed.
+    /// Returns the line of the latest question, until a later line is executed.
     [[nodiscard]] std::optional<std::size_t> openQuestion() const { return m_asked; }
     void closeQuestion() { m_asked.reset(); }
     [[nodiscard]] const LessonStop& newestStop() const { return m_stop; }
@@ -159,11 +165,11 @@ private:
     struct FailureReason
     {
         std::string what{}; ///< "does not hold"
-        std::string values{}; ///< as in Verdict
-        std::string problem{}; ///< if set, the line could not be judged
+        std::string values{}; ///< see Verdict::values
+        std::string problem{}; ///< if not empty, why the line could not be checked
     };
 
-    /// A rule that is in force, and the remark that it gets if no message meets it.
+    /// An active rule, and the warning to report if it matches no message.
     struct AddedRule
     {
         std::uint32_t id = 0;
@@ -190,7 +196,7 @@ private:
     std::vector<std::size_t> takeQuestions();
     void failQuestions(RunPort&);
 
-    // remarks.cpp
+    // warnings.cpp
     void warnIfLate(std::size_t line, Instant expected, Instant earliest, Instant began,
                     EventId at);
 
@@ -198,24 +204,26 @@ private:
     InterpreterOptions m_options;
     std::vector<LineState> m_states;
     std::size_t m_next = 0;
-    Instant m_arrived{}; ///< when the previous line was done
-    Instant m_earliest{}; ///< the earliest time for that, by the times of the lines alone
+    Instant m_arrived{}; ///< when the previous line finished
+    Instant m_earliest{}; ///< the earliest possible m_arrived, from the lines' times alone
     Instant m_began{}; ///< when the current line began to wait
     std::optional<EventId> m_awaitedHistoryEnd; ///< the end of the history whose verdict is awaited
     std::vector<WatchedQuery> m_watches;
-    std::map<std::size_t, LineQuery> m_queries; ///< of the lines that are open, or that look back
-    std::vector<std::size_t> m_askPastStates; ///< the lines that ask what was "preceded by" a state
+    /// By line, for lines that are open or refer to the past.
+    std::map<std::size_t, LineQuery> m_queries;
+    /// The lines whose query applies "preceded by" to a state.
+    std::vector<std::size_t> m_askPastStates;
     std::vector<analysis::checkers::Verdict> m_failures;
     std::optional<std::size_t> m_asked;
     bool m_stopped = false;
     LessonStop m_stop;
     std::optional<ScriptEnd> m_end;
-    std::vector<RunWarning> m_warnings; ///< the first ones
-    std::size_t m_omittedWarnings = 0; ///< how many others there are
+    std::vector<RunWarning> m_warnings; ///< only the first warnings are kept
+    std::size_t m_omittedWarnings = 0; ///< the number of warnings that were not kept
     std::vector<AddedRule> m_rules;
 };
 
-/// The lines of a scenario whose queries cannot be bound before the run.
+/// Wraps the lines of a scenario whose queries cannot be bound before the run starts.
 std::vector<parser::PlannedLine> unboundLines(const std::vector<parser::Line>&);
 
 } // namespace lightcone::scenario::interpreter

@@ -6,7 +6,7 @@
 
 namespace lightcone::scenario::interpreter {
 
-/// The remark on a line that ran later than its `at`.
+/// Returns the warning for a line that ran later than its `at` time.
 std::string lateLineText(const parser::PlannedLine&, Instant expected, Instant began);
 
 } // namespace lightcone::scenario::interpreter

@@ -12,41 +12,42 @@ struct QueryResult
 {
     bool any = false;
     bool all = true;
-    std::string problem{}; ///< why it cannot be judged; empty: it can
-    EventId first{}; ///< for a query about events: the first one that fits
-    std::string values{}; ///< why it has the truth that was to be explained
+    std::string problem{}; ///< why the query cannot be evaluated; empty if it can
+    EventId first{}; ///< for a query about events: the first matching event
+    std::string values{}; ///< the values behind the first result that equals `explained`
 };
 
-/// The query of one line on a growing run. Programs declare no types, so a word may become known
-/// only later: a query that is not bound is read again whenever the run's description changes.
+/// Evaluates the query of one line on a growing run. Users' programs declare no types, so a name
+/// may become known only later. An unbound query is therefore parsed again whenever the run's
+/// description changes.
 class LineQuery
 {
 public:
-    /// The line must outlive it.
+    /// The line must outlive the LineQuery.
     explicit LineQuery(const parser::PlannedLine& line)
         : m_line(&line)
     {
     }
 
-    /// A copy builds its filter again, unless that remembers past states of the nodes.
+    /// A copy rebuilds its event filter, unless the filter remembers past states of the nodes.
     LineQuery(const LineQuery&);
     LineQuery& operator=(const LineQuery&) = delete;
     ~LineQuery() = default;
 
-    /// Continues with an equal line of another plan.
+    /// Switches to an equal line of another plan.
     void rebind(const parser::PlannedLine& line) { m_line = &line; }
 
-    /// Only events after that one can fit.
+    /// Restricts matches to the events after `after`.
     void startAfter(EventId after) { m_lastChecked = after; }
 
-    /// Evaluates it for the nodes, or for the events since the last call. The first answer that
-    /// equals `explained` comes with its values.
+    /// Evaluates the query on the nodes' states, or on the events since the last call.
+    /// QueryResult::values explains the first result that equals `explained`.
     QueryResult evaluate(RunPort&, std::optional<bool> explained);
 
-    /// Shows it the nodes' states before its line runs.
+    /// Records the nodes' current states before the line runs, for queries about the past.
     void observeStates(RunPort&);
 
-    /// Why it has not become true since that event.
+    /// Explains why the query has not become true since the given event.
     std::string whyNotYet(EventId since, RunPort&);
 
     bool isEventQuery(RunPort& port)
@@ -55,16 +56,16 @@ public:
     }
     [[nodiscard]] std::uint64_t examined() const { return m_examined; }
 
-    /// Why it could not be evaluated at some moment; empty if it always could.
+    /// Returns why an evaluation of the query failed; empty if none did.
     [[nodiscard]] const std::string& problem() const { return m_problem; }
 
 private:
-    /// nullptr while the run lacks one of its words.
+    /// Returns nullptr while the query uses a name that the run does not have yet.
     const analysis::query::Query* boundQuery(RunPort&);
     analysis::query::EventFilter& filter(const analysis::query::Query&, RunPort&);
 
     const parser::PlannedLine* m_line;
-    trace::TracePtr m_readFor; ///< the trace whose description m_read was read with
+    trace::TracePtr m_readFor; ///< the trace against whose description m_read was parsed
     std::optional<analysis::query::Query> m_read;
     std::optional<analysis::query::EventFilter> m_filter;
     EventId m_lastChecked{};

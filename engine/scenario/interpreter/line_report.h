@@ -9,19 +9,19 @@
 
 namespace lightcone::scenario::interpreter {
 
-/// What has become of a line.
+/// The outcome of one line of a scenario.
 struct LineReport
 {
     enum class Status : std::uint8_t { NotReached, Waiting, Done, Passed, Failed, NotChecked };
-    std::size_t line = 0; ///< in the scenario's text
+    std::size_t line = 0; ///< the line number in the scenario's text
     std::string text{};
     bool isExpectation = false;
     Status status = Status::NotReached;
     EventId at{};
-    analysis::checkers::Verdict verdict{}; ///< of a line that expects, waits or has failed
+    analysis::checkers::Verdict verdict{}; ///< set for a line that expects, waits or has failed
 };
 
-/// "not reached", "waiting", "done", "held", "failed", "not judged".
+/// Returns the name of a status, such as "not reached", "waiting" or "failed".
 std::string_view nameOf(LineReport::Status);
 
 } // namespace lightcone::scenario::interpreter

@@ -4,11 +4,11 @@
 
 namespace lightcone::scenario::interpreter {
 
-/// The port of a run in which `let` lines give nodes further names.
+/// A RunPort for runs in which `let` lines can give nodes additional names.
 class NamingPort : public RunPort
 {
 public:
-    /// What nameNode() has named so far.
+    /// Returns the names that nameNode() has assigned so far.
     [[nodiscard]] virtual const parser::NamedNodes& namedNodes() const = 0;
     [[nodiscard]] virtual const trace::RunInfo& about() const = 0;
 };

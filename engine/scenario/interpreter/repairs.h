@@ -5,22 +5,24 @@
 #include <map>
 #include <span>
 
-/// The end of a fault such as `crash leader for 1s`. `index` is the place of its line.
+/// Repairs of faults that have a duration, such as `crash leader for 1s`. `index` is the index of
+/// the fault's line.
 namespace lightcone::scenario::interpreter {
 
-/// Call it before the fault: a role or a query may mean another node later. The error says that
-/// this run cannot keep the node in mind.
+/// Remembers the nodes that the fault will hit. Call this before the fault, because a role or a
+/// query may select another node later. Returns an error if this run cannot remember the node.
 Result<void> rememberTargets(const parser::PlannedLine&, std::size_t index, RunPort&);
 
 struct RepairStep
 {
-    std::optional<parser::PlannedLine> line{}; ///< nothing: other cuts need all of its links
+    /// Nullopt if other cuts still need all links of this cut.
+    std::optional<parser::PlannedLine> line{};
     bool isLast = true;
 };
 
-/// The next act that ends the fault on the nodes that it has hit. A cut takes several where its
-/// plain repair would also heal another one. `done` are the lines that have run, and `ends` has
-/// the deadlines of those whose `for` has not ended.
+/// Returns the next act that ends the fault on the nodes that it hit. A cut needs several acts if
+/// its plain repair would also heal another cut. `done` lists the lines that have run, and `ends`
+/// maps the lines whose `for` has not expired to their deadlines.
 RepairStep nextRepairStep(std::span<const parser::PlannedLine> done, std::size_t index,
                           const std::map<std::size_t, Instant>& ends, RunPort&);
 

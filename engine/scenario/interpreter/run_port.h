@@ -13,8 +13,8 @@
 
 namespace lightcone::scenario::interpreter {
 
-/// What a Script needs of a run. Each source of runs implements it. The defaults are those of a run
-/// that is over, on which nothing can be done.
+/// The interface through which an Interpreter accesses a run. Each source of runs implements it.
+/// The default implementations describe a finished run, on which no act is possible.
 class RunPort
 {
 public:
@@ -23,29 +23,30 @@ public:
     RunPort& operator=(const RunPort&) = delete;
     virtual ~RunPort() = default;
 
-    // Looking
+    // Observing
 
-    /// The time that the lines count, from the moment at which they begin.
+    /// Returns the scenario's time, counted from the start of its first line.
     [[nodiscard]] virtual Instant now() const = 0;
     [[nodiscard]] virtual EventId last() const = 0;
 
-    /// Asked only for queries about events, and for lines whose query is not bound.
+    /// Called only for queries about events, and for lines whose query is unbound.
     virtual trace::TracePtr trace() = 0;
 
-    /// The nodes after the last event. Valid until the run goes on.
+    /// Returns the nodes after the last event. The result is valid until the run continues.
     virtual const analysis::query::ClusterView& nodes() = 0;
 
-    /// For sentences: " at 1.2 s".
+    /// Returns the current time as a suffix for messages: " at 1.2 s".
     [[nodiscard]] virtual std::string timeSuffix() const { return " at " + toText(now()); }
 
-    /// The event that has changed the nodes' states since Script::observe() was called last.
+    /// Returns the event that has changed the nodes' states since the last Interpreter::observe().
     [[nodiscard]] virtual EventId newestChange() const { return last(); }
     [[nodiscard]] virtual std::size_t openRequests() const { return 0; }
 
-    /// False if it is certain that no further event will happen.
+    /// Returns false if no further event can happen.
     [[nodiscard]] virtual bool canContinue() const { return true; }
 
-    /// What a text names, now. after: the text before it. nullptr if that is found later.
+    /// Returns the current focus that a text names. `after` is the event of the previous text.
+    /// Returns nullptr if the focus is determined later.
     virtual std::shared_ptr<const pacing::Focus> focusOf(const parser::PlannedLine&,
                                                          EventId /*after*/)
     {
@@ -54,15 +55,15 @@ public:
 
     // Acting
 
-    /// Adds a Say, Ask or Expect event, and returns the newest event. The detail of an Expect is 1
-    /// if it held, 0 if it failed, and trace::notJudged if it did neither.
+    /// Adds a Say, Ask or Expect event, and returns the latest event. The detail of an Expect event
+    /// is 1 if the expectation held, 0 if it failed, and trace::notCheckedDetail otherwise.
     virtual EventId record(trace::Kind, std::string /*text*/, std::uint8_t /*detail*/,
                            EventId /*cause*/)
     {
         return last();
     }
 
-    /// Does the act of a line. The error says why it cannot be done; then nothing has changed.
+    /// Executes the act of a line. If that is impossible, returns an error and changes nothing.
     virtual Result<void> perform(const parser::PlannedLine&) { return fail("the run is over"); }
     virtual Result<void> nameNode(const parser::Let&)
     {
@@ -70,28 +71,31 @@ public:
     }
     virtual void stop() { }
 
-    /// nullptr if the run has no rules for messages.
+    /// Returns nullptr if the run does not support message rules.
     [[nodiscard]] virtual const faults::network::Network* network() const { return nullptr; }
 
-    // Judging
+    // Checking
 
-    /// Whether the invariant that the line names, or any, is broken.
+    /// Returns true if the invariant that the line names is violated. If the line names none, any
+    /// invariant counts.
     virtual bool isViolated(const parser::PlannedLine&) { return false; }
 
-    /// Whether the operations up to an event are linearizable. Nothing while they are being judged.
+    /// Checks whether the operations up to an event are linearizable. Returns nullopt while the
+    /// check is running.
     virtual std::optional<analysis::checkers::Verdict> checkLinearizability(EventId)
     {
         return analysis::checkers::Verdict::notChecked(
             "this run has no history of keys and values");
     }
 
-    /// Whether every acknowledged write is still there.
+    /// Checks that no acknowledged write is lost.
     virtual analysis::checkers::Verdict checkLostWrites()
     {
         return analysis::checkers::Verdict::notChecked("nothing watches the writes of this run");
     }
 
-    /// Whether the nodes have kept each acknowledged write that restored disks have left them.
+    /// Checks that the nodes have kept every acknowledged write that survived the restoring of
+    /// disks.
     virtual analysis::checkers::Verdict checkErasedWrites()
     {
         return analysis::checkers::Verdict::notChecked(

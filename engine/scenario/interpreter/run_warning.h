@@ -7,12 +7,12 @@
 
 namespace lightcone::scenario::interpreter {
 
-/// Something that a run's author probably wants to know: a lost write, an idle rule, a late line, a
-/// mark in a word. It is no event and no failure.
+/// A warning for a scenario's author: a lost write, a rule that matched no message, a late line, or
+/// stray punctuation in a word. A warning is not an event, and does not fail the run.
 struct RunWarning
 {
-    std::size_t line = 0; ///< in the scenario's text; 0: it is about no line
-    EventId at{}; ///< none: it is about the start
+    std::size_t line = 0; ///< the line number in the scenario's text; 0 if no line is concerned
+    EventId at{}; ///< unset if the warning concerns the start of the run
     std::string text; ///< one sentence
     friend bool operator==(const RunWarning&, const RunWarning&) = default;
 };

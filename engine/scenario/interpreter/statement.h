@@ -8,7 +8,7 @@
 
 namespace lightcone::scenario::interpreter {
 
-/// The statement of a line if it is of that type, otherwise nullptr.
+/// Returns the line's statement if it has the type `T`, otherwise nullptr.
 template <class T>
 const T* statementOf(const parser::PlannedLine& line)
 {

@@ -10,50 +10,53 @@
 
 namespace lightcone::scenario::pacing {
 
-/// How the events from one text to the next are shown: the run's time as a function of the wall
-/// clock. New kinds of messages travel for about a second, repeated ones are faster, idle time
-/// passes in a moment, and the whole takes seconds however much happens. It is computed once, in
-/// time linear in the number of events.
+/// Maps wall-clock time to run time, for playing the events between two texts. A new kind of
+/// message travels for about a second, repeated kinds are faster, and idle time passes almost at
+/// once. So playback takes seconds, however much happens. The mapping is computed once, in time
+/// linear in the number of events.
 class Pacing
 {
 public:
-    /// Shows the events after `from` up to and including `to`. `from` can be none: from the start.
+    /// Covers the events after `from`, up to and including `to`. An unset `from` means the start of
+    /// the run.
     Pacing(trace::TracePtr, EventId from, EventId to);
 
-    /// Whether the reader sees the message of a Send or Duplicate. An empty function: all of them.
+    /// Returns true if the message of a Send or Duplicate event is visible. An empty function makes
+    /// all messages visible.
     using IsVisible = std::function<bool(EventId)>;
 
-    /// The time in which only unseen messages travel passes like idle time.
+    /// Treats the time in which only invisible messages travel as idle time.
     Pacing(trace::TracePtr, EventId from, EventId to, const IsVisible&);
 
-    /// The wall clock's time for all of it; zero if nothing is to be seen.
+    /// Returns the total wall-clock time; zero if there is nothing to show.
     [[nodiscard]] Duration length() const;
 
-    /// The run's time after that much wall-clock time. It never decreases.
+    /// Returns the run time after `elapsed` wall-clock time. The result never decreases.
     [[nodiscard]] Instant instantAt(Duration elapsed) const;
 
-    /// The newest event at that moment: `from` at the beginning, `to` from length() on.
+    /// Returns the latest event after `elapsed`: `from` at the beginning, and `to` from length()
+    /// on.
     [[nodiscard]] EventId eventAt(Duration elapsed) const;
 
-    /// The whole idle time that is passing at that moment: "160 ms later". Nothing while something
-    /// happens.
+    /// Returns the full length of the idle interval that is being skipped at `elapsed`, for a label
+    /// such as "160 ms later". Returns nullopt if the run is not idle.
     [[nodiscard]] std::optional<Duration> skippedAt(Duration elapsed) const;
 
-    /// The longest time in which the picture stands still.
+    /// Returns the longest time for which the picture does not change.
     [[nodiscard]] Duration longestStillTime() const;
 
-    /// When the run's time is reached; the inverse of instantAt().
+    /// Returns the wall-clock time at which a run time is reached; the inverse of instantAt().
     [[nodiscard]] Duration elapsedAt(Instant) const;
 
 private:
-    /// A part of the way with one speed.
+    /// A part of the playback with constant speed.
     struct Segment
     {
         Duration begin{}; ///< wall clock
         Duration length{}; ///< wall clock
         Instant from{};
         Instant to{};
-        bool idle = false; ///< nothing is on its way
+        bool idle = false; ///< true if no message is in flight
     };
 
     [[nodiscard]] const Segment* segmentAt(Duration elapsed) const;
@@ -66,13 +69,13 @@ private:
     std::vector<Segment> m_segments;
 };
 
-/// The same pace for a run whose future is not known: the run's time for each second of the wall
-/// clock between the event `last` and the instant `next`, at which something happens again. It
-/// looks at the newest events only.
+/// Returns the speed, in run time per wall-clock time, between the event `last` and the instant
+/// `next` of the following event. Applies the rules of Pacing to a run whose future is unknown, and
+/// reads only the latest events.
 double speedFactorAt(const trace::Trace&, EventId last, Instant next);
 
-/// Plays recorded runs together at that pace; the run that needs most time decides. Returns the
-/// instant that is shown after `wall` has passed, from `now` up to `end`.
+/// Plays recorded runs side by side at the speed of speedFactorAt(); the slowest run sets the
+/// speed. Returns the instant, between `now` and `end`, to show after `wall` has passed.
 Instant replayedUntil(const std::vector<trace::TracePtr>&, Instant now, Instant end, Duration wall);
 
 } // namespace lightcone::scenario::pacing

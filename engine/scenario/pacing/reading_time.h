@@ -6,8 +6,8 @@
 
 namespace lightcone::scenario::pacing {
 
-/// The time that a person needs to read a text: at 200 words or 300 Chinese characters a minute,
-/// and a moment more to find it and to look at the picture.
+/// Returns the time needed to read a text at 200 words or 300 Chinese characters a minute, plus a
+/// moment to find the text and look at the picture.
 Duration readingTime(std::string_view text);
 
 } // namespace lightcone::scenario::pacing

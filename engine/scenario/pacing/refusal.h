@@ -6,10 +6,10 @@
 
 namespace lightcone::scenario::pacing {
 
-/// The refusal that a text is about: an event after the previous text for which render::reasonOf()
-/// has a reason. A message of the focus comes first, then the first refusal by one of its nodes,
-/// then the first one that goes to one of them. None if no refusal concerns the focus,
-/// or if a consent has followed it.
+/// Returns the refusal that a text refers to. A refusal is an event after the previous text for
+/// which render::reasonOf() returns a reason. Prefers a message in the focus, then the first
+/// refusal by a focused node, then the first refusal sent to a focused node. Returns no event if no
+/// refusal concerns the focus, or if a consent has followed the refusal.
 EventId refusalOf(const trace::Trace&, EventId after, EventId text, const Focus&);
 
 } // namespace lightcone::scenario::pacing

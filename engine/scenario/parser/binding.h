@@ -14,23 +14,24 @@
 
 namespace lightcone::scenario::parser {
 
-/// What names and queries refer to at one moment of a run. Without a cluster, only their syntax and
-/// names are checked; roles and queries select no node yet.
+/// The context in which names and queries are resolved at one moment of a run. Without `cluster`,
+/// only syntax and names are checked, and roles and queries select no node.
 struct BindingContext
 {
     const Plan* plan = nullptr;
     const analysis::query::ClusterView* cluster = nullptr;
-    const sim::Simulation* world = nullptr; ///< for messages that are named by their type
-    std::span<const NodeId> except{}; ///< no role or query selects these
+    const sim::Simulation* world = nullptr; ///< resolves messages that are named by their type
+    std::span<const NodeId> except{}; ///< nodes that no role or query may select
 };
 
-/// The action that a line's act stands for.
+/// Resolves a line's act to a simulator action.
 Result<sim::Action> actionOf(const Act&, const BindingContext&);
 
-/// The node or client that is meant; none without a cluster, if it depends on the nodes' states.
+/// Resolves a reference to a node or client. Without a cluster, the id is unset if it depends on
+/// the nodes' states.
 Result<NodeId> nodeOf(const NodeReference&, const BindingContext&);
 
-/// The request that these words stand for: "put x 1".
+/// Parses a request, such as "put x 1".
 Result<node::PayloadPtr> requestOf(const SourceText& words, const Plan&);
 Result<node::PayloadPtr> requestOf(const SourceText& words, const node::Protocol&,
                                    const describe::NodeNames&);

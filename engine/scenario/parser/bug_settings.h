@@ -10,22 +10,23 @@
 
 namespace lightcone::scenario::parser {
 
-/// The card of the known mistake that the plan's cluster makes; nullptr if it makes none.
+/// Returns the card of the bug that the plan injects, or nullptr if it injects none.
 const node::MistakeCard* injectedBugOf(const Plan&);
 
 enum class BugSettings : std::uint8_t {
-    Necessary, ///< only the settings without which the mistake cannot act
-    Helpful, ///< also those with which a search finds it sooner
+    Necessary, ///< only the settings without which the bug cannot trigger
+    Helpful, ///< also the settings with which a search finds the bug sooner
 };
 
-/// The settings to add to a cluster line, from the card of the mistake that it names. Settings
-/// that the line has win. A setting is left out if it is in force anyway, or if the protocol
-/// refuses it beside the written ones. Empty if the line names no known mistake.
+/// Returns the settings to add to a cluster line, taken from the card of its injected bug. The
+/// line's own settings take precedence. A setting is omitted if it is already in effect, or if the
+/// protocol rejects it in combination with the line's settings. The result is empty if the line
+/// injects no bug.
 std::vector<Setting> settingsForBug(const ClusterLine&, BugSettings,
                                     Protocols known = node::catalog());
 
-/// A sentence if the plan's settings keep its mistake from acting:
-/// "the mistake weakQuorums cannot act with strategy=chain: it needs strategy=quorum".
+/// Returns a sentence if the plan's settings prevent its injected bug from triggering; for example,
+/// weakQuorums needs strategy=quorum, but the plan has strategy=chain.
 std::optional<std::string> whyBugCannotTrigger(const Plan&);
 
 } // namespace lightcone::scenario::parser

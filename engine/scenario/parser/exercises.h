@@ -5,26 +5,28 @@
 #include <string_view>
 #include <vector>
 
-/// What a lesson offers after its last text. The opening comments say it, so these types hold the
-/// text as it was written. lessons::diagnoseOffers() checks it.
+/// The exercises that a lesson offers after its last text. The scenario's header comments define
+/// them, and these types hold the text as written. lessons::diagnoseOffers() validates it.
 namespace lightcone::scenario::parser {
 
-/// Something to try. With lines it is a button, without them only a text.
+/// Something for the reader to try. It is shown as a button if it has lines, otherwise only as
+/// text.
 struct TrySuggestion
 {
     std::string text;
-    std::string button{}; ///< a few words; the text if the lesson gives none
+    std::string button{}; ///< a short label; `text` if the lesson gives none
     std::vector<std::string> lines{};
-    std::string outcomeText{}; ///< says what happened
-    std::size_t line = 0; ///< in the scenario's text
+    std::string outcomeText{}; ///< describes what happened
+    std::size_t line = 0; ///< the line number in the scenario's text
 };
 
-/// Something that a task asks for or forbids.
+/// A condition that a task requires or forbids.
 struct ConditionSpec
 {
     /// A query, "broken", "broken INVARIANT", "not linearizable" or "connected NODES".
     std::string text;
-    std::string failureText{}; ///< what people read while it is missing, or once it is violated
+    /// Shown while a required condition is unmet, or once a forbidden condition holds.
+    std::string failureText{};
     std::size_t line = 0;
 };
 
@@ -32,7 +34,8 @@ struct ConditionSpec
 struct TaskStep
 {
     std::vector<ConditionSpec> conditions{};
-    ConditionSpec duration{}; ///< how long they must hold; without a text, one moment is enough
+    /// How long the conditions must hold; if its text is empty, one moment is enough.
+    ConditionSpec duration{};
 };
 
 /// Acts that a task offers with one click.
@@ -43,14 +46,15 @@ struct TaskButton
     std::size_t line = 0;
 };
 
-/// People act freely until they have reached all steps in order, or done what is forbidden.
+/// A task in which the user acts freely until all steps are reached in order, or a forbidden
+/// condition holds.
 struct Task
 {
     std::string text;
     std::vector<TaskStep> steps{};
     std::vector<ConditionSpec> forbidden{};
     ConditionSpec
-        allowedVerbs{}; ///< the verbs of the allowed acts; without a text, all are allowed
+        allowedVerbs{}; ///< the verbs of the allowed acts; if its text is empty, all are allowed
     std::vector<TaskButton> buttons{};
     std::string hint{};
     std::vector<std::string> solution{};
@@ -61,10 +65,10 @@ struct Task
 struct ControlChoice
 {
     std::string value;
-    std::string label; ///< the value if the lesson gives none
+    std::string label; ///< `value` if the lesson gives none
 };
 
-/// "One choice is better than another in this figure."
+/// The claim that one choice of a control is better than another in a metric.
 struct ExpectedRanking
 {
     std::string better;
@@ -76,29 +80,31 @@ struct ExpectedRanking
 struct ComparedMetric
 {
     std::string label; ///< empty for a bare word
-    std::string measure; ///< all after the label
+    std::string measure; ///< everything after the label
 };
 
 /// A switch or a slider.
 struct LessonControl
 {
     std::string label;
-    std::string setting{}; ///< of the cluster line; empty if the control has lines instead
+    std::string setting{}; ///< a key of the cluster line; empty if the control has `lines` instead
     std::vector<std::string> lines{}; ///< {} stands for the value
     std::vector<ControlChoice> choices{};
-    std::size_t initial = 0; ///< the choice with which the lesson ends
+    std::size_t initial = 0; ///< the index of the choice with which the lesson ends
     bool isSlider = false;
     std::vector<ExpectedRanking> rankings{};
-    std::string from{}; ///< words of the text from which it is offered; empty: the last text
-    std::vector<ComparedMetric> metrics{}; ///< what it compares; empty: latencies and answers
-    std::string span{}; ///< how long both choices run on while they are measured, as written
+    /// Words from the text at which the control first appears; empty for the last text.
+    std::string from{};
+    /// The metrics to compare; empty for latencies and responses.
+    std::vector<ComparedMetric> metrics{};
+    std::string span{}; ///< how long both choices run while they are measured, as written
     std::size_t line = 0;
 };
 
-/// The lines of a control with `do:`, with the value in them.
+/// Returns the `do:` lines of a control, with `value` filled in.
 std::vector<std::string> linesOfChoice(const LessonControl&, const std::string& value);
 
-/// A mistake in the offers, with the line of the scenario's text.
+/// An error in the exercises, with its line number in the scenario's text.
 struct ExerciseDiagnostic
 {
     std::size_t line = 0;
@@ -111,31 +117,33 @@ struct Exercises
     std::vector<Task> tasks{};
     std::vector<LessonControl> controls{};
     std::vector<ExerciseDiagnostic>
-        typos{}; ///< what is wrong on the face of the text, without a run
+        typos{}; ///< the errors that can be found without running the scenario
 
-    /// All texts that people read, for translations.
+    /// Returns all user-visible texts, for translation.
     [[nodiscard]] std::vector<std::string> texts() const;
 };
 
-/// A comment "key: text", with the comments "key: text" that are indented below it.
+/// A comment of the form "key: text", with the comments of the same form that are indented below
+/// it.
 struct HeaderEntry
 {
     std::string key;
     std::string text;
     std::vector<HeaderEntry> parts{};
     std::size_t line = 0;
-    std::size_t lastLine = 0; ///< of its own text
+    std::size_t lastLine = 0; ///< the last line of `text`, without the parts
 };
 
-/// The keys of the parts that an entry can have: "try" has "button", "do" and "then".
+/// Returns the keys of the parts that an entry may have. For example, "try" has "button", "do" and
+/// "then".
 std::vector<std::string> partsOfEntry(std::string_view key);
 
 Exercises parseExercises(const std::vector<HeaderEntry>&);
 
-/// A scenario's text without the `solution:` parts of its tasks.
+/// Returns a scenario's text without the `solution:` parts of its tasks.
 std::string withoutSolutions(std::string_view text);
 
-/// The parts between separators that stand outside quotes and brackets, without blanks around them.
+/// Splits the text at the separators outside quotes and brackets, and trims each part.
 std::vector<std::string> splitOutsideQuotes(std::string_view text, char separator);
 
 } // namespace lightcone::scenario::parser

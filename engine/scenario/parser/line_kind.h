@@ -7,7 +7,8 @@
 
 namespace lightcone::scenario::parser {
 
-/// Whether a text is a line with that statement or act: isLineOf<Load>("load rate=5/s").
+/// Returns true if the text parses as a line with the given statement or act type:
+/// isLineOf<Load>("load rate=5/s").
 template <class Kind>
 bool isLineOf(std::string_view text)
 {

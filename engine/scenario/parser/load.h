@@ -14,12 +14,12 @@ namespace lightcone::scenario::parser {
 
 struct Plan;
 
-/// The action of a `load` line: clients that send requests repeatedly. The line's own dice choose
-/// kinds and keys. The error names the setting and what was expected.
+/// Returns the action of a `load` line: clients that send requests repeatedly. The line has its own
+/// Dice to choose request kinds and keys. An error names the setting and the expected value.
 Result<sim::Action> loadOf(const Load&, const Plan&);
 
-/// The same settings for a load on real nodes. Without a rate, clients send as fast as they get
-/// answers. Text keys begin with `prefix`. The error has no position.
+/// Parses the same settings for a load on real nodes. Without a rate, each client sends as soon as
+/// it gets a response. Text keys begin with `keyPrefix`. An error has no source position.
 Result<node::LoadPlan> liveLoadOf(const std::vector<Setting>&, const node::Protocol&,
                                   const describe::NodeNames&, const std::string& keyPrefix = "k");
 

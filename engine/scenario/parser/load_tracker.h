@@ -9,20 +9,20 @@
 
 namespace lightcone::scenario::parser {
 
-/// Follows the `load` acts of one trace, and reads each event once.
+/// Tracks the `load` acts of one trace, reading each event once.
 class LoadTracker
 {
 public:
-    /// An earlier event than before begins again.
+    /// Reads the events up to `last`. Starts over if `last` is earlier than in the previous call.
     void update(const trace::Trace&, EventId last);
 
-    /// When the newest load ends; nothing without one.
+    /// Returns when the latest load ends, or nullopt if there is no load.
     [[nodiscard]] std::optional<Instant> end() const { return m_end; }
 
-    /// The requests a second of the newest load, if it is endless and has a rate.
+    /// Returns the requests per second of the latest load, if that load is endless and has a rate.
     [[nodiscard]] std::optional<double> rate() const;
 
-    /// The line of that load with another rate.
+    /// Returns the line of the latest load, with another rate.
     [[nodiscard]] std::string lineWithRate(int requestsASecond) const;
 
 private:
@@ -31,10 +31,11 @@ private:
     faults::actions::Load m_load;
 };
 
-/// The lines that switch the traffic, best first. Not every run takes keys or a mix.
+/// Returns the lines that stop the traffic if `hasTraffic` is true, and start it otherwise. They
+/// are alternatives, best first, because not every run accepts keys or a mix.
 std::vector<std::string> trafficSwitchLines(bool hasTraffic);
 
-/// The line of the endless load with which the run began, as a new run does.
+/// Returns the line of the endless load with which the run began, as a newly created run does.
 std::optional<std::string> initialLoadLine(const trace::Trace&);
 
 } // namespace lightcone::scenario::parser

@@ -9,29 +9,32 @@
 
 namespace lightcone::scenario::parser {
 
-/// What a protocol's card proposes for a new run. No default of a scenario depends on it.
+/// The settings and traffic that a protocol's card proposes for a new run. They do not affect the
+/// defaults of scenarios.
 struct NewRunDefaults
 {
-    /// Those that the cluster does not set itself. Between distant regions, time-outs are longer.
+    /// The proposed parameters that the cluster line does not set itself. Timeouts are longer
+    /// between distant regions.
     std::vector<Setting> parameters{};
-    std::vector<Setting>
-        simulationSettings{}; ///< likewise, for the traffic and the limits of nodes
+    std::vector<Setting> simulationSettings{}; ///< the proposed settings for traffic and node
+                                               ///< limits that the cluster line does not set itself
 
-    std::string description{}; ///< what the clients do, not translated
+    std::string description{}; ///< describes what the clients do; not translated
     std::string load = "keys=5";
     std::uint32_t rate = 20;
     Duration timeout{};
 
-    /// So many that no request waits for a free one, even if all others hang.
+    /// Returns enough clients that no request waits for a free client, even if all other requests
+    /// hang.
     [[nodiscard]] std::uint32_t clientsFor(std::uint32_t requestsASecond) const;
     [[nodiscard]] std::string loadLine(std::uint32_t requestsASecond) const;
 };
 
-/// The limits of our real nodes, as `tests/bench/capacity.py limits` measures them. None for a
-/// protocol that models the queues of its servers itself.
+/// Returns the limits of Lightcone's real nodes, as measured by `tests/bench/capacity.py limits`.
+/// The result is empty for a protocol that models its servers' queues itself.
 std::vector<Setting> measuredLimitsFor(const node::Card&);
 
-/// The cluster may be wrong or incomplete.
+/// The cluster line may be invalid or incomplete.
 NewRunDefaults newRunDefaultsFor(const ClusterLine&);
 
 } // namespace lightcone::scenario::parser

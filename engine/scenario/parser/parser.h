@@ -4,7 +4,8 @@
 
 namespace lightcone::scenario::parser {
 
-/// As parseLine(), for words that keep their places in a file. It throws its Error.
+/// Like parseLine(), but for words that carry their positions in a file. Throws an Error instead of
+/// returning it.
 Line parseLogicalLine(faults::actions::LogicalLine, std::string_view protocol);
 
 } // namespace lightcone::scenario::parser

@@ -7,11 +7,11 @@
 
 namespace lightcone::scenario::parser {
 
-/// The words of a card's pictures that name nothing: boards, meanings, types, fields and
-/// enumerators. One sentence for each, with the nearest word.
+/// Finds unknown names in a card's pictures: boards, meanings, types, fields and enumerators.
+/// Returns one sentence for each, with the closest known name.
 std::vector<std::string> pictureDiagnostics(const node::Card&);
 
-/// Those of all protocols that are loaded.
+/// Returns the diagnostics of all loaded protocols.
 std::vector<std::string> pictureDiagnostics();
 
 } // namespace lightcone::scenario::parser

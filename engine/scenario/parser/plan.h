@@ -26,38 +26,38 @@ struct PlannedLine
     std::string text{}; ///< in canonical form, without its `at`
     std::optional<analysis::query::Query> query{}; ///< for until, expect and a question's `when`
     std::vector<std::optional<analysis::query::Query>>
-        about{}; ///< for say and ask: the queries of their
-                 ///< subjects, about events or about each node
+        about{}; ///< for say and ask: each focus target's query, about events or each node
     std::optional<std::size_t> invariant{}; ///< for `expect broken` with a name
-    std::string warning{}; ///< about a word that is allowed, but hardly meant
+    std::string warning{}; ///< about a word that is valid, but probably unintended
 };
 
-/// For each name of a `let` line, the name of its node.
+/// Maps each name that a `let` line defines to the name of its node.
 using NamedNodes = std::map<std::string, std::string>;
 
 /// A scenario bound to its protocol, completely checked and ready to run.
 struct Plan
 {
-    Scenario scenario; ///< after overrides of the cluster line
-    const node::Protocol* protocol = nullptr; ///< nullptr, as `setup`, if programs are the nodes
+    Scenario scenario; ///< with the overrides applied to the cluster line
+    /// Nullptr, like `setup`, if the nodes are users' programs.
+    const node::Protocol* protocol = nullptr;
     node::SetupPtr setup{};
     sim::Settings settings{};
     trace::RunInfo about{};
     std::vector<PlannedLine> lines{}; ///< in order
     std::vector<PlannedLine> interventions{}; ///< the interventions (`at #N` lines), by event
-    NamedNodes provisionalNames{}; ///< with these, lines are checked before the run
+    NamedNodes provisionalNames{}; ///< the `let` names used to check lines before the run
     std::string notice{}; ///< a sentence for the user if a saved session no longer repeats exactly
 };
 
-/// Stands in the cluster line instead of a protocol if programs are the nodes. prepare() refuses
-/// it.
+/// Replaces the protocol's name in the cluster line if the nodes are users' programs. preparePlan()
+/// rejects it.
 constexpr std::string_view programCluster = "program";
 
 using Protocols = std::span<const node::Protocol* const>;
 using PlanPtr = std::shared_ptr<const Plan>;
 
-/// Looks up the protocol, its parameters, and the nodes, requests, messages and queries of every
-/// line. Overrides replace or add settings of the cluster line (--seed, --set). The error names
+/// Resolves the protocol, its parameters, and the nodes, requests, messages and queries of every
+/// line. Overrides replace or add settings of the cluster line (--seed, --set). An error gives the
 /// file, line and column, and the allowed names.
 Result<PlanPtr> preparePlan(Scenario, const std::vector<Setting>& overrides = {},
                             Protocols known = node::catalog());
@@ -65,13 +65,13 @@ Result<PlanPtr> preparePlan(Scenario, const std::vector<Setting>& overrides = {}
 /// Checks one more line against a plan, for example one that a user enters while the plan runs.
 Result<PlannedLine> planLine(const Plan&, Line);
 
-/// The same for a line that must be an act.
+/// Parses a line that must be an act, and checks it like planLine().
 Result<PlannedLine> readAct(const Plan&, std::string_view text);
 
-/// The scenario's text with the overridden cluster line.
+/// Returns the scenario's text with the overridden cluster line.
 std::string textOf(const Scenario&, bool withInterventions);
 
-/// An error unless the protocol reports the acknowledged writes that it loses.
+/// Returns an error unless the protocol reports the acknowledged writes that it loses.
 Result<void> checkWatchesWrites(const Plan&);
 
 } // namespace lightcone::scenario::parser

@@ -10,8 +10,9 @@
 
 namespace lightcone::scenario::parser {
 
-/// Words that stand in the cluster line instead of a protocol: the folders of engine/real/systems
-/// that have a system.cpp. They are known without that module, and prepare() refuses them.
+/// The names of real systems, which replace the protocol's name in the cluster line: the folders of
+/// engine/real/systems that have a system.cpp. The list is available without that module, and
+/// preparePlan() rejects these names.
 extern const std::span<const std::string_view> realSystems;
 
 inline bool isRealSystem(const Scenario& scenario)
@@ -19,8 +20,9 @@ inline bool isRealSystem(const Scenario& scenario)
     return std::ranges::find(realSystems, scenario.cluster.protocol) != realSystems.end();
 }
 
-/// As prepare(), for a system that only lends its card. settings: what the cluster line may have
-/// besides the card's parameters. Those that a simulation does not know are left to the caller.
+/// Like preparePlan(), for a real system whose Protocol provides only a card. `settings` lists the
+/// keys that the cluster line may have besides the card's parameters. The caller handles the keys
+/// that a simulation does not know.
 Result<PlanPtr> prepareReal(Scenario, const std::vector<Setting>& overrides, const node::Protocol&,
                             const std::vector<std::string>& settings);
 

@@ -4,11 +4,11 @@
 
 namespace lightcone::scenario::parser {
 
-/// Changes the text of one statement so that it means `wanted`. Its comments stay, and so does the
-/// spelling of each part that is the same: its time, its length, and the words around its nodes.
+/// Rewrites the text of one statement so that it parses as `expected`. Keeps the comments, and the
+/// spelling of each unchanged part: the time, the duration, and the words around the nodes.
 std::string rewriteStatement(const std::string& text, const Line& expected);
 
-/// The comments in the text of one statement, each on a line of its own.
+/// Returns the comments in the text of one statement, one per line.
 std::string commentsOf(const std::string& text);
 
 } // namespace lightcone::scenario::parser

@@ -43,8 +43,8 @@ using faults::actions::SourceText;
 using faults::actions::TimerAction;
 using faults::actions::toText;
 
-/// A thing that a text is about: nodes ("n3", "leader", a query in parentheses), events (a query),
-/// or with another end the link between two nodes.
+/// The subject of a text: nodes ("n3", "leader", a query in parentheses), events (a query) or, if
+/// `to` is set, the link between two nodes.
 struct FocusTarget
 {
     NodeReference what;
@@ -64,20 +64,20 @@ struct Ask
     std::string text;
     std::vector<std::string> choices;
     std::optional<std::string> answer{};
-    std::optional<SourceText> when{}; ///< a query: the first event after the question where it
-                                      ///< holds decides it
-    std::optional<Duration> within{}; ///< for `when`; by default until the end of the run
+    /// A query; the first later event at which it holds decides the question.
+    std::optional<SourceText> when{};
+    std::optional<Duration> within{}; ///< the deadline for `when`; by default the end of the run
     std::optional<std::string> because{}; ///< why the answer is right
     std::vector<FocusTarget> about{};
     friend bool operator==(const Ask&, const Ask&) = default;
 };
 
-/// Runs until the query holds after a step; without a query, until all requests have been answered.
+/// Runs until the query holds after a step; without a query, until all requests have a response.
 struct Until
 {
     std::optional<SourceText> query{};
     std::optional<Duration> within{};
-    bool mayTimeOut = false; ///< "until perhaps": the scenario goes on if it is not true in time
+    bool mayTimeOut = false; ///< true for "until perhaps": the scenario continues after a timeout
     friend bool operator==(const Until&, const Until&) = default;
 };
 
@@ -100,12 +100,13 @@ struct Expect
         NoWriteErased
     };
     Kind kind = Kind::Now;
-    SourceText query{}; ///< for Broken: the invariant's name
+    SourceText query{}; ///< for Violated: the invariant's name
     std::optional<Duration> within{};
     friend bool operator==(const Expect&, const Expect&) = default;
 };
 
-/// Names the node that a role or a query means now, so that later acts hit the same one.
+/// Gives a name to the node that a role or a query selects now, so that later acts hit the same
+/// node.
 struct Let
 {
     SourceText name;
@@ -125,8 +126,8 @@ struct LineTiming
 {
     enum class Kind : std::uint8_t {
         At, ///< time since the run began
-        After, ///< time since the previous line was done
-        Event, ///< when the trace has exactly that many events, plus the time
+        After, ///< time since the previous line finished
+        Event, ///< `time` after the trace has reached exactly `event` events
     };
     Kind kind = Kind::At;
     Duration time{};
@@ -142,7 +143,8 @@ struct Line
     std::size_t lastLine = 1; ///< the last physical line, which differs with continuation lines
     std::optional<LineTiming> when{};
     Statement statement{};
-    std::optional<Duration> length{}; ///< of a fault with `for`; never in a line with `at #`
+    /// The duration of a fault with `for`; never set in a line with `at #`.
+    std::optional<Duration> length{};
     friend bool operator==(const Line& a, const Line& b)
     {
         return a.when == b.when && a.statement == b.statement && a.length == b.length;
@@ -167,16 +169,17 @@ struct StageLines;
 
 struct Scenario
 {
-    std::string file; ///< for errors
+    std::string file; ///< the file name for error messages
     std::string text; ///< the complete text
     std::string title; ///< the first comment line: a question or a sentence
-    std::string summary; ///< the comment lines right below it
+    std::string summary; ///< the comment lines right below the title
     std::vector<std::string> learned; ///< the comments "learned: …" below the summary
-    std::vector<std::string> toTry; ///< the comments "try: …" there
+    std::vector<std::string> toTry; ///< the comments "try: …" below the summary
     ClusterLine cluster{};
     std::vector<Line> lines{};
     Exercises exercises{}; ///< the tries with their buttons, the tasks and the controls
-    /// What the pictures show, step by step; nullptr without such lines. They are not in `lines`.
+    /// The stage lines, which control what the pictures show at each step; nullptr if there are
+    /// none. They are not in `lines`.
     std::shared_ptr<const StageLines> stage{};
     /// The lines that only engine/search/experiment reads, such as `vary`. They are not in `lines`.
     std::vector<faults::actions::LogicalLine> experiment{};
@@ -185,10 +188,10 @@ struct Scenario
 /// Parses a whole scenario. Any input is safe; the error is one sentence with line and column.
 Result<Scenario> parseScenario(std::string_view text, std::string file = {});
 
-/// Parses one line. Errors propose the requests of the protocol, if it is named.
+/// Parses one line. If `protocol` is given, error messages suggest its requests.
 Result<Line> parseLine(std::string_view text, std::string_view protocol = {});
 
-/// The canonical text: parse(toText(x)) == x.
+/// Returns the canonical text: parse(toText(x)) == x.
 std::string toText(const Line&);
 std::string toText(const Statement&);
 std::string toText(const ClusterLine&);

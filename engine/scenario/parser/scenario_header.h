@@ -12,19 +12,20 @@ namespace lightcone::scenario::parser {
 
 using faults::actions::CommentLine;
 
-/// What the comment lines at the beginning of a scenario say.
+/// The content of the comment lines at the beginning of a scenario.
 struct ScenarioHeader
 {
     std::string title; ///< the first line
-    std::string summary; ///< the lines below it
+    std::string summary; ///< the lines below the title
     std::vector<std::string> learned; ///< the lines "learned: …"
     std::vector<std::string> toTry; ///< the lines "try: …"
     std::vector<std::string> topics; ///< the line "topics: …; …"
     Exercises exercises;
 };
 
-/// A line that is indented deeper than "learned:", "try:" or such a word above it continues that
-/// text, or is one of its parts. An offer among the `later` comments counts only as a typo.
+/// Parses the header comments. A line that is indented deeper than a preceding key, such as
+/// "learned:" or "try:", continues that entry's text or is one of its parts. An exercise in the
+/// `later` comments is only reported as a typo.
 ScenarioHeader parseHeader(const std::vector<CommentLine>&,
                            const std::vector<CommentLine>& later = {});
 

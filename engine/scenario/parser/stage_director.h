@@ -17,29 +17,32 @@ namespace lightcone::scenario::parser {
 
 struct Scenario;
 
-/// Applies the stage lines of a run's scenario: what the pictures show at each event. It reads each
-/// event once, so keep it as long as the trace is shown. One thread uses it.
+/// Applies the stage lines of a run's scenario, which control what the pictures show at each event.
+/// The director reads each event once, so keep it for as long as the trace is shown. Use it on one
+/// thread.
 class StageDirector
 {
 public:
     using Translate = std::function<std::string(const std::string&)>;
 
-    /// The lines are those of the trace's own scenario. `translate` gets the texts of stageTexts().
+    /// Reads the stage lines from the trace's own scenario. `translate` is called with the texts of
+    /// stageTexts().
     explicit StageDirector(trace::TracePtr, Translate translate = {});
     StageDirector(StageDirector&&) noexcept;
     StageDirector& operator=(StageDirector&&) noexcept;
     ~StageDirector();
 
-    /// Whether the scenario has no stage lines, or wrong ones.
+    /// Returns true if the scenario has no stage lines, or invalid stage lines.
     [[nodiscard]] bool empty() const;
 
-    /// From now on, the last text counts as read, even if no event follows it.
+    /// While `finished` is true, the last text counts as read even if no event follows it.
     void setFinished(bool finished);
 
-    /// For Words::staged(); nullptr if empty(). The pointer changes only with the staging.
+    /// Returns the staging for Vocabulary::withStaging(); nullptr if empty(). The pointer changes
+    /// only when the staging does.
     [[nodiscard]] render::StagingPtr stagingAt(EventId);
 
-    /// For TopologyOptions::gauges. `now` is at or after the state's event.
+    /// Returns the gauges to draw for a state. `now` must not be before the state's event.
     [[nodiscard]] std::vector<render::Gauge> gaugesAt(const trace::ClusterState&, Instant now);
 
 private:
@@ -50,7 +53,7 @@ private:
 /// Checks the names and queries of the stage lines against a run.
 Result<void> checkStageLines(const Scenario&, const trace::RunInfo&);
 
-/// The texts of the stage lines as a translation lists them: with {} for each value.
+/// Returns the texts of the stage lines as a translation file lists them, with {} for each value.
 std::vector<std::string> stageTexts(const Scenario&);
 
 } // namespace lightcone::scenario::parser

@@ -14,10 +14,10 @@
 
 namespace lightcone::scenario::parser {
 
-/// Replaces each {} by the next value, and {2} by the second.
+/// Replaces each {} by the next value, and a numbered placeholder such as {2} by that value.
 std::string substituteValues(std::string_view pattern, const std::vector<std::string>& values);
 
-/// The enumerators of the state's role, and the members' fixed roles.
+/// Returns the enumerators of the state's role field, and the members' fixed roles.
 std::vector<std::string> roleNamesOf(const trace::RunInfo&);
 
 /// The moment at which gauges are read.
@@ -27,24 +27,24 @@ struct GaugeContext
     const analysis::query::ClusterView& cluster;
     EventId event;
     EventId begun; ///< the text with or after which the line took effect
-    const trace::RunInfo& shown; ///< with the lesson's names
+    const trace::RunInfo& shown; ///< the run's description with the lesson's names
 };
 
-/// A `draw` line whose expressions fit a run.
+/// A `draw` line whose expressions are bound to a run.
 class BoundGauge
 {
 public:
-    /// Throws an error with its position.
+    /// Throws an Error with a source position if the line does not fit the run.
     BoundGauge(const DrawLine&, const StageLine&, const trace::RunInfo&, StageDirector::Translate);
 
     [[nodiscard]] std::size_t moment() const { return m_moment; }
     [[nodiscard]] bool isMark() const { return m_blank.kind == render::GaugeKind::Mark; }
     [[nodiscard]] bool countsEvents() const { return m_events && !m_measuresTime; }
     [[nodiscard]] bool isOnNodes() const { return m_onMembers || m_client; }
-    /// Whether it can ever stand on this member's card.
+    /// Returns true if the gauge can ever appear on this member's card.
     [[nodiscard]] bool mayBeOn(const node::Member&) const;
 
-    /// What it shows on each node, or once for the cluster.
+    /// Returns the gauge for each node, or a single gauge for the cluster.
     [[nodiscard]] std::vector<render::Gauge> read(const GaugeContext&);
 
 private:
@@ -68,16 +68,17 @@ private:
     analysis::query::QueryContext m_context;
     TextTemplate m_text;
     std::string m_translation;
-    std::vector<Formula> m_textValues; ///< nothing for {value}, {of} and {needs}
+    std::vector<Formula> m_textValues; ///< nullopt for {value}, {of} and {needs}
     Formula m_value, m_of, m_needs, m_when, m_good, m_bad;
 
     bool m_onMembers = false;
     NodeId m_client{};
-    std::vector<NodeId> m_members; ///< those with the name or fixed role; empty: any
+    std::vector<NodeId> m_members; ///< the members with the given name or fixed role; empty for all
     Formula m_chosen;
 
     std::optional<analysis::query::Query> m_events;
-    bool m_measuresTime = false; ///< since the newest of these events, instead of counting them
+    /// True if the gauge shows the time since the latest match of m_events, instead of the count.
+    bool m_measuresTime = false;
     std::optional<analysis::query::EventFilter> m_filter;
     std::vector<EventId> m_matches;
 };

@@ -11,34 +11,34 @@
 #include <variant>
 #include <vector>
 
-/// The lines with which a lesson says what its pictures show. They hold the text as it was written;
-/// stageStepsOf() looks up its names.
+/// Stage lines control what a lesson's pictures show. These types hold the text as written;
+/// stageStepsOf() resolves the names.
 namespace lightcone::scenario::parser {
 
 using faults::actions::WordReader;
 
-/// stage nodes board=keys
+/// A line such as `stage nodes board=keys`.
 struct PicturesLine
 {
     std::vector<SourceText> arguments;
 };
 
-/// hide messages Vote; show timers
+/// A line such as `hide messages Vote` or `show timers`.
 struct VisibilityLine
 {
     bool shown = false;
     std::vector<SourceText> arguments;
 };
 
-/// rename role leader "answers"
+/// A line such as `rename role leader "answers"`.
 struct RenameLine
 {
     SourceText kind;
     SourceText name;
-    std::optional<SourceText> text{}; ///< nothing: its own name again
+    std::optional<SourceText> text{}; ///< nullopt restores the original name
 };
 
-/// draw tally "{value} votes" value (size(votes)) of 5 on candidate
+/// A line such as `draw tally "{value} votes" value (size(votes)) of 5 on candidate`.
 struct DrawLine
 {
     render::GaugeKind kind = render::GaugeKind::Value;
@@ -51,33 +51,34 @@ struct DrawLine
 
 struct EraseLine
 {
-    std::vector<SourceText> names; ///< empty: all
+    std::vector<SourceText> names; ///< empty to erase all gauges
 };
 
 struct StageLine
 {
     SourcePosition position{};
     std::variant<PicturesLine, VisibilityLine, RenameLine, DrawLine, EraseLine> statement{};
-    /// When it takes effect: 0 from the start, 2n with the nth text, 2n + 1 after it.
+    /// When the line takes effect: 0 from the start, 2n with the nth text, 2n + 1 after the nth
+    /// text.
     std::size_t moment = 0;
-    bool followsStageLine = false; ///< no other kind of line stands between them
+    bool followsStageLine = false; ///< true if the previous line is also a stage line
 };
 
 struct StageLines
 {
     std::vector<StageLine> lines{};
-    std::size_t texts = 0; ///< how many the lesson has
+    std::size_t texts = 0; ///< the number of texts in the lesson
 };
 
 bool isStageVerb(std::string_view word);
 
-/// Reads a line that begins with such a verb. Errors are thrown, as by the reader.
+/// Parses a line that begins with a stage verb. Throws errors, as WordReader does.
 StageLine readStageLine(WordReader&);
 
-/// Finds the moment of each line from its place among the scenario's other lines.
+/// Sets StageLine::moment from each line's position among the scenario's other lines.
 StageLines assignMoments(std::vector<StageLine>, const std::vector<Line>&);
 
-/// A text with values: "x = {store.x}".
+/// A text with embedded expressions: "x = {store.x}".
 struct TextTemplate
 {
     std::string pattern{}; ///< "x = {}"

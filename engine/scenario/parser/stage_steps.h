@@ -9,8 +9,8 @@
 
 namespace lightcone::scenario::parser {
 
-/// The place of one gauge. Consecutive lines with the same name share it: the first that applies
-/// is drawn.
+/// The position of one gauge. Consecutive `draw` lines with the same name share a slot, and the
+/// first line that applies is drawn.
 struct GaugeSlot
 {
     std::string name;
@@ -25,7 +25,8 @@ struct StageStep
     std::vector<GaugeSlot> gauges{};
 };
 
-/// The steps in order; the first has moment 0. Neighbours with equal stagings share one.
+/// Returns the steps in order; the first step has moment 0. Consecutive steps with equal stagings
+/// share the pointer.
 Result<std::vector<StageStep>> stageStepsOf(const StageLines&, const trace::RunInfo&,
                                             const StageDirector::Translate&);
 

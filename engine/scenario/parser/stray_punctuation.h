@@ -5,14 +5,15 @@
 
 #include <string>
 
-/// Marks that people write from habit and that become part of a word: `put x, 5` writes the key
-/// `x,`. They are allowed, so they get a warning.
+/// Punctuation that users type from habit becomes part of a word: `put x, 5` writes the key `x,`.
+/// That is valid, so it only causes a warning.
 namespace lightcone::scenario::parser {
 
-/// A sentence about the first such word in the requests of an act; empty if there is none.
+/// Returns a warning about the first word with stray punctuation in an act's requests; empty if
+/// there is none.
 std::string punctuationWarning(const Act&, const Plan&);
 
-/// The same for the texts of a cluster line.
+/// Returns such a warning for the texts of a cluster line.
 std::string punctuationWarning(const ClusterLine&);
 
 } // namespace lightcone::scenario::parser

@@ -12,8 +12,8 @@ namespace lightcone::scenario::parser {
 using faults::actions::closestMatch;
 using faults::actions::suggestion;
 
-/// "did you mean 'request put x 1'?" for a statement that begins with a request's name; otherwise
-/// empty.
+/// Returns a hint such as "did you mean 'request put x 1'?" if the statement begins with a
+/// request's name; otherwise an empty string.
 std::string requestSuggestion(std::string_view statement, const node::Card&);
 
 } // namespace lightcone::scenario::parser

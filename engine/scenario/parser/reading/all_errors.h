@@ -4,8 +4,9 @@
 
 namespace lightcone::scenario::parser {
 
-/// The errors of parseScenario() and prepare(), by line: the first one of each line and of each
-/// setting of the cluster, up to 20. It leaves out what may only follow from another error.
+/// Returns up to 20 errors of parseScenario() and preparePlan(), sorted by line: the first error of
+/// each line and of each cluster setting. Omits errors that may only be a consequence of another
+/// error.
 std::vector<Error> allErrorsIn(std::string text, const std::string& file,
                                const std::vector<Setting>& overrides = {});
 

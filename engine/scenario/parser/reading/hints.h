@@ -6,20 +6,21 @@
 #include <string>
 #include <vector>
 
-/// What people may have meant. A line with such a hint in it can be read.
+/// "Did you mean" hints for syntax errors. A hint is offered only if the corrected line parses.
 namespace lightcone::scenario::parser {
 
-/// The words with which a line after the cluster line can begin, sorted.
+/// Returns the sorted list of words that can begin a line after the cluster line.
 const std::vector<std::string>& allVerbs();
 
-/// For a word that is no verb. `words` stands behind it.
+/// Returns a hint for an unknown verb. `words` must be positioned after the verb.
 std::string verbSuggestion(const faults::actions::WordReader& words);
 
-/// For a key that is none of the known ones. Its value may tell which one is meant.
+/// Returns a hint for a setting whose key is not in `known`. The setting's value may reveal the
+/// intended key.
 std::string settingSuggestion(const faults::actions::Setting&, const node::Card&,
                               const std::vector<std::string>& known);
 
-/// The protocol that a short form stands for: "2pc". Any other word stays.
+/// Expands an abbreviation such as "2pc" to the protocol's name. Returns any other word unchanged.
 std::string fullProtocolName(std::string_view word);
 
 } // namespace lightcone::scenario::parser

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-/// What an editor needs to know of a text that is being typed. Any input is safe.
+/// Syntax highlighting and completion for a scenario that is being typed. Any input is safe.
 namespace lightcone::scenario::parser {
 
 struct Token
@@ -16,17 +16,17 @@ struct Token
     std::string_view text{}; ///< a part of the line
 };
 
-/// The tokens of one physical line. `inText` says whether it begins within a quoted text, and
-/// afterwards whether the next line does.
+/// Returns the tokens of one physical line. On entry, `inText` is true if the line begins within a
+/// quoted text; on return, if the next line does.
 std::vector<Token> tokensOf(std::string_view line, bool& inText);
 
 struct Completions
 {
-    std::string prefix{}; ///< the end of the text that each word replaces
+    std::string prefix{}; ///< the end of the text, which a candidate replaces
     std::vector<std::string> candidates{};
 };
 
-/// The words that can continue a scenario's text. Nodes and fields are those of `about`.
+/// Returns the words that can continue a scenario's text. Node and field names come from `about`.
 Completions completionsAfter(std::string_view text, const trace::RunInfo& about);
 
 } // namespace lightcone::scenario::parser

@@ -2,18 +2,18 @@
 
 namespace lightcone::session {
 
-/// What a branch can do. Views ask this, and never what its source is. The defaults are those of a
-/// simulation.
+/// The operations that a branch supports. Views test these flags, never the type of the source. The
+/// defaults describe a simulation.
 struct Abilities
 {
-    bool grow = true; ///< it can go on at its end
-    bool changePace = true; ///< its new events can come faster or slower than in real time
-    bool fork = true; ///< a fork has the same source; otherwise it is a simulation
-    bool endProcesses = false; ///< a crash ends a real process
-    bool simulate = true; ///< the simulator has its protocol, with clocks and disks
-    bool writeScenario = true; ///< a scenario can hold its acts
-    bool repeat = true; ///< that scenario gives the same events again
-    bool checkAtEnd = false; ///< `stop` heals the cluster and judges the run
+    bool grow = true; ///< true if the branch can continue at its end
+    bool changePace = true; ///< true if new events can come faster or slower than real time
+    bool fork = true; ///< true if a fork has the same kind of source; false if it is a simulation
+    bool endProcesses = false; ///< true if a crash ends a real process
+    bool simulate = true; ///< true if the simulator has the protocol, with clocks and disks
+    bool writeScenario = true; ///< true if the branch's acts can be written as a scenario
+    bool repeat = true; ///< true if that scenario reproduces the same events
+    bool checkAtEnd = false; ///< true if `stop` heals the cluster and checks the run
 
     friend bool operator==(const Abilities&, const Abilities&) = default;
 };
@@ -29,7 +29,7 @@ constexpr Abilities realNodeAbilities{.changePace = false,
                                       .writeScenario = false,
                                       .repeat = false};
 
-/// Of a simulation that continues a run of real nodes.
+/// The abilities of a simulation that continues a run of real nodes.
 constexpr Abilities whatIfAbilities{.writeScenario = false, .repeat = false};
 
 constexpr Abilities programAbilities{.changePace = false,

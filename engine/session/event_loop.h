@@ -7,7 +7,8 @@
 
 namespace lightcone::session {
 
-/// Where a session's thread sleeps. A source with sockets brings one that serves them meanwhile.
+/// Lets a session's thread sleep until it is woken. A source with sockets provides a subclass that
+/// serves the sockets during the sleep.
 class EventLoop
 {
 public:
@@ -25,7 +26,7 @@ public:
         m_woken = false;
     }
 
-    /// Ends the present sleep, or the next one. Safe on any thread.
+    /// Ends the current sleep, or else the next sleep. Safe on any thread.
     virtual void wake()
     {
         const std::lock_guard lock(m_mutex);

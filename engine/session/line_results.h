@@ -14,13 +14,15 @@ class ScenarioRunner;
 /// The reader's answers, by the index of their line.
 using Answers = std::map<std::size_t, std::string>;
 
-/// The texts, questions and expectations of a simulated run, and its lines that have failed.
+/// Returns the results of a simulated run's texts, questions, expectations and failed lines.
 std::vector<LineResult> lineResultsOf(const ScenarioRunner&, const Answers&);
 
-/// An expectation, or a line that has failed, as a snapshot has it; nothing for other lines.
+/// Converts the report of an expectation or a failed line to a LineResult. Returns nullopt for
+/// other lines.
 std::optional<LineResult> resultOf(const scenario::interpreter::LineReport&);
 
-/// Adds these, and the remarks, as far as they were known at an event.
+/// Adds the line results and warnings to the snapshot, as far as they were known at the event
+/// `shown`.
 void addLineResults(const std::vector<scenario::interpreter::LineReport>&,
                     const std::vector<scenario::interpreter::RunWarning>&, EventId shown,
                     Snapshot&);

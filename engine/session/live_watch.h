@@ -15,29 +15,30 @@ namespace lightcone::session {
 /// The limits for watching real nodes.
 struct WatchSettings
 {
-    /// A run of this many events is replaced by its newest quarter. While the user looks at its
-    /// past, it may grow to four times as many.
+    /// When a run reaches this many events, only its newest quarter is kept. While the user views
+    /// an earlier event, the run may grow to four times this limit.
     std::uint64_t maxEvents = 2'000'000;
 
-    std::filesystem::path folder{}; ///< of all flight recordings; empty: nothing is recorded
+    std::filesystem::path folder{}; ///< holds all flight recordings; empty to disable recording
     std::uint64_t eventsPerPart = 500'000;
 
-    // The oldest parts in the folder are removed beyond these limits.
+    // The oldest parts in the folder are removed when these limits are exceeded.
     std::uint64_t maxBytes = std::uint64_t{1} << 30;
     Duration maxAge = std::chrono::days(7);
 };
 
-/// What the user does with a live run.
+/// What the user is doing with a live run.
 enum class UserActivity : std::uint8_t {
     Present,
-    InThePast, ///< looks at an earlier event, which should stay
-    Away, ///< has not touched the window for a while, so it may change seldom
+    InThePast, ///< the user views an earlier event, which should not be dropped
+    Away, ///< the user has been idle for a while, so the window may update less often
 };
 
-/// When a stretch of a live run is kept in a file of its own. A broken invariant always triggers.
+/// Specifies when an interval of a live run is captured in a file of its own. A violated invariant
+/// always triggers a capture.
 struct CaptureTrigger
 {
-    std::string query{}; ///< triggers when it begins to hold; may be empty
+    std::string query{}; ///< triggers when it becomes true; may be empty
     Duration before = std::chrono::seconds(60);
     Duration after = std::chrono::seconds(10);
 };
@@ -45,13 +46,14 @@ struct CaptureTrigger
 struct RecorderStatus
 {
     CaptureTrigger trigger{};
-    std::string captureReason{}; ///< the reason for the stretch that is being kept; empty: none is
+    std::string captureReason{}; ///< the reason for the capture in progress; empty if there is none
     std::vector<std::filesystem::path> capturedFiles{};
-    std::string problem{}; ///< why something is not recorded or not kept, in one sentence
-    std::uint64_t truncations = 0; ///< how often the run has lost its older events
+    std::string problem{}; ///< why recording or capturing fails, in one sentence
+    std::uint64_t truncations = 0; ///< how often the run has dropped its older events
 };
 
-/// What a session of real nodes can do beyond Session. The same rules for threads hold.
+/// The additional operations of a session that watches real nodes. The threading rules of Session
+/// apply.
 class LiveWatch
 {
 public:
@@ -62,19 +64,19 @@ public:
 
     virtual void setUserActivity(UserActivity) = 0;
 
-    /// The error is the query's.
+    /// Returns an error if the trigger's query is invalid.
     virtual Result<void> setTrigger(const CaptureTrigger&) = 0;
 
-    /// Keeps the stretch around an event of the live run, as a trigger does.
+    /// Captures the interval around an event of the live run, as a trigger does.
     virtual void captureAround(EventId, std::string why) = 0;
 
     [[nodiscard]] virtual RecorderStatus recorderStatus() const = 0;
 
-    /// Ends the faults of Snapshot::injected that have these lines, and waits for the nodes on the
-    /// calling thread.
+    /// Repairs the faults in Snapshot::injected that have the given lines. Blocks the calling
+    /// thread while it waits for the nodes.
     virtual Result<void> endFaults(const std::vector<std::string>& /*lines*/) { return {}; }
 
-    /// Whether the nodes' processes end with the session.
+    /// Returns true if the nodes' processes end with the session.
     [[nodiscard]] virtual bool ownsNodes() const { return false; }
 };
 

@@ -21,12 +21,12 @@ class ProgramOutput
 {
 public:
     static constexpr std::size_t maxLines = 5'000; ///< for each node
-    static constexpr std::size_t maxLineBytes = 2'000; ///< bytes; the rest is left out
+    static constexpr std::size_t maxLineBytes = 2'000; ///< longer lines are truncated
 
     struct Line
     {
-        std::uint64_t number = 0; ///< among its node's lines, from 1
-        Instant at{}; ///< when it was read, in the time of the run
+        std::uint64_t number = 0; ///< counts the node's lines from 1
+        Instant at{}; ///< when the line was read, in the time of the run
         std::string text{};
     };
 
@@ -41,7 +41,7 @@ public:
         }
     }
 
-    /// The node's lines that are kept and have a higher number than `after`.
+    /// Returns the node's stored lines whose number is greater than `after`.
     [[nodiscard]] std::vector<Line> linesOf(NodeId node, std::uint64_t after = 0) const
     {
         const std::lock_guard lock(m_mutex);

@@ -5,20 +5,20 @@
 
 namespace lightcone::session {
 
-/// What a session does, or why it has stopped. The window finds the words.
+/// What a session is doing, or why it has stopped. The window turns the status into text.
 struct Status
 {
     enum class Kind : std::uint8_t {
         Ready,
         Paused,
-        PausedWhileRecording, ///< real nodes go on, and their events are kept
+        PausedWhileRecording, ///< real nodes keep running, and their events are recorded
         Manual,
         Running,
         RunningAtPace, ///< at Snapshot::pace
         RunningUnbounded,
-        RunningOnNodes, ///< towards a breakpoint; Snapshot::nodes says which are connected
-        Following, ///< the newest events of real nodes
-        Replaying, ///< the past, before the run can go on; with `percent`
+        RunningOnNodes, ///< running to a breakpoint; Snapshot::nodes lists the connected nodes
+        Following, ///< showing the latest events of real nodes
+        Replaying, ///< replaying the past before the run can continue; see `percent`
         Stopped, ///< `detail` says why
         NothingLeft, ///< no further event is possible
         WaitingForAnswer,
@@ -29,7 +29,7 @@ struct Status
         OverWithFailure,
         Passed,
         Failed,
-        FailedAfterReplay, ///< the repeated programs had answered differently
+        FailedAfterReplay, ///< the programs responded differently when they were replayed
         EndedEarly,
         Recorded, ///< `detail` says what is missing, if anything
     };

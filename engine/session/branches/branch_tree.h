@@ -10,10 +10,10 @@
 
 namespace lightcone::session {
 
-/// A branch as the session's thread has it.
+/// The mutable state of a branch, owned by the session's thread.
 struct BranchState
 {
-    /// What an undo has removed: the branch's earlier source, or a whole child.
+    /// What an undo has removed: the branch's previous source, or a whole child branch.
     struct RedoEntry
     {
         SourcePtr source{};
@@ -26,33 +26,37 @@ struct BranchState
     BranchId parent{};
     EventId forkedAt{};
     BranchId scenarioRoot{};
-    SourceViewPtr view{}; ///< as it was last published
-    bool isCreatedByAct = false; ///< its first act has created it, so undoing that act removes it
-    bool hidden = false; ///< removed by an undo, and kept for a redo
-    bool isCreatedByEdit = false; ///< an edit of its parent has created it, so an undo removes it
+    SourceViewPtr view{}; ///< the view that was published last
+    /// True if the branch's first act created it; undoing that act removes the branch.
+    bool isCreatedByAct = false;
+    bool hidden = false; ///< true if an undo removed the branch, which is kept for a redo
+    /// True if an edit of the parent created the branch; an undo removes it.
+    bool isCreatedByEdit = false;
     std::vector<RedoEntry> redoStack{};
-    std::set<std::size_t> joinedActs{}; ///< counted from 1; each is undone with the act before it
+    /// The acts, counted from 1, that are undone together with the preceding act.
+    std::set<std::size_t> joinedActs{};
 };
 
-/// The branches of a session, and which of them is current. It knows nothing of their sources but
-/// the interface.
+/// The branches of a session, and which branch is current. The tree uses sources only through the
+/// Source interface.
 class BranchTree
 {
 public:
-    /// The first branch has no parent, and is current until another one is.
+    /// Adds a branch. The first branch has no parent, and is initially the current branch.
     BranchState& add(std::string name, SourcePtr, const BranchState* parent = nullptr,
                      EventId forkedAt = {});
 
-    /// Its children go to its parent, and so does the user if it is current. It is not the first.
+    /// Removes a branch other than the first. Its parent adopts its children, and becomes current
+    /// if the removed branch was current.
     void remove(BranchState&);
 
-    /// Its children share no event with it any more.
+    /// Records that the branch's children no longer share any event with it.
     void detachForksOf(const BranchState&);
 
-    /// Hidden ones do not count.
+    /// Hidden children do not count.
     [[nodiscard]] bool hasChildren(const BranchState&) const;
 
-    /// nullptr if there is no such branch, or if it is hidden.
+    /// Returns nullptr if the branch does not exist or is hidden.
     BranchState* find(BranchId);
 
     /// Parents come before their children. Hidden branches are included.
@@ -61,7 +65,7 @@ public:
     BranchState& current() { return *m_current; }
     void setCurrent(BranchState& track) { m_current = &track; }
 
-    // Of the current branch: undo.cpp
+    // These functions apply to the current branch. See undo.cpp.
     [[nodiscard]] bool canUndo() const;
     [[nodiscard]] bool canRedo() const { return !m_current->redoStack.empty(); }
     void undo();

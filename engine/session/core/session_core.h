@@ -10,7 +10,7 @@
 
 namespace lightcone::session {
 
-/// How the run of an edited scenario joins a session.
+/// Options for adding the run of an edited scenario to a session.
 struct EditBranchOptions
 {
     std::string name;
@@ -19,27 +19,30 @@ struct EditBranchOptions
     bool amends = false; ///< see addEditAsBranch()
 };
 
-/// A session without threads: the branches, the playback, stepping and undo. Its owner calls
-/// runSlice() again and again, and commands between two slices. Session explains the commands; here
-/// they are done at once. What differs between the kinds of runs is behind each branch's Source.
+/// A session without threads: branches, playback, stepping and undo. The owner calls runSlice()
+/// repeatedly, and calls commands between slices. Session documents the commands; here they execute
+/// immediately. Each branch's Source hides the differences between kinds of runs.
 class SessionCore
 {
 public:
     SessionCore(BranchTree, std::string problem = {}, EventId opensAt = {});
 
-    /// Repeating a recorded run is the one command that can take long. It reports to this.
+    /// Sets the progress callbacks for repeating a recorded run, the only command that can take
+    /// long.
     void setProgress(Progress progress) { m_progress = std::move(progress); }
 
-    /// Works until nothing is due, or `mustYield` says so. Returns how long nothing more is due.
+    /// Works until nothing is due or `mustYield` returns true. Returns the time until more work is
+    /// due.
     Duration runSlice(const std::function<bool()>& mustYield);
 
-    /// nullptr if nothing has changed since the last call. instead: a status to show for a while.
+    /// Returns a new view, or nullptr if nothing has changed since the last call. `instead` is a
+    /// temporary status to show.
     [[nodiscard]] SessionViewPtr takeView(std::optional<Status> instead = {});
 
-    /// Call it after a command, before the next one or the next slice.
+    /// Call this after each command, before the next command or slice.
     void endCommand();
 
-    /// The session ends.
+    /// Call this when the session ends.
     void close();
 
     void play(Pace pace);
@@ -55,21 +58,22 @@ public:
     void pause() { halt(Source::HaltReason::Pause); }
     void start(PlaybackGoal);
 
-    /// At the end of the current branch, or on a new branch that begins earlier. atEnd: the user
-    /// saw that event as the end, although the run has gone on since.
+    /// Executes an act at the end of the current branch, or on a new branch if `at` is earlier.
+    /// `atEnd` is true if the user saw `at` as the last event, although the run has continued
+    /// since.
     void act(const UserAct&, EventId at, bool atEnd = false);
-    /// The same for several acts, which undo() and redo() treat as one.
+    /// Like act(), for several acts that undo() and redo() treat as one.
     void actTogether(const std::vector<UserAct>&, EventId at, bool atEnd);
 
-    /// Forks the current branch and switches to the fork. nullptr if its source refuses.
+    /// Forks the current branch and switches to the fork. Returns nullptr if the source refuses.
     BranchState* branchOff(EventId, const std::string& name);
     void addBranch(SourcePtr, const std::string& name);
     void addFork(SourcePtr, BranchId parent, EventId at, const std::string& name);
     void addEdit(SourcePtr, BranchId parent, const EditBranchOptions&);
     void followScript(bool follows) { m_followsScript = follows; }
 
-    /// The next slices run the variant instead of the current branch. It cancels one that has not
-    /// ended, as when people drag a slider.
+    /// Runs the variant instead of the current branch in the next slices. Cancels an unfinished
+    /// variant, as happens when the user drags a slider.
     void runVariant(const ScenarioVariant&, std::uint64_t number);
     void cancelVariant() { m_running.reset(); }
     [[nodiscard]] bool isRunningVariant() const { return m_running.has_value(); }
@@ -77,7 +81,7 @@ public:
 private:
     struct RunningVariant
     {
-        SourcePtr source; ///< nullptr if its text is wrong
+        SourcePtr source; ///< nullptr if the variant's scenario is invalid
         std::string name;
         std::uint64_t number = 0;
     };
@@ -98,10 +102,10 @@ private:
     EventId m_opensAt;
     bool m_followsScript = true;
     std::optional<RunningVariant> m_running;
-    BranchId m_variant; ///< the newest one
-    std::string m_variantName; ///< as it was made
+    BranchId m_variant; ///< the branch of the latest variant
+    std::string m_variantName; ///< that branch's original name, to detect a rename
     std::uint64_t m_variantsDone = 0;
-    std::uint64_t m_commands = 0; ///< that have ended
+    std::uint64_t m_commands = 0; ///< the number of finished commands
     std::uint64_t m_revision = 0;
 };
 

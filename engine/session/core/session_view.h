@@ -8,19 +8,19 @@
 
 namespace lightcone::session {
 
-/// A session at one moment. It never changes, so any thread can read it while the run goes on.
+/// An immutable view of a session at one moment. Any thread can read it while the run continues.
 struct SessionView
 {
     Snapshot snapshot{};
-    std::vector<SourceViewPtr> views{}; ///< one for each branch of the snapshot
+    std::vector<SourceViewPtr> views{}; ///< one view for each branch of the snapshot
     bool canUndo = false;
     bool canRedo = false;
 
-    /// nullptr if there is no such branch.
+    /// Returns nullptr if there is no such branch.
     [[nodiscard]] SourceViewPtr viewOf(BranchId) const;
     [[nodiscard]] SourceViewPtr current() const { return viewOf(snapshot.current); }
 
-    /// See Session.
+    /// See Session::toSessionText().
     [[nodiscard]] Result<std::string> toSessionText(EventId shown) const;
 };
 

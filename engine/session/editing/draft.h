@@ -11,19 +11,20 @@ namespace lightcone::session {
 
 struct SimulationView;
 
-/// A statement of a scenario with what it did in a run, or the text between two statements.
+/// A scenario statement together with its effect in a run, or the text between two statements.
 struct DraftLine
 {
     std::string text{}; ///< whole physical lines
     std::optional<scenario::parser::Line> line{};
-    std::string comment{}; ///< the comment lines right above it, which move with it
-    Instant begin = Instant::max(); ///< max: not known
+    std::string comment{}; ///< the comment lines right above the statement, which move with it
+    Instant begin = Instant::max(); ///< Instant::max() if unknown
     Instant end = Instant::max(); ///< later than `begin` only for `run` and `until`
-    EventId event{}; ///< its Act event
-    std::optional<faults::actions::Act> pinned{}; ///< its act with the names of what it hit
-    std::string obsolete{}; ///< why the run has left it out
-    bool lostRepair = false; ///< the run has left out the end of its `for`
-    bool needsTime = false; ///< it gets an `at` even if it is no act
+    EventId event{}; ///< the statement's Act event
+    /// The act, with the names of the targets that it hit.
+    std::optional<faults::actions::Act> pinned{};
+    std::string obsolete{}; ///< why the run omitted the statement
+    bool lostRepair = false; ///< true if the run omitted the repair at the end of the `for`
+    bool needsTime = false; ///< true if the statement needs an `at` even if it is not an act
     bool isEdited = false;
 
     template <class T>
@@ -47,7 +48,7 @@ struct DraftLine
     void setStatement(scenario::parser::Statement);
 };
 
-/// The text of a run while it is being edited. README.md has the rules.
+/// The scenario of a run while it is being edited. README.md has the rules.
 class ScenarioDraft
 {
 public:
@@ -59,24 +60,27 @@ public:
     [[nodiscard]] const std::vector<SkippedAct>& skipped() const { return m_skipped; }
     [[nodiscard]] std::string text() const;
 
-    /// The old run's end, or the time of its last manual act if that was rounded up.
+    /// Returns the end of the original run, or the time of its last manual act if that time was
+    /// rounded up.
     [[nodiscard]] Instant end() const { return m_end; }
 
-    /// One for each of Plan::lines.
+    /// Returns one draft line for each of Plan::lines.
     [[nodiscard]] std::vector<DraftLine*> scriptedLines();
 
-    /// The statement at a line of text(), or nullptr.
+    /// Returns the statement at a line number of text(), or nullptr.
     [[nodiscard]] DraftLine* lineAt(std::size_t number);
 
-    /// The number of the edited fault's line in text(); 0 if there is none.
+    /// Returns the line number of the edited fault in text(); 0 if there is none.
     [[nodiscard]] std::size_t editedLine() const;
 
-    /// Gives all manual acts a time in the place of their event, if each of them can have one.
+    /// Replaces the event numbers of all manual acts by times, if that is possible for every such
+    /// act.
     void convertEventsToTimes();
 
     Result<void> edit(const FaultEdit&);
 
-    /// Turns a statement, and the line that repairs only it, into marked comments.
+    /// Turns a statement into a marked comment, together with a line that repairs only this
+    /// statement.
     void commentOut(DraftLine&, const std::string& why);
 
     /// Rewrites the lines that would otherwise run at another time than DraftLine::begin.
@@ -111,24 +115,24 @@ private:
 
     trace::TracePtr m_trace;
     Instant m_end{};
-    Instant m_changed = Instant::max(); ///< the run is the old one before this instant
+    Instant m_changed = Instant::max(); ///< the run equals the original run before this instant
     bool m_leftScript = false;
     Lines m_lines;
     std::vector<EditableFault> m_faults;
-    std::map<EventId, EventId> m_repairs; ///< the Act event that ended each fault, or none
+    std::map<EventId, EventId> m_repairs; ///< for each fault, the Act event that ended it, if any
     std::vector<SkippedAct> m_skipped;
 };
 
-/// When a line begins if the one before it is done at `clock`; nothing if that is not known.
+/// Returns when a line begins if the previous line finishes at `clock`; nullopt if unknown.
 std::optional<Instant> startOfLine(const scenario::parser::Line&, std::optional<Instant> clock);
 
-/// Whether `heal` ends this fault.
+/// Returns true for a fault that `heal` ends.
 bool cutsLinks(const faults::actions::Act&);
 
-/// The Act event of the act whose events end with `last`.
+/// Returns the Act event of the act whose last event is `last`.
 EventId actEventBefore(const trace::Trace&, EventId last);
 
-/// Without an overflow.
+/// Returns from + time, clamped to avoid an overflow.
 inline Instant saturatedSum(Instant from, Duration time)
 {
     return from + std::clamp(time, Duration::zero(), Instant::max() - from);

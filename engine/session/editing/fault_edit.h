@@ -8,24 +8,24 @@
 
 namespace lightcone::session {
 
-/// A fault of a simulated run that an act has made.
+/// A fault that an act has injected into a simulated run.
 struct EditableFault
 {
-    EventId event{}; ///< its Act event, as in analysis::requests::Condition::fault
-    faults::actions::Act act{}; ///< with names in the place of roles and queries
+    EventId event{}; ///< the Act event, as in analysis::requests::FaultCondition::fault
+    faults::actions::Act act{}; ///< with roles and queries replaced by node names
     std::vector<NodeId> nodes{}; ///< the members that `act` names
     Instant from{};
-    std::optional<Instant> to{}; ///< nothing if no act has ended it
+    std::optional<Instant> to{}; ///< nullopt if no act has ended the fault
 };
 
-/// Moves or resizes a fault, or gives it to another node.
+/// Moves or resizes a fault, or reassigns it to another node.
 struct ChangeFault
 {
     EventId fault{};
     Instant from{};
-    std::optional<Instant> to{}; ///< nothing: it does not end within the run
-    NodeId oldNode{}; ///< none: the first node that it names
-    NodeId newNode{}; ///< none: its nodes stay. If the act names both, they swap
+    std::optional<Instant> to{}; ///< nullopt if the fault does not end within the run
+    NodeId oldNode{}; ///< if unset, the first node that the fault names
+    NodeId newNode{}; ///< if unset, the nodes stay. If the act names both nodes, they are swapped
     friend bool operator==(const ChangeFault&, const ChangeFault&) = default;
 };
 

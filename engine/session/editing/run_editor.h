@@ -13,35 +13,36 @@ namespace lightcone::session {
 struct EditedRun
 {
     std::string text{};
-    RunPrefix run{}; ///< a preview has only its trace and its end
-    EventId fork{}; ///< the last event that it shares with the old run; in a preview, the keyframe
+    RunPrefix run{}; ///< for a preview, only the trace and the end are set
+    EventId fork{}; ///< the last event shared with the original run; for a preview, the keyframe
     EventId fault{}; ///< the Act event of the changed or added fault
-    std::size_t line = 0; ///< of that fault in `text`, from 1
+    std::size_t line = 0; ///< the fault's line number in `text`, from 1
     std::vector<SkippedAct> skipped{}; ///< the lines that have become comments
-    std::shared_ptr<const trace::StateSource> states{}; ///< also of a preview
+    std::shared_ptr<const trace::StateSource> states{}; ///< also set for a preview
 };
 
-/// Whether RunEditor::of() is worth a try. Cheap.
+/// Returns true if RunEditor::create() may succeed for the branch. This test is cheap.
 bool isEditable(const Branch&);
 
-/// Edits the faults of a simulated run by rewriting its scenario. It is immutable and cheap to
-/// copy. Functions with a Progress simulate, so the window calls them on another thread.
+/// Edits the faults of a simulated run by rewriting its scenario. A RunEditor is immutable and
+/// cheap to copy. The functions that take a Progress run a simulation, so the window calls them on
+/// another thread.
 class RunEditor
 {
 public:
     static Result<RunEditor> create(const RunPrefix&, const Progress& = {});
 
-    /// In the order of their events.
+    /// Returns the faults in the order of their events.
     [[nodiscard]] const std::vector<EditableFault>& faults() const;
 
-    /// The scenario as it was written, with each manual act as a line at its time.
+    /// Returns the scenario as written, plus a timed line for each manual act.
     [[nodiscard]] std::string text() const;
 
-    /// Simulates from the keyframe before the change to the end of the old run. The error says why
-    /// the fault is impossible there, or that this was cancelled.
+    /// Simulates from the keyframe before the change to the end of the original run. Returns an
+    /// error if the fault is impossible at its new position, or if cancelled.
     [[nodiscard]] Result<EditedRun> preview(const FaultEdit&, const Progress& = {}) const;
 
-    /// The same events with all their states, for addEditAsBranch().
+    /// Produces the same events as preview(), with all their states, for addEditAsBranch().
     [[nodiscard]] Result<EditedRun> apply(const FaultEdit&, const Progress& = {}) const;
 
 private:
@@ -49,14 +50,15 @@ private:
     std::shared_ptr<const OriginalRun> m_base;
 };
 
-/// Simulates a typed text to its last line. If no line waits or stops after its last act, it runs
-/// at least as far as the old run. A text that names a program or a real system is an error.
+/// Simulates a scenario that the user has typed, up to its last line. If no line waits or stops
+/// after the last act, the simulation runs at least as long as `old`. Returns an error if the text
+/// names a program or a real system.
 Result<EditedRun> runEditedText(const RunPrefix& old, const std::string& text,
                                 const Progress& = {});
 
-/// Adds the run as a branch of the one with that trace, and switches to it. One undo() removes it.
-/// With `amends`, it replaces that branch if that is an edit which holds no other work. False for a
-/// preview, and if the session no longer has such a branch.
+/// Adds the run as a child of the branch whose trace is `parent`, and switches to it. One undo()
+/// removes the new branch. With `amends`, the run replaces the parent if the parent is an edit that
+/// holds no other work. Returns false for a preview, or if the parent branch no longer exists.
 bool addEditAsBranch(Session&, const trace::TracePtr& parent, const EditedRun&,
                      const std::string& name, bool amends = false);
 

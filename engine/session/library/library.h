@@ -10,61 +10,63 @@ namespace lightcone::session {
 /// One scenario of the library, with the metadata from its text.
 struct LibraryEntry
 {
-    std::string protocol; ///< of its cluster line; the name of its folder if it has none
+    std::string protocol; ///< from the cluster line; the folder's name if there is none
     std::filesystem::path file;
     std::string title; ///< the first comment line, or the file's name
-    std::string summary; ///< the comment lines right below it, joined
+    std::string summary; ///< the comment lines right below the title, joined
 
-    /// The known mistakes that it shows: each NAME for which the text suggests `mistake=NAME`, in a
-    /// comment or in the narration.
+    /// The injected bugs that the lesson shows: each NAME for which a comment or the narration
+    /// suggests `mistake=NAME`.
     std::vector<std::string> injectedBugs;
 
-    int minutes = 0; ///< to read and watch it; zero if the courses do not list it
-    std::string pathSummary; ///< what all lessons of its folder are about, in a few words
-    bool core = false; ///< one of the few lessons that its path teaches first
-    std::vector<std::string> topics{}; ///< the terms of textbooks that find it, in any language
-    std::string folder{}; ///< the name of its folder, and of the path that it belongs to
+    /// The time to read and watch the lesson; zero if courses.txt does not list it.
+    int minutes = 0;
+    std::string pathSummary; ///< a short description of all lessons in the folder
+    bool core = false; ///< true for the few lessons that a path teaches first
+    /// Textbook terms under which a search finds the lesson, in any language.
+    std::vector<std::string> topics{};
+    std::string folder{}; ///< the name of the folder, which is also the id of the lesson's path
 };
 
-/// The scenarios in folder/<path>/, in the order of folder/courses.txt. Those that it does not
-/// list follow: scenarios at the end of their path, paths after all others, both by name.
-/// Empty if the folder is missing; unreadable files are left out.
+/// Returns the scenarios in folder/<path>/, in the order of folder/courses.txt. Unlisted scenarios
+/// come at the end of their path, and unlisted paths after all other paths, both sorted by name.
+/// The result is empty if the folder is missing. Unreadable files are skipped.
 std::vector<LibraryEntry> loadLibrary(const std::filesystem::path& folder);
 
-/// The same, and then the scenarios that the modules of protocols have brought.
+/// Like loadLibrary(), followed by the scenarios that protocol modules provide.
 std::vector<LibraryEntry> loadLibraryWithModules(const std::filesystem::path& folder);
 
 /// Lessons that build on each other.
 struct LearningPath
 {
-    std::string id; ///< the name of its folder
+    std::string id; ///< the name of the path's folder
     std::string title{}; ///< from courses.txt; empty if the path is named after its protocol
     std::string summary{};
-    std::vector<LibraryEntry> lessons{}; ///< in order; those of other folders too
+    std::vector<LibraryEntry> lessons{}; ///< in order; may include lessons of other folders
 };
 
-/// The entries of library() by path. A lesson stands in the path of its folder, and in each other
-/// one that lists it.
+/// Returns the entries of loadLibrary(), grouped by path. A lesson appears in the path of its
+/// folder, and in every other path that lists it.
 std::vector<LearningPath> learningPaths(const std::filesystem::path& folder);
 
-/// The same, and then the paths that the modules of protocols have brought.
+/// Like learningPaths(), followed by the paths that protocol modules provide.
 std::vector<LearningPath> allLearningPaths(const std::filesystem::path& folder);
 
-/// A line of courses.txt: a lesson in its place.
+/// A lesson's line in courses.txt, with the data of its path.
 struct CourseLesson
 {
-    std::string pathId; ///< the id of its path
-    std::string name; ///< of the file, without its extension
+    std::string pathId;
+    std::string name; ///< the file name without its extension
     int minutes = 0;
     std::string pathSummary; ///< what the path's lessons are about
     bool core = false;
-    std::string folder{}; ///< of the file
-    std::string title{}; ///< of the path
+    std::string folder{}; ///< the folder that contains the file
+    std::string title{}; ///< the title of the path
 };
 
-/// Reads courses.txt: a folder with a few words about its lessons. Below it stand, indented,
-/// perhaps "title: …", and the lessons: NAME or FOLDER/NAME, its minutes and perhaps "core". Lines
-/// that it does not understand are left out.
+/// Parses courses.txt. Each path begins with a line that has its folder and a short description.
+/// The indented lines below it hold an optional "title: …" and the lessons: NAME or FOLDER/NAME,
+/// the minutes, and optionally "core". Unrecognised lines are skipped.
 std::vector<CourseLesson> courseLessons(std::istream& in);
 
 } // namespace lightcone::session

@@ -8,30 +8,30 @@
 #include <optional>
 #include <vector>
 
-/// A lesson on a real system cannot stop for its reader. So it runs to its last line first, and
-/// then its recording is told.
+/// A real system cannot pause for the reader. So a lesson on a real system first runs to its last
+/// line, and then its recording is played with the narration.
 namespace lightcone::session {
 
-/// What belongs to such a lesson's NAME.scenario.
+/// The files that belong to the NAME.scenario of a lesson on a real system.
 struct RealSystemLesson
 {
     scenario::parser::Scenario scenario;
-    std::filesystem::path recording; ///< recordings/NAME.lightcone: one run of it
-    std::filesystem::path twin; ///< twins/NAME.scenario: the same story, simulated; may be empty
+    std::filesystem::path recording; ///< recordings/NAME.lightcone: one recorded run
+    std::filesystem::path twin; ///< twins/NAME.scenario: the simulated version; may be empty
 };
 
-/// Nothing unless the file is a scenario for a real system, and has a recording.
+/// Returns nullopt unless the file is a scenario for a real system, and has a recording.
 std::optional<RealSystemLesson> realLessonAt(const std::filesystem::path&);
 
-/// Whether the file is the twin of a lesson.
+/// Returns true if the file is the simulated twin of a lesson on a real system.
 bool isTwin(const std::filesystem::path&);
 
-/// The scenario of a recording of a real system; nothing for other runs.
+/// Returns the scenario of a real system's recording, or nullopt for other runs.
 std::optional<scenario::parser::Scenario> realScenarioOf(const Recording&);
 
-/// The scenario's texts and questions as they came in the recording, with what they are about and
-/// the events that decide them. A question has an empty `given`: the reader answers it while the
-/// recording is told.
+/// Returns the scenario's texts and questions as they occurred in the recording, with their focus
+/// and the events that decide them. A question has no `userAnswer`, because the reader answers it
+/// during playback.
 std::vector<LineResult> recordedLessonLines(const Recording&, const scenario::parser::Scenario&);
 
 } // namespace lightcone::session

@@ -10,17 +10,18 @@ namespace lightcone::session {
 /// A line of a protocol's source that marks a rule.
 struct RuleSourceLocation
 {
-    std::string file; ///< its name
-    std::string text; ///< the whole file
+    std::string file; ///< the file's name
+    std::string text; ///< the file's whole content
     std::size_t line = 0; ///< from 1
 };
 
-/// The folder with the source of a loaded protocol; empty if there is none. See resourceFolder().
+/// Returns the folder with the source of a loaded protocol; empty if there is none. See
+/// resourceFolder().
 std::filesystem::path codeFolderOf(const std::filesystem::path& resources,
                                    std::string_view protocol);
 
-/// The calls of `applies` that name the rule. If there is none, the name reaches one through a
-/// variable, and these are the lines that have it, outside the files of the card.
+/// Returns the calls of `applies` that name the rule. If there are none, the name is passed through
+/// a variable, and the result is the lines that contain the name, except in the card's files.
 std::vector<RuleSourceLocation> codeOfRule(const std::filesystem::path& folder,
                                            std::string_view rule);
 

@@ -17,7 +17,6 @@
 
 namespace lightcone::session {
 
-/// What a session begins with.
 struct InitialSessionState
 {
     BranchTree branches{};
@@ -25,12 +24,12 @@ struct InitialSessionState
     EventId opensAt{};
     std::shared_ptr<EventLoop> loop = std::make_shared<EventLoop>();
 
-    /// With one branch.
+    /// Returns a state with a single branch.
     static InitialSessionState withBranch(std::string name, SourcePtr);
 };
 
-/// The session for every kind of run: a SessionCore with a thread, a queue of commands, and the
-/// view that it published last.
+/// The implementation of Session for every kind of run: a SessionCore with a thread, a command
+/// queue, and the last published view.
 class BranchingSession : public Session
 {
 public:
@@ -69,11 +68,11 @@ public:
     [[nodiscard]] Result<std::string> toSessionText(EventId shown) const final;
     Result<void> save(const std::string& path, const Progress&) final;
 
-    /// Adds a source that was made elsewhere as a fork of the branch with that trace, and switches
-    /// to it. False if there is no such branch.
+    /// Adds an externally created source as a fork of the branch whose trace is `parent`, and
+    /// switches to it. Returns false if there is no such branch.
     bool addFork(SourcePtr, const trace::TracePtr& parent, EventId at, std::string name);
 
-    /// The same for the run of an edited scenario.
+    /// Like addFork(), for the run of an edited scenario.
     bool addEdit(SourcePtr, const trace::TracePtr& parent, EditBranchOptions);
 
 protected:
@@ -103,10 +102,10 @@ private:
     mutable std::mutex m_mutex;
     std::deque<std::function<void()>> m_commands;
     SessionViewPtr m_published;
-    mutable SessionViewPtr m_seen; ///< what the last snapshot() has shown to the user
+    mutable SessionViewPtr m_seen; ///< the view that the last snapshot() returned
     std::condition_variable m_publishedMore;
 
-    // Last, because they use the members above.
+    // Declared last, because they use the members above.
     StateWorker m_stateWorker;
     std::thread m_thread;
 };

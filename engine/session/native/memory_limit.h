@@ -6,9 +6,9 @@
 
 namespace lightcone::session {
 
-/// The bytes that this process may still take: the least that the machine, its control groups and
-/// its limit of address space allow. Nothing where the system does not tell. Tests pass another
-/// root.
+/// Returns the bytes that this process may still allocate: the minimum that the machine, the
+/// control groups and the address space limit allow. Returns nullopt if the system does not report
+/// it. Tests pass another `root`.
 std::optional<std::uint64_t> memoryLeft(const std::filesystem::path& root = "/");
 
 } // namespace lightcone::session

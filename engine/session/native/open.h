@@ -18,13 +18,13 @@ Result<std::unique_ptr<Session>>
 openScenario(std::string_view text, std::string file = {},
              const std::vector<scenario::parser::Setting>& overrides = {});
 
-/// Opens a file. Its content decides whether it is a scenario or a recorded run. A saved session
-/// runs to where it was left, with all its branches.
+/// Opens a file, and detects from its content whether it is a scenario or a trace. A saved session
+/// runs all its branches up to where they were saved.
 Result<std::unique_ptr<Session>>
 openFile(const std::string& path, const std::vector<scenario::parser::Setting>& overrides = {},
          const Progress& = {});
 
-/// The scenario in the file if it begins with `cluster program`; nothing for all other files.
+/// Returns the file's scenario if it begins with `cluster program`; nullopt for all other files.
 std::optional<scenario::parser::Scenario> programScenarioIn(const std::string& path);
 
 } // namespace lightcone::session

@@ -7,7 +7,7 @@
 
 namespace lightcone::session {
 
-/// The scenario in the file if it starts a real system; nothing for all other files.
+/// Returns the file's scenario if it starts a real system; nullopt for all other files.
 std::optional<scenario::parser::Scenario> systemScenarioIn(const std::string& path);
 
 } // namespace lightcone::session

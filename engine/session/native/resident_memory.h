@@ -6,8 +6,9 @@
 
 namespace lightcone::session {
 
-/// memoryLeft() without the limit of address space: what the machine, the control groups and
-/// `ulimit -m` leave. No allocation fails at these limits, so a program has to look for itself.
+/// Like memoryLeft(), but ignores the address space limit: returns what the machine, the control
+/// groups and `ulimit -m` allow. Allocations do not fail at these limits, so a program must check
+/// them itself.
 std::optional<std::uint64_t> residentMemoryLeft(const std::filesystem::path& root = "/");
 
 } // namespace lightcone::session

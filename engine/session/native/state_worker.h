@@ -12,8 +12,8 @@
 
 namespace lightcone::session {
 
-/// Finds states on a separate thread, so that neither the window nor a playing run waits. The
-/// newest request wins; older ones get nullptr.
+/// Computes states on a separate thread, so that neither the window nor a playing run waits. Only
+/// the newest request is served; the callbacks of older requests get nullptr.
 class StateWorker
 {
 public:
@@ -45,7 +45,7 @@ private:
     std::vector<StateRequest> m_waiting;
     std::uint64_t m_newest = 0;
     bool m_stop = false;
-    std::thread m_thread; ///< last, because it uses the members above
+    std::thread m_thread; ///< declared last, because it uses the members above
 };
 
 } // namespace lightcone::session

@@ -15,17 +15,17 @@ class Breakpoint
 public:
     Breakpoint(analysis::query::Query, const trace::TracePtr&);
 
-    /// Whether the query needs the nodes' states. If not, `states` may be nullptr in the calls
-    /// below.
+    /// Returns true if the query needs the nodes' states. Otherwise `states` may be nullptr in the
+    /// calls below.
     [[nodiscard]] bool needsStates() const { return m_query.usesStates(); }
 
-    /// Whether the query also needs the nodes' states at earlier events.
+    /// Returns true if the query also needs the nodes' states at earlier events.
     [[nodiscard]] bool needsPastStates() const { return m_query.usesPastStates(); }
 
     /// Records the events up to `last` as history. They do not trigger the breakpoint.
     void skipTo(EventId last, const analysis::query::ClusterView* states);
 
-    /// Whether the query holds after `last`. The error says why it cannot be evaluated.
+    /// Returns true if the query holds after `last`, or an error if it cannot be evaluated.
     [[nodiscard]] Result<bool> reached(EventId last, const analysis::query::ClusterView* states);
 
 private:

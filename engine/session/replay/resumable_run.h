@@ -9,27 +9,28 @@
 
 namespace lightcone::session {
 
-/// The simulation behind a run, from which it can go on at any event after its prior part.
+/// The simulation behind a run. It can be resumed at any event after the `prior` part.
 struct ResumableRun
 {
     SimulationView view{};
     PriorRun prior{};
 
-    /// Nothing unless these are the states of a simulation.
+    /// Returns nullopt unless the states belong to a simulation.
     static std::optional<ResumableRun> fromStates(const trace::StateSource*);
 
-    /// Repeats a recording if it must. The error says why the run cannot go on.
+    /// Repeats a recorded run if necessary. Returns an error if the run cannot be resumed.
     static Result<ResumableRun> fromRun(const RunPrefix&, const Progress&);
 
-    /// A new simulation that shares everything up to that event. It has no later interventions.
+    /// Returns a new simulation that shares everything up to the given event, and has no later
+    /// interventions.
     [[nodiscard]] std::unique_ptr<TracedSimulation> forkAt(EventId) const;
 
-    /// What such a simulation has become.
+    /// Returns the run of a simulation that forkAt() has created.
     [[nodiscard]] RunPrefix resultOf(const TracedSimulation&) const;
 };
 
-/// Runs a simulation on, past its questions, while its next event is due by that instant. The
-/// error says that this was cancelled, or that the run has become too large.
+/// Advances a simulation, past its questions, through all events that are due by the given instant.
+/// Returns an error if cancelled, or if the run becomes too large.
 Result<void> simulateUntil(TracedSimulation&, Instant, const Progress&,
                            std::uint64_t maxEvents = trace::Trace::maxEvents);
 

@@ -5,11 +5,12 @@
 
 namespace lightcone::session {
 
-/// A run up to an instant. It does not grow, even if the branch that it was taken from does.
+/// A run up to an instant. A RunPrefix does not grow, even if the branch that it was taken from
+/// does.
 struct RunPrefix
 {
     Recording recording{};
-    Instant end{}; ///< not before its last event; time can pass without events
+    Instant end{}; ///< not before the last event; time can pass without events
 
     static RunPrefix from(Recording);
 
@@ -19,10 +20,10 @@ struct RunPrefix
     [[nodiscard]] const trace::Trace& trace() const { return *recording.trace; }
     [[nodiscard]] EventId last() const { return EventId(trace().size()); }
 
-    /// The time of its first event.
+    /// Returns the time of the first event.
     [[nodiscard]] Instant begin() const { return last() ? trace()[EventId(1)].at : Instant{}; }
 
-    /// Without what came after that event.
+    /// Returns a copy without the events after the given event.
     [[nodiscard]] RunPrefix cutAfter(EventId, Instant newEnd) const;
 };
 

@@ -11,55 +11,57 @@
 
 namespace lightcone::session {
 
-/// A later act that the run without the fault has no use for.
+/// A later act that no longer applies in the run without the fault.
 struct SkippedAct
 {
-    EventId act{}; ///< in the run as it was
+    EventId act{}; ///< the Act event in the original run
     Instant at{};
-    std::string line{}; ///< with the names of its nodes
+    std::string line{}; ///< the act's line, with node names
     std::string why{}; ///< "n4 has not crashed"
 };
 
 /// A run that was simulated again without one act.
 struct WhatIfRun
 {
-    RunPrefix run{}; ///< up to the end of the run as it was
-    EventId fork{}; ///< the last event that both share
-    scenario::parser::Act omitted{}; ///< with the names of its nodes
+    RunPrefix run{}; ///< extends to the end of the original run
+    EventId fork{}; ///< the last event shared with the original run
+    scenario::parser::Act omitted{}; ///< the omitted act, with node names
     std::vector<SkippedAct> skipped{};
 };
 
 enum class WhatIfError : std::uint8_t {
-    NoAct, ///< the event is no act of this branch
-    NotSimulated, ///< it was done to real nodes, or is known from a log
+    NoAct, ///< the event is not an act of this branch
+    NotSimulated, ///< the act was done to real nodes, or comes from a log
 };
 
-/// Nothing if runWithout() is worth a try. Cheap.
+/// Returns why runWithout() cannot succeed, or nullopt if it may. This test is cheap.
 std::optional<WhatIfError> whyNoWhatIf(const Branch&, EventId act);
 
-/// Simulates the run again from just before an Act event, without it. Later acts come at their
-/// times, and hit the nodes and rules that they hit before, whether a person or a scenario's line
-/// made them. The scenario's other later lines, such as texts and expectations, are left out.
+/// Simulates the run again from just before an Act event, omitting that act. Later acts keep their
+/// times and hit the same nodes and rules as before, whether they came from the user or from
+/// scenario lines. Other later lines of the scenario, such as texts and expectations, are omitted.
 Result<WhatIfRun> runWithout(const RunPrefix&, EventId act, const Progress& = {});
 
 struct ResumableRun;
 
-/// Simulates one stretch of a run again and again, as runWithout() does once.
+/// Simulates one interval of a run repeatedly, each time as runWithout() does.
 class IntervalReplayer
 {
 public:
     struct Variant
     {
-        std::vector<EventId> omitted{}; ///< Act events
-        std::uint64_t seed = 0; ///< of all chance from the stretch's beginning; 0: as it was
-        std::uint64_t maxEvents = trace::Trace::maxEvents; ///< with those before the stretch
+        std::vector<EventId> omitted{}; ///< the Act events to omit
+        /// Reseeds all randomness at the interval's start; 0 keeps the original seed.
+        std::uint64_t seed = 0;
+        /// Includes the events before the interval.
+        std::uint64_t maxEvents = trace::Trace::maxEvents;
     };
 
-    /// The stretch begins just before the Act event `first`, and includes the instant `until`.
+    /// The interval begins just before the Act event `first`, and includes the instant `until`.
     static Result<IntervalReplayer> create(const RunPrefix&, const ResumableRun&, EventId first,
                                            Instant until);
 
-    /// The error says that this was cancelled, or that the run has too many events.
+    /// Returns an error if cancelled, or if the run has too many events.
     [[nodiscard]] Result<WhatIfRun> run(const Variant&, const Progress& = {}) const;
 
 private:
@@ -67,8 +69,8 @@ private:
     std::shared_ptr<const ReplayInterval> m_interval;
 };
 
-/// Adds the what-if to a session as a fork of the branch with that trace, and switches to it. False
-/// if the session no longer has such a branch.
+/// Adds the what-if to a session as a fork of the branch whose trace is `parent`, and switches to
+/// it. Returns false if that branch no longer exists.
 bool addWhatIfAsBranch(Session&, const trace::TracePtr& parent, const WhatIfRun&,
                        const std::string& name);
 

@@ -6,8 +6,9 @@
 
 namespace lightcone::session {
 
-/// Broken if no disk has an acknowledged write any more, although no restored or replaced disk took
-/// its last copy. It reads only the history and the disks, and nothing of the guard that it judges.
+/// Returns a failed verdict if an acknowledged write is on no disk any more, although its last copy
+/// was not on a restored or replaced disk. Reads only the history and the disks, so it is
+/// independent of the guard against restored disks, which it checks.
 analysis::checkers::Verdict verdictOnErasedWrites(const trace::TracePtr&, const sim::Simulation&);
 
 } // namespace lightcone::session

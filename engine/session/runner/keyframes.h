@@ -15,11 +15,12 @@
 
 namespace lightcone::session {
 
-/// The encoded size of all nodes' states and disks.
+/// Returns the encoded size of all nodes' states and disks.
 std::size_t encodedSize(std::span<const node::Sight> nodes);
 
-/// Copies of a run at some events: any other moment is found by running on from the one before it.
-/// Their number and memory stay bounded as the run grows. Thread-safe.
+/// Copies of a run at selected events. Any other moment is reached by running forward from the
+/// preceding keyframe. The number and memory of the keyframes stay bounded as the run grows.
+/// Thread-safe.
 template <class Run>
 class Keyframes
 {
@@ -28,14 +29,15 @@ public:
 
     Keyframes(EventId at, Frame first) { m_frames.emplace(at, std::move(first)); }
 
-    /// Whether the run has advanced enough since the last keyframe.
+    /// Returns true if the run has advanced far enough for another keyframe.
     [[nodiscard]] bool isDue(EventId now) const
     {
         const std::lock_guard lock(m_mutex);
         return now.value >= m_frames.rbegin()->first.value + m_interval;
     }
 
-    /// size: the bytes of the nodes' states, as an estimate of the copy's memory.
+    /// Adds a keyframe. `size` is the size of the nodes' states in bytes, as an estimate of the
+    /// keyframe's memory.
     void add(EventId at, Frame frame, std::size_t size)
     {
         const std::lock_guard lock(m_mutex);
@@ -47,7 +49,7 @@ public:
         }
     }
 
-    /// The last keyframe at or before that event.
+    /// Returns the last keyframe at or before the event.
     [[nodiscard]] Frame before(EventId event) const
     {
         const std::lock_guard lock(m_mutex);
@@ -56,7 +58,7 @@ public:
         return std::prev(after)->second;
     }
 
-    /// The keyframes up to that event, for a branch that begins there.
+    /// Returns the keyframes up to the event, for a branch that forks there.
     [[nodiscard]] std::shared_ptr<Keyframes> fork(EventId event) const
     {
         const std::lock_guard lock(m_mutex);
@@ -68,7 +70,7 @@ public:
         return result;
     }
 
-    /// The size that was passed with the newest keyframe.
+    /// Returns the size that was passed with the newest keyframe.
     [[nodiscard]] std::size_t frameSize() const
     {
         const std::lock_guard lock(m_mutex);
@@ -100,7 +102,7 @@ private:
 
     mutable std::mutex m_mutex;
     std::map<EventId, Frame> m_frames;
-    std::uint64_t m_interval = 1024; ///< events between two keyframes
+    std::uint64_t m_interval = 1024; ///< the number of events between two keyframes
     std::size_t m_frameSize = 0;
 };
 

@@ -18,12 +18,12 @@ namespace lightcone::session {
 /// Whether a run's client operations are linearizable, as far as it is known.
 struct LinearizabilityResult
 {
-    bool applies = false; ///< the run shows requests about keys and values
-    bool pending = false; ///< the first judgement has not ended
+    bool applies = false; ///< true if the run has key-value requests
+    bool pending = false; ///< true until the first check has finished
 
-    /// Its events are the answer and the request of the first impossible operation.
+    /// The verdict's events are the response and the request of the first impossible operation.
     analysis::checkers::Verdict verdict{};
-    std::uint64_t events = 0; ///< the number of events that were judged
+    std::uint64_t events = 0; ///< the number of events that were checked
     std::uint64_t operations = 0;
 
     std::shared_ptr<const render::Linearization>
@@ -31,24 +31,25 @@ struct LinearizabilityResult
 };
 using LinearizabilityPtr = std::shared_ptr<const LinearizabilityResult>;
 
-/// Judges the operations up to an event at once. The result is the same on every machine.
+/// Checks the operations up to an event synchronously. The result is the same on every machine.
 LinearizabilityResult linearizabilityOf(const trace::TracePtr&, EventId last,
                                         std::uint64_t maxSteps = 100'000'000);
 
-/// Limits for one judgement.
+/// Limits for one linearizability check.
 struct LinearizabilityLimits
 {
-    std::chrono::milliseconds timeout = std::chrono::minutes(10); ///< gives up after this time
-    std::chrono::milliseconds minPause{250}; ///< the shortest pause between two judgements
+    /// The check gives up after this time.
+    std::chrono::milliseconds timeout = std::chrono::minutes(10);
+    std::chrono::milliseconds minPause{250}; ///< the min pause between two checks
     int pauseFactor =
-        30; ///< while the run grows: the pause as a multiple of the last judgement's duration
+        30; ///< while the run grows, the pause is this multiple of the last check's duration
     std::chrono::milliseconds idleTimeout{
-        2500}; ///< a run that has not grown for so long ends the pause
-    std::size_t memory = std::size_t{512} << 20; ///< for the search of one key
+        2500}; ///< the pause ends if the run has not grown for this long
+    std::size_t memory = std::size_t{512} << 20; ///< the max bytes for the search of one key
 };
 
-/// Judges a run's client operations on a separate thread while the run grows. Pauses between
-/// judgements limit the processor time.
+/// Checks a run's client operations on a separate thread while the run grows. Pauses between checks
+/// limit the CPU time.
 class LinearizabilityChecker
 {
 public:
@@ -57,14 +58,15 @@ public:
     LinearizabilityChecker& operator=(const LinearizabilityChecker&) = delete;
     ~LinearizabilityChecker();
 
-    /// Sets the run to judge and how much of it may be read. Another trace starts over; nullptr
-    /// stops. Returns at once.
+    /// Sets the trace to check, and the number of events that may be read. A different trace
+    /// restarts the check, and nullptr stops it. Returns immediately.
     void setTrace(const trace::TracePtr&, std::uint64_t events);
 
-    /// The newest result for the current trace; never nullptr. Another pointer means a new result.
+    /// Returns the latest result for the current trace; never nullptr. The pointer changes with
+    /// each new result.
     [[nodiscard]] LinearizabilityPtr latestResult() const;
 
-    /// Whether all events so far have been judged.
+    /// Returns true if all events so far have been checked.
     [[nodiscard]] bool isUpToDate() const;
 
 private:
@@ -75,11 +77,11 @@ private:
     std::condition_variable m_wake;
     trace::TracePtr m_trace;
     std::uint64_t m_events = 0;
-    std::uint64_t m_checkedEvents = 0; ///< part of m_events
+    std::uint64_t m_checkedEvents = 0; ///< how many of m_events have been checked
     std::uint64_t m_version = 0; ///< changes with m_trace
     bool m_stop = false;
     LinearizabilityPtr m_newest;
-    std::thread m_thread; ///< last, because it uses the members above
+    std::thread m_thread; ///< declared last, because it uses the members above
 };
 
 } // namespace lightcone::session

@@ -10,15 +10,16 @@
 
 namespace lightcone::session {
 
-/// What the invariants that watch writes (node::LossWitness) have seen of a run so far.
+/// The losses that the invariants which watch writes (node::LossWitness) have reported so far.
 struct LostWrites
 {
-    std::vector<trace::WriteLoss> losses{}; ///< of writes that a client was told are done
+    std::vector<trace::WriteLoss> losses{}; ///< losses of acknowledged writes
     analysis::checkers::Verdict
-        verdict{}; ///< not judged if there may be losses that the witnesses have not seen
+        verdict{}; ///< "not checked" if the witnesses may have missed losses
 };
 
-/// Adds a witness's loss with those of its writes whose clients were told that they are done.
+/// Appends a witness's loss to the list, reduced to the writes that were acknowledged to their
+/// clients.
 void addIfAcknowledged(const node::Loss&, const std::function<bool(RequestId)>& wasDone,
                        std::vector<trace::WriteLoss>&);
 

@@ -20,18 +20,18 @@ struct Recording
 {
     trace::TracePtr trace;
     std::shared_ptr<const trace::StateSource> states; ///< nullptr if unknown
-    std::shared_ptr<const ScenarioRunner> run{}; ///< its last state, if it was just simulated
+    std::shared_ptr<const ScenarioRunner> run{}; ///< the final state, if the run was just simulated
     std::optional<std::uint64_t> savedHash{}; ///< the trace's hash from the file
     std::optional<std::string> damage{}; ///< what was lost from a damaged file, in one sentence
 };
 
-/// Runs a scenario until its last line is done. The error is the scenario's, or says that the work
-/// was cancelled.
+/// Runs a scenario until its last line has finished. Returns the scenario's error, or an error if
+/// cancelled.
 Result<Recording> recordScenario(const scenario::parser::PlanPtr&, const Progress& = {});
 
 constexpr std::uint64_t maxScenarioBytes = 1 << 20;
 
-/// The text of a scenario file.
+/// Reads the text of a scenario file.
 Result<std::string> scenarioTextOf(const std::string& path);
 
 /// Reads and prepares a scenario file.
@@ -48,13 +48,15 @@ Result<void> saveRecording(const Recording&, const std::string& path, const Prog
 struct ReplayResult
 {
     trace::TracePtr replayedTrace;
-    std::optional<EventId> firstDifference; ///< nothing if both are identical
+    std::optional<EventId> firstDifference; ///< nullopt if both traces are identical
 };
 
-/// The error says why the run cannot be repeated: it was not simulated, or its protocol is unknown.
+/// Repeats a recorded simulation and compares the traces. Returns an error if the run was not
+/// simulated, or if its protocol is unknown.
 Result<ReplayResult> replay(const Recording&, const Progress& = {});
 
-/// What the function `lightconeFileReader` of a module returns, if the module reads a file format.
+/// The entry point of a module that reads a file format. The module's function
+/// `lightconeFileReader` returns it.
 struct FileReader
 {
     Result<Recording> (*open)(const std::filesystem::path&, const Progress&);

@@ -21,8 +21,8 @@
 
 namespace lightcone::session {
 
-/// Where a run writes its events, and the trace that holds its history. Without a sink it repeats
-/// events that the history already contains.
+/// The sink to which a run writes its events, and the trace that holds its history. Without a sink,
+/// the run repeats events that the history already contains.
 struct RunOutput
 {
     trace::EventSink* sink = nullptr;
@@ -31,9 +31,10 @@ struct RunOutput
 
 using Interventions = std::shared_ptr<const std::vector<scenario::parser::PlannedLine>>;
 
-/// Executes a scenario: the world, its checks and the position in the lines. A copy is a snapshot;
-/// a copy that continues is a branch. The same plan and interventions always give the same events.
-/// When a line is executed depends only on earlier events, never on when somebody looks.
+/// Executes a scenario. Holds the simulation, its invariants and the position in the lines. A copy
+/// is a snapshot, and a copy that continues is a branch. The same plan and interventions always
+/// give the same events. When a line is executed depends only on earlier events, never on when the
+/// run is observed.
 class ScenarioRunner
 {
 public:
@@ -41,17 +42,17 @@ public:
     ScenarioRunner(const ScenarioRunner&);
     ScenarioRunner& operator=(const ScenarioRunner&) = delete;
 
-    /// Continues in an existing world, with invariants that have seen its past. The plan has no
+    /// Continues an existing simulation, with a monitor that has observed its past. The plan has no
     /// lines.
     ScenarioRunner(scenario::parser::PlanPtr plan, sim::Simulation world,
                    analysis::checkers::InvariantMonitor monitor);
     ~ScenarioRunner() = default;
 
-    /// A copy that continues with another plan for the same cluster; nullptr unless that plan is
-    /// known to make the same events up to here.
+    /// Returns a copy that continues with another plan for the same cluster. Returns nullptr unless
+    /// that plan is known to produce the same events so far.
     [[nodiscard]] std::unique_ptr<ScenarioRunner> withPlan(scenario::parser::PlanPtr) const;
 
-    /// Saves time where a run is repeated in which no invariant breaks.
+    /// Stops checking invariants. Saves time when repeating a run that violates none.
     void dropInvariants() { m_monitor = {}; }
 
     [[nodiscard]] const scenario::parser::Plan& plan() const { return *m_plan; }
@@ -59,48 +60,49 @@ public:
     [[nodiscard]] const sim::Simulation& simulation() const { return m_simulation; }
     [[nodiscard]] const analysis::checkers::InvariantMonitor& monitor() const { return m_monitor; }
 
-    /// The current nodes, for queries. Valid until the run continues.
+    /// Returns the current nodes, for queries. The result is valid until the run continues.
     [[nodiscard]] const analysis::query::ClusterView& cluster() const;
 
-    /// Whether members have yet to make their first step, at the very beginning of the run.
+    /// Returns true at the very beginning of the run, until all members have taken their first
+    /// step.
     [[nodiscard]] bool isBooting() const;
 
-    /// The newest event; none before the first.
+    /// Returns the latest event; unset before the first event.
     [[nodiscard]] EventId last() const { return m_simulation.last(); }
     [[nodiscard]] Instant now() const { return m_simulation.instant(); }
 
-    /// Whether all lines and interventions are done, or a line stopped the run. The world may still
-    /// continue.
+    /// Returns true if all lines and interventions are done, or a line has stopped the run. The
+    /// simulation may still continue.
     [[nodiscard]] bool isOver() const;
     [[nodiscard]] bool isStopped() const { return m_interpreter.isStopped(); }
 
-    /// When the next event happens; nothing if there will be none.
+    /// Returns the time of the next event, or nullopt if there will be none.
     [[nodiscard]] std::optional<Instant> nextAt(const RunOutput&) const;
 
-    /// Executes the next intervention, line or step of the world. False if there is none.
+    /// Executes the next intervention, line or simulation step. Returns false if there is none.
     bool advance(const RunOutput&);
 
-    /// Lets time pass without events; not beyond nextAt().
+    /// Advances the time without events. `at` must not be later than nextAt().
     void waitUntil(Instant at) { m_simulation.waitUntil(at); }
 
-    /// Executes a line that the user entered, and drops later interventions. The error says why it
-    /// cannot be done; then nothing has changed.
+    /// Executes a line that the user entered, and drops later interventions. If the line is
+    /// impossible, returns an error and changes nothing.
     Result<void> intervene(scenario::parser::PlannedLine, const RunOutput&);
 
-    /// Why this line cannot be executed now; nothing if it can.
+    /// Returns why the line cannot be executed now, or nullopt if it can.
     [[nodiscard]] std::optional<std::string> whyNot(const scenario::parser::PlannedLine&) const;
 
-    /// All interventions, past and future.
+    /// Returns all interventions, past and future.
     [[nodiscard]] const Interventions& interventions() const { return m_interventions; }
     [[nodiscard]] std::size_t interventionsDone() const { return m_nextIntervention; }
 
-    /// Sets the interventions of a branch for which this run is an earlier moment.
+    /// Sets the interventions of a branch that this run is an earlier snapshot of.
     void setInterventions(Interventions interventions)
     {
         m_interventions = std::move(interventions);
     }
 
-    /// One state for each of Plan::lines.
+    /// Returns one state for each of Plan::lines.
     [[nodiscard]] const std::vector<scenario::interpreter::LineState>& lines() const
     {
         return m_interpreter.lines();
@@ -110,38 +112,40 @@ public:
         return m_interpreter.report(isOver());
     }
 
-    /// The line with the newest question, until a later line is executed.
+    /// Returns the line of the latest question, until a later line is executed.
     [[nodiscard]] std::optional<std::size_t> openQuestion() const
     {
         return m_interpreter.openQuestion();
     }
     void closeQuestion() { m_interpreter.closeQuestion(); }
 
-    /// Skips all lines that are left. Expectations that have begun are still judged, so the run is
-    /// that of the scenario without those lines.
+    /// Skips all remaining lines. Expectations that have begun are still checked, so the run equals
+    /// the run of the scenario without the skipped lines.
     void skipRemainingLines() { m_interpreter.skipRemainingLines(last()); }
     [[nodiscard]] const std::optional<scenario::interpreter::ScriptEnd>& scriptEnd() const
     {
         return m_interpreter.end();
     }
 
-    /// Repeats what another run of the same events did.
+    /// Skips the lines that another run with the same events has skipped.
     void skipRemainingLines(const scenario::interpreter::ScriptEnd& end)
     {
         m_interpreter.skipRemainingLines(end);
     }
 
-    /// The newest text, question or verdict.
+    /// Returns the latest text, question or verdict.
     [[nodiscard]] const scenario::interpreter::LessonStop& newestStop() const
     {
         return m_interpreter.newestStop();
     }
 
-    /// Failed lines, and at the end of the run also invariants that were broken unexpectedly.
+    /// Returns the failed lines and, at the end of the run, the invariants that were violated
+    /// unexpectedly.
     [[nodiscard]] std::vector<analysis::checkers::Verdict> failures() const;
 
-    /// The remarks so far, by event. An idle rule has one when it is removed or the scenario is
-    /// over. The cost does not depend on the length of the run.
+    /// Returns the warnings so far, sorted by event. A rule that matched no message gets its
+    /// warning when it is removed or the scenario ends. The cost does not depend on the length of
+    /// the run.
     [[nodiscard]] std::vector<scenario::interpreter::RunWarning> warnings() const;
 
 private:
@@ -166,14 +170,14 @@ private:
 
     scenario::interpreter::Interpreter m_interpreter;
     scenario::parser::NamedNodes m_named;
-    bool m_awaitsBoots = false; ///< an act needs nodes that have not started yet
+    bool m_awaitsBoots = false; ///< true while an act needs nodes that have not started yet
 
     Interventions m_interventions;
     std::size_t m_nextIntervention = 0;
     boost::container::small_vector<bool, 16> m_paused;
 
-    EventId m_observed{}; ///< the newest step that the invariants were shown
-    EventId m_lastEvaluated{}; ///< the newest event when the queries were last evaluated
+    EventId m_observed{}; ///< the latest step that the invariants have observed
+    EventId m_lastEvaluated{}; ///< the latest event at the last evaluation of the queries
 
     mutable std::unique_ptr<analysis::query::RunningCluster> m_cluster;
     mutable bool m_clusterFresh = false;

@@ -7,8 +7,8 @@ namespace lightcone::session {
 
 using LineObserver = void (*)(const std::string& file, std::size_t line);
 
-/// From now on, each Runner on this thread tells the line of its scenario before every step. So a
-/// program that has to end in the middle of one can say where it was.
+/// Sets a callback that each ScenarioRunner on this thread calls with its current scenario line
+/// before every step. A program that must abort in the middle of a step can then report the line.
 void setLineObserver(LineObserver);
 
 } // namespace lightcone::session

@@ -5,7 +5,7 @@
 
 namespace lightcone::session {
 
-/// The simulated world as a script sees it, during one call.
+/// Gives the Interpreter access to the simulation for the duration of one call.
 class ScenarioRunner::SimulationPort final : public scenario::interpreter::NamingPort
 {
 public:

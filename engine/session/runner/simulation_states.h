@@ -5,8 +5,7 @@
 
 namespace lightcone::session {
 
-/// The states of a branch at any event. They are found by repeating the run from the keyframe
-/// before.
+/// Provides the states of a branch at any event, by replaying the run from the preceding keyframe.
 class SimulationStates final : public trace::StateSource
 {
 public:
@@ -16,7 +15,7 @@ public:
 
     [[nodiscard]] trace::ClusterState at(EventId) const override;
 
-    /// Continues from one event to the next, or from a closer keyframe.
+    /// Replays from each event to the next, or from a keyframe if that is closer.
     void visit(std::span<const EventId>,
                const std::function<bool(EventId, const trace::ClusterState&)>& see) const override;
 

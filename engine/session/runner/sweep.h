@@ -22,23 +22,25 @@ struct SweepColumn
 };
 Result<SweepColumn> sweepColumn(const scenario::parser::Plan&, std::string_view text);
 
-/// Repeats a scenario, each time with a crash at another moment.
+/// The options of a sweep, which repeats a scenario with a crash at a different moment each time.
 struct SweepRequest
 {
     std::string target; ///< as in a scenario: a node's name, a role, or a query in parentheses
-    Duration downtime = std::chrono::milliseconds(500); ///< the time until it restarts; zero: never
+    /// The time until the target restarts; zero for no restart.
+    Duration downtime = std::chrono::milliseconds(500);
     Duration settle = std::chrono::seconds(2); ///< how long the run continues after its last line
-    std::vector<SweepColumn> durationColumns{}; ///< measures how long each one held
-    std::vector<SweepColumn> endColumns{}; ///< whether each one holds at the end
+    std::vector<SweepColumn> durationColumns{}; ///< the sweep measures how long each query held
+    /// The sweep reports whether each query holds at the end.
+    std::vector<SweepColumn> endColumns{};
 };
 
 /// The result of one run. Messages and writes count from the first request on.
 struct SweepRow
 {
-    NodeId victim{}; ///< none: no node crashed
+    NodeId victim{}; ///< unset if no node crashed
     EventId after{}; ///< the event right before the crash
     Instant at{};
-    std::string eventText{}; ///< that event in words: "tm1 hears from p1: VoteYes 1"
+    std::string eventText{}; ///< a description of the event `after`
     std::vector<std::string> outcomes{}; ///< how the clients' operations ended, in order
     std::vector<Duration> durations{};
     std::vector<bool> endValues{};
@@ -47,9 +49,9 @@ struct SweepRow
     std::vector<analysis::checkers::Verdict> failures{};
 };
 
-/// The first run has no crash. Then one run follows for each crash point: each step of the node and
-/// each change of its disk, from the first request on. Fails if the SweepRequest is invalid or the
-/// work was cancelled.
+/// Runs the scenario once without a crash, and then once for each crash point: each step of the
+/// target and each change of its disk, from the first request on. Returns an error if the request
+/// is invalid or the work is cancelled.
 Result<std::vector<SweepRow>> sweep(const scenario::parser::PlanPtr&, const SweepRequest&,
                                     const Progress& = {});
 

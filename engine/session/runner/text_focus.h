@@ -8,14 +8,14 @@
 
 namespace lightcone::session {
 
-/// What the subjects of a text name at this moment. A thing that does not exist now is left out.
-/// ofEvents: the focus of a query about events.
+/// Resolves the focus targets of a text at the current moment. Targets that do not exist now are
+/// omitted. `ofEvents` returns the focus of a query about events.
 scenario::pacing::Focus focusOfSubjects(
     const scenario::parser::Plan&, const scenario::parser::PlannedLine&,
     const std::vector<scenario::parser::FocusTarget>&, const analysis::query::ClusterView&,
     const std::function<scenario::pacing::Focus(const analysis::query::Query&)>& ofEvents);
 
-/// The newest events after one, and up to another, for which a query holds.
+/// Returns the latest events in (after, last] that match the query.
 std::vector<EventId> newestMatches(const analysis::query::Query&, const trace::TracePtr&,
                                    EventId after, EventId last);
 

@@ -14,7 +14,7 @@
 
 namespace lightcone::session {
 
-/// What is needed to find any moment of a branch. Usable on any thread.
+/// The data needed to reconstruct any moment of a simulated branch. Usable on any thread.
 struct SimulationView
 {
     trace::TracePtr trace{};
@@ -23,40 +23,43 @@ struct SimulationView
     std::uint64_t events = 0; ///< the number of events whose interventions are known
     const scenario::parser::Plan* plan = nullptr; ///< lives as long as the keyframes
     std::optional<scenario::interpreter::ScriptEnd> scriptEnd{};
-    EventId inherited{}; ///< the last event that a run of another kind made
+    EventId inherited{}; ///< the last event taken over from a run that was not simulated
 
-    /// The run at the end of the step that makes this event. `from`, if given and early enough,
-    /// shortens the way. nullptr if stop() returned true.
+    /// Returns the run at the end of the step that produces the event. Continues from `from`, if it
+    /// is given and early enough. Returns nullptr if stop() returned true.
     [[nodiscard]] std::unique_ptr<ScenarioRunner> replayTo(
         EventId, std::unique_ptr<ScenarioRunner> from = nullptr,
         const std::function<bool()>& stop = [] { return false; }) const;
 
-    /// The state right after this event. The run must come from runAt() for the same event.
+    /// Returns the state right after the event. The runner must come from replayTo() for the same
+    /// event.
     [[nodiscard]] StatePtr stateAt(EventId, const ScenarioRunner&) const;
 
-    /// The event up to which a run must be repeated. An act is shown before its consequences.
+    /// Returns the event up to which the run must be replayed to show the given event. An act is
+    /// shown before its consequences.
     [[nodiscard]] EventId replayTargetOf(EventId) const;
 };
 
-/// The history of a branch: its run, its trace and its keyframes.
+/// A simulated branch: its runner, its trace and its keyframes.
 class TracedSimulation
 {
 public:
     /// Starts a new run.
     explicit TracedSimulation(const scenario::parser::PlanPtr&);
 
-    /// Continues a run of another kind: the trace up to `at` is kept but cannot be repeated here.
+    /// Continues a run that was not simulated. The trace up to `at` is kept, but cannot be replayed
+    /// here.
     TracedSimulation(const trace::Trace& past, std::unique_ptr<ScenarioRunner> at,
                      std::string origin);
 
-    /// Shares everything up to that moment with another branch.
+    /// Forks another branch, and shares everything up to `at` with it.
     TracedSimulation(const SimulationView&, std::unique_ptr<ScenarioRunner> at, std::string origin);
 
     [[nodiscard]] const ScenarioRunner& run() const { return *m_run; }
     [[nodiscard]] RunOutput output() const { return {m_trace.get(), m_trace}; }
 
-    /// Hands the run so far to its readers. The trace's losses are brought up to date here, so that
-    /// a step does not pay for them.
+    /// Returns a view of the run so far. Also updates the trace's write losses, so that the steps
+    /// need not do that.
     [[nodiscard]] SimulationView view() const;
     [[nodiscard]] const std::shared_ptr<trace::Trace>& trace() const { return m_trace; }
 
@@ -67,7 +70,8 @@ public:
     void closeQuestion() { m_run->closeQuestion(); }
     void skipRemainingLines() { m_run->skipRemainingLines(); }
 
-    /// Replaces the interventions; those that are done must stay.
+    /// Replaces the interventions. The new list must keep the interventions that were already
+    /// executed.
     void setInterventions(std::vector<scenario::parser::PlannedLine> all)
     {
         m_run->setInterventions(
@@ -85,13 +89,14 @@ private:
     std::shared_ptr<Keyframes<ScenarioRunner>> m_keyframes;
     std::unique_ptr<ScenarioRunner> m_run;
     EventId m_inherited{};
-    EventId m_nextKeyframeAt{}; ///< the event from which another keyframe is worth its cost
+    EventId m_nextKeyframeAt{}; ///< the first event at which another keyframe is worth its cost
 };
 
-/// The scenario with all interventions, notes and arrows of the branch; it replays the run.
+/// Returns a scenario that replays the branch, with all its interventions, notes and arrows.
 std::string scenarioOf(const scenario::parser::Plan&, const SimulationView&);
 
-/// A new run. If the scenario names an event at which it opens, the run is already at its end.
+/// Starts a new run. If the scenario names an event at which it opens, the returned run is already
+/// at its end.
 std::unique_ptr<TracedSimulation> openedSimulation(const scenario::parser::PlanPtr&);
 
 } // namespace lightcone::session

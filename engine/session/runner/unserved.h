@@ -17,23 +17,23 @@ struct UnservedRequest
 {
     enum class Outcome : std::uint8_t {
         Refused,
-        Redirected, ///< by the one node that it was meant for
-        TimedOut, ///< nobody answered in time
-        Pending, ///< nobody had answered when the run ended
-        Queued, ///< its client was busy with an older request when the run ended
-        Failed, ///< it was answered with a failure
+        Redirected, ///< by the only node that the request was meant for
+        TimedOut, ///< no response arrived in time
+        Pending, ///< no response had arrived when the run ended
+        Queued, ///< the client was busy with an older request when the run ended
+        Failed, ///< the response reported a failure
     };
     Outcome outcome = Outcome::Refused;
-    std::size_t line = 0; ///< of the scenario's text
-    std::string text{}; ///< that line: "request put x 1"
-    EventId event{}; ///< the first answer, request or act that shows it
-    std::string responder{}; ///< who answered; empty: nobody
-    std::string why{}; ///< in words
+    std::size_t line = 0; ///< the line number in the scenario's text
+    std::string text{}; ///< the line's text: "request put x 1"
+    EventId event{}; ///< the first response, request or act that shows the outcome
+    std::string responder{}; ///< the node that responded; empty if none did
+    std::string why{}; ///< the reason, as text for the user
     std::uint64_t operations = 1;
-    std::string failure{}; ///< for Failed, the card's word: "aborted"
+    std::string failure{}; ///< for Failed: the failure's name on the card, such as "aborted"
 };
 
-/// The unserved requests of a finished run, in event order. Operations of a load that began just
+/// Returns the unserved requests of a finished run, in event order. Load operations that began just
 /// before the end do not count.
 std::vector<UnservedRequest> unservedRequestsOf(const ScenarioRunner&, const trace::Trace&);
 

@@ -4,10 +4,11 @@
 
 namespace lightcone::session {
 
-/// Release 0.1.0 recorded the first events of a real node with a slow clock far too early. The file
-/// has each machine's offset, so this moves them to their time, and says so in a note at the first
-/// event. No event changes its number. Other files stay as they are. Call it before anybody reads
-/// the trace. Returns the note; empty if nothing was moved.
+/// Corrects a trace file of release 0.1.0, which recorded the first events of a real node with a
+/// slow clock far too early. Moves those events to their true time, using each machine's offset
+/// from the file, and adds a note at the first event. Event numbers do not change, and other files
+/// are left unchanged. Call this before the trace is read. Returns the note; empty if no event was
+/// moved.
 std::string correctLateClocks(Recording&);
 
 } // namespace lightcone::session

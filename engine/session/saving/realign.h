@@ -4,10 +4,10 @@
 
 namespace lightcone::session {
 
-/// Gives a saved session the steps of its release, and checks whether it still runs as it was
-/// saved; another build or an edit can change that. If not, the result says from where it differs
-/// (Plan::notice), and has what the user did at the steps that correspond to the saved ones. Any
-/// other plan is returned as it is.
+/// Applies the behaviour of a saved session's release, and checks whether the session still runs as
+/// it was saved. Another build or an edit can change the run. In that case Plan::notice says where
+/// the run begins to differ, and the user's interventions move to the corresponding steps. A plan
+/// that is not a saved session is returned unchanged.
 Result<scenario::parser::PlanPtr> realigned(Result<scenario::parser::PlanPtr>);
 
 } // namespace lightcone::session

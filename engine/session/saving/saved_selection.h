@@ -16,18 +16,19 @@ constexpr std::string_view selectionPrefix = "#: select ";
 struct SavedSelection
 {
     std::optional<std::pair<Instant, Instant>> range{};
-    std::optional<Instant> incident{}; ///< when it begins
-    std::optional<Instant> episode{}; ///< when it begins
+    std::optional<Instant> incident{}; ///< the start time of the selected incident
+    std::optional<Instant> episode{}; ///< the start time of the selected episode
     std::string episodeName{}; ///< "crash n1"
     std::string request{}; ///< "c2#4"
-    bool hasStep = false; ///< the event of `#: open` is a step within the above
+    /// True if the event of `#: open` is a selected step within the selection above.
+    bool hasStep = false;
     friend bool operator==(const SavedSelection&, const SavedSelection&) = default;
 };
 
-/// Lines that it cannot read count as plain comments.
+/// Parses the selection from a scenario's text. Unrecognised lines count as plain comments.
 SavedSelection readSelection(std::string_view scenario);
 
-/// Appends the selection to a text from Session::toSessionText(), which has none.
+/// Appends the selection to a text from Session::toSessionText(), which contains no selection.
 std::string withSelection(std::string scenario, const SavedSelection&);
 
 } // namespace lightcone::session

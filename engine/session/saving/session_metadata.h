@@ -11,49 +11,50 @@
 
 namespace lightcone::session {
 
-/// How to recognize an event in a run that numbers its events differently.
+/// Identifies an event in a run that numbers its events differently.
 struct EventAnchor
 {
     Instant at{};
     std::uint32_t signature = 0;
 };
 
-/// What the `#:` comments of a saved session say. They do not change a run that repeats exactly.
+/// The content of a saved session's `#:` comments. It does not affect a run that repeats exactly.
 struct SessionMetadata
 {
     std::vector<trace::Annotation> annotations{};
     EventId opensAt{};
-    std::map<EventId, EventAnchor> steps{}; ///< by their last event
+    std::map<EventId, EventAnchor> steps{}; ///< keyed by each step's last event
     std::map<EventId, EventAnchor> events{};
     std::map<EventId, std::uint32_t> fingerprints{}; ///< see fingerprintOf()
     std::map<std::size_t, std::string> answers{}; ///< by the question's index in Plan::lines
-    std::string release{}; ///< that saved the session; empty before 0.6
+    std::string release{}; ///< the release that saved the session; empty before 0.6
 };
 
-/// A saved session is compared and opened up to this event, which keeps opening quick.
+/// A saved session is compared and opened only up to this event, which keeps opening fast.
 constexpr EventId lastMarkedEvent(2'000'000);
 
-/// Lines that it cannot read count as plain comments.
+/// Parses the metadata from a scenario's text. Unrecognised lines count as plain comments.
 SessionMetadata readMetadata(std::string_view scenario);
 
-/// The scenario with these marks in the place of its own, and without other branches.
+/// Returns the scenario with its metadata replaced, and without other branches.
 std::string withMetadata(std::string_view scenario, const SessionMetadata&);
 
-/// The scenario, marked to open at this event of its run.
+/// Returns the scenario, marked to open at the given event of its run.
 std::string withOpeningEvent(std::string_view scenario, const trace::Trace&, EventId);
 
-/// The marks for a run up to `end`.
+/// Returns the metadata for a run up to `end`.
 SessionMetadata metadataOf(const trace::Trace&,
                            const std::vector<scenario::parser::PlannedLine>& interventions,
                            EventId end);
 
-/// Covers the events after `after` up to `last`; of a long range, only its end.
+/// Hashes the events in (after, last]. Of a long range, only the end is hashed.
 std::uint32_t fingerprintOf(const trace::Trace&, EventId after, EventId last);
 
-/// Covers an event's kind, nodes and type of payload, but no numbers.
+/// Hashes an event's kind, nodes and payload type, but no numbers.
 std::uint32_t signatureOf(const trace::Event&);
 
-/// The signature of the step that ends with this event: that of its note, or of what began it.
+/// Returns the signature of the step that ends with `last`: the signature of the step's note, or
+/// else of the event that began the step.
 std::uint32_t signatureOfStep(const trace::Trace&, EventId last);
 
 } // namespace lightcone::session

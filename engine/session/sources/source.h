@@ -21,31 +21,31 @@ using SourcePtr = std::unique_ptr<Source>;
 /// The user's answers, by the question's index in Plan::lines.
 using Answers = std::map<std::size_t, std::string>;
 
-/// A rest that only a command ends.
+/// An idle time so long that in practice only a command ends it.
 constexpr Duration untilWoken = std::chrono::hours(24);
 
 /// Returns true when a state is no longer needed.
 using IsStale = std::function<bool()>;
 
-/// How long a session works before it looks for commands.
+/// How long a session works before it checks for commands.
 constexpr Duration sliceTime = std::chrono::milliseconds(8);
 
 /// A line that the user has entered.
 struct UserAct
 {
     std::string line;
-    std::string name; ///< from SourceView::read()
+    std::string name; ///< the result of SourceView::normalizeAct()
 };
 
-/// A source at one moment. It never changes and does not refer to its source, so other threads read
-/// it while the run goes on.
+/// An immutable view of a source at one moment. It does not refer to its source, so other threads
+/// can read it while the run continues.
 struct SourceView
 {
     trace::TracePtr trace{};
     std::shared_ptr<const trace::StateSource> states{}; ///< nullptr if unknown
-    EventId last{}; ///< the newest event that is shown
+    EventId last{}; ///< the latest event that is shown
     Instant now{};
-    scenario::parser::PlanPtr plan{}; ///< nullptr if the simulator does not know its protocol
+    scenario::parser::PlanPtr plan{}; ///< nullptr if the simulator does not know the protocol
     Answers answers{};
     std::vector<LiveNode> nodes{};
 
@@ -56,55 +56,59 @@ struct SourceView
 
     [[nodiscard]] virtual bool hasEvent(EventId event) const { return event <= last; }
 
-    /// The state after an event that it has; nullptr if it is unknown or no longer needed. Only
-    /// the state worker calls it.
+    /// Returns the state after one of the view's events, or nullptr if the state is unknown or no
+    /// longer needed. Only the StateWorker calls this.
     [[nodiscard]] virtual StatePtr stateAt(EventId, const IsStale&) const;
 
-    /// The line in its usual spelling. The error says why it is no act for this source.
+    /// Returns the line in its canonical spelling, or an error if it is not a valid act for this
+    /// source.
     [[nodiscard]] virtual Result<std::string> normalizeAct(std::string_view line) const;
 
-    /// See Session. Only the view of the current branch is asked.
+    /// See Session::whyNot(). Called only on the view of the current branch.
     [[nodiscard]] virtual std::optional<std::string> whyNot(std::string_view line) const = 0;
 
     [[nodiscard]] virtual Result<std::string> scenario() const = 0;
     [[nodiscard]] virtual Result<void> save(const std::string& path, const Progress&) const;
 
-    /// A source that runs another scenario beside this one; nullptr if there can be none.
+    /// Returns a source that runs another scenario beside this source, or nullptr if that is not
+    /// supported.
     [[nodiscard]] virtual SourcePtr createSibling(const std::string& /*scenario*/) const;
 
 protected:
-    /// scenario: the one that replays the run, if it is not the trace's.
+    /// `scenario` is the scenario that replays the run, if it differs from the trace's own
+    /// scenario.
     [[nodiscard]] Result<void> write(const std::string& path, const Progress&,
                                      std::optional<std::string> scenario) const;
 };
 
 using SourceViewPtr = std::shared_ptr<const SourceView>;
 
-/// Where the events of one branch come from. Only the session's thread calls it. The defaults are
-/// those of a source that does nothing, so a source overrides what its Abilities promise.
+/// Produces the events of one branch. Only the session's thread calls a source. The default
+/// implementations do nothing, so a source overrides the functions that its Abilities promise.
 class Source
 {
 public:
-    /// Why the playback stops from outside.
+    /// Why the session stops the playback.
     enum class HaltReason : std::uint8_t { Pause, Manual, OtherBranch };
 
     struct Fork
     {
         SourcePtr source;
-        EventId at{}; ///< the last event that it shares with its parent
+        EventId at{}; ///< the last event shared with the parent
     };
 
-    /// What has happened since the session asked last.
+    /// The changes since the session last called takeUpdate().
     struct Update
     {
         std::optional<std::string> problem{}; ///< replaces Snapshot::problem
-        bool acted = false; ///< an act was done
+        bool acted = false; ///< true if an act was executed
     };
 
     struct BackgroundResult
     {
-        Duration idleTime = untilWoken; ///< how long nothing more is due
-        bool renumbered = false; ///< older events were dropped, and the others have new numbers
+        Duration idleTime = untilWoken; ///< the time until more work is due
+        /// True if older events were dropped, and the rest were renumbered.
+        bool renumbered = false;
     };
 
     explicit Source(Abilities can)
@@ -117,80 +121,82 @@ public:
 
     [[nodiscard]] const Abilities& abilities() const { return m_abilities; }
 
-    /// The end of the branch, as it is shown.
+    /// Returns the last event of the branch that is shown.
     [[nodiscard]] virtual EventId last() const = 0;
     [[nodiscard]] virtual Instant now() const = 0;
 
     // Advancing
 
-    /// Comes before each start, act and fork, and may take long. Returns a source of the same run
-    /// that takes its place for these; nullptr if it needs none. The error says why the run cannot
-    /// go on.
+    /// Called before each start, act and fork, and may take long. Returns a replacement source for
+    /// the same run that supports these operations, or nullptr if none is needed. Returns an error
+    /// if the run cannot continue.
     virtual Result<SourcePtr> prepare(const Progress&) { return SourcePtr(); }
 
-    /// The playback has a new goal.
+    /// Called when the playback gets a new goal.
     virtual void start(Playback&) { }
 
-    /// Does a little of what is due on the current branch, also while the playback is stopped.
-    /// Returns how long nothing more is due.
+    /// Does a small part of the work that is due on the current branch, even while the playback is
+    /// stopped. Returns the time until more work is due.
     virtual Duration advance(Playback&) { return untilWoken; }
 
-    /// Does what cannot wait, whichever branch is current.
+    /// Does the work that cannot wait, whichever branch is current.
     virtual BackgroundResult doBackgroundWork(bool /*hasForks*/) { return {}; }
 
-    /// The playback is about to be stopped.
+    /// Called just before the playback is stopped.
     virtual void halt(const Playback&, HaltReason) { }
 
-    /// The session's thread is about to end.
+    /// Called just before the session's thread ends.
     virtual void close() { }
 
     // Acts and forks
 
-    /// Executes a line at the end, now or as soon as it can. The result is news.
+    /// Executes a line at the end of the branch, now or as soon as possible. The result is reported
+    /// through takeUpdate().
     virtual void act(const UserAct&, Playback&) { }
 
-    /// Why a fork at that event cannot begin with this line, in one sentence.
+    /// Returns why a fork at the given event cannot begin with this line, in one sentence; nullopt
+    /// if it can.
     [[nodiscard]] virtual std::optional<std::string> whyNotAt(const UserAct&, EventId) const
     {
         return std::nullopt;
     }
 
-    /// A source that goes on from that event. The names are those of its branch and of this one.
+    /// Returns a source that continues from the given event. `name` is the name of the new branch,
+    /// and `parent` the name of this branch.
     [[nodiscard]] virtual Result<Fork> fork(EventId, const std::string& name,
                                             const std::string& parent) const;
 
-    /// How many acts can be undone.
     [[nodiscard]] virtual std::size_t undoableActCount() const { return 0; }
 
-    /// A source that ends before the last of them.
+    /// Returns a source that ends before the last undoable act.
     [[nodiscard]] virtual SourcePtr beforeLastAct() const { return nullptr; }
 
     // Lessons
 
-    /// Whether a scenario has no lines left.
+    /// Returns true if the scenario has no lines left.
     [[nodiscard]] virtual bool isOver() const { return false; }
     [[nodiscard]] virtual bool hasOpenQuestion() const { return false; }
 
     /// Closes the open question.
     virtual void answer(const std::string& /*choice*/) { }
 
-    /// Leaves the rest of the scenario out, with its open question.
+    /// Skips the rest of the scenario, including its open question.
     virtual void skipRemainingLines() { }
 
-    /// Runs the scenario to its last line, past its questions. The error says why it has stopped
+    /// Runs the scenario to its last line, past its questions. Returns an error if the run stops
     /// earlier.
     virtual Result<void> runToEnd(const Progress&) { return {}; }
 
     // Showing
 
-    /// playback: nullptr unless the branch is the current one.
+    /// `playback` is nullptr unless this is the current branch.
     [[nodiscard]] virtual SourceViewPtr view(const Playback* playback) = 0;
 
-    /// Adds what a snapshot says about the current branch: checks, lessons and the like. Corrects
-    /// what the playback cannot know.
+    /// Adds the data of the current branch to the snapshot, such as checks and line results. Also
+    /// corrects the fields that the playback cannot know.
     virtual void fillSnapshot(Snapshot&) const = 0;
 
-    /// The last view is out of date.
+    /// Marks the last view as out of date.
     void invalidate() { m_outdated = true; }
     bool takeOutdated() { return std::exchange(m_outdated, false); }
     Update takeUpdate() { return std::exchange(m_update, {}); }

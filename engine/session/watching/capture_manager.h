@@ -14,7 +14,7 @@
 
 namespace lightcone::session {
 
-/// A part of a live run that gets a file of its own.
+/// An interval of a live run that is saved in a file of its own.
 struct CaptureInterval
 {
     std::string why;
@@ -23,60 +23,63 @@ struct CaptureInterval
     Instant until;
 };
 
-/// Judges the trigger of a live run, and has the stretches around it written on another thread. It
-/// reads no clock. For one thread.
+/// Evaluates the capture trigger of a live run, and writes the interval around each trigger to a
+/// file on another thread. The manager reads no clock. Use it on one thread.
 class CaptureManager
 {
 public:
     /// Runs on another thread.
     using Writer = std::function<Result<void>(const std::filesystem::path&)>;
 
-    /// folder: empty if nothing is kept. writerOf: takes what it needs of the run as it is now.
+    /// An empty `folder` disables captures. `writerOf` copies what its Writer needs from the
+    /// current run.
     CaptureManager(std::filesystem::path folder,
                    std::function<Writer(const CaptureInterval&)> writerOf);
 
-    /// The run has this trace from now on, whose events so far do not trigger. Call write() first
-    /// if its events have other numbers.
+    /// Switches to another trace, whose existing events do not trigger. Call write() first if the
+    /// new trace numbers its events differently.
     void setTrace(trace::TracePtr);
 
-    /// The end of the run is made again in this trace. Its new events are judged, but until
-    /// finishRebuild(), what has triggered before does not trigger again.
+    /// Switches to a trace in which the end of the run is being rebuilt. New events are checked,
+    /// but until finishRebuild(), an earlier trigger does not fire again.
     void rewind(trace::TracePtr);
     void finishRebuild();
 
-    /// query: the trigger's, parsed.
+    /// `query` is the trigger's query, parsed.
     void setTrigger(CaptureTrigger, std::optional<analysis::query::Query> query);
 
-    /// Call this after each step. `states` may be nullptr unless asksStates().
+    /// Call this after each step. `states` may be nullptr unless needsStates().
     void checkTrigger(const analysis::query::ClusterView* states);
     [[nodiscard]] bool needsStates() const { return m_trigger && m_trigger->needsStates(); }
 
     void captureAround(EventId, std::string why);
 
-    // For a run that judges the trigger by itself, in place of follow() and judge().
+    // For a run that evaluates the trigger itself, instead of calling setTrace() and
+    // checkTrigger().
     [[nodiscard]] std::string armedQuery() const { return m_query ? m_query->text() : ""; }
-    void onTriggered(const Result<EventId>&); ///< the error says why the query cannot be judged
+    void onTriggered(const Result<EventId>&); ///< an error says why the query cannot be evaluated
     void moveTo(trace::TracePtr, const std::function<EventId(EventId)>& sameEvent);
 
-    /// Whether a stretch waits for its end.
+    /// Returns true if a capture is waiting for the end of its interval.
     [[nodiscard]] bool hasPendingCapture() const { return m_capture.has_value(); }
 
-    /// Writes a stretch that has ended. now: any clock that goes on when the nodes do nothing.
+    /// Writes a capture whose interval has ended. `now` comes from any clock that also advances
+    /// while the nodes are idle.
     void flush(Instant ofRun, Duration now);
 
-    /// Begins to write the stretch that waits, as far as it has come.
+    /// Starts writing the pending capture with the events so far.
     void write();
 
-    /// Keeps another file.
+    /// Saves an additional file with the given writer.
     void writeLater(const std::string& why, Writer);
 
     [[nodiscard]] RecorderStatus status() const;
 
-    /// So many stretches are kept until the trigger is set again.
+    /// The max number of captures until the trigger is set again.
     static constexpr unsigned maxCaptures = 20;
 
 private:
-    /// A time in which a reason has had its chance to trigger.
+    /// An interval in which the reason `why` has already had its chance to trigger.
     struct CheckedInterval
     {
         std::string why;
@@ -97,14 +100,14 @@ private:
     RecorderStatus m_status;
     std::optional<analysis::query::Query> m_query;
     std::optional<Breakpoint> m_trigger;
-    bool m_held = false; ///< the query held after the last step
+    bool m_held = false; ///< true if the query held after the last step
     unsigned m_triggered = 0;
     std::optional<CaptureInterval> m_capture;
-    std::optional<Duration> m_deadline; ///< of m_stretch
+    std::optional<Duration> m_deadline; ///< when m_capture is written at the latest
     std::deque<CheckedInterval> m_checkedIntervals;
-    trace::TracePtr m_replaced; ///< while the run is rebuilt
-    std::optional<CaptureInterval> m_waited; ///< in m_replaced
-    std::filesystem::path m_file; ///< that m_writing writes
+    trace::TracePtr m_replaced; ///< the previous trace, while the run is rebuilt
+    std::optional<CaptureInterval> m_waited; ///< the capture that was pending in m_replaced
+    std::filesystem::path m_file; ///< the file that m_writing writes
     std::future<Result<void>> m_writing; ///< its destructor waits for the file
 };
 

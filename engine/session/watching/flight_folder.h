@@ -9,14 +9,15 @@
 
 namespace lightcone::session {
 
-/// The name of a part of a flight recording, counted from 1: "000012.flight".
+/// Returns the file name of a part of a flight recording, such as "000012.flight". Parts are
+/// numbered from 1.
 std::string flightPartName(std::uint64_t number);
 
-/// After an error, a recorder begins a new part so much later.
+/// After an error, a recorder waits this long before it begins a new part.
 constexpr Duration recorderRetryDelay = std::chrono::seconds(10);
 
-/// The folder in which one connection is recorded. Only its owner can read it. It is locked and
-/// marked as unfinished while this object lives.
+/// The folder in which one connection is recorded. Only its owner can read the folder. It is locked
+/// and marked as unfinished while this object exists.
 class FlightRecordingFolder
 {
 public:
@@ -25,14 +26,14 @@ public:
     FlightRecordingFolder& operator=(const FlightRecordingFolder&) = delete;
     ~FlightRecordingFolder();
 
-    /// Empty if nothing is recorded.
+    /// Returns an empty path if nothing is recorded.
     [[nodiscard]] const std::filesystem::path& path() const { return m_path; }
     [[nodiscard]] const WatchSettings& settings() const { return m_settings; }
 
-    /// Makes the folder and locks it; also again, because somebody may have removed it.
+    /// Creates and locks the folder. May be called again, because the folder may have been removed.
     Result<void> createAndLock();
 
-    /// Removes the parts of all connections that are beyond the limits.
+    /// Removes the oldest parts of all connections, as far as they exceed the limits.
     void removeOldest() const;
 
 private:
@@ -40,7 +41,7 @@ private:
 
     WatchSettings m_settings;
     std::filesystem::path m_path;
-    int m_lock = -1; ///< a descriptor
+    int m_lock = -1; ///< a file descriptor
 };
 
 } // namespace lightcone::session

@@ -17,7 +17,7 @@ struct FlightRecordingFile
         Part,
         Growing, ///< the part that a window is writing
         Interrupted, ///< the last part of a window that crashed
-        Captured, ///< a stretch around a trigger; only the user removes it
+        Captured, ///< the interval around a trigger; only the user removes it
     };
     std::filesystem::path path{};
     Kind kind = Kind::Part;
@@ -26,10 +26,11 @@ struct FlightRecordingFile
     std::uint64_t bytes = 0;
 };
 
-/// The newest first.
+/// Returns the recordings in the folder, newest first.
 std::vector<FlightRecordingFile> listFlightRecordings(const std::filesystem::path& folder);
 
-/// The user has been told of this interrupted recording. It is an ordinary part from now on.
+/// Turns an interrupted recording into an ordinary part. Call this once the user has been notified
+/// of it.
 void acknowledgeInterrupted(const FlightRecordingFile&);
 
 Result<void> removeFlightRecording(const FlightRecordingFile&);

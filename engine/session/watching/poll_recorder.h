@@ -9,8 +9,8 @@
 
 namespace lightcone::session {
 
-/// Everything that remains of a polled run: its newest events for the window, the flight recording,
-/// and the stretches around triggers. It reads no clock. For one thread.
+/// Stores a polled run: the latest events for the window, the flight recording, and the captures
+/// around triggers. The recorder reads no clock. Use it on one thread.
 class PollRecorder
 {
 public:
@@ -18,17 +18,17 @@ public:
     PollRecorder(const PollRecorder&) = delete;
     PollRecorder& operator=(const PollRecorder&) = delete;
 
-    /// Completes the flight recording, and writes the stretch that is being kept.
+    /// Completes the flight recording, and writes the pending capture.
     ~PollRecorder();
 
     void addPoll(const PollSample&);
     [[nodiscard]] const PolledRun& run() const { return m_run; }
 
-    /// Replaces a run that is too long by one with its newest events, and returns whether it did.
-    /// needed: the user needs the older events, so they stay as long as they may.
+    /// Drops the older events if the run is too long, and returns true if it did. If `needed` is
+    /// true, the user needs the older events, so they are kept as long as the limits allow.
     bool dropOldEvents(bool needed);
 
-    /// Writes what is due. From then on it survives the end of this process.
+    /// Writes the data that is due, so that it survives the end of this process.
     void flush(Instant ofWatch);
 
     CaptureManager& captures() { return m_captures; }

@@ -5,10 +5,11 @@
 
 namespace lightcone::session {
 
-/// Why a polled run takes no act.
+/// The reason with which a polled run refuses every act.
 constexpr const char* readOnlyReason = "this window only reads the status of this cluster";
 
-/// A polled run as a source shows it. The polls go on; playback only moves the end that is shown.
+/// Plays a polled run on behalf of a source. Polling always continues; playback only moves the last
+/// event that is shown.
 class PolledPlayback final : public PollRecorder
 {
 public:
@@ -18,10 +19,10 @@ public:
     [[nodiscard]] Instant now() const { return (*run().trace())[m_head].at; }
     [[nodiscard]] bool isFollowing() const { return m_follows; }
 
-    /// Shortens the run and follows its end. Returns whether the events have new numbers.
+    /// Drops old events and follows the end of the run. Returns true if the events were renumbered.
     bool doBackgroundWork(UserActivity);
 
-    // As those of Source.
+    // See the functions of Source with the same names.
     void start(Playback&);
     Duration advance(Playback&);
     void halt(Source::HaltReason why) { m_follows = why == Source::HaltReason::Manual; }
@@ -32,8 +33,8 @@ private:
     bool advanceOnePoll(Playback&);
 
     EventId m_head{1}; ///< the last event that is shown
-    bool m_follows = true; ///< the head is the newest event
-    bool m_wasShortened = false; ///< since the playback got its goal
+    bool m_follows = true; ///< true if m_head follows the latest event
+    bool m_wasShortened = false; ///< true if events were dropped since the playback got its goal
 };
 
 } // namespace lightcone::session

@@ -14,12 +14,12 @@ namespace lightcone::session {
 /// One step of a run that is only polled.
 struct PollSample
 {
-    Instant at{}; ///< since the watch began
+    Instant at{}; ///< the time since the watch began
     node::Member member{};
-    describe::Value state{}; ///< of the card's shape; nothing if the member is silent
-    std::string whyNoResponse{}; ///< why; empty if this step has only notes
+    describe::Value state{}; ///< has the card's state shape; empty if the member is silent
+    std::string whyNoResponse{}; ///< empty if this step has only notes
     std::vector<std::string> notes{};
-    std::vector<trace::LinkState> links{}; ///< all that are known to be cut
+    std::vector<trace::LinkState> links{}; ///< all links that are known to be cut
 };
 
 /// The states of a polled run, and the time of day at which it began.
@@ -31,40 +31,40 @@ public:
 private:
     friend class PolledRun;
 
-    trace::TimeOfDay m_began{}; ///< the watch
+    trace::TimeOfDay m_began{}; ///< when the watch began
     Instant m_origin{}; ///< the watch's time at the trace's time 0
 };
 
-/// Turns polls into a trace with states. It reads no clock. For one thread.
+/// Turns polls into a trace with states. The class reads no clock. Use it on one thread.
 class PolledRun
 {
 public:
-    /// began: the time of day at the watch's time 0. origin: the watch's time at which this run
-    /// begins.
+    /// `began` is the time of day at the watch's time 0. `origin` is the watch's time at which this
+    /// run begins.
     PolledRun(trace::RunInfo, trace::TimeOfDay began, Instant origin);
 
-    /// A run that begins with the states after one event of another, and has its events from there
-    /// up to `last`. `note` becomes an event after the step of `noted`.
+    /// Returns a run that begins with another run's states after the event `after`, and copies the
+    /// following events up to `last`. `note` becomes an event after the step of `noted`.
     static PolledRun partOf(const PolledStates&, EventId after, EventId last, EventId noted = {},
                             const std::string& note = {});
 
-    /// A member that is new makes a new trace with the same events.
+    /// Adding a new member creates a new trace with the same events.
     void addMember(const node::Member&);
 
-    /// Its member must be known, or none.
+    /// The sample's member must have been added, or be unset.
     void addPoll(const PollSample&);
 
     [[nodiscard]] const std::shared_ptr<const PolledStates>& states() const { return m_states; }
     [[nodiscard]] trace::TracePtr trace() const { return m_trace; }
     [[nodiscard]] EventId last() const { return EventId(m_trace->size()); }
 
-    /// The run's time at a time of the watch.
+    /// Converts a time of the watch to the run's time.
     [[nodiscard]] Instant timeOf(Instant) const;
 
-    /// About the memory that its events and states take.
+    /// Returns the approximate memory of the run's events and states.
     [[nodiscard]] std::uint64_t bytes() const { return m_bytes; }
 
-    /// What an event with a usual state takes.
+    /// The memory of an event with a typical state.
     static constexpr std::uint64_t usualEventBytes = 300;
 
 private:
@@ -82,7 +82,7 @@ private:
     bool m_hasLinks = false;
 };
 
-/// The last event of the step that this event belongs to, as far as `last`.
+/// Returns the last event of the step that contains the given event, but at most `last`.
 EventId endOfPoll(const trace::Trace&, EventId, EventId last);
 
 } // namespace lightcone::session

@@ -23,7 +23,7 @@ public:
     virtual Result<void> endFaults(const std::vector<std::string>& /*lines*/) { return {}; }
     [[nodiscard]] virtual bool ownsNodes() const { return false; }
 
-    // As they were reported last. Safe on any thread.
+    // These functions return the values last passed to report(). Safe on any thread.
     [[nodiscard]] trace::TracePtr reportedTrace() const
     {
         const std::lock_guard lock(m_mutex);
@@ -43,7 +43,7 @@ public:
 protected:
     [[nodiscard]] UserActivity userActivity() const { return m_userActivity; }
 
-    /// Call this with each view, at least.
+    /// Call this at least once for each view.
     void report(RecorderStatus status, trace::TracePtr trace)
     {
         const std::lock_guard lock(m_mutex);
@@ -67,7 +67,7 @@ private:
     std::vector<InjectedFault> m_injected;
 };
 
-/// A session whose first branch has this source. It is also a LiveWatch.
+/// Returns a session whose first branch has this source. The session is also a LiveWatch.
 std::unique_ptr<Session> watchingSession(std::unique_ptr<WatchingSource>,
                                          std::shared_ptr<EventLoop>);
 

@@ -11,7 +11,7 @@
 
 namespace lightcone::session {
 
-/// The states of a run whose beginning and end have different sources.
+/// Joins two state sources, for a run whose first part has a different source than the rest.
 class JoinedStates final : public trace::StateSource
 {
 public:

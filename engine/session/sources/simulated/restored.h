@@ -9,7 +9,7 @@ namespace lightcone::session {
 struct RestoredTree
 {
     BranchTree branches{};
-    std::string problem{}; ///< why a branch is not as it was saved
+    std::string problem{}; ///< why a branch differs from the saved branch
     EventId opensAt{};
 };
 

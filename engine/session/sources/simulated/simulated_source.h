@@ -13,33 +13,35 @@
 
 namespace lightcone::session {
 
-/// A session that runs a scenario.
+/// Returns a session that simulates a scenario.
 std::unique_ptr<Session> simulatedSession(const scenario::parser::PlanPtr&);
 
-/// Continues a saved session.
+/// Returns a session that continues a saved session.
 std::unique_ptr<Session> restoredSession(std::vector<RestoredBranch>);
 
-/// The part of a run before the simulation, if it began as a run of another kind.
+/// The part of a run before the simulation took over, if the run did not begin as a simulation.
 struct PriorRun
 {
     std::shared_ptr<const trace::StateSource> states{};
     EventId end{}; ///< the last event that was not simulated
 };
 
-/// A branch in the simulated world.
+/// The source of a simulated branch.
 class SimulatedSource final : public Source
 {
 public:
-    /// What a branch has from the branches before it.
+    /// The state that a branch inherits from its ancestors.
     struct InheritedState
     {
         PriorRun prior{};
-        std::size_t acts = 0; ///< interventions of the parent, which cannot be undone here
-        std::shared_ptr<Answers> answers = std::make_shared<Answers>(); ///< an undo keeps them
+        /// The number of the parent's interventions, which cannot be undone here.
+        std::size_t acts = 0;
+        std::shared_ptr<Answers> answers = std::make_shared<Answers>(); ///< kept across an undo
         std::shared_ptr<StateFinder> finder = std::make_shared<StateFinder>();
     };
 
-    /// recorded: the simulation repeats a recording, so only its forks grow.
+    /// `recorded` is true if the simulation repeats a recording. Only forks of such a branch can
+    /// grow.
     SimulatedSource(std::unique_ptr<TracedSimulation>, InheritedState, bool recorded = false);
 
     [[nodiscard]] EventId last() const override { return run().last(); }

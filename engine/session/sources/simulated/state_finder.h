@@ -8,11 +8,11 @@
 
 namespace lightcone::session {
 
-/// Finds states of branches and remembers the latest results. For one thread.
+/// Computes the states of simulated branches, and caches the latest results. Not thread-safe.
 class StateFinder
 {
 public:
-    /// nullptr if stale() returned true, or if the branch has no such event.
+    /// Returns nullptr if the IsStale callback returned true, or if the branch has no such event.
     StatePtr find(const SimulationView&, EventId, const IsStale&);
 
 private:
@@ -24,7 +24,8 @@ private:
     };
 
     std::list<CacheEntry> m_cache; ///< most recently used first
-    std::unique_ptr<ScenarioRunner> m_run; ///< the run at the last result, to continue from
+    /// The run at the last result, from which the next call may continue.
+    std::unique_ptr<ScenarioRunner> m_run;
     trace::TracePtr m_runTrace;
 };
 

@@ -3,7 +3,8 @@
 #include <string>
 #include <string_view>
 
-/// The classes and cases of ASCII characters. Unlike <cctype>, they do not depend on the locale.
+/// Classifies ASCII characters and converts their case. Unlike <cctype>, these functions do not
+/// depend on the locale.
 namespace lightcone::ascii {
 
 constexpr bool isDigit(char c)

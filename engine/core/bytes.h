@@ -33,7 +33,7 @@ public:
         byte(static_cast<std::uint8_t>(value));
     }
 
-    /// Short for small numbers of either sign.
+    /// Appends a signed number as a zigzag varint, which is short for small numbers of either sign.
     void zigzag(std::int64_t value) { varint(folded(value)); }
     static std::uint64_t folded(std::int64_t value)
     {
@@ -44,7 +44,7 @@ public:
     void fixed64(std::uint64_t value) { fixed(value); }
     void raw(BytesView bytes) { m_out->append(bytes); }
 
-    /// A length as varint, then the bytes.
+    /// Appends the length as a varint, and then the bytes.
     void text(BytesView bytes)
     {
         varint(bytes.size());
@@ -127,8 +127,8 @@ public:
         return raw(size);
     }
 
-    /// The number of elements, each of which takes at least `leastBytesEach` bytes. A larger number
-    /// than the remaining bytes allow is an error.
+    /// Reads the number of elements of a list, each of which takes at least `leastBytesEach` bytes.
+    /// Fails and returns 0 if the remaining bytes cannot hold that many elements.
     std::size_t count(std::size_t leastBytesEach = 1)
     {
         const auto value = varint();

@@ -9,8 +9,8 @@ namespace lightcone {
 /// Ends the program with a message on stderr. Assertions stay on in every build.
 [[noreturn]] void checkFailed(std::string_view what, const boost::source_location& where);
 
-/// States what must be true if the program is correct. Do not use it for errors of users, files or
-/// sockets.
+/// Asserts a condition that must hold if the program is correct. Do not use check() for errors in
+/// user input, files or sockets.
 inline void check(bool holds, std::string_view what = "a condition of the program",
                   const boost::source_location& where = BOOST_CURRENT_LOCATION)
 {

@@ -19,39 +19,40 @@ public:
 
     std::uint64_t next();
 
-    /// Uniform in [0, bound); bound > 0.
+    /// Returns a uniform number in [0, bound). Requires bound > 0.
     std::uint64_t below(std::uint64_t bound);
 
-    /// Uniform in [low, high], both included.
+    /// Returns a uniform value in [low, high], both included.
     std::int64_t between(std::int64_t low, std::int64_t high);
     Duration between(Duration low, Duration high);
 
-    /// Uniform in [0, 1).
+    /// Returns a uniform number in [0, 1).
     double unit();
 
-    /// True with the given probability.
+    /// Returns true with the given probability.
     bool chance(double probability);
 
-    /// Exponential with the given mean.
+    /// Returns an exponentially distributed duration with the given mean.
     Duration exponential(Duration mean);
 
-    /// Standard normal, by Marsaglia's polar method.
+    /// Returns a standard normal number, using Marsaglia's polar method.
     double normal();
 
-    /// Median times e to the (sigma × normal): the long-tailed shape of real latencies.
+    /// Returns median × exp(sigma × normal()), which has the long tail of real latencies.
     Duration logNormal(Duration median, double sigma);
 
-    /// An independent generator for one purpose. It does not depend on how much of this one was
-    /// used.
+    /// Returns an independent generator for the given purpose. The result does not depend on how
+    /// many numbers this generator has produced.
     [[nodiscard]] Dice fork(std::uint64_t purpose) const;
 
     friend bool operator==(const Dice&, const Dice&) = default;
 
-    /// The state that restored() needs to continue exactly here.
+    /// Returns the internal state. Pass it to restored() to continue the sequence from this point.
     [[nodiscard]] const std::array<std::uint64_t, 4>& state() const { return m_state; }
     [[nodiscard]] std::uint64_t seed() const { return m_seed; }
 
-    /// The generator with this state() and seed(); nothing for an invalid state, such as all zeros.
+    /// Returns a generator with the given state() and seed(), or nullopt if the state is invalid,
+    /// for example all zeros.
     static std::optional<Dice> restored(const std::array<std::uint64_t, 4>& state,
                                         std::uint64_t seed);
 
@@ -60,7 +61,8 @@ private:
     std::uint64_t m_seed = 0;
 };
 
-/// Natural logarithm and exponential from basic operations, identical on every machine.
+/// The natural logarithm and the exponential function. Both use only basic operations, so their
+/// results are identical on every machine.
 double portableLog(double);
 double portableExp(double);
 

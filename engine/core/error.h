@@ -14,7 +14,8 @@ namespace lightcone {
 /// column start at 1; 0 means unknown.
 struct Error
 {
-    /// The failures that a caller handles in a special way. No caller reads `message`.
+    /// Identifies the failures that callers handle specially, so that no caller has to parse
+    /// `message`.
     enum class Code : std::uint8_t { Other, InUse, IncompatibleBuild };
 
     std::string message;
@@ -23,7 +24,8 @@ struct Error
     std::size_t column = 0;
     Code code = Code::Other;
 
-    /// "lossy.scenario:3:9: expected a node's name, found '7'"
+    /// Returns the message with its location: "lossy.scenario:3:9: expected a node's name, found
+    /// '7'".
     [[nodiscard]] std::string text() const;
 };
 

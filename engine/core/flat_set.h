@@ -6,9 +6,9 @@
 
 namespace lightcone {
 
-/// A small sorted set in contiguous memory. It inserts the elements of a range one by one. The
-/// range insertion of boost::container::flat_set instantiates a sort and a merge for large ranges,
-/// and these take longer to compile than a protocol's own code.
+/// A small sorted set in contiguous memory. Unlike boost::container::flat_set, FlatSet inserts the
+/// elements of a range one by one. Boost's range insertion instantiates a sort and a merge for
+/// large ranges, which take longer to compile than a protocol's own code.
 template <class T>
 class FlatSet : public boost::container::flat_set<T>
 {

@@ -6,11 +6,12 @@
 
 namespace lightcone {
 
-/// While it exists, its thread pauses after each portion of freed blocks. It takes effect only in
-/// programs whose `operator delete` calls countFree().
+/// Slows down a thread that frees much memory: while a FreePacer exists, its thread pauses after
+/// every `portion` freed blocks. This only works in programs whose `operator delete` calls
+/// countFree().
 ///
 /// With mimalloc, the allocating thread must collect each block that another thread frees.
-/// Collecting a million blocks at once stalls it for 0.1 s or more.
+/// Collecting a million blocks at once stalls the allocating thread for 0.1 s or more.
 class FreePacer
 {
 public:

@@ -5,7 +5,8 @@
 
 namespace lightcone {
 
-/// A 64-bit fingerprint that is the same on every machine and build. Not secure against attackers.
+/// Computes a 64-bit hash that is the same on every machine and build. Not secure against
+/// attackers.
 class Hasher
 {
 public:

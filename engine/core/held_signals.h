@@ -2,9 +2,9 @@
 
 namespace lightcone {
 
-/// While one exists in any thread, SIGINT, SIGTERM, SIGHUP and SIGQUIT do not end the process. A
-/// signal that came meanwhile ends it when the last one is destroyed. Signals that the program
-/// handles or ignores are not affected.
+/// Defers SIGINT, SIGTERM, SIGHUP and SIGQUIT while an instance exists in any thread. A deferred
+/// signal ends the process when the last instance is destroyed. Signals that the program handles or
+/// ignores are not affected.
 class HeldSignals
 {
 public:

@@ -22,16 +22,16 @@ public:
     [[nodiscard]] std::uint64_t count() const { return m_count; }
     [[nodiscard]] bool empty() const { return m_count == 0; }
 
-    // Exact; zero when nothing was recorded.
+    // The min, max and mean are exact. They are zero if nothing was recorded.
     [[nodiscard]] Duration least() const { return m_least; }
     [[nodiscard]] Duration most() const { return m_most; }
     [[nodiscard]] Duration mean() const;
 
-    /// The smallest duration that at least this share of all durations did not exceed; 0.5 gives
-    /// the median.
+    /// Returns the duration at the given quantile, from 0 to 1: the smallest duration that at least
+    /// this share of the recorded values does not exceed. 0.5 gives the median.
     [[nodiscard]] Duration quantile(double share) const;
 
-    /// A bucket that is not empty: its upper bound and its count.
+    /// The upper bound and the count of a non-empty bucket.
     struct Bucket
     {
         Duration upTo{};
@@ -39,14 +39,14 @@ public:
         friend bool operator==(const Bucket&, const Bucket&) = default;
     };
 
-    /// From small to large.
+    /// Returns the non-empty buckets in ascending order.
     [[nodiscard]] std::vector<Bucket> buckets() const;
 
 private:
     static std::size_t indexOf(std::uint64_t value);
     static std::uint64_t upperBound(std::size_t index);
 
-    std::vector<std::uint64_t> m_counts; ///< up to the largest recorded value
+    std::vector<std::uint64_t> m_counts; ///< by bucket, up to the largest recorded value
     std::uint64_t m_count = 0;
     double m_sum = 0;
     Duration m_least{};

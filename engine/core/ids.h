@@ -27,8 +27,8 @@ struct Id
 /// A member of a cluster (1, 2, …) or a client of it (from firstClient on).
 using NodeId = Id<struct NodeTag, std::uint32_t>;
 
-/// An event's place in its trace, from 1. Events are numbered in the order in which they were
-/// recorded.
+/// The position of an event in its trace, starting at 1. Events are numbered in the order in which
+/// they were recorded.
 using EventId = Id<struct EventTag, std::uint64_t>;
 
 constexpr std::uint32_t firstClient = 0x10000;
@@ -43,8 +43,8 @@ constexpr bool isClient(NodeId node)
     return node.value >= firstClient;
 }
 
-/// One operation of one client. Retries have the same id, so that a protocol can answer twice and
-/// execute once (Raft dissertation §6.3).
+/// Identifies one operation of one client. Retries keep the id, so that a protocol can respond
+/// twice but execute the operation only once (Raft dissertation §6.3).
 struct RequestId
 {
     NodeId client{};

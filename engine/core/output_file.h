@@ -11,10 +11,10 @@ namespace lightcone {
 
 /// A file that is written completely or not at all.
 ///
-/// The bytes go to a new file without a name in the same folder, so that a process that is ended
-/// leaves nothing behind. finish() writes them to the disk and only then replaces the old file,
-/// whose permissions stay. Until then, and after any error, the old file is unchanged. A symbolic
-/// link stays a link, and all names of a file with several names show the new content.
+/// The bytes go to an unnamed temporary file in the same folder, so a killed process leaves nothing
+/// behind. finish() syncs the bytes to disk, and only then replaces the old file, keeping its
+/// permissions. Until then, and after any error, the old file is unchanged. A symbolic link stays a
+/// link, and all hard links to the file show the new content.
 class OutputFile
 {
 public:
@@ -24,16 +24,17 @@ public:
     OutputFile& operator=(OutputFile&&) noexcept;
     OutputFile(const OutputFile&) = delete;
     OutputFile& operator=(const OutputFile&) = delete;
-    /// Without finish(), the new bytes are discarded.
+    /// Discards the new bytes unless finish() was called.
     ~OutputFile();
 
     [[nodiscard]] std::ostream& stream();
 
-    /// The error says why the file could not be written; then the old one is still there.
+    /// Syncs the new bytes and replaces the old file. On failure, the old file is unchanged and the
+    /// error gives the reason.
     Result<void> finish();
 
-    /// The same, given the result of a writer. If the writer itself failed, the new bytes are
-    /// discarded.
+    /// Like finish(), but discards the new bytes if `written`, the result of the code that wrote to
+    /// stream(), is an error.
     Result<void> finish(const Result<void>& written);
 
 private:
@@ -42,14 +43,14 @@ private:
     std::unique_ptr<Inside> m_inside;
 };
 
-/// Writes a whole file in this way.
+/// Writes a whole file through an OutputFile: completely or not at all.
 Result<void> writeFile(const std::filesystem::path&, std::string_view bytes);
 
-/// Whether both paths lead to one existing regular file.
+/// Returns true if both paths lead to the same existing regular file.
 bool isSameFile(const std::filesystem::path&, const std::filesystem::path&);
 
-/// Whether the path leads to a pipe, a device or a descriptor (`/proc/self/fd/1`). OutputFile
-/// writes through these, and replaces nothing.
+/// Returns true if the path leads to a pipe, a device or a descriptor (`/proc/self/fd/1`).
+/// OutputFile writes directly to such a path instead of replacing it.
 bool isWrittenDirectly(const std::filesystem::path&);
 
 } // namespace lightcone

@@ -12,7 +12,7 @@ struct Progress
     std::function<void(double)> report = [](double) {}; ///< from 0 to 1
     std::function<bool()> cancelled = [] { return false; };
 
-    /// For work whose end is unknown: "12,000 events".
+    /// Reports progress as text, for work of unknown length: "12,000 events".
     std::function<void(const std::string&)> describe = [](const std::string&) {};
 };
 

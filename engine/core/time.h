@@ -11,8 +11,8 @@ namespace lightcone {
 
 using Duration = std::chrono::nanoseconds;
 
-/// The time of a run: nanoseconds since its start. It has no now(): the driver of the run provides
-/// the time.
+/// The clock type of a run, which counts nanoseconds since the run's start. There is no now(),
+/// because the run's driver provides the time.
 struct Timeline
 {
     using rep = std::int64_t;
@@ -24,12 +24,12 @@ struct Timeline
 
 using Instant = Timeline::time_point;
 
-/// "412 ms", "437.02 ms", "1.5 s", "20 µs": rounded to three digits behind the point of
-/// the unit that fits.
+/// Formats a time in a suitable unit, rounded to three decimals: "412 ms", "437.02 ms", "1.5 s",
+/// "20 µs".
 std::string toText(Duration);
 std::string toText(Instant);
 
-/// The same as a scenario writes it, without a space and never rounded: "412ms",
+/// Formats a duration in scenario syntax, without a space and without rounding: "412ms",
 /// "437.020123ms", "1.5s".
 std::string toScenarioText(Duration);
 

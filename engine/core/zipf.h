@@ -23,7 +23,7 @@ private:
 
     double m_skew;
     double m_count;
-    double m_first; ///< integral up to 1.5, less 1
+    double m_first; ///< integral(1.5) - 1
     double m_last;
     double m_threshold;
 };

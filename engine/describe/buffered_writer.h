@@ -9,7 +9,7 @@
 
 namespace lightcone::describe {
 
-/// Collects small pieces, because appending each byte to a string is slow.
+/// Buffers small writes to a ByteWriter, because appending each byte to a string is slow.
 class BufferedWriter
 {
 public:
@@ -37,7 +37,7 @@ public:
             m_size += bytes.copy(m_buffer.data() + m_size, bytes.size());
         }
     }
-    /// For other writers: what they append follows what was collected.
+    /// Flushes the buffer and returns the underlying writer, so that other code can append to it.
     ByteWriter& flushed()
     {
         flush();
@@ -46,7 +46,7 @@ public:
     void flush() { m_writer.raw({m_buffer.data(), std::exchange(m_size, 0)}); }
 
 private:
-    /// Kept apart, so that the short case is inlined.
+    /// A separate function, so that the one-byte case of varint() is inlined.
     [[gnu::noinline]] void longVarint(std::uint64_t value)
     {
         constexpr std::size_t longest = 10;

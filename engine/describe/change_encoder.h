@@ -8,12 +8,14 @@
 
 namespace lightcone::describe {
 
-/// Encodes a value again and again, as encode() does. It skips the unchanged runs of containers
-/// that HasSharedRuns, so a long log costs what was appended to it.
+/// Encodes successive versions of a value, with the same bytes as encode(). In containers that
+/// satisfy HasSharedRuns, unchanged runs are not encoded again, so a long log costs only as much as
+/// its new entries.
 class ChangeEncoder final : private PartReader
 {
 public:
-    /// The value's bytes in terms of those of the previous call. Valid until the next call.
+    /// Returns the object's bytes as a delta against the bytes of the previous call. The result is
+    /// valid until the next call.
     Pieces next(Object object);
 
 private:
@@ -23,10 +25,10 @@ private:
         std::shared_ptr<const void> kept{};
     };
 
-    /// A container as it was last seen.
+    /// The state of a container at the previous call of next().
     struct Seen
     {
-        std::size_t offset = 0; ///< of its first element's bytes
+        std::size_t offset = 0; ///< where the bytes of the first element begin
         std::vector<SharedRun> runs{};
         std::vector<Encoded> encoded{}; ///< one for each run
     };
@@ -38,11 +40,11 @@ private:
 
     std::vector<Seen> m_seen; ///< in the order of their bytes
     std::size_t m_visited = 0;
-    std::vector<SharedRun> m_runs; ///< of the current container
+    std::vector<SharedRun> m_runs; ///< the runs of the current container
     Bytes m_fresh;
     std::size_t m_kept = 0; ///< how many bytes were not encoded again
     std::vector<Piece> m_pieces;
-    std::vector<std::size_t> m_freshEnds; ///< for each piece, in m_fresh
+    std::vector<std::size_t> m_freshEnds; ///< where each piece's fresh bytes end in m_fresh
 };
 
 } // namespace lightcone::describe

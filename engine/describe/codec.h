@@ -33,8 +33,8 @@ Bytes toBytes(const T& value)
     return out;
 }
 
-/// Decodes what encode() of the same type wrote. Always ends, with memory limited by the input's
-/// size; reader.ok() tells whether the input was valid.
+/// Decodes what encode() wrote for the same type. Terminates on any input, and its memory use is
+/// bounded by the input's size. Afterwards, reader.ok() is true if the input was valid.
 template <class T>
 T decode(ByteReader& reader)
 {
@@ -47,7 +47,7 @@ T decode(ByteReader& reader)
     return out;
 }
 
-/// Reads a whole byte string into the object: nothing may be left over.
+/// Decodes a complete byte string into the object. Leftover bytes are an error.
 std::optional<Error> decodeWhole(BytesView, const Layout&, void* object);
 
 template <class T>
@@ -68,7 +68,7 @@ Result<T> fromBytes(BytesView bytes)
     return Result<T>(boost::system::in_place_value, std::move(out));
 }
 
-/// A hash that is the same on every machine and build.
+/// Returns a hash of the object that is the same on every machine and build.
 std::uint64_t hashOf(const Layout&, const void* object);
 
 template <class T>
@@ -77,7 +77,7 @@ std::uint64_t hashOf(const T& value)
     return hashOf(layoutOf<T>(), &value);
 }
 
-/// Adds an object to a hash of several, without making its bytes.
+/// Adds an object to a running hash, without encoding the object to bytes first.
 void addToHash(const Layout&, const void* object, Hasher&);
 
 } // namespace lightcone::describe

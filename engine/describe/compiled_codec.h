@@ -12,9 +12,9 @@
 #include <utility>
 #include <variant>
 
-/// Encoding and decoding that the compiler writes for one type. The bytes and the errors are those
-/// of codec.h. It runs quicker and compiles slower, so it is for the types that each request of a
-/// real node passes through. README.md shows how a type opts in.
+/// An encoder and a decoder that are generated at compile time for one type, with the same bytes
+/// and errors as codec.h. They run faster but compile more slowly, so use them only for types that
+/// a real node handles on every request. README.md shows how a type opts in.
 namespace lightcone::describe {
 
 namespace detail::compiled {

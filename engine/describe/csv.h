@@ -5,9 +5,9 @@
 
 namespace lightcone::describe {
 
-/// A text as a field of a CSV table: quoted if necessary, with quotes doubled (RFC 4180 §2).
-/// Spreadsheets calculate what begins like a formula, also in quotes. An apostrophe before it keeps
-/// it a text.
+/// Returns the text as a CSV field: quoted if necessary, with quotes doubled (RFC 4180 §2). Text
+/// that begins like a formula gets a leading apostrophe, because spreadsheets would evaluate it
+/// even in quotes.
 std::string csvField(std::string_view text);
 
 } // namespace lightcone::describe

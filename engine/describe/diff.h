@@ -7,8 +7,8 @@
 
 namespace lightcone::describe {
 
-/// One difference between two values: the deepest place that differs, or an element that was added
-/// or removed. A missing value does not exist().
+/// One difference between two values: the most deeply nested part that differs, or an element that
+/// was added or removed. For such an element, exists() is false on the missing side.
 struct Change
 {
     std::string path; ///< as Value::findPath takes it: "votes", "log.3", "nextIndex.n3"
@@ -16,8 +16,8 @@ struct Change
     Value after;
 };
 
-/// Compares fields by name, lists by position, sets by element and maps by key. Empty if the values
-/// are equal.
+/// Returns the differences between two values; empty if they are equal. Compares fields by name,
+/// lists by position, sets by element and maps by key.
 std::vector<Change> diff(const Value& before, const Value& after);
 
 } // namespace lightcone::describe

@@ -7,10 +7,10 @@
 
 namespace lightcone::describe {
 
-/// What a user may write for a shape, for error messages: "a node such as n3".
+/// Describes the valid input for a shape, for use in error messages: "a node such as n3".
 std::string expectation(const Shape&);
 
-/// "key, value or term"
+/// Joins the names as alternatives: "key, value or term".
 std::string choice(const std::vector<std::string>& names);
 
 } // namespace lightcone::describe

@@ -5,8 +5,8 @@
 
 namespace lightcone::describe {
 
-/// The meaning of a field beyond its type. It lets a view show a protocol that it does not know.
-/// Colours, icons and words belong to the views.
+/// The meaning of a field beyond its type, such as "this number is a term". Facets let a view show
+/// a protocol that the view does not know. The views choose colours, icons and labels.
 enum class Facet : std::uint8_t {
     None,
     Role, ///< an enum: the node's current role (leader, coordinator, …)
@@ -21,12 +21,13 @@ enum class Facet : std::uint8_t {
     Level, ///< a gauge: queue length, lag, load
     Badge, ///< a short label on the node's card, hidden while it is empty, false or zero
     Progress, ///< a list of named steps that can be done and undone
-    WaitingFor, ///< nodes whose answer this one needs to continue
-    Key, ///< in a command: its subject
-    Content, ///< in a command: its value
+    WaitingFor, ///< the nodes whose responses this node needs in order to continue
+    Key, ///< in a command: the key that the command acts on
+    Content, ///< in a command: a value
     Detail, ///< omitted from short texts
-    KeySpace, ///< a list of parts that cover all keys: each has an owner (Peer) and may have a new
-              ///< owner (WaitingFor) and its share of the whole (Level)
+    /// A list of ranges that cover all keys. Each range has an owner (Peer), and may have a new
+    /// owner (WaitingFor) and a share of the key space (Level).
+    KeySpace,
     Share, ///< in a map by node: the node's share of the total, from 0 to 1
     Store, ///< a map by key: the node's data
     Order, ///< a list of nodes in the order of a chain
@@ -38,24 +39,25 @@ enum class Tone : std::uint8_t { Neutral, Calm, Strong, Busy, Good, Bad };
 std::string_view toText(Facet);
 std::string_view toText(Tone);
 
-/// An entry of the array that `constexpr auto facets(Tag<Vote>)` returns, beside a described
-/// struct. A name that is no member does not compile.
+/// Assigns a facet to a field. Declare `constexpr auto facets(Tag<Vote>)` beside the described
+/// struct, and return an array of FieldFacet. A name that is not a member is a compile error.
 struct FieldFacet
 {
     std::string_view field;
     Facet facet;
 };
 
-/// An entry of the array that `constexpr auto tones(Tag<Role>)` returns, beside a described enum. A
-/// name that is no enumerator does not compile.
+/// Assigns a tone to an enumerator. Declare `constexpr auto tones(Tag<Role>)` beside the described
+/// enum, and return an array of EnumeratorTone. A name that is not an enumerator is a compile
+/// error.
 struct EnumeratorTone
 {
     std::string_view enumerator;
     Tone tone;
 };
 
-/// What a user reads about a request type. `constexpr CommandHelp help(Tag<Put>)`, beside the
-/// described struct, returns it. Protocols that share the type then share the text.
+/// The help text of a request type. To provide it, declare `constexpr CommandHelp help(Tag<Put>)`
+/// beside the described struct. Protocols that share the type then share the text.
 struct CommandHelp
 {
     std::string_view text; ///< one sentence

@@ -8,8 +8,8 @@
 
 namespace lightcone::describe {
 
-/// Assigns a described value to the object. The error names the path to the part that does not fit.
-/// After an error, the object is partly assigned.
+/// Assigns a described value to the object. An error names the path of the part that does not fit,
+/// and leaves the object partly assigned.
 std::optional<Error> assign(const Value&, const Layout&, void* object);
 
 template <class T>

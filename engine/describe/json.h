@@ -7,12 +7,13 @@
 
 namespace lightcone::describe {
 
-/// Records become objects; variants become objects with "type" first; maps become objects with the
-/// keys as text; enums, nodes and requests become strings; durations and instants become
-/// nanoseconds; empty optionals become null.
+/// Converts a value to JSON. Records become objects; variants become objects with "type" first;
+/// maps become objects with the keys as text; enums, nodes and requests become strings; durations
+/// and instants become nanoseconds; empty optionals become null.
 boost::json::value toJson(const Value&, const NodeNames& = plainNames());
 
-/// The facets, names and kinds of a shape, for programs that read our JSON.
+/// Converts a shape to JSON with its kinds, names and facets, for programs that read Lightcone's
+/// JSON output.
 boost::json::value toJson(const Shape&);
 
 } // namespace lightcone::describe

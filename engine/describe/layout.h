@@ -41,14 +41,14 @@ public:
     virtual bool write(const Layout& layout, void* part) = 0;
 };
 
-/// A table that describes a C++ type: its parts, their addresses, and how to fill it. Functions
-/// that are compiled once read this table to make shapes, values and bytes. Templates would instead
-/// be compiled for every described type, which took most of the build time.
+/// A run-time table that describes a C++ type: its parts, their addresses, and how to fill the
+/// type. Non-template functions read the table to produce shapes, values and bytes. Templates would
+/// be compiled for every described type, and would take most of the build time.
 struct Layout
 {
     struct Part
     {
-        const char* name; ///< of a member, as written; nullptr for others
+        const char* name; ///< a member's name as written in C++; nullptr for other parts
         const Layout* layout;
     };
     struct Enumerator
@@ -60,11 +60,11 @@ struct Layout
     static constexpr std::size_t mostMembers = 64;
 
     ShapeKind kind = ShapeKind::Bool;
-    std::uint8_t size = 0; ///< of a number or an enumerator, in bytes
-    bool isSigned = false; ///< the enumerator's number
-    bool isPair = false; ///< a record whose parts are known by their place
+    std::uint8_t size = 0; ///< the size of a number or an enum, in bytes
+    bool isSigned = false; ///< true if an enum's underlying type is signed
+    bool isPair = false; ///< true for std::pair, a record whose parts are identified by position
 
-    const TypeText* text = nullptr; ///< typeName(*text) is its name
+    const TypeText* text = nullptr; ///< typeName(*text) returns the type's name
 
     /// A record's members, a variant's alternatives, a container's element, or a map's key and
     /// mapped type.
@@ -73,35 +73,35 @@ struct Layout
     std::span<const FieldFacet> facets{};
     std::span<const EnumeratorTone> tones{};
     Tone tone = Tone::Neutral;
-    const CommandHelp* help = nullptr; ///< of a request
+    const CommandHelp* help = nullptr; ///< only for request types
 
-    /// Of a record: where its members are.
+    /// For a record: writes the address of each member to `out`.
     void (*places)(const void* record, const void** out) = nullptr;
 
-    /// Of an optional (a container of at most one element), a list, a set and a map.
+    /// Accessors for a list, a set, a map, or an optional (a container of at most one element).
     std::size_t (*count)(const void* container) = nullptr;
     void (*readAll)(const void* container, PartReader& reader) = nullptr;
     void (*clear)(void* container) = nullptr;
     bool (*add)(void* container, PartWriter& writer) = nullptr;
 
-    /// Of a container that HasSharedRuns.
+    /// Accessors for a container that satisfies HasSharedRuns.
     void (*listRuns)(const void* container, std::vector<SharedRun>& runs) = nullptr;
     std::shared_ptr<const void> (*keepRun)(const void* container, std::size_t run) = nullptr;
     void (*readRun)(SharedRun run, PartReader& reader) = nullptr;
 
-    /// Of a variant.
+    /// Accessors for a variant.
     std::size_t (*index)(const void* variant) = nullptr;
     const void* (*held)(const void* variant) = nullptr;
-    void* (*emplace)(void* variant, std::size_t index) = nullptr; ///< gives the new alternative
+    void* (*emplace)(void* variant, std::size_t index) = nullptr; ///< returns the new alternative
 
-    /// The compiled codec, if the type has one. It is not used for nested values.
+    /// The compiled codec, if the type has one. Values nested in other values do not use it.
     void (*encode)(const void* object, ByteWriter& writer) = nullptr;
     void (*decode)(void* object, ByteReader& reader) = nullptr;
 
-    mutable std::atomic<const ShapePtr*> shape{nullptr}; ///< made when first asked for
+    mutable std::atomic<const ShapePtr*> shape{nullptr}; ///< created on first use
 };
 
-/// A value of any described type.
+/// A type-erased reference to a value of any described type.
 struct Object
 {
     const Layout* layout = nullptr;
@@ -356,8 +356,8 @@ inline constexpr auto facetTable = facets(Tag<T>{});
 template <class T>
 inline constexpr auto toneTable = tones(Tag<T>{});
 
-/// The number of the first row that names none of the described `Names`, from 1; 0 if there is
-/// none.
+/// Returns the number, from 1, of the first row whose name is not among the described `Names`.
+/// Returns 0 if all rows are valid.
 template <class Names, class Rows>
 constexpr std::size_t misspeltRow(const Rows& rows, std::string_view Rows::value_type::*nameOf)
 {
@@ -374,7 +374,8 @@ constexpr std::size_t misspeltRow(const Rows& rows, std::string_view Rows::value
     return 0;
 }
 
-/// Compilers show the number in their message.
+/// Fails to compile unless Row is 0. Row is a template argument so that the compiler's message
+/// shows the number of the misspelt row.
 template <std::size_t Row>
 struct NoRowIsMisspelt
 {

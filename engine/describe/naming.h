@@ -13,7 +13,7 @@
 /// Converts C++ identifiers to the names that users see.
 namespace lightcone::describe {
 
-/// m_term → term
+/// Removes a member's prefix: m_term → term.
 constexpr std::string_view withoutPrefix(std::string_view identifier)
 {
     return identifier.starts_with("m_") ? identifier.substr(2) : identifier;
@@ -29,7 +29,7 @@ inline bool isMemberName(std::string_view identifier, std::string_view name)
     return withoutPrefix(identifier) == name;
 }
 
-/// PreCandidate → preCandidate
+/// Lowers the first letter: PreCandidate → preCandidate.
 inline std::string enumeratorName(std::string_view identifier)
 {
     std::string name(identifier);
@@ -42,16 +42,17 @@ inline std::string enumeratorName(std::string_view identifier)
 /// The data from which a type's name is built on demand.
 struct TypeText
 {
-    std::string_view given{}; ///< the name, where the compilers do not agree
+    std::string_view given{}; ///< an explicit name, for types that compilers spell differently
     const char* pretty = nullptr; ///< otherwise the compiler's signature that contains the name
-    std::span<const TypeText* const> arguments{}; ///< of a template; nullptr for a policy
+    std::span<const TypeText* const> arguments{}; ///< template arguments; nullptr where isPolicy
 };
 
 std::string typeName(const TypeText&);
 
 namespace detail {
 
-/// "… prettyName() [with T = a::b::Name]" or "… [T = a::b::Name]"
+/// Returns the compiler's signature of this function, which contains the name of T: "… prettyName()
+/// [with T = a::b::Name]" or "… [T = a::b::Name]".
 template <class T>
 constexpr const char* prettyName()
 {
@@ -81,7 +82,7 @@ inline constexpr std::string_view givenName = numberName<T>();
 template <>
 inline constexpr std::string_view givenName<std::string> = "Text";
 
-/// Implicit template arguments, such as allocators.
+/// True for implicit template arguments, such as allocators, which type names leave out.
 template <class T>
 inline constexpr bool isPolicy = std::is_void_v<T>;
 template <class T>
@@ -131,8 +132,8 @@ constinit const TypeText TextOf<T>::value = textOf<T>();
 
 } // namespace detail
 
-/// The unqualified name of a type, identical for all compilers: "AppendEntries", "Page<Put>",
-/// "UInt64".
+/// Returns the unqualified name of a type, identical for all compilers: "AppendEntries",
+/// "Page<Put>", "UInt64".
 template <class T>
 std::string typeName()
 {

@@ -7,7 +7,8 @@
 
 namespace lightcone::describe {
 
-/// Part of a new version of some bytes: fresh bytes, followed by a range of the old version.
+/// One part of a delta between two versions of a byte string: the new bytes `fresh`, followed by
+/// `size` bytes of the old version, starting at `from`.
 struct Piece
 {
     BytesView fresh{};
@@ -15,7 +16,8 @@ struct Piece
     std::size_t size = 0;
 };
 
-/// A whole new version. The ranges ascend and do not overlap.
+/// A complete delta, whose pieces make up the new version. Their ranges of the old version ascend
+/// and do not overlap.
 using Pieces = std::span<const Piece>;
 
 } // namespace lightcone::describe

@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-/// Texts of people and files, on their way to terminals and other programs.
+/// Makes text from users and files safe to pass to terminals and other programs.
 namespace lightcone::describe {
 
 constexpr char32_t replacementPoint = 0xFFFD;
@@ -34,20 +34,21 @@ void forEachCharacter(std::string_view text, Visit visit)
     }
 }
 
-/// The control characters of Unicode: terminals execute those above U+007F too.
+/// Returns true for Unicode control characters. Terminals also execute the ones above U+007F.
 constexpr bool isControlPoint(char32_t point)
 {
     return point < 0x20 || (point >= 0x7F && point < 0xA0);
 }
 
-/// The line ends of Unicode.
+/// Returns true for the characters that end a line in Unicode.
 constexpr bool endsLine(char32_t point)
 {
     return (point >= '\n' && point <= '\r') || point == 0x85 || point == 0x2028 || point == 0x2029;
 }
 
-/// Writes control characters and unusual line ends as `\u001b`; tabs, "\n" and "\r\n" stay. The
-/// result is valid UTF-8. JSON keeps its meaning, because it has the same escapes.
+/// Escapes control characters and unusual line ends, as in `\u001b`, but keeps tabs, "\n" and
+/// "\r\n". The result is valid UTF-8. JSON input keeps its meaning, because JSON has the same
+/// escapes.
 inline std::string printable(std::string_view text)
 {
     if (std::ranges::all_of(text, [](char c) { return (c >= ' ' && c <= '~') || c == '\n'; })) {
@@ -72,7 +73,8 @@ inline std::string printable(std::string_view text)
     return out;
 }
 
-/// The same in one line: "\n" and "\r" are written as these two characters.
+/// Like printable(), but returns a single line: line feeds and carriage returns become the escapes
+/// `\n` and `\r`.
 inline std::string printableLine(std::string_view text)
 {
     std::string out;

@@ -8,8 +8,8 @@
 #include <cstring>
 #include <limits>
 
-/// Access to numbers whose width only the layout knows. They are copied, because a `long long` must
-/// not be read through a pointer to `long`.
+/// Loads and stores numbers whose width only the layout knows. The functions copy the bytes,
+/// because a `long long` must not be read through a pointer to `long`.
 namespace lightcone::describe::detail {
 
 template <class T>
@@ -59,7 +59,7 @@ inline double loadReal(const Layout& layout, const void* object)
     return layout.size == sizeof(float) ? copied<float>(object) : copied<double>(object);
 }
 
-/// The lowest bytes of the number, which are the same for either sign.
+/// Stores the lowest `layout.size` bytes of the number. Works for signed and unsigned types.
 inline void store(const Layout& layout, std::uint64_t bits, void* object)
 {
     const auto put = [object](auto value) { std::memcpy(object, &value, sizeof value); };
@@ -95,7 +95,7 @@ inline std::int64_t mostSigned(const Layout& layout)
     return std::numeric_limits<std::int64_t>::max() >> (64 - 8 * layout.size);
 }
 
-/// An enumerator's place in its described list.
+/// Returns the index of the stored enumerator in its enum's described list.
 inline std::uint64_t loadIndex(const Layout& layout, const void* object)
 {
     return indexOf(layout,
@@ -103,7 +103,7 @@ inline std::uint64_t loadIndex(const Layout& layout, const void* object)
                                    : static_cast<std::int64_t>(loadUnsigned(layout, object)));
 }
 
-/// The members of a record, or both parts of a pair.
+/// The addresses of a record's members, or of both parts of a pair.
 class Places
 {
 public:
@@ -115,7 +115,7 @@ public:
 
     const void* operator[](std::size_t part) const { return m_places[part]; }
 
-    /// The same part of a record that may be written to.
+    /// Returns the writable address of the given member in `record`.
     void* in(void* record, std::size_t part) const
     {
         return static_cast<std::byte*>(record)
@@ -124,7 +124,7 @@ public:
 
 private:
     const std::byte* m_record;
-    std::array<const void*, Layout::mostMembers> m_places; // filled as far as there are members
+    std::array<const void*, Layout::mostMembers> m_places; // one slot is set for each member
 };
 
 } // namespace lightcone::describe::detail

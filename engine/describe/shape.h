@@ -50,7 +50,8 @@ struct EnumeratorShape
     Tone tone = Tone::Neutral;
 };
 
-/// A type as data. Files, other builds and views need it to understand values.
+/// A run-time description of a type. Files, other builds and views need a value's shape to
+/// interpret the value.
 struct Shape
 {
     ShapeKind kind = ShapeKind::Bool;
@@ -63,15 +64,15 @@ struct Shape
 
     [[nodiscard]] std::optional<std::size_t> fieldIndex(std::string_view field) const;
 
-    /// The index of the first field with that facet.
+    /// Returns the index of the first field with the facet, or nullopt if there is none.
     [[nodiscard]] std::optional<std::size_t> fieldWith(Facet) const;
 
-    /// The field that a path may omit, as in "store.x": the only map of a record, not counting
-    /// fields with Facet::Detail.
+    /// Returns the index of the field that a path may skip, as "store.x" skips `entries`. That
+    /// field is the record's only map, not counting fields with Facet::Detail.
     [[nodiscard]] std::optional<std::size_t> contents() const;
 };
 
-/// Equal for equal structure, names, facets and tones.
+/// Returns a hash of the shape's structure, names, facets and tones.
 std::uint64_t fingerprint(const Shape&);
 
 /// Encodes shapes, each once, children before parents. engine/describe/README.md describes the
@@ -79,7 +80,7 @@ std::uint64_t fingerprint(const Shape&);
 class ShapeTable
 {
 public:
-    /// The number of the shape in this table. Adds the shape and its parts if necessary.
+    /// Returns the shape's number in this table. Adds the shape and its parts if necessary.
     std::uint32_t add(const ShapePtr&);
 
     [[nodiscard]] const std::vector<ShapePtr>& shapes() const { return m_shapes; }

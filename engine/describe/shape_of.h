@@ -9,10 +9,10 @@
 
 namespace lightcone::describe {
 
-/// The shape of a type, made once.
+/// Returns the shape of a type. The shape is created on first use.
 const ShapePtr& shapeOf(const Layout&);
 
-/// An enumerator's place in its described list, which is what bytes and values carry.
+/// Returns an enumerator's index in its described list. Encoded bytes and Values store this index.
 std::uint64_t indexOf(const Layout&, std::int64_t enumerator);
 
 template <class T>
@@ -35,7 +35,7 @@ std::optional<T> enumeratorAt(std::uint64_t index)
                                       : std::nullopt;
 }
 
-/// "preCandidate"
+/// Returns the enumerator's described name: "preCandidate".
 template <DescribedEnum T>
 std::string nameOf(T value)
 {

@@ -7,7 +7,7 @@
 
 namespace lightcone::describe {
 
-/// Elements that lie side by side in storage that copies of a container share.
+/// A contiguous range of elements, in storage that the copies of a container share.
 struct SharedRun
 {
     const void* first = nullptr;
@@ -15,8 +15,9 @@ struct SharedRun
     friend bool operator==(const SharedRun&, const SharedRun&) = default;
 };
 
-/// A container that lists its runs in order. The elements of a run do not change while somebody
-/// holds the result of keepRun(), so equal runs have equal elements.
+/// A container that can list its SharedRuns in order. The elements of a run do not change while a
+/// caller holds the result of keepRun(), so equal runs have equal elements. ChangeEncoder uses this
+/// to skip unchanged elements.
 template <class T>
 concept HasSharedRuns = requires(const T& container, std::vector<SharedRun>& runs)
 {

@@ -19,18 +19,19 @@ public:
 
     virtual void request(RequestId) = 0;
 
-    /// A text or number in a field with Facet::Key. Valid only during the call.
+    /// Receives the text or number in a field with Facet::Key. The view is valid only during the
+    /// call.
     virtual void key(std::string_view) = 0;
 };
 
-/// Reads an encoded value and reports the client requests and the keys in it, at any depth. It does
-/// not describe anything, so it is much faster than decodeValue().
+/// Reads an encoded value and reports the request ids and keys in it, at any depth. Builds no
+/// Value, so it is much faster than decodeValue().
 void skim(const Shape&, ByteReader&, SkimFinder&);
 
-/// Reads an encoded value and forgets it.
+/// Advances the reader past one encoded value.
 void skip(const Shape&, ByteReader&);
 
-/// Whether values of this shape can contain the id of a client request.
+/// Returns true if values of this shape can contain the id of a client request.
 bool mayHoldRequests(const Shape&);
 
 } // namespace lightcone::describe

@@ -10,7 +10,8 @@
 
 namespace lightcone::describe {
 
-/// The names of nodes, in both directions: "n3" and "c1" unless the plan gives others.
+/// Maps node ids to names and back. The names are like "n3" and "c1" unless the plan assigns
+/// others.
 struct NodeNames
 {
     std::function<std::string(NodeId)> name;
@@ -19,12 +20,12 @@ struct NodeNames
 
 const NodeNames& plainNames();
 
-/// The complete value on one line: "Vote{term 3, granted}", "{n3, n4}", "{n1: 4, n2: 4}", "none".
-/// True flags appear as their name, false ones as "not granted"; times are exact. parse() reads it
-/// back.
+/// Formats the complete value on one line: "Vote{term 3, granted}", "{n3, n4}", "{n1: 4, n2: 4}",
+/// "none". A true flag appears as its name, and a false flag as "not granted". Times are exact.
+/// parse() reads the text back.
 std::string toText(const Value&, const NodeNames& = plainNames());
 
-/// A short phrase for a label: "put x=1", "T2 put x=5", "RequestVote 3". Omits fields with
+/// Returns a short label for the value: "put x=1", "T2 put x=5", "RequestVote 3". Omits fields with
 /// Facet::Detail.
 std::string brief(const Value&, const NodeNames& = plainNames());
 
@@ -33,13 +34,14 @@ std::string brief(const Value&, const NodeNames& = plainNames());
 /// bytes, from 1) and what was expected.
 Result<Value> parse(const ShapePtr&, std::string_view, const NodeNames& = plainNames());
 
-/// Parses a record from words: "x 1", "key=x value=\"two words\"". Fields are given in order or as
-/// name=value (name: value); others keep the given defaults, but an empty key or content (Facet)
-/// must be given. The error for an unknown field lists the fields.
+/// Parses a record from words: "x 1", "key=x value=\"two words\"". Fields are given in order, as
+/// name=value, or as name: value. Omitted fields keep their values from `defaults`, but a
+/// Facet::Key or Facet::Content field with an empty default is required. The error for an unknown
+/// field lists the valid fields.
 Result<Value> parseFields(const Value& defaults, std::string_view words,
                           const NodeNames& = plainNames());
 
-/// The simplest value of a shape: zero, empty, false, the first enumerator.
+/// Returns the simplest value of a shape: zero, empty, false, or the first enumerator.
 Value zero(const ShapePtr&);
 
 } // namespace lightcone::describe

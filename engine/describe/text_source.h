@@ -11,12 +11,12 @@
 
 namespace lightcone::describe {
 
-/// The text of a file, block by block in UTF-8. Removes a byte-order mark and converts UTF-16.
-/// Compressed text and other encodings give an error that names the cause.
+/// Reads the text of a file block by block, as UTF-8. Removes a byte-order mark and converts
+/// UTF-16. Compressed text and other encodings give an error that names the cause.
 class TextSource
 {
 public:
-    /// Fills the buffer. Fewer bytes than requested mean the end.
+    /// Fills the buffer and returns the number of bytes. Fewer than `size` means the end of input.
     using Bytes = std::function<std::size_t(char* buffer, std::size_t size)>;
 
     explicit TextSource(Bytes bytes);
@@ -25,10 +25,10 @@ public:
     static TextSource of(std::istream&);
     static TextSource of(std::string_view);
 
-    /// Appends the next block; returns false at the end.
+    /// Appends the next block to `out`. Returns false at the end of the input.
     Result<bool> read(std::string& out);
 
-    /// The block that read() will return next.
+    /// Returns the next block without consuming it.
     Result<std::string_view> peek();
 
     static constexpr std::size_t blockSize = std::size_t{256} << 10;
@@ -45,7 +45,7 @@ private:
     std::string m_block; ///< read, but not converted yet
     std::string m_peeked;
     Encoding m_encoding = Encoding::Unknown;
-    std::uint32_t m_highSurrogate = 0; ///< waits for the second half of the pair
+    std::uint32_t m_highSurrogate = 0; ///< the first half of an incomplete surrogate pair
     bool m_ended = false;
 };
 

@@ -16,8 +16,8 @@ Value toValue(const T& value)
     return toValue(layoutOf<T>(), &value);
 }
 
-/// Describes one field of a class by its described name; the result does not exist if there is
-/// none.
+/// Returns the field with the given described name as a Value. If the class has no such field, the
+/// result's exists() is false.
 template <DescribedClass T>
 Value fieldToValue(const T& value, std::string_view name)
 {

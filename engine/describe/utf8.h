@@ -6,14 +6,14 @@
 
 namespace lightcone::describe {
 
-/// The length of the UTF-8 sequence at the beginning of `text`; 0 if it is invalid: a stray or
-/// missing continuation byte, an overlong form, a surrogate, or the end.
+/// Returns the length of the UTF-8 sequence at the start of `text`. Returns 0 for a stray or
+/// missing continuation byte, an overlong form, a surrogate, or the end of the text.
 std::size_t utf8Length(std::string_view text);
 
 /// Replaces every byte that is not valid UTF-8 with U+FFFD.
 std::string asUtf8(std::string_view text);
 
-/// The longest prefix of at most `most` bytes that does not split a character.
+/// Returns the longest prefix of at most `most` bytes that does not split a character.
 std::string_view utf8Prefix(std::string_view text, std::size_t most);
 
 } // namespace lightcone::describe

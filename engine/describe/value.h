@@ -14,7 +14,8 @@
 
 namespace lightcone::describe {
 
-/// A described value with its shape. A default-constructed one does not exist().
+/// A dynamically typed value together with its shape. For a default-constructed Value, exists() is
+/// false.
 class Value
 {
 public:
@@ -48,28 +49,30 @@ public:
     [[nodiscard]] Instant asInstant() const;
     [[nodiscard]] Duration asDuration() const;
 
-    /// The name of the enumerator, the record or the variant's alternative; empty for other kinds.
+    /// Returns the name of the enumerator, the record or the variant's alternative. Returns an
+    /// empty name for other kinds.
     [[nodiscard]] std::string_view name() const;
 
-    /// The elements of a List or Set, the fields of a Record, alternating keys and values of a Map,
-    /// or the content of an Optional or Variant; otherwise empty.
+    /// Returns the elements of a List or Set, the fields of a Record, the alternating keys and
+    /// values of a Map, or the content of an Optional or Variant. Empty for other kinds.
     [[nodiscard]] const List& children() const;
 
     [[nodiscard]] bool isNumber() const;
     [[nodiscard]] bool isEmptyOptional() const;
     [[nodiscard]] std::size_t alternativeIndex() const;
 
-    /// The content of nested optionals and variants.
+    /// Unwraps nested optionals and variants, and returns the innermost value.
     [[nodiscard]] const Value& held() const;
 
-    /// A record's field, or an element of its contents(); a map's value by the text of its key; a
-    /// list's element by "0"…; looks through optionals and variants. nullptr if there is none.
+    /// Returns the child that one step of a path names, or nullptr if there is none. The step is a
+    /// record's field, a key of the record's Shape::contents(), a map's key as text, or a list
+    /// index such as "0". Looks through optionals and variants.
     [[nodiscard]] const Value* find(std::string_view step) const;
 
     /// Applies find() for each step between dots: "msg.term", "nextIndex.n3".
     [[nodiscard]] const Value* findPath(std::string_view path) const;
 
-    /// The record's field with that facet; looks through optionals and variants.
+    /// Returns the record's field with the facet. Looks through optionals and variants.
     [[nodiscard]] const Value* findFacet(Facet) const;
 
     friend bool operator==(const Value&, const Value&);
@@ -84,14 +87,14 @@ private:
     std::size_t m_alternative = 0;
 };
 
-/// The same bytes as describe::encode of the typed value.
+/// Writes the same bytes as describe::encode() does for the typed value.
 void encode(const Value&, Bytes&);
 
 /// Decodes what encode() wrote for that shape. Any input is safe; invalid bytes give an error.
 Result<Value> decodeValue(const ShapePtr&, BytesView);
 Value decodeValue(const ShapePtr&, ByteReader&);
 
-/// The shared shapes of built-in kinds.
+/// Returns the shared shape of a built-in kind.
 ShapePtr shapeOfKind(ShapeKind);
 
 } // namespace lightcone::describe

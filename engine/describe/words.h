@@ -3,22 +3,23 @@
 #include <string>
 #include <string_view>
 
-/// The words of the text form: which texts need quotes, and how they are quoted.
+/// Quoting in the text form of values: which strings need quotes, and how they are escaped.
 namespace lightcone::describe {
 
-/// A text as one word: without quotes if it cannot be mistaken for something else, otherwise quoted
-/// and escaped.
+/// Returns the text as one word: bare if a parser cannot mistake it for something else, otherwise
+/// quoted and escaped.
 std::string asWord(std::string_view text);
 
-/// A quoted text: "two \"words\"" with \n, \t, and \xNN for bytes that are not printable or not
-/// UTF-8.
+/// Returns the text in quotes: "two \"words\"". Uses the escapes \n and \t, and \xNN for bytes that
+/// are not printable or not UTF-8.
 std::string quoted(std::string_view text);
 
-/// The length of the unquoted word at the beginning of `text`.
+/// Returns the length of the unquoted word at the start of `text`.
 std::size_t bareWordLength(std::string_view text);
 
-/// Parses the quoted text at the beginning of `text` into `out`. Returns its length, or 0 if it
-/// does not end or has an unknown escape; then `wrongAt` is the position.
+/// Parses the quoted string at the start of `text` into `out`, and returns its length in `text`. If
+/// the string is unterminated or has an unknown escape, returns 0 and sets `wrongAt` to the error's
+/// position.
 std::size_t readQuoted(std::string_view text, std::string& out, std::size_t& wrongAt);
 
 } // namespace lightcone::describe

@@ -18,11 +18,11 @@ struct Pair
     std::size_t line = 0; ///< the line of the text, from 1
 };
 
-/// Reads pairs of lines: a text, then "= " and its translation. Blank lines and lines that begin
-/// with # are ignored. The error names the wrong line.
+/// Parses pairs of lines: a text, and then a line with "= " and the translation. Blank lines and
+/// lines that begin with # are ignored. An error names the invalid line.
 Result<std::vector<Pair>> parsePairs(std::string_view text, const std::string& file = {});
 
-/// The text of a file of up to 1 MiB; the rest is cut off. Empty if there is no such file.
+/// Returns the first 1 MiB of a file, or an empty string if the file does not exist.
 std::string readText(const std::filesystem::path&);
 
 } // namespace lightcone::language

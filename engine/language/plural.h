@@ -23,7 +23,7 @@ std::string counted(Count count, std::string_view one, std::string_view other)
     return std::to_string(count) + ' ' + std::string(plural(count, one, other));
 }
 
-/// The same for a noun whose plural ends in "s": "1 node", "3 nodes".
+/// Returns the count with a noun whose plural ends in "s": "1 node", "3 nodes".
 template <std::integral Count>
 std::string counted(Count count, std::string_view noun)
 {

@@ -9,17 +9,17 @@
 #include <algorithm>
 #include <cstdint>
 
-/// How a node repeats what has no answer, without keeping an overload alive.
+/// Exponential back-off for retransmissions, so that they do not prolong an overload.
 namespace lightcone::kv {
 
-/// The interval, doubled for each repeat, up to 32 times its length.
+/// Returns the interval, doubled for each retransmission, up to 32 times its original length.
 constexpr Duration backedOff(Duration interval, std::uint32_t repeats)
 {
     constexpr std::uint32_t maxDoublings = 5;
     return interval * (std::int64_t{1} << std::min(repeats, maxDoublings));
 }
 
-/// The repeats to one peer, or of one transfer.
+/// The retransmission state of one peer or one transfer.
 struct Backoff
 {
     std::uint32_t repeats = 0;
@@ -27,13 +27,16 @@ struct Backoff
 };
 BOOST_DESCRIBE_STRUCT(Backoff, (), (repeats, repeatedAt))
 
-/// Lets a timer with a fixed interval skip repeats. It is empty while nothing large is repeated.
+/// Back-off state by key, which lets a timer with a fixed interval skip retransmissions. The map is
+/// empty while nothing large is being retransmitted.
 template <class Key>
 using Backoffs = boost::container::flat_map<Key, Backoff>;
 
-/// Whether so many bytes may be repeated now; if so, counts the repeat. Feed::little bytes always
-/// may, and so may the first repeat. Erase the key when something is answered that was sent only
-/// once (Karn's rule), or when nothing is left to repeat.
+/// Returns true if `bytes` bytes may be retransmitted now, and counts the retransmission. The first
+/// retransmission is always allowed, and so is one of up to Feed::little bytes.
+///
+/// The caller must erase the key when a message that was sent only once gets a response (Karn's
+/// rule), or when nothing is left to retransmit.
 template <class Key>
 bool admitRepeat(Backoffs<Key>& backoffs, const Key& key, Instant now, Duration interval,
                  std::uint64_t bytes)

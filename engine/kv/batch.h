@@ -9,8 +9,8 @@
 
 namespace lightcone::kv {
 
-/// Counts what goes into one message. Real nodes cannot send a message of any size, and a large one
-/// holds up the heartbeats behind it.
+/// Limits the number of items and bytes in one message. Real nodes have a maximum message size, and
+/// a large message delays the heartbeats behind it.
 class Batch
 {
 public:
@@ -21,7 +21,7 @@ public:
     {
     }
 
-    /// Counts the item if it fits. The first one may have any size.
+    /// Counts the item and returns true if it fits. The first item may have any size.
     bool add(std::size_t bytes)
     {
         if (m_items == m_mostItems || (m_items != 0 && m_bytes + bytes > mostBytes)) {
@@ -40,7 +40,7 @@ private:
     std::size_t m_bytes = 0;
 };
 
-/// The lengths of a command's key and values.
+/// Returns the total length of a command's key and values.
 template <class... Commands>
 std::size_t bytesOf(const std::variant<Commands...>& command)
 {
@@ -60,7 +60,7 @@ std::size_t bytesOf(const std::variant<Commands...>& command)
         command);
 }
 
-/// How many entries from position `from` on fit into one message.
+/// Returns how many entries, starting at position `from`, fit into one message.
 template <class Entry>
 std::size_t batchLength(const Log<Entry>& log, std::size_t from, std::size_t mostEntries)
 {

@@ -16,9 +16,10 @@
 
 namespace lightcone::kv {
 
-/// Keys and values, ordered by key. A copy costs one pointer, because copies share their entries. A
-/// change copies only the few entries near the changed one. Simulated worlds are copied for each
-/// snapshot and branch, and a real node continues while a copy of its data is written to disk.
+/// An ordered copy-on-write map from string keys to string values. A copy costs one pointer, and a
+/// change copies only the few entries near the changed entry. Copies must be cheap: a simulation is
+/// copied for each snapshot and branch, and a real node keeps running while a copy of its data is
+/// written to disk.
 class Entries
 {
 public:
@@ -28,14 +29,14 @@ public:
 
 private:
     /// The first eight bytes of a key as a number. Prefixes sort like their keys. A search compares
-    /// prefixes first, because they lie close together in memory.
+    /// prefixes first, because they are contiguous in memory.
     using Prefix = std::uint64_t;
 
-    /// Never empty, and small enough to move or copy quickly.
+    /// A group of consecutive entries. A leaf is never empty, and is small enough to copy quickly.
     struct Leaf : boost::intrusive_ref_counter<Leaf>
     {
         std::vector<value_type> entries;
-        boost::container::small_vector<Prefix, 4> prefixes; ///< of each entry
+        boost::container::small_vector<Prefix, 4> prefixes; ///< one for each entry
     };
 
     struct Shared : boost::intrusive_ref_counter<Shared>
@@ -96,16 +97,16 @@ public:
     [[nodiscard]] std::size_t size() const { return m_shared ? m_shared->size : 0; }
     [[nodiscard]] bool empty() const { return size() == 0; }
 
-    /// The lengths of all keys and values.
+    /// Returns the total length of all keys and values.
     [[nodiscard]] std::size_t bytes() const { return m_shared ? m_shared->bytes : 0; }
 
-    /// nullptr if the key is missing.
+    /// Returns the key's value, or nullptr if the key is missing.
     [[nodiscard]] const std::string* find(std::string_view key) const;
 
-    /// The first entry whose key is not before this one.
+    /// Returns the first entry whose key is not less than `key`, like lower_bound().
     [[nodiscard]] const_iterator from(std::string_view key) const;
 
-    // The standard name, because describe fills maps through it.
+    // Named as in std::map, because engine/describe fills maps through this function.
     void insert_or_assign(const std::string& key, const std::string& value);
     bool erase(std::string_view key);
 

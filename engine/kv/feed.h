@@ -14,29 +14,32 @@
 #include <optional>
 #include <vector>
 
-/// How a node sends entries or a snapshot to one that is behind, and how long it keeps them.
+/// Flow control for catching up. A *feed* is the transfer of log entries or of a snapshot to a peer
+/// that lags behind. This header decides how fast the sender transmits, and how long the sender
+/// keeps the entries that the peer needs.
 namespace lightcone::kv {
 
-/// From a protocol's parameters.
+/// The limits for all feeds of a node, taken from the protocol's parameters.
 struct FeedLimits
 {
     static constexpr std::uint32_t usualWindow = 4 << 20;
     static constexpr std::uint32_t usualLog = 64 << 20;
 
-    std::uint64_t window = 0; ///< the most unanswered bytes; 0: there are no feeds
-    std::uint64_t log = 0; ///< the most bytes of entries by which a snapshot is postponed
+    std::uint64_t window = 0; ///< max unacknowledged bytes; 0 disables feeds
+    std::uint64_t log = 0; ///< max bytes of log entries to keep while a snapshot is postponed
     Duration heartbeat{};
     Duration timeout{}; ///< a node that is silent for this long is suspected
 };
 
-/// Consecutive entries, and about their encoded size.
+/// A number of consecutive log entries, and their approximate encoded size.
 struct Portion
 {
     std::size_t count = 0;
     std::uint64_t bytes = 0;
 };
 
-/// The entries from position `from` on that fit into so many bytes; maybe none.
+/// Returns the entries, starting at position `from`, that fit within both limits. The result may be
+/// empty.
 template <class Entry>
 Portion portionOf(const Log<Entry>& log, std::size_t from, std::size_t mostEntries,
                   std::uint64_t mostBytes)
@@ -53,77 +56,89 @@ Portion portionOf(const Log<Entry>& log, std::size_t from, std::size_t mostEntri
     return portion;
 }
 
-/// A message of a feed that has no answer yet.
+/// A message that was sent and is not acknowledged yet.
 struct Unanswered
 {
-    std::uint64_t end = 0; ///< the index or offset after its content
+    std::uint64_t end = 0; ///< the log index or snapshot offset just past the message's content
     std::uint64_t bytes = 0;
-    std::uint64_t load = 0; ///< the unanswered bytes when it was sent, with its own
+    std::uint64_t load = 0; ///< unacknowledged bytes when the message was sent, including its own
     Instant sentAt{};
-    bool isTimed = true; ///< the time of its answer says something about the link
+    bool isTimed = true; ///< true if the message's round-trip time is a valid sample of the link
 };
 BOOST_DESCRIBE_STRUCT(Unanswered, (), (end, bytes, load, sentAt, isTimed))
 
-/// Round trips in a row whose answers were late.
+/// A series of consecutive round trips whose acknowledgements were late.
 struct Lateness
 {
     std::uint32_t rounds = 0;
-    Instant since{}; ///< when the first of their messages was sent
-    Instant counted{}; ///< when the last one ended
-    std::uint64_t fits = 0; ///< the largest window that one of them has shown to be quick enough
+    Instant since{}; ///< when the first late message was sent
+    Instant counted{}; ///< when the last counted round trip ended
+    /// The largest window that one of these round trips suggests is fast enough.
+    std::uint64_t fits = 0;
 };
 BOOST_DESCRIBE_STRUCT(Lateness, (), (rounds, since, counted, fits))
 
-/// One transfer to a node that is behind.
+/// The transfer of log entries or of a snapshot to one peer that lags behind.
 ///
-/// A link keeps its order, so a heartbeat waits for all bytes before it. The window therefore
-/// starts small, and follows the time by which answers are later than the quickest one: below half
-/// a heartbeat it doubles in each round trip, if it stays above a heartbeat it shrinks.
+/// A link delivers in order, so a heartbeat waits for all bytes ahead of it. The window therefore
+/// starts small and adapts to the queueing delay, which is the round-trip time minus the fastest
+/// round trip. While that delay is below half a heartbeat interval, the window doubles in each
+/// round trip. If the delay stays above one heartbeat interval, the window shrinks.
 struct Feed
 {
     static constexpr std::uint64_t leastWindow = 1024;
 
-    /// So little costs about as much as a heartbeat, and may be repeated like one.
+    /// A message of up to this many bytes costs about as much as a heartbeat, and may be
+    /// retransmitted as freely.
     static constexpr std::uint64_t little = 512;
 
-    std::optional<std::uint64_t> snapshot{}; ///< the last index of what it sends; none: entries
+    /// The last index of the snapshot that is being sent; nullopt while entries are sent.
+    std::optional<std::uint64_t> snapshot{};
     std::vector<Unanswered> unanswered{}; ///< oldest first
     std::uint64_t window = leastWindow;
     std::optional<Duration> quickest{};
     std::optional<Lateness> late{};
-    std::uint32_t repeats = 0; ///< of overdue messages, since the last timed answer
-    bool repeatsNext = false; ///< an answer to the next message could be one to an overdue one
-    std::uint64_t round = 0; ///< the heartbeat round in which it last sent, if rounds are answered
+    std::uint32_t repeats = 0; ///< retransmissions since the last round-trip sample
+    bool repeatsNext = false; ///< true if the next message is a retransmission, so it is not timed
+    /// The heartbeat round in which the feed last sent, for protocols that acknowledge rounds.
+    std::uint64_t round = 0;
     std::optional<Instant> heardAt{};
-    std::optional<std::uint64_t> needs{}; ///< the first entry that must be kept
+    std::optional<std::uint64_t> needs{}; ///< the first log entry that the peer still needs
 
-    /// The node has answered or asked.
+    /// Records that a response or a request has arrived from the peer, which needs the log from
+    /// `firstNeeded` on.
     void hear(Instant now, const FeedLimits&, std::uint64_t firstNeeded);
 
-    /// Stops waiting for answers, and goes on with that snapshot or with entries.
+    /// Forgets the unacknowledged messages, and switches to sending the snapshot that ends at
+    /// `lastIndex`, or to sending entries if `lastIndex` is nullopt.
     void turnTo(std::optional<std::uint64_t> lastIndex);
 
-    /// isLast: the node needs no more after it, so it may answer late or never.
+    /// Records a sent message. Set `isLast` if the peer needs nothing after this message, and may
+    /// therefore acknowledge it late or never.
     void send(Instant now, std::uint64_t end, std::uint64_t bytes, bool isLast = false);
 
-    /// A snapshot travels one piece at a time, so this one replaces what is unanswered.
+    /// Records a sent piece of a snapshot. Only one piece is in flight at a time, so this piece
+    /// replaces all unacknowledged messages.
     void sendPiece(Instant now, std::uint64_t lastIndex, std::uint64_t offset, std::uint64_t bytes,
                    bool isLast);
 
-    /// The node has everything before that index or offset.
+    /// Records that the peer has everything before `position`, a log index or a snapshot offset,
+    /// and adapts the window.
     void confirm(Instant now, const FeedLimits&, std::uint64_t position);
 
-    /// Whether a question gets an answer: nothing is on its way, or it is overdue and given up.
+    /// Returns true if the sender should serve the peer's request for data: either no message is in
+    /// flight, or the messages in flight are overdue. Overdue messages are forgotten.
     bool admitQuestion(Instant now, const FeedLimits&);
 
     [[nodiscard]] std::uint64_t load() const;
     [[nodiscard]] bool isBusy() const { return load() > little; }
     [[nodiscard]] bool isAlive(Instant now, const FeedLimits&) const;
 
-    /// The bytes that the window has left.
+    /// Returns how many more bytes fit into the window.
     [[nodiscard]] std::uint64_t room(const FeedLimits&) const;
 
-    /// The entries for the next message. One that is larger than the window travels alone.
+    /// Returns the entries for the next message. An entry that is larger than the window is sent
+    /// alone.
     template <class Entry>
     [[nodiscard]] Portion portion(const Log<Entry>& log, std::size_t from, std::size_t mostEntries,
                                   const FeedLimits& limits) const
@@ -139,20 +154,22 @@ BOOST_DESCRIBE_STRUCT(Feed, (),
                       (snapshot, unanswered, window, quickest, late, repeats, repeatsNext, round,
                        heardAt, needs))
 
-/// The length of the next piece of a snapshot, with or without a feed.
+/// Returns the length of the next piece of a snapshot: `most`, limited by the feed's window. The
+/// feed may be nullptr.
 std::size_t pieceLength(const Feed*, const FeedLimits&, std::size_t most);
 
-/// The transfers of one node.
+/// The feeds from one node to its peers.
 struct Feeds
 {
     boost::container::flat_map<NodeId, Feed> to{};
-    std::uint64_t heldUpTo = 0; ///< the last entry that heldBytes counts; 0: nothing is held
+    std::uint64_t heldUpTo = 0; ///< the last entry counted in heldBytes; 0 if none is held
     std::uint64_t heldBytes = 0;
 
-    /// nullptr if there is none.
+    /// Returns the feed to the peer, or nullptr if there is none.
     [[nodiscard]] Feed* find(NodeId);
 
-    /// Begins one if there is none. nullptr if the limits have no window.
+    /// Returns the feed to the peer, and creates it if necessary. Returns nullptr if the limits
+    /// disable feeds.
     Feed* open(NodeId, const FeedLimits&);
 
     /// A snapshot that is due.
@@ -160,13 +177,14 @@ struct Feeds
     {
         std::uint64_t logStart = 0;
         std::uint64_t applied = 0;
-        std::uint64_t keepAfter = 0; ///< it would discard the entries up to here
+        std::uint64_t keepAfter = 0; ///< the snapshot would discard the entries up to this index
         std::uint64_t storeBytes = 0;
     };
 
-    /// Whether the snapshot must wait, because a node that catches up needs the previous one or the
-    /// entries after it. It waits until the entries since then have the size of `limits.log`, or
-    /// twice that of the store if this is more: a larger store takes longer to send.
+    /// Returns true if the snapshot must wait, because a peer that is catching up still needs the
+    /// previous snapshot or the entries after it. The snapshot waits until the entries applied
+    /// since it became due exceed `limits.log` bytes, or twice the store's size if that is more: a
+    /// larger store takes longer to send.
     template <class Entry>
     bool postpone(Instant now, const FeedLimits& limits, const Log<Entry>& log,
                   const Compaction& due)
@@ -186,7 +204,8 @@ struct Feeds
     }
 
 private:
-    /// About what an entry takes beside its key and values. sizeof differs between machines.
+    /// The approximate memory of an entry besides its key and values. This is a constant because
+    /// sizeof differs between machines.
     static constexpr std::uint64_t bytesInMemory = 128;
 
     [[nodiscard]] bool isNeeded(Instant now, const FeedLimits&, std::uint64_t index) const;

@@ -10,33 +10,35 @@
 
 namespace lightcone::kv {
 
-/// A store as text that nodes exchange in parts. Each byte becomes two hexadecimal digits, so that
-/// any part is readable.
+/// Returns the store's *image*: its encoding as text, which nodes exchange in parts. Each byte
+/// becomes two hexadecimal digits, so that any part is readable.
 std::string imageOf(const Store&);
 
-/// Decodes an image; an error if it is damaged.
+/// Decodes an image. Returns an error if the image is damaged.
 lightcone::Result<Store> storeFrom(std::string_view image);
 
-/// Whether the store has more than 2 MiB of keys and values. Real nodes avoid encoding it at once.
+/// Returns true if the store has more than 2 MiB of keys and values. Real nodes avoid encoding such
+/// a store in one step.
 bool isLarge(const Store&);
 
-/// The image of a store; empty for a large one. Encoding a large store in one step would keep a
-/// leader from sending heartbeats.
+/// Returns the store's image, or an empty string if isLarge(). Encoding a large store in one step
+/// would keep a leader from sending heartbeats.
 std::string smallImageOf(const Store&);
 
 struct ImagePart
 {
     std::size_t offset = 0; ///< at most the image's length
     std::string data{};
-    bool done = false; ///< it reaches the image's end
+    bool done = false; ///< true if this part reaches the end of the image
 };
 
-/// Reads an image part by part. For a large store, it encodes only the requested entries.
-/// It caches an index of the last large store. That cache is not part of a node's state.
+/// Reads a store's image part by part. For a large store, the reader encodes only the requested
+/// entries, and caches an index of the most recent store. That cache is not part of a node's state.
 class ImageReader
 {
 public:
-    /// small: the result of smallImageOf(). `store` is only read if that is empty.
+    /// Returns up to `mostDigits` digits of the image, starting at `offset`. `small` is the result
+    /// of smallImageOf(); `store` is read only if `small` is empty.
     ImagePart read(std::string_view small, const Store& store, std::size_t offset,
                    std::size_t mostDigits);
 

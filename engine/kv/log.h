@@ -19,13 +19,13 @@
 namespace lightcone::kv {
 
 /// A sequence of log entries whose copies and slices share storage. Messages contain slices of the
-/// sender's log, disks contain entries of their node, and snapshots of a world contain all of them,
-/// usually without copying a single entry.
+/// sender's log, disks contain entries of their node, and snapshots of a simulation contain all of
+/// these, usually without copying a single entry.
 ///
 /// Entries live in chunks of fixed size. A filled slot never changes while the chunk is shared, so
-/// readers on other threads need no lock. To append to a shared chunk, a copy claims its next slot.
-/// If the slot is taken (the copy was truncated, or another copy continued differently), it
-/// continues in a new chunk.
+/// readers on other threads need no lock. To append to a shared chunk, a log claims the chunk's
+/// next slot. If the slot is taken (this log was truncated, or another copy appended first), the
+/// log continues in a new chunk.
 template <class Entry>
 class Log
 {
@@ -113,7 +113,7 @@ public:
     /// Replaces an entry.
     void set(std::size_t at, Entry entry);
 
-    /// Appends all entries. Shares their storage if it directly follows ours.
+    /// Appends all entries of `more`. Shares their storage if it directly follows this log's.
     void append(Log more);
 
     /// Keeps the first `size` entries.
@@ -122,7 +122,7 @@ public:
     /// Removes the first `count` entries.
     void dropFront(std::size_t count);
 
-    /// `count` entries starting at `from`; shares storage.
+    /// Returns `count` entries starting at `from`. The slice shares storage with this log.
     [[nodiscard]] Log slice(std::size_t from, std::size_t count) const;
 
     void clear() { *this = Log(); }
@@ -172,7 +172,7 @@ private:
                 reinterpret_cast<const Entry*>(m_storage.data() + at * sizeof(Entry)));
         }
 
-        /// Returns whether the slot was free. If so, it now contains the entry, which was moved.
+        /// Moves the entry into the slot and returns true, or returns false if the slot is taken.
         bool claim(std::size_t at, Entry& entry)
         {
             auto expected = static_cast<std::uint32_t>(at);
@@ -184,7 +184,7 @@ private:
             return true;
         }
 
-        /// Acquire: threads that have released the chunk must have finished reading.
+        /// Loads with acquire, so that threads which released the chunk have finished reading it.
         [[nodiscard]] bool isShared() const
         {
             return m_references.load(std::memory_order_acquire) != 1;
@@ -217,7 +217,7 @@ private:
     };
     using ChunkPtr = boost::intrusive_ptr<Chunk>;
 
-    /// Copies a chunk's entries from `begin` to before `end` to a new chunk.
+    /// Copies the chunk's entries in [begin, end) to a new chunk.
     static ChunkPtr copyOf(const Chunk& chunk, std::size_t begin, std::size_t end)
     {
         ChunkPtr own(new Chunk(begin));

@@ -37,8 +37,8 @@ struct Delete
 };
 BOOST_DESCRIBE_STRUCT(Delete, (), (key))
 
-/// Compare and swap: writes `desired` only if the key holds `expected`; none means that the key
-/// must not exist.
+/// Compare and swap: writes `desired` only if the key holds `expected`. If `expected` is nullopt,
+/// the key must not exist.
 struct Cas
 {
     std::string key;

@@ -7,7 +7,7 @@
 
 namespace lightcone::kv {
 
-/// The lengths of the keys and values of so many entries.
+/// Returns the total length of the keys and values in `count` entries, starting at `from`.
 template <class Entry>
 std::uint64_t contentBytes(const Log<Entry>& log, std::size_t from, std::size_t count)
 {
@@ -18,15 +18,17 @@ std::uint64_t contentBytes(const Log<Entry>& log, std::size_t from, std::size_t 
     return bytes;
 }
 
-/// How large a leader's messages may be. A follower hears nothing while one is on the link, so a
-/// batch travels in parts that take at most half a time-out. All parts leave at once: an estimate
-/// that is too low costs only headers.
+/// Limits the size of a leader's messages according to the measured throughput. A follower receives
+/// nothing else while a message is on the link, so a batch is split into parts that each take at
+/// most half a timeout. All parts are sent at once, so an estimate that is too low costs only extra
+/// headers.
 struct Pace
 {
     std::uint64_t maxBytes = Feed::leastWindow;
-    std::optional<Unanswered> timed{}; ///< one batch at a time
+    std::optional<Unanswered> timed{}; ///< the batch being timed; only one at a time
 
-    /// Entries before `end`, which no quorum has yet.
+    /// Records that the entries before `end`, which no quorum has yet, were sent. Starts timing
+    /// them if they are large enough and no other batch is being timed.
     void send(Instant now, std::uint64_t end, std::uint64_t bytes)
     {
         if (!timed && bytes > Feed::little) {
@@ -34,7 +36,8 @@ struct Pace
         }
     }
 
-    /// A quorum has everything before that index.
+    /// Records that a quorum has all entries before `index`. Updates maxBytes if this completes the
+    /// timed batch.
     void confirm(Instant now, std::uint64_t index, Duration timeout)
     {
         if (!timed || index < timed->end) {

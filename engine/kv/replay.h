@@ -10,8 +10,8 @@
 
 namespace lightcone::kv {
 
-/// An entry has a `request`, and a variant `command`; commands that are no operations of the store
-/// are skipped. Returns false if there is no entry.
+/// Applies a log entry to the store, or returns false if `entry` is nullptr. An Entry has a
+/// `request` and a variant `command`. Commands that are not store operations are skipped.
 template <class Entry>
 bool replay(const Entry* entry, Store& store)
 {
@@ -28,7 +28,7 @@ bool replay(const Entry* entry, Store& store)
     return true;
 }
 
-/// The keys and values after a log's entries from `first` on.
+/// Returns the store's keys and values after applying the log's entries from position `first` on.
 template <class Log>
 std::map<std::string, std::string> contentsAfter(Store store, const Log& log, std::size_t first)
 {

@@ -15,9 +15,9 @@
 
 namespace lightcone::kv {
 
-/// An ordered map whose copies share storage, as Entries does for texts. Use it for state that
-/// grows with the keys: a recording encodes a std::map whole at each step, but of this map only the
-/// leaves that changed. A change invalidates all iterators and references.
+/// An ordered copy-on-write map, like Entries but for any types. Use it for state that grows with
+/// the number of keys: a recording encodes a whole std::map at each step, but only the changed
+/// leaves of a SharedMap. A change invalidates all iterators and references.
 template <class Key, class Mapped>
 class SharedMap
 {
@@ -88,7 +88,7 @@ public:
     [[nodiscard]] std::size_t size() const { return m_root ? m_root->size : 0; }
     [[nodiscard]] bool empty() const { return size() == 0; }
 
-    /// The first entry whose key is not before this one.
+    /// Returns the first entry whose key is not less than `key`, like lower_bound().
     [[nodiscard]] const_iterator from(const Key& key) const
     {
         if (empty() || m_root->leaves.back()->entries.back().first < key) {
@@ -120,7 +120,8 @@ public:
         return found->second;
     }
 
-    /// Counts as a change. Do not keep the reference while the map is copied.
+    /// Returns the key's value, and inserts the key if it is missing. Always counts as a change. Do
+    /// not keep the reference across a copy of the map.
     Mapped& operator[](const Key& key)
     {
         const auto found = from(key);
@@ -131,7 +132,7 @@ public:
                                    : insert(found.m_leaf, found.m_index, key);
     }
 
-    // The standard name, because describe fills maps through it.
+    // Named as in std::map, because engine/describe fills maps through this function.
     void insert_or_assign(const Key& key, Mapped mapped) { (*this)[key] = std::move(mapped); }
 
     void erase(const Key& key)
@@ -171,7 +172,7 @@ private:
         return list.begin() + static_cast<std::ptrdiff_t>(index);
     }
 
-    /// For writing: copies it first if it is shared.
+    /// Returns the object for writing, and copies it first if it is shared.
     template <class T>
     static T& own(boost::intrusive_ptr<T>& held)
     {
@@ -187,7 +188,8 @@ private:
     }
     [[nodiscard]] std::size_t leafCount() const { return m_root ? m_root->leaves.size() : 0; }
 
-    /// Keys that arrive in order fill one leaf after the other.
+    /// Adds a key that is greater than all others. Keys that arrive in order fill each leaf
+    /// completely.
     Mapped& append(const Key& key)
     {
         auto& root = own(m_root);

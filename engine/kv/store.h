@@ -33,28 +33,28 @@ public:
 
     Store() = default;
 
-    /// If `mostSessions` sessions are open, a new client replaces the least recently used one.
+    /// Once `mostSessions` sessions are open, a new client evicts the least recently used session.
     explicit Store(std::uint32_t mostSessions);
 
     /// Executes the operation unconditionally.
     Result apply(const Operation&);
 
-    /// Executes an operation of a client once (Raft dissertation §6.3); a repetition gets the
-    /// remembered result. A client has at most one open operation and numbers them in ascending
-    /// order, so a session keeps only the newest result; an older number is Stale. Without a client
-    /// the operation is always executed.
+    /// Executes a client's operation at most once (Raft dissertation §6.3); a retry gets the stored
+    /// result. A client has at most one pending operation and numbers its operations in ascending
+    /// order. So a session keeps only the newest result, and an older number gets Outcome::Stale.
+    /// If the RequestId has no client, the operation is always executed.
     Result apply(RequestId, const Operation&);
 
-    /// The same, without a copy of the value.
+    /// Like the overload above, but avoids copying the value into an Operation.
     Result apply(RequestId, const Put&);
 
-    /// The result of Get{key} without a session, for reads that bypass the log.
+    /// Returns the result of Get{key} without using a session, for reads that bypass the log.
     [[nodiscard]] Result get(std::string_view key) const;
 
-    /// Whether this operation of the client was already executed.
+    /// Returns true if the store has already executed this operation of the client.
     [[nodiscard]] bool hasExecuted(RequestId) const;
 
-    /// Whether the store would skip this operation. It does so if it has executed this or a newer
+    /// Returns true if apply() would skip this operation: the store has executed this or a newer
     /// operation of the client, or has dropped the client's session.
     [[nodiscard]] bool isPast(RequestId) const;
 

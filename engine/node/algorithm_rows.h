@@ -7,24 +7,25 @@
 #include <span>
 #include <string_view>
 
-/// An algorithm as constant tables. Hundreds of std::strings in braces take seconds to compile.
+/// Describes an algorithm's rules as constant tables. The same data as hundreds of std::strings in
+/// braces takes seconds to compile.
 namespace lightcone::node {
 
-/// See RuleCard.
+/// A RuleCard as a row of a constant table.
 struct RuleRow
 {
     const char* name;
     const char* text;
     const char* purpose;
-    const char* source; ///< empty for what the sources leave open
+    const char* source; ///< empty if the sources do not specify the rule
     const char* told;
     const char* when = "";
-    std::string_view mistakes{}; ///< with blanks between them
+    std::string_view mistakes{}; ///< names of injected bugs, separated by spaces
 };
 
 enum class Shown : std::uint8_t { Open, Folded };
 
-/// See RuleGroupCard.
+/// A RuleGroupCard as a row of a constant table.
 struct GroupRow
 {
     const char* title;
@@ -33,7 +34,7 @@ struct GroupRow
     const char* when = "";
 };
 
-/// See Pictures::meanings.
+/// An element of Pictures::meanings as a row of a constant table.
 struct MeaningRow
 {
     const char* type;

@@ -18,11 +18,11 @@ enum class Layout : std::uint8_t {
     Tiers, ///< columns from left to right by Member::tier (clients, balancers, backends; a chain)
 };
 
-/// An end of a range: a number, a duration, or the name of another parameter, whose value is the
-/// end. monostate: the range has no such end.
+/// One bound of a Range: a number, a duration, or the name of another parameter whose value is the
+/// bound. std::monostate means unbounded.
 using RangeEnd = std::variant<std::monostate, std::int64_t, double, Duration, std::string>;
 
-/// The values that a number or a duration may have. The ends belong to the range.
+/// The valid values of a number or a duration. Both bounds are inclusive.
 struct Range
 {
     RangeEnd from{};
@@ -33,24 +33,25 @@ struct ParameterCard
 {
     std::string name{};
     std::string text{}; ///< one sentence, with the unit
-    describe::Value byDefault{}; ///< includes its shape; filled in from Parameters
-    std::string live{}; ///< a better value for real nodes, if there is one
+    describe::Value byDefault{}; ///< the default value; filled in from Parameters
+    std::string live{}; ///< a better value for real nodes; empty if there is none
     Range range{}; ///< checked before members() is called
 
-    /// It only brings back the steps of an earlier release, so forms and manuals leave it out.
-    /// Files do not store this.
+    /// True if the parameter only restores the behaviour of an earlier release. Forms and manuals
+    /// omit such a parameter. Trace files do not store this flag.
     bool forOldSteps = false;
 };
 
-/// A setting that experiments offer first. Any other parameter can be varied by itself.
+/// A variable that experiments suggest first. An experiment can also vary any single parameter.
 struct VariableCard
 {
-    std::string name; ///< in a `vary` line
-    std::string words; ///< "election time-out"
-    std::string measure; ///< what it changes most: "p99"
-    /// The first gets the value, and the others keep their ratio to it. Empty: only `name`.
+    std::string name; ///< as written in a `vary` line
+    std::string words; ///< the label: "election timeout"
+    std::string measure; ///< the metric that the variable affects most: "p99"
+    /// The parameters to vary together. The first gets the variable's value, and the others keep
+    /// their ratio to the first. If the list is empty, only the parameter `name` varies.
     std::vector<std::string> parameters{};
-    std::string when{}; ///< about the parameters, as in Pictures
+    std::string when{}; ///< a condition on the parameters; see pictures.h
 };
 
 struct RequestCard
@@ -58,11 +59,13 @@ struct RequestCard
     std::string name{}; ///< as in a scenario: "put"
     std::string text{};
     std::string sample{}; ///< "put x 1"
-    describe::Value byDefault{}; ///< a record with default values for the fields; filled in
+    /// A record with the fields' default values; filled in automatically.
+    describe::Value byDefault{};
     bool readOnly = false;
 
-    /// It changes the cluster, or overrules the protocol. Real nodes take it only from an operator;
-    /// any simulated client may send it. Files do not store this.
+    /// True if the request changes the cluster or overrides the protocol. Real nodes accept such a
+    /// request only from an operator, but any simulated client may send it. Trace files do not
+    /// store this flag.
     bool needsOperator = false;
 };
 
@@ -70,32 +73,35 @@ struct InvariantCard
 {
     std::string name; ///< "election safety"
     std::string text; ///< what always holds
-    std::string source; ///< its source: "Ongaro and Ousterhout 2014, figure 3"
+    std::string source; ///< a citation: "Ongaro and Ousterhout 2014, figure 3"
 
-    /// The invariant could report a false violation if earlier steps are unknown. It is not judged
-    /// after a gap in the run.
+    /// True if the invariant could report a false violation when earlier steps are unknown. Such an
+    /// invariant is not checked after a gap in the run.
     bool needsWholeRun = false;
 };
 
 struct MistakeCard
 {
-    std::string name; ///< the value of `mistake`: "forgetsVote"
+    std::string name; ///< the value of `mistake` that injects this bug: "forgetsVote"
     std::string text;
-    std::string caughtBy; ///< the name of the invariant that catches it
+    std::string caughtBy; ///< the name of the invariant that catches the bug
 
-    // What the mistake needs to show itself. Files do not store this.
-    std::string settings{}; ///< without these it cannot act: "strategy=quorum"
-    std::string helpfulSettings{}; ///< with these a search finds it sooner: "preVote=false"
-    std::vector<std::string> faults{}; ///< that a search does not try by default: "disks", "clocks"
+    // What a search needs in order to expose the bug. Trace files do not store these members.
+    std::string settings{}; ///< required for the bug to occur: "strategy=quorum"
+    /// Settings with which a search finds the bug sooner: "preVote=false"
+    std::string helpfulSettings{};
+    /// Needed faults that a search omits by default: "disks", "clocks"
+    std::vector<std::string> faults{};
     std::vector<std::string> requests{}; ///< the names of the requests to try; empty: all
 };
 
-/// An answer which promises that its request has no lasting effect, even if a copy arrives later.
+/// A kind of reply that guarantees that its request has no lasting effect, even if a duplicate of
+/// the request arrives later.
 struct NoEffectCard
 {
-    std::string reply; ///< its type: "Aborted"
-    std::string when; ///< a condition about the reply, as in Pictures
-    std::string heldBy; ///< the name of the invariant that holds the promise, or "linearizable"
+    std::string reply; ///< the reply's type: "Aborted"
+    std::string when; ///< a condition on the reply; see pictures.h
+    std::string heldBy; ///< the name of the invariant that checks the guarantee, or "linearizable"
 };
 
 struct RoleCard
@@ -104,11 +110,11 @@ struct RoleCard
     std::string text;
 };
 
-/// A protocol's description of itself. It is pure data, and all that views, help texts and files
-/// need.
+/// A protocol's description of itself: its parameters, requests, invariants and types. A card is
+/// plain data, and contains all that views, help texts and files need.
 struct Card
 {
-    std::string id; ///< "raft", the name of its folder
+    std::string id; ///< "raft", the name of the protocol's folder
     std::string title; ///< "Raft"
     std::string family; ///< "Consensus", "Transactions", "Storage", "Traffic"
     std::string summary; ///< one sentence
@@ -126,14 +132,15 @@ struct Card
     describe::ShapePtr reply;
     describe::ShapePtr write;
 
-    /// Increase this with each change that can make a node take different steps. An explorer
-    /// repeats the steps of real nodes, so both must have the same number. Shipped protocols
-    /// get it from their rows in node/releases.cpp.
+    /// The version of the protocol's behaviour. Increase it with each change that can make a node
+    /// take different steps. The explorer replays the steps of real nodes, so explorer and nodes
+    /// must have the same number. Shipped protocols get the number from their rows in
+    /// node/releases.cpp.
     std::uint32_t behaviour = 1;
 
     Pictures pictures{};
-    std::vector<VariableCard> variables{}; ///< files do not store these
-    std::vector<NoEffectCard> withoutEffect{}; ///< files do not store these
+    std::vector<VariableCard> variables{}; ///< not stored in trace files
+    std::vector<NoEffectCard> withoutEffect{}; ///< not stored in trace files
 };
 
 /// One node of a cluster.
@@ -141,10 +148,10 @@ struct Member
 {
     NodeId id;
     std::string name; ///< "n1", "balancer"
-    std::string role; ///< its fixed role, if the protocol assigns one: "coordinator"
-    std::uint32_t tier = 0; ///< its column under Layout::Tiers
-    bool takesRequests = true; ///< whether clients may ask it
-    bool spare = false; ///< not started until a user starts it
+    std::string role; ///< the fixed role, if the protocol assigns one: "coordinator"
+    std::uint32_t tier = 0; ///< the node's column under Layout::Tiers
+    bool takesRequests = true; ///< true if clients may send requests to the node
+    bool spare = false; ///< true if the node stays off until a user starts it
 };
 
 } // namespace lightcone::node

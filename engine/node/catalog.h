@@ -7,11 +7,11 @@
 
 namespace lightcone::node {
 
-/// The protocols that engine/modules has loaded, sorted by id. The list stays valid when more are
-/// loaded; the next call has them.
+/// Returns the protocols that engine/modules has loaded, sorted by id. The returned list stays
+/// valid when more protocols are loaded; only later calls include the new protocols.
 std::span<const Protocol* const> catalog();
 
-/// nullptr if it is not loaded.
+/// Returns the protocol with this id, or nullptr if it is not loaded.
 inline const Protocol* findProtocol(std::string_view id)
 {
     for (const auto* protocol : catalog()) {

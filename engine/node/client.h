@@ -22,48 +22,52 @@ class Protocol;
 
 struct ClientSettings
 {
-    Duration timeout = std::chrono::milliseconds(500); ///< how long to wait for one node's answer
-    Duration backOff = std::chrono::milliseconds(20); ///< the pause before the next attempt;
-                                                      ///< doubles each time
+    Duration timeout = std::chrono::milliseconds(500); ///< how long to wait for one node's response
+    /// The pause before the first retry; doubles with each retry.
+    Duration backOff = std::chrono::milliseconds(20);
     Duration mostBackOff = std::chrono::milliseconds(320);
-    Duration patience = std::chrono::seconds(5); ///< the time limit for the whole operation
+    /// The deadline for the whole operation, including retries.
+    Duration patience = std::chrono::seconds(5);
     bool retryRefused = false;
 };
 
-/// Why an operation ends as unknown although a node has answered.
+/// The reason to report when an operation ends with Answer::Unknown although a node has responded.
 constexpr std::string_view lostSession =
     "the client's session has expired, and an earlier attempt may have been executed";
 
 enum class ClientPhase : std::uint8_t { Idle, Waiting, Pausing };
 BOOST_DESCRIBE_ENUM(ClientPhase, Idle, Waiting, Pausing)
 
-/// The visible state of a client.
+/// A client's state as the views show it.
 struct ClientState
 {
     ClientPhase phase = ClientPhase::Idle;
     std::string operation{}; ///< "Put"
     std::optional<NodeId> asks{};
     std::uint32_t tries = 0;
-    std::optional<NodeId> believes{}; ///< the node that it would ask next
+    std::optional<NodeId> believes{}; ///< the node that the client would ask next
     std::uint64_t queued = 0;
-    std::uint32_t begun = 0; ///< operations so far
-    std::string session{}; ///< its session as text; empty: none
+    std::uint32_t begun = 0; ///< the number of operations started so far
+    std::string session{}; ///< the session as text; empty if there is none
 };
 BOOST_DESCRIBE_STRUCT(ClientState, (),
                       (phase, operation, asks, tries, believes, queued, begun, session))
 
-/// The client of every protocol. It does one operation at a time and queues the others. It asks the
-/// node that it considers right, follows redirects, and after a time-out tries the next node with
-/// the same RequestId; the protocol must execute a repeated request only once (Raft dissertation
-/// §6.3). It keeps the protocol's session and adds it to later requests. A deterministic state
-/// machine: a driver reports events and executes the effects.
+/// The client for every protocol: a deterministic state machine, to which a driver reports events
+/// and whose effects the driver executes.
 ///
-/// Redirects can lead the client back to the same few nodes for ever. When the order of the servers
-/// gives a node its third turn, the client therefore goes to those that it has not asked yet.
+/// The client runs one operation at a time and queues the others. It sends the request to its
+/// preferred node and follows redirects. After a timeout it tries the next node with the same
+/// RequestId, so the protocol must execute a repeated request only once (Raft dissertation §6.3).
+/// The client keeps the protocol's session and adds it to later requests.
 ///
-/// Nodes know a client by an id, at first its own. If they have dropped its session, it goes on
-/// under a new id. Transmit, current() and the driver's reports have the id that the nodes know;
-/// all else keeps self().
+/// Redirects can lead the client back to the same few nodes for ever. So when the rotation through
+/// the servers reaches one node for the third time, the client switches to the servers that it has
+/// not asked yet.
+///
+/// Nodes know a client by an id, which is self() at first. If the nodes have dropped its session,
+/// the client continues under a new id, knownAs(). Transmit, current() and the driver's reports use
+/// knownAs(); everything else uses self().
 class Client
 {
 public:
@@ -71,7 +75,7 @@ public:
     {
         std::uint32_t sequence = 0;
         PayloadPtr body{};
-        NodeId only{}; ///< ask only this node; none: the one that the client considers right
+        NodeId only{}; ///< if set, the only node to ask; otherwise the client chooses
         EventId origin{}; ///< the event that caused the operation
     };
 
@@ -89,74 +93,76 @@ public:
         NodeId to;
         PayloadPtr body;
     };
-    /// No answer in time. Another attempt follows, unless there is a Finish.
+    /// A node did not respond in time. Another attempt follows, unless a Finish ends the operation.
     struct TimedOut
     {
         RequestId request;
         NodeId silent;
         Duration waited;
     };
-    /// A node has answered that the session is lost, and the client has taken a new id. It repeats
-    /// the operation if that cannot execute it twice. Otherwise a Finish with Unknown follows.
+    /// A node has responded that the session is lost, and the client has taken a new id. The client
+    /// retries the operation if a retry cannot execute it twice. Otherwise a Finish with
+    /// Answer::Unknown follows.
     struct Renewed
     {
         RequestId request;
         NodeId by;
-        NodeId was; ///< the id that the nodes knew
+        NodeId was; ///< the client's previous id at the nodes
     };
     /// The last effect of an operation.
     struct Finish
     {
         RequestId request;
         Answer answer;
-        NodeId by; ///< none if no node has answered
-        PayloadPtr body; ///< nullptr if unknown
+        NodeId by; ///< the node that responded; unset if none did
+        PayloadPtr body; ///< nullptr if the outcome is unknown
     };
     using Effect = std::variant<Begin, Transmit, TimedOut, Renewed, Finish>;
     using Effects = std::vector<Effect>;
 
-    /// Without `newId`, each new id is so much above the previous one.
+    /// Without a `newId` function, each new id is the previous id plus this stride.
     static constexpr std::uint32_t idStride = 4096;
 
-    /// The servers that take requests, in the order in which they are tried. `newId` gives an id
-    /// that no other client has.
+    /// `servers` are the nodes that accept requests, in the order in which to try them. `newId`
+    /// must return an id that no other client has.
     Client(NodeId self, std::vector<NodeId> servers, ClientSettings settings, const Protocol&,
            std::function<NodeId()> newId = {});
 
     [[nodiscard]] NodeId self() const { return m_self; }
 
-    /// The id by which the nodes know it now.
+    /// Returns the id by which the nodes currently know this client.
     [[nodiscard]] NodeId knownAs() const { return m_knownAs; }
 
-    /// A server that has joined the cluster.
+    /// Adds a server that has joined the cluster.
     void addServer(NodeId server) { m_servers.push_back(server); }
 
-    /// Queues an operation; it begins at once if no other is under way.
+    /// Queues an operation, which starts at once if no other operation is in progress.
     RequestId submit(Instant now, PayloadPtr body, NodeId only, EventId origin, Effects&);
 
     void onReply(Instant now, NodeId from, RequestId, Answer, const PayloadPtr& body, Effects&);
 
-    /// The node cannot answer, because its connection is gone.
+    /// Reports that the node cannot respond, because the connection to it is lost.
     void onUnreachable(Instant now, NodeId to, RequestId, Effects&);
 
-    /// A Transmit has not left, so no node can have executed it.
+    /// Reports that a Transmit was never sent, so no node can have executed it.
     void onUnsent(RequestId);
 
-    /// The network has made a copy of a Transmit.
+    /// Reports that the network has duplicated a Transmit.
     void onDuplicated(RequestId);
 
     /// Call this when due() is reached.
     void onDue(Instant now, Effects&);
 
-    /// When it needs to be called: at a time-out or at the end of a pause.
+    /// Returns when onDue() must be called: at a timeout or at the end of a back-off pause.
     [[nodiscard]] std::optional<Instant> due() const { return m_due; }
 
-    /// The number of operations that were submitted and have not finished.
+    /// Returns the number of operations that were submitted and have not finished.
     [[nodiscard]] std::size_t open() const { return m_queue.size() + (m_current ? 1 : 0); }
 
     [[nodiscard]] std::optional<RequestId> current() const;
 
-    /// What a driver sends beside a Transmit: see Deadline.
+    /// Returns the time until the current operation's deadline, or zero if the client is idle. A
+    /// driver sends this value with each Transmit; see Deadline.
     [[nodiscard]] Duration timeLeft(Instant now) const
     {
         return m_current ? Deadline{deadline()}.timeLeft(now) : Duration::zero();
@@ -180,16 +186,17 @@ private:
         std::uint32_t tries = 0;
         std::uint32_t redirects = 0; ///< since the last pause
         Duration pause{};
-        std::uint32_t copies = 0; ///< of the request under the present id that nodes may have got
+        /// Copies of the request that nodes may have received under the current id.
+        std::uint32_t copies = 0;
         std::uint32_t renewals = 0;
     };
 
-    /// The search for a node that serves. It begins with the first failed attempt, spans
-    /// operations, and ends with an answer or when all servers were asked.
+    /// The client's search for a working server. A round begins with the first failed attempt and
+    /// can span operations. It ends with a response, or when all servers have been asked.
     struct Round
     {
-        std::vector<NodeId> turns{}; ///< a server for each time that the order has chosen it
-        std::vector<NodeId> asked{}; ///< those that have failed it, in any way
+        std::vector<NodeId> turns{}; ///< one element each time the rotation chose a server
+        std::vector<NodeId> asked{}; ///< the servers at which an attempt has failed, in any way
     };
 
     void beginNext(Instant now, Effects&);

@@ -9,17 +9,17 @@
 
 namespace lightcone::node {
 
-/// When the client of some work gives up its operation, by this node's clock. Until then it takes
-/// the answer to any of its attempts.
+/// The time, on this node's clock, at which a client gives up its operation. Until then, the client
+/// accepts a response to any of its attempts.
 ///
-/// Clocks differ, so the time that is left travels beside a request or message, and the receiver
-/// counts it from the arrival. Safety must not depend on a deadline: clocks can jump, and clients
-/// and peers of earlier releases send none.
+/// Clocks differ between nodes, so a request or message carries the remaining time, and the
+/// receiver counts from the arrival. Safety must not depend on a deadline: clocks can jump, and
+/// clients and peers of earlier releases send no deadline.
 struct Deadline
 {
-    std::optional<Instant> at{}; ///< none: unknown, so it never passes
+    std::optional<Instant> at{}; ///< nullopt if unknown; such a deadline never passes
 
-    /// From the result of timeLeft() at the sender.
+    /// Returns the receiver's deadline, given the result of timeLeft() at the sender.
     static constexpr Deadline after(Instant now, Duration timeLeft)
     {
         constexpr Duration max = std::chrono::hours(24); // Clients can send any number.
@@ -27,7 +27,7 @@ struct Deadline
                                                               : Deadline{};
     }
 
-    /// Zero if the deadline is unknown, otherwise positive.
+    /// Returns the remaining time: zero if the deadline is unknown, and otherwise at least 1 ns.
     [[nodiscard]] constexpr Duration timeLeft(Instant now) const
     {
         return at ? std::max(*at - now, Duration(1)) : Duration::zero();

@@ -13,12 +13,12 @@ namespace lightcone::node {
 /// A client's write that a node removes from its log in favour of another node's data.
 struct DiscardedWrite
 {
-    std::uint64_t index = 0; ///< of its entry
+    std::uint64_t index = 0; ///< the index of the write's log entry
     kv::Operation operation{};
 };
 using DiscardedWrites = std::vector<DiscardedWrite>;
 
-/// Adds the `command` of a log's entry, if it changes a key.
+/// Appends the log entry's `command` to `writes` if the command changes a key.
 template <class Entry>
 void addDiscarded(DiscardedWrites& writes, std::uint64_t index, const Entry& entry)
 {
@@ -32,9 +32,10 @@ void addDiscarded(DiscardedWrites& writes, std::uint64_t index, const Entry& ent
         entry.command);
 }
 
-/// A protocol discards a write because it was never acknowledged. That conclusion is wrong if other
-/// members have returned from older disks, so drivers keep a copy. A protocol's Rescue derives from
-/// this class too.
+/// Reports the client writes that a protocol removes from its log, so that drivers can keep a copy.
+/// A protocol discards a write when it concludes that the write was never acknowledged. That
+/// conclusion is wrong if other members were restored from older disks. To opt in, derive the
+/// protocol's Rescue from this class too.
 class Discarding
 {
 public:
@@ -43,11 +44,12 @@ public:
     Discarding& operator=(const Discarding&) = delete;
     virtual ~Discarding() = default;
 
-    /// The writes that the disk may lack once it has applied the record. Called for each record.
+    /// Returns the client writes that the disk may lose by applying the record. Called for each
+    /// record.
     [[nodiscard]] virtual DiscardedWrites discardedBy(const Disk&, const Payload& record) const = 0;
 };
 
-/// nullptr if the protocol discards no writes.
+/// Returns the protocol's Discarding interface, or nullptr if the protocol discards no writes.
 inline const Discarding* discardingOf(const Protocol& protocol)
 {
     return dynamic_cast<const Discarding*>(&rescueOf(protocol));

@@ -8,7 +8,7 @@
 
 namespace lightcone::node {
 
-/// Wraps an invariant that counts the effects of steps, and passes each step to it only once.
+/// Wraps a checker that counts the effects of steps, and passes each step to the checker only once.
 /// Otherwise a step that is observed twice would be counted twice.
 template <class Checker>
 class EachStepOnce

@@ -16,21 +16,23 @@
 
 namespace lightcone::node {
 
-/// Whether anybody reads the notes of a step. Unread notes stay empty, which saves formatting.
+/// Whether the notes of a step will be read. Unread notes stay empty, which saves formatting them.
 enum class Notes : std::uint8_t { Read, Unread };
 
-/// The context of a step: the node's own clock time, which may be wrong, and its random numbers.
+/// The context of a step: the time on the node's own clock, which may be skewed, and the node's
+/// random number generator.
 struct Moment
 {
     Instant now;
     Dice& dice;
     Notes notes = Notes::Read;
     MarkSink* marks = nullptr;
-    Deadline deadline{}; ///< of the request or message that this step handles
+    Deadline deadline{}; ///< the deadline of the request or message being handled
 };
 
-/// A timer of one node. `kind` is the protocol's enumerator. `about` distinguishes timers of the
-/// same kind (for a transaction or a slot); 0 if there is only one. Arming an armed timer moves it.
+/// Identifies a timer of one node. `kind` is the protocol's Timer enumerator. `about` distinguishes
+/// timers of the same kind, for example by transaction or slot, and is 0 if there is only one.
+/// Arming a timer that is already armed reschedules it.
 struct TimerId
 {
     std::uint16_t kind = 0;
@@ -38,19 +40,21 @@ struct TimerId
     friend constexpr auto operator<=>(const TimerId&, const TimerId&) = default;
 };
 
-/// Whether the step's messages wait for the write. A Lazy write is written with the next Forced one
-/// or when the disk is idle, and a crash may lose it (Mohan, Lindsay, Obermarck 1986: forced and
-/// non-forced log writes).
+/// Whether the step's messages wait until a write is durable. They wait for a Forced write. A Lazy
+/// write is synced with the next Forced write or when the disk is idle, and a crash may lose it
+/// (Mohan, Lindsay, Obermarck 1986: forced and non-forced log writes).
 enum class Sync : std::uint8_t { Forced, Lazy };
 BOOST_DESCRIBE_ENUM(Sync, Forced, Lazy)
 
-/// How an operation ended for its client. Refused and Redirected: the node did not and will not
-/// execute it. Unknown: no answer came in time; it may still be executed, or never.
+/// The outcome of an operation for its client. Refused and Redirected mean that the node did not
+/// and will not execute the operation. Unknown means that no response came in time, so the
+/// operation may or may not take effect.
 enum class Answer : std::uint8_t { Done, Refused, Redirected, Unknown };
 BOOST_DESCRIBE_ENUM(Answer, Done, Refused, Redirected, Unknown)
 
-/// When a step's message may leave. AtOnce: it promises nothing that this node must remember, so it
-/// does not wait for the disk (Ongaro 2014, §10.2.1), and it may overtake messages that do.
+/// When a step's message is sent. A Durable message waits for the node's forced writes. An AtOnce
+/// message promises nothing that this node must remember, so it does not wait for the disk (Ongaro
+/// 2014, §10.2.1), and may overtake Durable messages.
 enum class Leaves : std::uint8_t { Durable, AtOnce };
 
 struct Send
@@ -86,14 +90,14 @@ struct Reply
     Leaves leaves = Leaves::Durable;
 };
 
-/// The reason for a decision: "becomes leader of term 3".
+/// A remark on a node's decision, recorded as an event: "becomes leader of term 3".
 struct Note
 {
     std::string text;
 };
 
-/// Why a step said no, or did nothing with its message: "its log is longer". Unlike a note it is no
-/// event, so a new reason changes neither the numbers of a run's events nor its hash.
+/// Why a step refused or ignored its message: "its log is longer". Unlike a Note, a Reason is not
+/// an event, so adding one changes neither a run's event numbers nor its hash.
 struct Reason
 {
     enum class Kind : std::uint8_t { Refuses, Ignores };
@@ -104,15 +108,16 @@ struct Reason
 
 using Effect = std::variant<Send, Arm, Disarm, Write, Reply, Note, Reason>;
 
-/// The effects of a step as data, in order. A driver executes them after the step has returned, so
-/// protocols are never re-entered. The durability rule: messages and replies leave only when all
-/// forced writes up to and including this step's are durable, except for those marked AtOnce.
+/// The effects of a step as data, in order. A driver executes the effects after the step has
+/// returned, so protocols are never re-entered. The durability rule: messages and replies are sent
+/// only when all forced writes up to and including this step's are durable, unless they are marked
+/// Leaves::AtOnce.
 using Effects = std::vector<Effect>;
 
 /// Reply bodies that all protocols share.
 struct Redirect
 {
-    NodeId to; ///< the node to ask instead; none if unknown
+    NodeId to; ///< the node to ask instead; unset if unknown
 };
 BOOST_DESCRIBE_STRUCT(Redirect, (), (to))
 
@@ -122,7 +127,7 @@ struct Refusal
 };
 BOOST_DESCRIBE_STRUCT(Refusal, (), (reason))
 
-/// A text in a trace: a note, a narration or a user's act.
+/// A text in a trace: a note, a narration or a user's action.
 struct Text
 {
     std::string text;

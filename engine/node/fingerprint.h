@@ -14,7 +14,8 @@
 
 namespace lightcone::node {
 
-/// A class that names all its members: `auto remembered() const { return std::tie(m_a, m_b); }`.
+/// A class that lists all its members for fingerprinting: `auto remembered() const { return
+/// std::tie(m_a, m_b); }`.
 template <class T>
 concept ListsItsMemory = requires(const T& value)
 {
@@ -31,14 +32,14 @@ concept HashesItself = requires(const T& value, Hasher& hasher)
 template <class T>
 concept HasFingerprint = std::is_empty_v<T> || ListsItsMemory<T> || HashesItself<T>;
 
-/// Adds values to a hash: numbers, texts, containers, plain structs, described types and the
-/// classes above.
+/// Adds values to a hash: numbers, strings, containers, plain structs, described types, and classes
+/// that satisfy HasFingerprint.
 template <class... Ts>
 void addFingerprint(Hasher&, const Ts&...);
 
 namespace detail {
 
-/// The size of a class with these members.
+/// Returns the size that a class with these members would have, including padding.
 template <class... Ts>
 constexpr std::size_t sizeWith(std::type_identity<std::tuple<const Ts&...>>)
 {
@@ -103,7 +104,7 @@ void addFingerprint(Hasher& hasher, const Ts&... values)
     (detail::addPart(hasher, values), ...);
 }
 
-/// Equal for equal values. A search takes states with the same fingerprint for one.
+/// Returns a hash of the values. A search treats states with the same fingerprint as one state.
 template <class... Ts>
 std::uint64_t fingerprintOf(const Ts&... values)
 {

@@ -10,30 +10,34 @@
 
 namespace lightcone::node {
 
-/// An invariant that remembers facts which no missed step can undo, such as a committed entry. An
-/// explorer of real nodes keeps its memory across gaps, and also shows it the steps that it repeats
-/// while other nodes are not seen. Those steps are in order only for each node.
+/// An invariant that can continue after a *gap*, a part of the run whose steps were missed. Such an
+/// invariant remembers facts that no missed step can undo, such as a committed entry.
+///
+/// An explorer of real nodes keeps the invariant's memory across gaps. The explorer also passes in
+/// the steps that it replays for one node while the other nodes are not visible. Those steps are in
+/// order only within each node.
 class GapTolerant
 {
 public:
     [[nodiscard]] virtual bool toleratesGaps() const { return true; }
 
-    /// Steps were missed, perhaps also a restart. Forgets what they may have changed.
+    /// Called after steps were missed, perhaps including a restart. Must forget whatever those
+    /// steps may have changed.
     virtual void afterGap() = 0;
 
 protected:
     ~GapTolerant() = default;
 };
 
-/// nullptr if the invariant must start with an empty memory after a gap.
+/// Returns the invariant as GapTolerant, or nullptr if it must start afresh after a gap.
 inline GapTolerant* asGapTolerant(Invariant& invariant)
 {
     auto* tolerant = dynamic_cast<GapTolerant*>(&invariant);
     return tolerant != nullptr && tolerant->toleratesGaps() ? tolerant : nullptr;
 }
 
-/// Whether the other nodes are not seen. They then have neither state nor disk, and are listed in
-/// Observation::replaced.
+/// Returns true if only the node that made the step is visible. The other nodes then have neither
+/// state nor disk, and are listed in Observation::replaced.
 inline bool seesOnlyOneNode(const Observation& observation)
 {
     return !observation.replaced.empty()
@@ -48,7 +52,7 @@ concept HasAfterGap = requires(Checker checker)
     checker.afterGap();
 };
 
-/// As HostedInvariant, for a checker that also has afterGap().
+/// Like HostedInvariant, for a checker that also has afterGap().
 template <class Checker>
 class HostedGapTolerant final : public Invariant, public GapTolerant
 {
@@ -81,7 +85,7 @@ private:
     Checker m_checker;
 };
 
-/// Makes an Invariant from a checker, which is gap-tolerant if it has afterGap().
+/// Wraps a checker in an Invariant. The invariant is GapTolerant if the checker has afterGap().
 template <class Checker>
 std::unique_ptr<Invariant> makeInvariant(InvariantCard card)
 {

@@ -67,8 +67,8 @@ concept ProtocolClass =
         } -> std::same_as<std::vector<std::unique_ptr<Invariant>>>;
 };
 
-/// A protocol whose clients keep a session: a described struct that is empty at first, learns from
-/// each answer and adds its knowledge to requests.
+/// A protocol whose clients keep a Session: a described struct that starts empty. Its hear() learns
+/// from each reply, and its ask() adds that knowledge to a request.
 template <class P>
 concept RemembersAnswers = requires(typename P::Session session, const typename P::Session& known,
                                     const typename P::Request& request,
@@ -80,7 +80,8 @@ concept RemembersAnswers = requires(typename P::Session session, const typename 
         } -> std::same_as<typename P::Request>;
 };
 
-/// Whether the reply has a kv::Outcome in its field `outcome`, and that one ends the session.
+/// Returns true if the reply has a kv::Outcome in its field `outcome`, and that outcome means that
+/// the client's session is lost.
 template <class Reply>
 bool endsSession(const Reply& reply)
 {
@@ -203,7 +204,7 @@ private:
     P m_machine;
 };
 
-/// The typed state machine of a node, for the protocol's invariants and tests.
+/// Returns the typed state machine of a node, for the protocol's invariants and tests.
 template <class P>
 inline const P& machineOf(const Node& node)
 {
@@ -224,9 +225,9 @@ concept NeedsWholeRun = requires
     requires Checker::needsWholeRun;
 };
 
-/// Makes an Invariant from a copyable class with std::optional<std::string> observe(const
-/// Observation&). If the class could report a false violation after a gap in the run, it declares
-/// `static constexpr bool needsWholeRun = true;`.
+/// Adapts a checker to the Invariant interface. A checker is a copyable class with
+/// `std::optional<std::string> observe(const Observation&)`. A checker that could report a false
+/// violation after a gap in the run declares `static constexpr bool needsWholeRun = true;`.
 template <class Checker>
 class HostedInvariant final : public Invariant
 {
@@ -272,8 +273,8 @@ struct CardTypes
 };
 
 /// Completes a card from the types: adds shapes, default values, timer names, and the cards that
-/// request types provide. `request` is a value of the request type; it is changed. Throws if
-/// a parameter or a request has no card; the message names it.
+/// request types provide. `request` points to a value of the request type, which this function
+/// overwrites. Throws if a parameter or a request has no card; the message names the item.
 void completeCard(Card&, const CardTypes&, const describe::Value& defaults, void* request);
 
 /// Creates a setup with the members from P::members(). Ranges are not checked.
@@ -295,7 +296,8 @@ Result<SetupPtr> makeSetup(std::shared_ptr<const typename P::Parameters> paramet
 Result<PayloadPtr> filledPayload(const BlankPayload&, const describe::Value&);
 Result<PayloadPtr> filledPayload(const BlankPayload&, BytesView);
 
-/// The Protocol for a class P; protocol() in engine/protocols/<name>/protocol.cpp returns it.
+/// Implements the Protocol interface for a protocol class P. Each protocol() in
+/// engine/protocols/<name>/protocol.cpp returns such an object.
 template <ProtocolClass P>
 class Hosted : public Protocol
 {
@@ -361,7 +363,8 @@ public:
         return std::unique_ptr<Node>(std::move(node));
     }
 
-    /// Copies the described members. They share large data, which would take seconds to describe.
+    /// Copies the described members directly. The copies share large data, which would take seconds
+    /// to convert to a describe::Value.
     [[nodiscard]] Result<std::unique_ptr<Node>> reseat(NodeId self, const SetupPtr& setup,
                                                        const Node& node) const override
     {

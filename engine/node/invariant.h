@@ -14,32 +14,32 @@ namespace lightcone::node {
 struct Sight
 {
     NodeId id;
-    bool up = false; ///< started and not crashed; true for a paused node
-    const Node* node =
-        nullptr; ///< its state; for a crashed node the last one; nullptr if it never started
+    bool up = false; ///< true if started and not crashed, even while paused
+    const Node* node = nullptr; ///< the state (the last one, if crashed); nullptr if never started
     const Disk* disk = nullptr; ///< the durable content
 };
 
-/// The last step: which node made it, its event and its effects.
+/// What an invariant sees after a step: the node that made the step, the step's event and effects,
+/// and all members.
 struct Observation
 {
     EventId event; ///< the step's event
     Instant at{};
-    NodeId node{}; ///< who made the step
-    bool restarted = false; ///< the step was a start, after which the state may have returned to
-                            ///< the durable content
+    NodeId node{}; ///< the node that made the step
+    /// True if the step was a start, so the state may have reverted to the durable content.
+    bool restarted = false;
     const Effects* effects = nullptr; ///< the step's effects
     std::span<const Sight> nodes{}; ///< all members in the plan's order
 
-    /// The members that have lost their disk and had not caught up at their last step. They may
-    /// have confirmed more than they have now.
+    /// The members that have lost their disk and had not caught up at their last step. Such a
+    /// member may have acknowledged more than it now has.
     std::span<const NodeId> replaced{};
 
-    std::optional<TimerId> timer{}; ///< the timer that ran out, if that began the step
+    std::optional<TimerId> timer{}; ///< the expired timer, if one triggered the step
 };
 
-/// A condition that must always hold. It sees every step in order and may remember earlier ones, so
-/// it can judge transitions as well as states. Copies continue independently.
+/// A condition that must always hold. An invariant observes every step in order and may remember
+/// earlier steps, so it can check transitions as well as states. Clones continue independently.
 class Invariant
 {
 public:
@@ -48,11 +48,12 @@ public:
     [[nodiscard]] virtual const InvariantCard& card() const = 0;
     [[nodiscard]] virtual std::unique_ptr<Invariant> clone() const = 0;
 
-    /// How the step broke the invariant, in one sentence with nodes and values; nothing if it
-    /// holds.
+    /// Checks one step. Returns a sentence that describes the violation with its nodes and values,
+    /// or nullopt if the invariant holds.
     [[nodiscard]] virtual std::optional<std::string> observe(const Observation&) = 0;
 
-    /// A hash of all that it remembers; nothing if its memory cannot be compared.
+    /// Returns a hash of everything the invariant remembers, or nullopt if that state cannot be
+    /// compared.
     [[nodiscard]] virtual std::optional<std::uint64_t> fingerprint() const { return std::nullopt; }
 
     Invariant& operator=(const Invariant&) = delete;

@@ -10,32 +10,32 @@
 
 namespace lightcone::node {
 
-/// Acknowledged writes that are gone although no promise is broken, because the protocol's settings
-/// or an operator allowed it.
+/// A loss of acknowledged writes that violates no invariant, because the protocol's settings or an
+/// operator allowed it.
 struct Loss
 {
-    EventId at{}; ///< the step that made it final
+    EventId at{}; ///< the step that made the loss final
     std::string text; ///< one sentence
 
     struct Write
     {
         RequestId request{};
-        std::string key{}; ///< if not empty, it is listed after the text
+        std::string key{}; ///< if not empty, reports list the key after `text`
     };
 
-    /// A node cannot know whether its reply arrives. So a run reports the loss only if the client
-    /// of one of these was told that it is done, before the loss or after it. Ordered by key.
-    /// Empty: it is always reported.
+    /// The lost writes, ordered by key. A node cannot know whether its reply arrives, so a run
+    /// reports the loss only if a client received an acknowledgement for one of these writes,
+    /// before or after the loss. If the list is empty, the loss is always reported.
     std::vector<Write> writes{};
 };
 
-/// The losses of a run so far. They decide nothing, so they are no part of a fingerprint.
+/// The losses of a run so far. They affect no verdict, so fingerprints exclude them.
 struct Losses
 {
     std::vector<Loss> list;
     void addTo(Hasher&) const { }
 
-    /// That write is no longer lost, for example because its client has repeated it.
+    /// Removes a write that is no longer lost, for example because its client has retried it.
     void forget(RequestId request)
     {
         std::erase_if(list, [&](Loss& loss) {
@@ -45,17 +45,19 @@ struct Losses
     }
 };
 
-/// An invariant that also keeps the losses that it excuses. A run reports them as remarks.
+/// An invariant that also records the losses that it permits. A run reports these losses as
+/// remarks.
 class LossWitness : public Invariant
 {
 public:
     [[nodiscard]] virtual const std::vector<Loss>& losses() const = 0;
 
-    /// Why it cannot see the losses of this run; empty if it can.
+    /// Returns why the invariant cannot detect losses in this run, or an empty string if it can.
     [[nodiscard]] virtual std::string whyBlind() const { return {}; }
 };
 
-/// As HostedInvariant, for a checker that also has losses(), and perhaps whyBlind() and afterGap().
+/// Like HostedInvariant, for a checker that also has losses(), and optionally whyBlind() and
+/// afterGap().
 template <class Checker>
 class HostedLossWitness final : public LossWitness, public GapTolerant
 {

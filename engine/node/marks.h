@@ -12,12 +12,13 @@
 #include <type_traits>
 #include <vector>
 
-/// A step marks what its node waits for, and what it believes. Marks stand beside the events, and
-/// change neither a run nor its hash. resources/manual/reference/marks.md is their manual.
+/// *Marks* are annotations with which a step records what its node waits for and what it believes,
+/// so that Lightcone can explain latencies and failures. Marks are stored beside the events, and
+/// change neither a run nor its hash. See resources/manual/reference/marks.md.
 namespace lightcone::node {
 
 /// What a mark is about: a request, a piece of work such as {"transaction", 17}, or a belief such
-/// as {"down", backend.value}. It means the same on every node.
+/// as {"down", backend.value}. A subject means the same on every node.
 struct Subject
 {
     std::string_view name{}; ///< empty for a request
@@ -35,7 +36,7 @@ struct Subject
     }
 };
 
-/// One for each function of Marker. Files store these numbers.
+/// The kind of a mark, named after the Marker function that makes it. Files store these numbers.
 enum class MarkKind : std::uint8_t {
     Waits,
     Hears,
@@ -62,7 +63,7 @@ struct Mark
     Duration silence{};
 };
 
-/// A number or a node that the sentence of a rule names.
+/// A number or a node that fills a placeholder in a rule's sentence (RuleCard::told).
 struct RuleValue
 {
     std::int64_t number = 0;
@@ -80,7 +81,7 @@ struct RuleValue
     }
 };
 
-/// Takes the marks of one step. It copies what they point to.
+/// Receives the marks of one step. A sink must copy the data that a mark points to.
 class MarkSink
 {
 public:
@@ -93,10 +94,10 @@ public:
     virtual void addRule(std::string_view /*name*/, std::span<const RuleValue>) { }
 };
 
-/// The functions with which a protocol marks. They do nothing in a run that is not recorded.
+/// The functions with which a protocol adds marks. They do nothing in a run that is not recorded.
 ///
-/// On one node a subject has one wait at a time. The next wait replaces it, and ends(), givesUp()
-/// and a crash end it. The node's answer to a request ends the wait of that request.
+/// On each node, a subject has one wait at a time. A new wait replaces the old one; ends(),
+/// givesUp() and a crash end the wait. The node's response to a request ends that request's wait.
 class Marker
 {
 public:
@@ -105,11 +106,12 @@ public:
     {
     }
 
-    /// Ask this before computing anything that only a mark needs.
+    /// Returns true if marks are recorded. Check this before computing anything that only a mark
+    /// needs.
     [[nodiscard]] bool isMarking() const { return m_sink != nullptr; }
 
-    /// The step follows this rule of the card's algorithm. Up to three numbers or nodes fill the
-    /// rule's sentence.
+    /// Marks that the step follows the named rule of the card's algorithm. Up to three numbers or
+    /// nodes fill the placeholders in the rule's sentence.
     template <class... Values>
         requires(sizeof...(Values) <= 3)
     void applies(std::string_view rule, Values... values)
@@ -120,8 +122,8 @@ public:
         }
     }
 
-    /// It waits for `needed` of the peers. `theirs` is the subject under which they mark what they
-    /// wait for in turn, if that is another one.
+    /// Marks that the subject waits for `needed` of the peers. `what` names a WaitCard. Pass
+    /// `theirs` if the peers mark their own part of the work under a different subject.
     template <class Nodes>
     void waits(Subject subject, std::string_view what, const Nodes& peers, std::size_t needed,
                Subject theirs = {})
@@ -136,7 +138,7 @@ public:
         waits(subject, what, std::span<const NodeId>(&peer, 1), 1, theirs);
     }
 
-    /// One of the peers has done its part. The wait for the others goes on.
+    /// Marks that one of the awaited peers has done its part. The wait for the others continues.
     void hears(Subject subject, NodeId peer)
     {
         if (isMarking()) {
@@ -144,20 +146,22 @@ public:
         }
     }
 
-    /// It waits for another subject of this node: a lock's holder, the head of a queue, a leader.
+    /// Marks that the subject waits for another subject on this node, such as a lock's holder, the
+    /// head of a queue or a leader.
     void waitsBehind(Subject subject, std::string_view what, Subject other)
     {
         mark(MarkKind::WaitsBehind, subject, what, other);
     }
 
-    /// Its further marks have another subject, as when a request becomes a transaction.
+    /// Marks that the subject continues under the name `other`, as when a request becomes a
+    /// transaction.
     void continuesAs(Subject subject, Subject other)
     {
         mark(MarkKind::ContinuesAs, subject, {}, other);
     }
 
-    /// It continues as work that nodes hand on to each other. That work is wherever the newest of
-    /// its open waits is.
+    /// Marks that the subject continues as `other`, a piece of work that nodes pass on to each
+    /// other. Among the open waits of `other` on all nodes, the newest one counts.
     void follows(Subject subject, Subject other)
     {
         if (isMarking()) {
@@ -165,27 +169,30 @@ public:
         }
     }
 
-    /// It waits for a timer, although nothing has failed.
+    /// Marks that the subject waits for a timer, although nothing has failed.
     void sleeps(Subject subject, std::string_view what) { mark(MarkKind::Sleeps, subject, what); }
 
-    /// It waits for its next try. The time has the cause of the try that failed.
+    /// Marks that the subject waits for its next attempt. The pause is attributed to the cause of
+    /// the failed attempt.
     void backsOff(Subject subject, std::string_view what)
     {
         mark(MarkKind::BacksOff, subject, what);
     }
 
-    /// The node itself is busy with it.
+    /// Marks that the node itself is busy with the subject.
     void works(Subject subject, std::string_view what) { mark(MarkKind::Works, subject, what); }
 
-    /// The wait is over, or the belief no longer holds.
+    /// Marks that the subject's wait is over, or that the belief no longer holds.
     void ends(Subject subject) { mark(MarkKind::Ends, subject); }
 
-    // The following give a *ground*: why work fails, or why the node holds a belief.
+    // The following functions record a reason, which the manual calls a *ground*: why work fails,
+    // or why the node holds a belief.
 
-    /// Its wait has failed.
+    /// Marks that the subject's wait has failed, which also ends the wait.
     void givesUp(Subject subject) { mark(MarkKind::GivesUp, subject); }
 
-    /// For so long, fewer than `needed` of the peers were heard.
+    /// Records as the reason that the node has heard from fewer than `needed` of the peers for the
+    /// duration `silence`.
     template <class Nodes>
     void misses(Subject subject, std::string_view what, const Nodes& peers, std::size_t needed,
                 Duration silence)
@@ -200,15 +207,16 @@ public:
         misses(subject, what, std::span<const NodeId>(&peer, 1), 1, silence);
     }
 
-    /// The step's trigger is the ground: the crash before a restart, an operator's request, or the
-    /// ground that the sender of a message had for this subject, or for `theirs`.
+    /// Records the step's trigger as the reason: the crash before a restart, an operator's request,
+    /// or the reason that the message's sender had marked for this subject (or for `theirs`, if
+    /// given).
     void learns(Subject subject, std::string_view what, Subject theirs = {})
     {
         mark(MarkKind::Learns, subject, what, theirs);
     }
 
-    /// Another subject of this node is the ground. Several in one step are a joint ground. Without
-    /// `other`, it is the node's own decision.
+    /// Records another subject of this node as the reason. Several calls in one step form a joint
+    /// reason. Without `other`, the reason is the node's own decision.
     void infers(Subject subject, std::string_view what, Subject other = {})
     {
         mark(MarkKind::Infers, subject, what, other);

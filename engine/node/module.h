@@ -11,15 +11,15 @@
 
 namespace lightcone::node {
 
-/// A lesson or a translation that a module carries.
+/// A lesson or a translation file that is embedded in a module.
 struct CarriedFile
 {
     std::string_view name;
     std::string_view content;
 };
 
-/// What the module of a protocol gives to the catalog. lightcone_add_protocol() writes the function
-/// `lightconeModule` that returns it.
+/// What a protocol's module exports to the catalog. The CMake function lightcone_add_protocol()
+/// generates the entry point `lightconeModule`, which returns this struct.
 struct ProtocolModule
 {
     const char* mark;
@@ -37,7 +37,8 @@ struct ProtocolModule
 #define LIGHTCONE_STANDARD_LIBRARY BOOST_STDLIB
 #endif
 
-/// What a module and the engine must share, besides the engine's headers. The catalog reads it from
-/// the module's file, so that no code of a module that does not fit is run.
+/// The ABI that a module and the engine must share, in addition to the engine's headers. The
+/// catalog reads this string from the module's file, so that no code of an incompatible module is
+/// run.
 #define LIGHTCONE_ABI                                                                              \
     LIGHTCONE_STANDARD_LIBRARY ", Boost " BOOST_LIB_VERSION ", fmt " BOOST_STRINGIZE(FMT_VERSION)

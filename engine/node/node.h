@@ -10,8 +10,8 @@
 
 namespace lightcone::node {
 
-/// The content of a node's disk: the result of all the protocol's writes. A driver keeps one with
-/// the durable writes.
+/// The content of a node's disk: the result of applying all the protocol's writes. A driver keeps
+/// one Disk for each node, with the writes that are durable.
 class Disk
 {
 public:
@@ -30,9 +30,9 @@ protected:
     Disk(Disk&&) = default;
 };
 
-/// A protocol's state machine on one node, as drivers (the simulator, the live host) see it. It has
-/// no threads, sockets, clocks, files or globals. The same state, moment and input give the same
-/// new state and the same effects.
+/// A protocol's state machine on one node, as the drivers (the simulator, the host of a real node)
+/// see it. A node has no threads, sockets, clocks, files or globals. The same state, Moment and
+/// input give the same new state and the same effects.
 class Node
 {
 public:
@@ -40,21 +40,21 @@ public:
     virtual ~Node() = default;
     [[nodiscard]] virtual std::unique_ptr<Node> clone() const = 0;
 
-    /// Called at the first boot and after a crash. The disk is what survived.
+    /// Called at the first boot and after each crash, with the disk content that survived.
     virtual void onStart(const Moment&, const Disk&, Effects&) = 0;
     virtual void onMessage(const Moment&, NodeId from, const Payload& message, Effects&) = 0;
     virtual void onTimer(const Moment&, TimerId, Effects&) = 0;
     virtual void onRequest(const Moment&, RequestId, const Payload& request, Effects&) = 0;
 
-    /// The complete state; its shape is on the card.
+    /// Returns the complete state. Its shape is Card::state.
     [[nodiscard]] virtual describe::Value describe() const = 0;
 
-    /// One field of the state, without describing the rest. The result does not exist() if there is
-    /// no such field.
+    /// Returns one field of the state, without converting the other fields. If there is no such
+    /// field, the result's exists() is false.
     [[nodiscard]] virtual describe::Value field(std::string_view name) const = 0;
     virtual void encode(Bytes& out) const = 0;
 
-    /// The record that encode() writes. Valid until the next step.
+    /// Returns a reference to the record that encode() writes. Valid until the next step.
     [[nodiscard]] virtual describe::Object object() const = 0;
 
     Node& operator=(const Node&) = delete;

@@ -20,7 +20,8 @@ public:
     {
     }
 
-    /// `message` is a P::Message or one of its alternatives; so are a record and an answer below.
+    /// Sends a P::Message or one of its alternatives. write() and reply() likewise accept an
+    /// alternative of P::Write and P::Reply.
     template <class Message = typename P::Message>
     void send(NodeId to, Message&& message, Leaves leaves = Leaves::Durable)
     {
@@ -28,7 +29,8 @@ public:
                 leaves);
     }
 
-    /// Sends work for a client. The receiver finds the deadline in its Moment.
+    /// Sends a message that is part of a client's operation, with the time left until the client
+    /// gives up. The receiver finds the deadline in Moment::deadline.
     template <class Message = typename P::Message>
     void sendWithin(Duration timeLeft, NodeId to, Message&& message,
                     Leaves leaves = Leaves::Durable)
@@ -37,7 +39,7 @@ public:
         std::get<Send>(m_effects->back()).timeLeft = timeLeft;
     }
 
-    /// One message object for all receivers.
+    /// Sends the message to each of the nodes. All receivers share one payload.
     template <class Nodes, class Message = typename P::Message>
     void broadcast(const Nodes& nodes, Message&& message, Leaves leaves = Leaves::Durable)
     {
@@ -70,15 +72,15 @@ public:
                  makePayloadOf<typename P::Reply>(std::forward<Body>(body)), leaves);
     }
 
-    /// Tells the client to ask another node. NodeId{} if none is known to be better; the client
-    /// then tries another one.
+    /// Tells the client to ask the node `to`. Pass NodeId{} if no better node is known; the client
+    /// then picks another node itself.
     void redirect(RequestId request, NodeId to)
     {
         addReply(*m_effects, request, Answer::Redirected, makePayload(Redirect{to}),
                  Leaves::Durable);
     }
 
-    /// The request was not and will not be executed.
+    /// Tells the client that the request was not and will not be executed.
     void refuse(RequestId request, std::string reason)
     {
         addReply(*m_effects, request, Answer::Refused, makePayload(Refusal{std::move(reason)}),
@@ -91,7 +93,7 @@ public:
         addNote(*m_effects, m_notes, format, fmt::make_format_args(args...));
     }
 
-    /// Why this step answers another node with no: "its log is longer". See node::Reason.
+    /// Records why this step refuses another node's message: "its log is longer". See node::Reason.
     template <class... Args>
     void refusesBecause(fmt::format_string<Args...> format, Args&&... args)
     {
@@ -99,7 +101,7 @@ public:
                   fmt::make_format_args(args...));
     }
 
-    /// Why this step does nothing with its message: "the term is over".
+    /// Records why this step ignores its message: "the term is over". See node::Reason.
     template <class... Args>
     void ignoresBecause(fmt::format_string<Args...> format, Args&&... args)
     {

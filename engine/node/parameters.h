@@ -14,32 +14,34 @@ namespace lightcone::node {
 /// Parses the value of one parameter: "3", "150ms", "readIndex". The error names the parameter.
 Result<describe::Value> parseParameter(const Card&, std::string_view name, const std::string& text);
 
-/// The values that a parameter may have: "from 1 to 99", "from backOff to a day", "at least 1 µs",
-/// "readIndex, lease, log". Empty if its type says it all.
+/// Describes the valid values of a parameter: "from 1 to 99", "from backOff to a day", "at least 1
+/// µs", "readIndex, lease, log". Returns an empty string if the type is the only restriction.
 std::string valuesText(const ParameterCard&);
 
-/// Compares each value of a complete parameter record with the range on its card. The error names
-/// the first parameter that is outside.
+/// Checks each value of a complete parameter record against the range on its card. The error names
+/// the first parameter that is out of range.
 Result<void> checkRanges(const Card&, const describe::Value& parameters);
 
-/// The complete parameter record for Protocol::setup: given values, and for the others the defaults
-/// of the card, or of the release that the parameter `release` names.
+/// Builds the complete parameter record for Protocol::setup(). A parameter that is not set gets the
+/// card's default, or its default in the release that the parameter `release` names.
 class Parameters
 {
 public:
     explicit Parameters(const Card&);
 
-    /// The error lists the parameters or says what was expected.
+    /// Sets a parameter from its text. The error lists the valid names, or describes the expected
+    /// value.
     Result<void> set(std::string_view name, const std::string& text);
 
     [[nodiscard]] describe::Value value() const;
 
 private:
     const Card* m_card;
-    describe::Value::List m_values; ///< those that were not given do not exist()
+    describe::Value::List m_values; ///< exists() is false for parameters that were not set
 };
 
-/// The parameters that differ from the defaults of their release, as a configuration names them.
+/// Returns the name and value of each parameter that differs from its default in the selected
+/// release, as a configuration would spell them.
 std::vector<std::pair<std::string, std::string>>
 changedParameters(const Card&, const describe::Value& parameters);
 

@@ -17,8 +17,8 @@
 
 namespace lightcone::node {
 
-/// A message, request, reply, write or note. It keeps its C++ type and is described only when
-/// needed. Immutable, shared and thread-safe.
+/// A message, request, reply, write or note. A payload keeps its C++ type, and is converted to a
+/// describe::Value only on demand. Payloads are immutable, shared and thread-safe.
 class Payload
 {
 public:
@@ -29,11 +29,11 @@ public:
 
     [[nodiscard]] virtual const describe::ShapePtr& shape() const = 0;
 
-    /// The name of its kind: the current alternative of a variant ("AppendEntries"), otherwise the
-    /// type's name.
+    /// Returns the name of a variant's current alternative ("AppendEntries"), or else the type's
+    /// name.
     [[nodiscard]] virtual std::string_view name() const = 0;
 
-    /// The index of the variant's alternative; 0 for other types.
+    /// Returns the index of a variant's current alternative, or 0 for other types.
     [[nodiscard]] virtual std::uint16_t tag() const = 0;
 
     [[nodiscard]] virtual describe::Value describe() const = 0;
@@ -70,7 +70,8 @@ class TypedPayload final : public Payload
 {
 public:
     TypedPayload() = default;
-    /// From a T, or from one of its alternatives. For makePayloadOf(), which adopts the reference.
+    /// Constructs the value from a T or one of its alternatives. Only for makePayloadOf(), which
+    /// adopts the initial reference.
     template <class Value>
     TypedPayload(std::in_place_t, Value&& value)
         : Payload(std::in_place)
@@ -128,7 +129,7 @@ PayloadPtr makePayload(T&& value)
     return makePayloadOf<std::remove_cvref_t<T>>(std::forward<T>(value));
 }
 
-/// A payload that is still to be filled.
+/// A default-constructed payload, with the layout and address needed to fill in its value.
 struct BlankPayload
 {
     PayloadPtr payload;
@@ -144,7 +145,7 @@ BlankPayload blankPayload()
     return {PayloadPtr(made.release()), &describe::layoutOf<T>(), value};
 }
 
-/// nullptr if the payload has another type.
+/// Returns the payload's value, or nullptr if the payload is null or has another type.
 template <class T>
 inline const T* payloadIf(const Payload* payload)
 {
@@ -160,8 +161,8 @@ inline const T& payloadAs(const Payload& payload)
     return *value;
 }
 
-/// A payload that is known only by shape and bytes, from a file or an unknown protocol. The bytes
-/// are checked here, so describing them later cannot fail.
+/// Creates a payload from only a shape and bytes, as read from a file or from an unknown protocol.
+/// The bytes are validated here, so a later describe() cannot fail.
 Result<PayloadPtr> recordedPayload(const describe::ShapePtr&, Bytes);
 
 } // namespace lightcone::node

@@ -4,137 +4,148 @@
 #include <string>
 #include <vector>
 
-/// What a card tells the pictures. It names fields by path and changes no type, so it is no part of
-/// the fingerprint that nodes compare. resources/manual/reference/pictures.md is its manual.
+/// The part of a protocol's card that tells the views how to draw and label the protocol. It refers
+/// to fields by path and changes no type, so it is not part of the fingerprint that nodes compare.
+/// See resources/manual/reference/pictures.md.
 ///
-/// A *path* has steps between dots: "progress.n2.flow". The step "size" counts a container, and
-/// "last" is its last element. "parameters.x" reads a parameter, and "member" the fixed role.
-/// A *condition* has terms between " and ": "granted", "!entries", "role=leader|candidate",
-/// "member!=monitor". A path alone holds unless its value is false, zero, none or empty. The empty
-/// condition always holds.
+/// A *path* consists of steps separated by dots: "progress.n2.flow". The step "size" counts a
+/// container's elements, and "last" is its last element. "parameters.x" reads a parameter, and
+/// "member" reads the node's fixed role.
+///
+/// A *condition* consists of terms joined by " and ". Examples of terms are "granted", "!entries",
+/// "role=leader|candidate" and "member!=monitor". A bare path holds unless its value is false,
+/// zero, none or empty. The empty condition always holds.
 namespace lightcone::node {
 
-/// What a message or a fact means for the story.
+/// How the views emphasise a message or a fact.
 enum class Voice : std::uint8_t {
     Plain,
     Routine, ///< a heartbeat: faint, and folded where nothing else happens
     Consent, ///< green
-    Refusal, ///< red; a message then says "refused" and its step's reason
+    Refusal, ///< red; a message is also labelled "refused", with its step's reason
 };
 
-/// The words for something while a condition holds. Of several with one name, the first counts.
+/// A label for the item `name`, used while the condition `when` holds. Among rows with the same
+/// name, the first match wins.
 struct WordsCard
 {
     std::string name;
     std::string when;
-    /// "{path}" stands for a value. What follows ", " or ": " is left out where room is short.
+    /// The label, in which "{path}" stands for a value. Text after ", " or ": " is omitted when
+    /// space is short.
     std::string words;
     Voice voice = Voice::Plain;
 };
 
-/// Where a board finds one of the things that it draws.
+/// Tells a board where to find one of the values that it draws.
 struct FieldCard
 {
-    std::string meaning; ///< one of the board's words: "next"
+    std::string meaning; ///< a key that the board defines: "next"
     std::string path; ///< "nextIndex"
 };
 
 struct BoardCard
 {
     std::string kind; ///< "logs", "ballots", "transaction", "steps", "keys", "replicas", "queues"
-    std::string when{}; ///< about the parameters
+    std::string when{}; ///< a condition on the parameters
     std::vector<FieldCard> fields{};
 };
 
-/// A way that data takes.
+/// An arrow that shows how data flows between nodes.
 struct LineCard
 {
-    std::string from; ///< a condition about a node
+    std::string from; ///< a condition on a node
     std::string to;
-    std::string when{}; ///< about the parameters
+    std::string when{}; ///< a condition on the parameters
 };
 
 /// A kind of episode that only this protocol has, such as a transaction in doubt.
 struct EpisodeCard
 {
     std::string name; ///< "inDoubt"
-    std::string when{}; ///< about the parameters
-    std::vector<FieldCard> fields{}; ///< the paths, conditions and words that define it
+    std::string when{}; ///< a condition on the parameters
+    std::vector<FieldCard> fields{}; ///< the paths, conditions and texts that define the episode
 };
 
-/// A request that a selected node offers.
+/// A request that the window offers as a button for the selected node.
 struct OfferCard
 {
-    std::string words; ///< on the button: "Hand over"
-    std::string when; ///< a condition about the selected node
+    std::string words; ///< the button's label: "Transfer leadership"
+    std::string when; ///< a condition on the selected node
     std::string request; ///< as in a scenario; "{node}" stands for the selected node
-    std::string to{}; ///< a condition about the node that gets it; empty: as the client chooses
+    std::string to{}; ///< a condition on the receiving node; empty: the client chooses
 };
 
-/// The traffic that shows a protocol's point in a new run. Files do not store this.
+/// The client load with which a new run demonstrates the protocol. Trace files do not store this.
 struct TrafficCard
 {
-    std::string when; ///< about the parameters; the first row that holds counts
-    std::string words; ///< a sentence on what the clients do
+    std::string when; ///< a condition on the parameters; the first matching row wins
+    std::string words; ///< a sentence that describes what the clients do
     std::string load; ///< further settings of the `load` line: "keys=64"
-    std::uint32_t rate = 20; ///< requests a second
-    std::string settings{}; ///< of the clients, for the `cluster` line
+    std::uint32_t rate = 20; ///< requests per second
+    std::string settings{}; ///< client settings for the `cluster` line
 };
 
-/// What the overview counts on the lanes of some nodes.
+/// A counter that the overview draws as bars on the lanes of the matching nodes.
 struct MeterCard
 {
-    std::string words; ///< after the node's name: "queue"
-    std::string nodes; ///< a condition about the fixed role and the parameters
+    std::string words; ///< the label after the node's name: "queue"
+    std::string nodes; ///< a condition on the fixed role and the parameters
     std::string kind; ///< "received", "waiting" or "awaited"
-    std::vector<std::string> names{}; ///< the types of the messages, or the waits
+    std::vector<std::string> names{}; ///< the message types or the waits to count
 };
 
-/// What puts an invariant to the test. An invariant without such a row is tested by every step.
+/// Names the events that exercise an invariant. The invariant only counts as checked if the run
+/// contains such events. Without an EvidenceCard, every step exercises the invariant.
 struct EvidenceCard
 {
     std::string invariant;
-    std::string when{}; ///< about the parameters; only terms with "=" and "!="
-    /// Types of messages that were delivered, and names of requests that were done. Empty: steps.
+    std::string when{}; ///< a condition on the parameters; only terms with "=" and "!="
+    /// Message types, which count when delivered, and request names, which count when done. If the
+    /// list is empty, every step counts.
     std::vector<std::string> events{};
 };
 
-/// What a mark's `what` means.
+/// Describes one kind of wait. A Mark refers to this card through its member `what`.
 struct WaitCard
 {
     std::string name; ///< "votes"
-    /// A clause in the past tense. It may name {node}, {peers}, and the number of the {subject} or
-    /// of the {other} one.
+    /// A clause in the past tense: "{node} waited for the votes of {peers}". The placeholders
+    /// {subject} and {other} stand for the numbers of the mark's subjects.
     std::string words;
-    /// The types of the questions and the answers. Only their fate explains the wait. Empty: any.
+    /// The types of the messages and responses involved. Only the loss or delay of these types can
+    /// explain the wait. An empty list means all types.
     std::vector<std::string> messages{};
-    bool isLock = false; ///< otherwise a wait behind another subject is a queue
+    bool isLock = false; ///< true if waitsBehind() means a lock; false for a queue
 };
 
-/// One rule of the algorithm. The code names it with Marker::applies() where it follows it.
+/// One rule of the algorithm. The protocol calls Marker::applies() with the rule's name wherever
+/// the code follows the rule.
 struct RuleCard
 {
     std::string name; ///< "refusesOlderLog"
-    std::string text; ///< when and then: "The candidate's log is older: refuse."
-    std::string purpose; ///< what for: "Otherwise a leader could lack a committed entry."
+    std::string text; ///< condition and action: "The candidate's log is older: refuse."
+    std::string purpose; ///< the reason: "Otherwise a leader could lack a committed entry."
     std::string source; ///< the section of the paper: "Thesis §3.6.1"
-    /// What the node did, in the present tense. The first sentence is the step's title. It may name
-    /// {node}, {from} (the sender or the client), the values {1}, {2} and {3} of the mark, and
-    /// paths below "message" (also a request), "before", "after" and "parameters".
+    /// The narration of a step that applies the rule, in the present tense. The first sentence
+    /// becomes the step's title. The placeholders are {node}, {from} (the sender or the client),
+    /// the mark's values {1}, {2} and {3}, and paths that start with "message" (which also covers a
+    /// request), "before", "after" or "parameters".
     std::string told;
-    std::string when{}; ///< about the parameters
-    std::vector<std::string> mistakes{}; ///< the known mistakes that break it
+    std::string when{}; ///< a condition on the parameters
+    std::vector<std::string> mistakes{}; ///< the injected bugs that break the rule
 };
 
 struct RuleGroupCard
 {
     std::string title; ///< "When asked for a vote"
     std::vector<RuleCard> rules;
-    std::string when{}; ///< about the parameters
-    bool isFolded = false; ///< it is beyond the core: snapshots, membership, rescue
+    std::string when{}; ///< a condition on the parameters
+    bool isFolded = false; ///< true for groups beyond the core: snapshots, membership, rescue
 };
 
-/// What the parameters plan for the board "steps". Members go by their names.
+/// The chains of steps and the initial values that the parameters define for the board "steps".
+/// Members are identified by name.
 struct StepPlans
 {
     struct Step
@@ -161,25 +172,27 @@ struct StepPlans
 
 struct Pictures
 {
-    std::vector<BoardCard> boards{}; ///< the first whose condition holds is shown first
-    std::vector<WordsCard> messages{}; ///< by the type of a message, request or reply
-    std::vector<WordsCard> roles{}; ///< by enumerator or fixed role; an empty name fits all
-    std::vector<WordsCard> fields{}; ///< by path: its shown name; empty words hide it
-    std::vector<WordsCard> facts{}; ///< what a node's card says of its state; the name is unused
+    std::vector<BoardCard> boards{}; ///< the first matching board is shown first
+    std::vector<WordsCard> messages{}; ///< labels by the type of a message, request or reply
+    /// Labels by enumerator or fixed role; an empty name matches all.
+    std::vector<WordsCard> roles{};
+    std::vector<WordsCard> fields{}; ///< display names by path; empty `words` hide the field
+    std::vector<WordsCard> facts{}; ///< summaries of a node's state for its card; `name` is unused
     std::vector<LineCard> lines{};
     std::vector<EpisodeCard> episodes{};
     std::vector<OfferCard> offers{};
     std::vector<EvidenceCard> evidence{};
     std::vector<WaitCard> waits{};
-    std::vector<WordsCard> failures{}; ///< by type: the replies that report a failure, "aborted"
+    /// The reply types that report a failure, with a label: "aborted"
+    std::vector<WordsCard> failures{};
     std::vector<RuleGroupCard> algorithm{};
-    /// By the type of a message or a request: a sentence on what it means. It may name {from} and
-    /// {to}.
+    /// A sentence that explains each type of message or request. The sentence may contain {from}
+    /// and {to}.
     std::vector<WordsCard> meanings{};
     std::vector<TrafficCard> traffic{};
-    std::vector<MeterCard> meters{}; ///< a node has the first that fits it
-    /// The protocol's own parser of the `plan` of its board "steps". It must accept any text. Files
-    /// do not store this.
+    std::vector<MeterCard> meters{}; ///< each node gets the first matching meter
+    /// The protocol's parser for the `plan` text of its board "steps". The parser must accept any
+    /// text. Trace files do not store this.
     StepPlans (*parseStepPlans)(const std::string& text) = nullptr;
 
     [[nodiscard]] bool empty() const

@@ -14,7 +14,7 @@ namespace lightcone::node {
 struct Setup
 {
     std::vector<Member> members;
-    describe::Value parameters; ///< the complete record
+    describe::Value parameters; ///< the complete parameter record
     std::shared_ptr<const void> typed; ///< the protocol's own Parameters
 
     [[nodiscard]] const Member* member(NodeId id) const
@@ -54,8 +54,8 @@ public:
 
     [[nodiscard]] virtual const Card& card() const = 0;
 
-    /// Checks a complete parameter record and determines the members. The error names the parameter
-    /// and says what was expected.
+    /// Validates a complete parameter record and determines the members. An error names the
+    /// parameter and the expected value.
     [[nodiscard]] virtual Result<SetupPtr> setup(const describe::Value& parameters) const = 0;
 
     [[nodiscard]] virtual std::unique_ptr<Node> makeNode(NodeId self, const SetupPtr&) const = 0;
@@ -69,7 +69,8 @@ public:
     [[nodiscard]] virtual Result<std::unique_ptr<Disk>>
     restoreDisk(const describe::Value&) const = 0;
 
-    /// Creates a node with the state of this one and another setup, such as one with more members.
+    /// Creates a node with the state of `node` but a different setup, for example one with more
+    /// members.
     [[nodiscard]] virtual Result<std::unique_ptr<Node>> reseat(NodeId self, const SetupPtr& setup,
                                                                const Node& node) const
     {
@@ -85,30 +86,32 @@ public:
     /// Decodes a payload that the same build wrote. Payloads of other builds are passed as values.
     [[nodiscard]] virtual Result<PayloadPtr> payload(PayloadRole, BytesView) const = 0;
 
-    /// Whether this write is large and only replaces earlier writes by a shorter form, as a
-    /// snapshot replaces a log. A disk that lacks it but has all later writes must be as correct.
-    /// A real node leaves it out of its log, and writes a checkpoint in the background.
+    /// Returns true if the write is large and only replaces earlier writes with a shorter form, as
+    /// a snapshot replaces a log. A disk that skips this write but has all later writes must still
+    /// be correct. A real node omits such a write from its log, and writes a checkpoint in the
+    /// background.
     [[nodiscard]] virtual bool isLargeCompaction(const Payload& /*write*/) const { return false; }
 
-    /// Updates a client's session with one more answer. nullptr while there is nothing to remember.
+    /// Returns the client's session, updated with one more reply. The session is nullptr while
+    /// there is nothing to remember.
     [[nodiscard]] virtual PayloadPtr remember(PayloadPtr session, const Payload& /*request*/,
                                               const Payload& /*reply*/) const
     {
         return session;
     }
 
-    /// Adds the client's session to a request.
+    /// Returns the request with the client's session added.
     [[nodiscard]] virtual PayloadPtr recall(const PayloadPtr& /*session*/, PayloadPtr request) const
     {
         return request;
     }
 
-    /// Whether this reply says that the request was not executed now, because the nodes no longer
-    /// know the client: they cannot tell whether they have executed it before.
+    /// Returns true if the reply means that the nodes no longer know the client. They did not
+    /// execute the request this time, and cannot tell whether they executed it before.
     [[nodiscard]] virtual bool saysSessionIsLost(const Payload& /*reply*/) const { return false; }
 };
 
-/// The card of this request; nullptr if it is no request of that protocol.
+/// Returns the request's card, or nullptr if the payload is not a request of this protocol.
 const RequestCard* cardOfRequest(const Card&, const Payload& request);
 
 } // namespace lightcone::node

@@ -6,11 +6,12 @@
 #include <memory>
 #include <optional>
 
-/// For protocols in which no member has all data. A member with an older copy cannot get back what
-/// it has lost. But its peers remember what it did meanwhile, so it must adapt before it boots.
+/// Rejoining for protocols in which no member has all the data. A member that is restored from an
+/// older copy cannot recover what it has lost. But its peers remember what the member did after the
+/// copy was taken, so the member must reconcile its data with theirs before it boots.
 namespace lightcone::node {
 
-/// The Position::detail of a peer. Nothing if it has told none that is valid.
+/// Decodes a peer's Position::detail. Returns nullopt if the peer has not reported a valid detail.
 template <class Detail>
 std::optional<Detail> detailOf(const Positions& peers, NodeId peer)
 {
@@ -23,13 +24,15 @@ std::optional<Detail> detailOf(const Positions& peers, NodeId peer)
     return reader.ok() ? std::optional(std::move(detail)) : std::nullopt;
 }
 
-/// The node takes part as soon as it has booted.
+/// A Rejoin that only reconciles the disk before the boot. The node participates as soon as it has
+/// booted.
 class Reconciling final : public Rejoin
 {
 public:
     using Reconcile = Opening (*)(const Node& stored, const Positions& peers);
 
-    /// For Rescue::rejoin(). A node that began empty has nothing to reconcile.
+    /// Implements Rescue::rejoin(). Returns nullptr for a node that started with an empty disk,
+    /// because that node has nothing to reconcile.
     static std::unique_ptr<Rejoin> ifRestored(const Arrival& arrival, Reconcile reconcile)
     {
         return arrival.restored ? std::make_unique<Reconciling>(*arrival.peers, reconcile)

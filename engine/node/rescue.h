@@ -12,34 +12,36 @@
 #include <utility>
 #include <vector>
 
-/// What a real node does after its disk was lost or put back from a copy. Papers assume that this
-/// never happens, so it stands beside the protocol's class: a driver holds messages and timers back
-/// from it, and tells its peers to forget the votes of the old disk.
+/// Recovery of a real node whose disk was lost or restored from a backup. The papers assume that
+/// this never happens, so these rules are separate from the protocol's class. A driver applies the
+/// rules: it holds back messages and timers from the node, and tells the node's peers to forget the
+/// votes of the old disk.
 namespace lightcone::node {
 
 /// How far a node's disk can be trusted.
 enum class Footing : std::uint8_t {
-    Whole, ///< it has all that the node ever confirmed
-    Blank, ///< it replaces a lost one, and has nothing yet
-    CatchingUp, ///< it replaces a lost one, and gets its data
-    Restored, ///< an operator has accepted that it is an older copy
-    Founder, ///< an operator has declared that the cluster has no other data than this
+    Whole, ///< the disk has everything that the node ever acknowledged
+    Blank, ///< the disk replaces a lost one, and is still empty
+    CatchingUp, ///< the disk replaces a lost one, and is receiving its data
+    Restored, ///< the disk is an older copy, which an operator has accepted
+    Founder, ///< an operator has declared this disk the cluster's only remaining data
 };
 BOOST_DESCRIBE_ENUM(Footing, Whole, Blank, CatchingUp, Restored, Founder)
 
-/// What a node tells its peers about its data.
+/// What a node reports to its peers about its data: the state of its disk, its epoch and the end of
+/// its log.
 struct Position
 {
     Footing footing = Footing::Whole;
-    bool known = true; ///< false: a node of an earlier release, which tells nothing
+    bool known = true; ///< false for a node of an earlier release, which reports no position
     bool leads = false;
-    std::uint64_t epoch = 0; ///< the highest term, ballot or view that it has promised
-    std::uint64_t lastEpoch = 0; ///< of its last entry
-    std::uint64_t last = 0; ///< the end of its log
+    std::uint64_t epoch = 0; ///< the highest term, ballot or view that the node has promised
+    std::uint64_t lastEpoch = 0; ///< the epoch of the last log entry
+    std::uint64_t last = 0; ///< the end of the log
     std::vector<NodeId> members{}; ///< the voters, or the view
     std::vector<NodeId> oldMembers{}; ///< the voters that are being replaced
     std::uint64_t membersEpoch = 0;
-    Bytes detail{}; ///< the protocol's own; sent only while a peer needs it
+    Bytes detail{}; ///< protocol-specific data; sent only while a peer needs it
 
     [[nodiscard]] bool isWhole() const
     {
@@ -52,13 +54,14 @@ BOOST_DESCRIBE_STRUCT(Position, (),
                       (footing, known, leads, epoch, lastEpoch, last, members, oldMembers,
                        membersEpoch, detail))
 
-/// The newest position of each peer that has told one since this node started.
+/// The newest Position of each peer that has reported one since this node started.
 struct Positions
 {
     std::map<NodeId, Position> byNode{};
 
-    /// Peers that were heard and have not stored the news of this node's new disk, and other peers
-    /// that are not known to understand such news.
+    /// The peers that cannot be relied on to know that this node has a new disk: peers that were
+    /// heard from but have not stored that notice, and other peers that are not known to understand
+    /// such a notice.
     std::set<NodeId> uninformed{};
 
     [[nodiscard]] const Position* of(NodeId node) const
@@ -72,7 +75,8 @@ struct Positions
         return position != nullptr && position->isWhole();
     }
 
-    /// Whether the peer tells of this node's new disk ahead of each further vote.
+    /// Returns true if the peer is a *witness*: its own disk is whole, and it announces this node's
+    /// new disk ahead of each further vote.
     [[nodiscard]] bool isWitness(NodeId node) const
     {
         return isWhole(node) && !uninformed.contains(node);
@@ -93,25 +97,28 @@ struct Positions
     }
 };
 
-/// A node that comes back without all that it had confirmed.
+/// Describes a node that returns to the cluster without all the data that it had acknowledged.
 struct Arrival
 {
-    bool restored = false; ///< with an older copy; otherwise it began empty
-    Duration declared{}; ///< when an operator let it come back, since the Unix epoch
-    const Positions* peers = nullptr; ///< changes, and outlives the Rejoin
+    bool restored = false; ///< true for an older copy of the disk; false for an empty disk
+    Duration declared{}; ///< when an operator readmitted the node, since the Unix epoch
+    const Positions* peers = nullptr; ///< is updated as peers report, and outlives the Rejoin
 };
 
-/// Whether a node may boot, and on what.
+/// The result of Rejoin::open(): whether the node may boot, and what its disk needs first.
 struct Opening
 {
-    /// It waits until more of these tell a position that it can rely on. Empty: it may boot.
+    /// The node waits until more of these peers report a reliable position. If the list is empty,
+    /// the node may boot.
     std::vector<NodeId> waitsFor{};
-    std::string why{}; ///< what it waits for, if positions alone do not say that
-    std::vector<PayloadPtr> writes{}; ///< what its disk needs before the boot
+    std::string why{}; ///< what the node waits for, if it is more than positions
+    std::vector<PayloadPtr> writes{}; ///< writes to apply to the disk before the boot
 };
 
-/// A candidate that was not heard may still count a vote of the old disk. That does no harm if it
-/// understands the news, and needs a witness for each quorum. Otherwise the node waits for it.
+/// Returns an Opening that waits for the candidates that may still count a vote from the node's old
+/// disk. A candidate that has reported its position is harmless. So is a candidate that understands
+/// the notice of a new disk, provided that each quorum contains a witness (see
+/// Positions::isWitness()).
 inline Opening waitForCandidates(const Positions& peers, std::vector<NodeId> candidates,
                                  bool hasWitnessInEachQuorum)
 {
@@ -126,8 +133,9 @@ inline Opening waitForCandidates(const Positions& peers, std::vector<NodeId> can
             "members that may still count a vote of its old disk, and that the others cannot tell"};
 }
 
-/// Keeps a node that has forgotten its promises from doing harm, from one start until it has
-/// caught up. Meanwhile the driver sends clients to other nodes.
+/// Keeps a node that has forgotten its promises from doing harm, by filtering its messages and
+/// timers. A Rejoin lasts from one start of the node until the node has caught up. Meanwhile, the
+/// driver redirects clients to other nodes.
 class Rejoin
 {
 public:
@@ -135,12 +143,12 @@ public:
     Rejoin& operator=(const Rejoin&) = delete;
     virtual ~Rejoin() = default;
 
-    /// A copy that goes on with the positions of this arrival. Without one, a simulation cannot
-    /// replace a disk, because it copies its runs.
+    /// Returns a copy that continues with the positions of the given arrival. If this returns
+    /// nullptr, a simulation cannot replace a disk, because simulations must be copyable.
     [[nodiscard]] virtual std::unique_ptr<Rejoin> clone(const Arrival&) const { return nullptr; }
 
-    /// Asked with each new position, until the node may boot. `stored` is the node as it would
-    /// boot now.
+    /// Decides whether the node may boot. Called after each new position until it may. `stored` is
+    /// the node as it would boot now.
     [[nodiscard]] virtual Opening open(const Node& stored) = 0;
 
     [[nodiscard]] virtual bool receives(const Node&, NodeId /*from*/, const Payload&) const
@@ -150,41 +158,43 @@ public:
     [[nodiscard]] virtual bool sends(const Payload&) const { return true; }
     [[nodiscard]] virtual bool fires(TimerId) const { return true; }
 
-    /// The node has received this message, with these effects.
+    /// Called after the node has handled a message, with the effects of that step.
     virtual void afterMessage(const Node&, NodeId /*from*/, const Payload&, const Effects&) { }
 
-    /// Whether the node has all that it may have confirmed before, once its writes are durable.
+    /// Returns true if the node has regained everything that it may have acknowledged before, once
+    /// its pending writes are durable.
     [[nodiscard]] virtual bool hasCaughtUp(const Node&) const { return true; }
 
 protected:
     Rejoin(const Rejoin&) = default;
 };
 
-/// What follows if a member begins again with an empty disk.
+/// The consequence of restarting a member with an empty disk.
 struct Replacement
 {
     enum class Kind : std::uint8_t {
         Works,
-        Loses, ///< the cluster goes on without something; the operator must agree
-        Breaks, ///< the cluster would give wrong answers
+        Loses, ///< the cluster continues but loses something; the operator must agree
+        Breaks, ///< the cluster would give wrong responses
     };
     Kind kind = Kind::Works;
-    std::string text{}; ///< what happens, or what is lost; follows the member's name
+    std::string text{}; ///< what happens or is lost; printed after the member's name
 };
 
-/// A parameter, or a part of one, that gives stored data its meaning. Data directories keep these
-/// texts, so they must be the same in each release.
+/// A parameter, or a part of one, that determines the meaning of stored data. Data directories
+/// store these texts, so the texts must not change between releases.
 struct FixedParameter
 {
     std::string name{}; ///< "script"
-    std::string value{}; ///< readable, and the same for all spellings of one meaning
+    std::string value{}; ///< readable, and identical for all equivalent spellings
     std::string part{}; ///< "the steps of buy"; empty: the whole parameter
-    bool isShared = true; ///< members with different values must not work together
+    bool isShared = true; ///< true if members with different values must not work together
     friend bool operator==(const FixedParameter&, const FixedParameter&) = default;
 };
 BOOST_DESCRIBE_STRUCT(FixedParameter, (), (name, value, part, isShared))
 
-/// What follows if a member starts with another value. The text is a whole clause.
+/// The consequence of starting a member with a different value of a FixedParameter. Here, `text` is
+/// a whole clause.
 using Reconfiguration = Replacement;
 
 /// A protocol's rules for lost and restored disks, and for changed parameters. Stateless.
@@ -203,29 +213,33 @@ public:
                 "for a lost disk. What only it had is lost"};
     }
 
-    /// The driver fills in the footing.
+    /// Returns the node's position. The driver fills in Position::footing.
     [[nodiscard]] virtual Position positionOf(const Node&, bool /*withDetail*/) const { return {}; }
 
-    /// nullptr: the node takes part at once.
+    /// Returns the rules for a returning node, or nullptr if the node may participate at once.
     [[nodiscard]] virtual std::unique_ptr<Rejoin> rejoin(const Arrival&) const { return nullptr; }
 
-    /// If the node counts a vote of this peer, whose disk was replaced: the timer that makes it
-    /// forget that vote. The driver fires it before the node's next message.
+    /// Called when the disk of `peer` was replaced. If the node counts a vote of that peer, returns
+    /// the timer that makes the node forget the vote. The driver fires the timer before the node's
+    /// next message.
     [[nodiscard]] virtual std::optional<TimerId> forgetting(const Node&, NodeId /*peer*/) const
     {
         return std::nullopt;
     }
 
-    /// A vote for a candidate must not reach the node that has replaced the candidate.
+    /// Returns true if the message is a vote. A vote for a candidate must not reach the node that
+    /// has replaced the candidate.
     [[nodiscard]] virtual bool isVote(const Payload& /*message*/) const { return false; }
 
-    /// All other parameters may change between two starts, and new parts may be added.
+    /// Returns the parameters that must keep their values between two starts. All other parameters
+    /// may change, and new parts may be added.
     [[nodiscard]] virtual std::vector<FixedParameter> fixedParameters(const Setup&) const
     {
         return {};
     }
 
-    /// The disk was written with `before`. `now` is nullptr if that part no longer exists.
+    /// Returns the consequence of changing a fixed parameter from `before`, with which the disk was
+    /// written, to `now`. `now` is nullptr if that part no longer exists.
     [[nodiscard]] virtual Reconfiguration reconfiguration(const FixedParameter& /*before*/,
                                                           const FixedParameter* /*now*/,
                                                           const Disk&) const
@@ -233,32 +247,36 @@ public:
         return {Reconfiguration::Kind::Loses, "stored data may get another meaning"};
     }
 
-    /// What on this disk was written with other parameters, as a whole clause; empty if nothing
-    /// shows that. A directory of an earlier release has not kept its parameters.
+    /// Returns a whole clause that names data on the disk which was written with different
+    /// parameters, or an empty string if there is no such evidence. This check is needed because
+    /// data directories of earlier releases have not stored their parameters.
     [[nodiscard]] virtual std::string contradiction(const Setup&, const Disk&) const { return {}; }
 
-    /// Whether a directory that has not kept this parameter may take it as its own now. Not while
-    /// its data depends on the value and cannot show that it is the right one.
+    /// Returns true if a data directory that has not stored this parameter may adopt the current
+    /// value. Must return false while the data depends on the value but cannot confirm it.
     [[nodiscard]] virtual bool mayLearn(const FixedParameter&, const Disk&) const { return true; }
 
-    /// The writes with which a cluster starts again from this node's data. `alone`: as its only
-    /// member. The error says why that cannot be.
+    /// Returns the writes with which a cluster is founded anew from this node's data. If `alone` is
+    /// set, the node becomes the only member. Returns an error with the reason if this is
+    /// impossible.
     [[nodiscard]] virtual Result<std::vector<PayloadPtr>> found(const Node&, bool /*alone*/) const
     {
         return fail("in this protocol, no single member holds all of the cluster's data");
     }
 
-    /// Whether so many peers have a founder's data that the usual rules protect it.
+    /// Returns true once enough peers have the founder's data that the protocol's normal rules
+    /// protect the data.
     [[nodiscard]] virtual bool isFounded(const Node&, const Positions&) const { return true; }
 
-    /// The index of an entry that the node has committed, and that this message of a leader
-    /// contradicts; 0 if there is none. Called for each message.
+    /// Returns the index of an entry that the node has committed and that this message from a
+    /// leader contradicts, or 0 if there is none. Called for each message.
     [[nodiscard]] virtual std::uint64_t contradicted(const Node&, const Payload&) const
     {
         return 0;
     }
 
-    /// The keys and values on a disk, after all entries of its log. Nothing if it keeps no keys.
+    /// The keys and values on a disk after applying its whole log. contents() returns nullopt if
+    /// the protocol stores no keys.
     using Contents = std::map<std::string, std::string>;
     [[nodiscard]] virtual std::optional<Contents> contents(const Disk&) const
     {
@@ -266,7 +284,7 @@ public:
     }
 };
 
-/// A protocol that has rules of its own.
+/// The base class of a protocol that has its own Rescue.
 class Rescuable
 {
 public:
@@ -284,7 +302,7 @@ private:
     const Rescue* m_rescue;
 };
 
-/// In place of Hosted<P>.
+/// Use this instead of Hosted<P> for a protocol that has its own Rescue.
 template <ProtocolClass P>
 class HostedWithRescue final : public Hosted<P>, public Rescuable
 {
@@ -299,7 +317,8 @@ inline const Rescue& rescueOf(const Protocol& protocol)
     return own != nullptr ? own->rescue() : none;
 }
 
-/// The node as it would boot on this disk. The effects of that step are dropped.
+/// Returns the node as it would be right after booting from this disk. The effects of the boot are
+/// discarded.
 inline std::unique_ptr<Node> nodeOnDisk(const Protocol& protocol, NodeId self,
                                         const SetupPtr& setup, const Disk& disk)
 {

@@ -13,10 +13,10 @@
 
 namespace lightcone::node {
 
-/// A sentence that says how an invariant was broken; nothing while it holds.
+/// A sentence that describes how an invariant was violated, or nullopt if the invariant holds.
 using Verdict = std::optional<std::string>;
 
-/// One T for each node, in the plan's order.
+/// One T for each node, indexed by the node's position in the plan (Step::place()).
 template <class T>
 class PerPlace
 {
@@ -35,8 +35,8 @@ private:
     std::vector<T> m_each;
 };
 
-/// The last step with the protocol's own types: the node that made it, the states of all nodes
-/// after it, and its effects.
+/// A typed view of an Observation for protocol P: the node that made the step, the states of all
+/// nodes after the step, and the step's effects.
 template <class P>
 class Step
 {
@@ -50,7 +50,7 @@ public:
     {
     }
 
-    /// Whether the node has a state, that is, has started at least once.
+    /// Returns true if the node has a state, which means that it has started at least once.
     [[nodiscard]] bool there() const { return m_machine != nullptr; }
     [[nodiscard]] NodeId node() const { return m_observation->node; }
     [[nodiscard]] std::size_t place() const { return m_place; }
@@ -68,7 +68,8 @@ public:
         return std::find(replaced.begin(), replaced.end(), node) != replaced.end();
     }
 
-    /// Empty if unknown.
+    /// Returns the durable state of the node that made the step, or an empty state if it is
+    /// unknown.
     [[nodiscard]] const Durable& disk() const
     {
         static const Durable blank{};
@@ -76,10 +77,10 @@ public:
         return own != nullptr ? *own : blank;
     }
 
-    /// Another node's state machine; nullptr if it never started.
+    /// Returns any node's state machine, or nullptr if that node never started.
     [[nodiscard]] const P* machineOf(NodeId node) const { return machineAt(placeOf(node)); }
 
-    /// nullptr if unknown.
+    /// Returns any node's durable state, or nullptr if it is unknown.
     [[nodiscard]] const Durable* diskOf(NodeId node) const { return diskAt(placeOf(node)); }
 
     /// Calls function(to, message) for each message of type T that the step sent.
@@ -121,8 +122,8 @@ public:
         });
     }
 
-    /// Calls function(request, answer, body) for each reply; the body is nullptr if it is not of a
-    /// type of P.
+    /// Calls function(request, answer, body) for each reply. The body is nullptr unless it is a
+    /// P::Reply.
     template <class Function>
     void forEachAnswer(Function function) const
     {
@@ -153,7 +154,8 @@ private:
         }
     }
 
-    /// Plans usually number their nodes from 1 in order; otherwise it searches.
+    /// Returns the node's index in nodes(). Searches only if the plan does not number its nodes in
+    /// order from 1.
     [[nodiscard]] std::size_t placeOf(NodeId node) const
     {
         const auto all = nodes();

@@ -12,14 +12,14 @@
 #include <string>
 #include <vector>
 
-/// Requests of many clients, generated from a protocol's card alone.
+/// Generates requests for many clients, using only a protocol's card.
 namespace lightcone::node {
 
 /// When a load's operations begin.
 enum class Loop : std::uint8_t {
-    Closed, ///< when the previous one has ended and the client's interval is over
-    Even, ///< one in each interval, regardless of earlier ones
-    Poisson, ///< at random times, on average one in each interval, regardless of earlier ones
+    Closed, ///< when the previous operation has ended and the client's interval is over
+    Even, ///< open loop: one operation per interval, regardless of earlier ones
+    Poisson, ///< open loop: at random times, on average one operation per interval
 };
 
 /// How keys are chosen.
@@ -46,29 +46,30 @@ struct RequestShare
 
 struct WorkloadPlan
 {
-    std::vector<RequestShare> mix; ///< at least one
+    std::vector<RequestShare> mix; ///< at least one element
     std::uint64_t keys = 5; ///< 0: requests keep the keys of their samples
     KeyChoice choice{};
-    std::string keyPrefix = "k"; ///< for keys that are texts
-    std::size_t length = 0; ///< for contents that are texts: the minimum length
+    std::string keyPrefix = "k"; ///< for keys that are strings
+    std::size_t length = 0; ///< the minimum length of values that are strings
     Dice dice{};
 };
 
-/// Generates requests by number, from 0. The kind follows the mix. Fields with Facet::Key get keys
-/// by `keys`, all different within a request. Fields with Facet::Content get a new content each
-/// time. Other fields are copied from the sample. Immutable.
+/// Generates requests by number, starting at 0. The request types follow the mix. Fields with
+/// Facet::Key get one of the plan's keys, all different within a request. Fields with
+/// Facet::Content get a new value each time. Other fields are copied from the sample. A Workload is
+/// immutable.
 class Workload
 {
 public:
-    /// The error: the protocol does not accept a request of the mix.
+    /// Creates a workload. Returns an error if the protocol does not accept a request of the mix.
     static Result<std::shared_ptr<const Workload>> make(const Protocol&, WorkloadPlan);
 
-    /// Depends only on `number`, not on earlier calls.
+    /// Returns the request with this number. The result does not depend on earlier calls.
     [[nodiscard]] PayloadPtr body(std::uint64_t number) const;
 
     [[nodiscard]] const std::vector<RequestShare>& mix() const { return m_plan.mix; }
 
-    /// All keys that its requests can name.
+    /// Returns all keys that the requests can use.
     [[nodiscard]] std::vector<std::string> keys() const;
 
 private:
@@ -79,8 +80,8 @@ private:
     [[nodiscard]] Result<PayloadPtr> fill(const RequestShare&, std::uint64_t number, Dice&) const;
     [[nodiscard]] std::uint64_t keyOf(Dice&) const;
 
-    /// The first requests share one random sequence. Each later request has its own, so that it can
-    /// be generated directly.
+    /// The first `early` requests share one random sequence. Each later request has its own
+    /// sequence, so that it can be generated directly.
     static constexpr std::uint64_t early = 1024;
 
     const Protocol* m_protocol;
@@ -98,14 +99,15 @@ struct LoadPlan
 {
     std::uint32_t clients = 16;
     Duration lasts = std::chrono::seconds(10); ///< zero: until `operations` are done
-    std::uint64_t operations = 0; ///< the largest number of operations; 0: no limit
+    std::uint64_t operations = 0; ///< the max number of operations; 0: no limit
     Duration warmUp{}; ///< the initial time that is not measured
 
     /// In an open loop, latency counts from the intended start of an operation, so that a stall is
     /// not hidden (Tene, coordinated omission).
     Loop loop = Loop::Closed;
-    Duration interval{}; ///< of each client in a closed loop, of all together in an open one; zero:
-                         ///< as fast as answers come
+    /// Per client in a closed loop, for all clients together in an open loop; zero: as fast as
+    /// responses arrive.
+    Duration interval{};
     std::function<Duration(Dice&)> think{}; ///< for a closed loop: the pause before each operation
     Dice dice{}; ///< for `think` and Poisson arrivals
     WorkloadPtr workload{};

@@ -8,17 +8,17 @@
 
 namespace lightcone::modules {
 
-/// A hash of the installed headers. The build writes this function.
+/// Returns a hash of the installed headers. The build generates this function.
 const char* headersHash();
 
-/// The name of the protocol in a module's file. Runs none of its code. The error says why the file
-/// does not fit this engine.
+/// Reads the protocol's name from a module file, without running any of the module's code. Returns
+/// an error if the file is incompatible with this engine.
 Result<std::string> readProtocolName(const std::filesystem::path&);
 
-/// Loads the file, and returns what the function `entry` in it returns.
+/// Loads the module file, calls its function `entry`, and returns that function's result.
 Result<const void*> callEntryPoint(const std::filesystem::path&, const char* entry);
 
-/// Makes the folder hold exactly these files.
+/// Updates the folder so that it contains exactly the given files.
 Result<void> unpackFiles(std::span<const node::CarriedFile>, const std::filesystem::path& folder);
 
 } // namespace lightcone::modules

@@ -11,37 +11,39 @@
 /// these functions. No module is ever unloaded. node/catalog.h lists the protocols.
 namespace lightcone::modules {
 
-/// What a program does first. Loads the file of each `--protocol-module FILE` among the arguments,
-/// then the shipped protocols, then those in userFolder(). Returns the other arguments. The error
-/// is about the flag or its file.
+/// Loads the protocols; a program calls this first. Loads the file of each `--protocol-module FILE`
+/// among the arguments, then the shipped protocols, then the protocols in userFolder(). Returns the
+/// remaining arguments, or an error about the flag or its file.
 Result<std::vector<std::string>> loadAtStartup(const std::vector<std::string>& arguments);
 
-/// The flags that give another of our programs the same protocols.
+/// Returns the `--protocol-module` flags with which another Lightcone program loads the same
+/// protocols.
 std::vector<std::string> moduleFlags();
 
-/// Where a person puts the modules of own protocols.
+/// Returns the folder in which users put the modules of their own protocols.
 std::filesystem::path userFolder();
 
-/// Why modules in the folders were not loaded, one sentence for each.
+/// Returns one error for each module that was found in a folder but could not be loaded.
 std::vector<Error> loadErrors();
 
-/// The names of the shipped modules that are not built yet.
+/// Returns the names of the shipped modules that are not built yet.
 std::vector<std::string> unbuiltModules();
 
-/// Whether the protocol with that id is loaded, and is not a module of a person's own.
+/// Returns true if the protocol with this id is loaded and comes with Lightcone, rather than from a
+/// user's module.
 bool isShipped(std::string_view protocol);
 
 /// Loads the shipped protocols that have been built since the last call.
 void refresh();
 
-/// The folder with the lessons and translations that a protocol's module has brought; empty if it
-/// has brought none.
+/// Returns the folder with the lessons and translations that are bundled in a protocol's module, or
+/// an empty path if the module has none.
 std::filesystem::path lessonFolderOf(std::string_view protocol);
 
-/// Loads a shipped module, and returns what the function `entry` in it returns.
+/// Loads a shipped module, calls its function `entry`, and returns that function's result.
 Result<const void*> load(std::string_view name, const char* entry);
 
-/// The functions of a module: load<search::find::Module>().
+/// Loads a module and returns its table of functions: `load<search::find::Module>()`.
 template <class Module>
 Result<const Module*> load()
 {
@@ -49,14 +51,14 @@ Result<const Module*> load()
     return found ? Result<const Module*>(static_cast<const Module*>(*found)) : found.error();
 }
 
-/// The same, where the caller knows that it has been loaded before.
+/// Returns the table of functions of a module that the caller knows to be loaded already.
 template <class Module>
 const Module& loaded()
 {
     return *load<Module>().value();
 }
 
-/// The error for a module that missing() lists.
+/// Returns the error to report for a module that unbuiltModules() lists.
 Error notBuiltError(std::string_view name);
 
 } // namespace lightcone::modules

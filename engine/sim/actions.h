@@ -17,12 +17,12 @@
 #include <variant>
 #include <vector>
 
-/// Everything that can be done to a simulated world. Scenario lines and the window's buttons become
+/// Everything that can be done to a Simulation. Scenario lines and the window's buttons become
 /// these actions.
 namespace lightcone::sim {
 
-/// A client sends a request. to: only to this node; without it, to the node that the client
-/// considers right.
+/// Makes a client send a request. If `to` is set, the request goes only to that node; otherwise the
+/// client chooses the node.
 struct Request
 {
     NodeId client = clientId(1);
@@ -32,15 +32,16 @@ struct Request
 
 using node::Loop;
 
-/// Clients that send requests repeatedly. In an open loop (Even, Poisson) an operation goes to the
-/// first free client. If none is free, it waits in a queue; a Note records that and becomes the
-/// cause of the operation.
+/// Makes clients send requests repeatedly. In an open loop (Even, Poisson), an operation goes to
+/// the first free client. If no client is free, the operation waits in a queue; a Note records the
+/// wait and becomes the operation's cause.
 struct Load
 {
     std::vector<NodeId> clients{};
     std::vector<node::PayloadPtr> bodies{}; ///< used in turn, then again from the first
-    Duration interval{}; ///< per client in a closed loop, for all together in an open one; zero: as
-                         ///< fast as answers come
+    /// Per client in a closed loop, for all clients together in an open loop; zero: as fast as
+    /// responses arrive.
+    Duration interval{};
     Duration duration{}; ///< zero: until StopLoad
     node::WorkloadPtr workload{}; ///< creates the requests after `bodies`, if set
     Loop loop = Loop::Closed;
@@ -48,7 +49,7 @@ struct Load
     Dice dice{}; ///< for `think` and Poisson arrivals
 };
 
-/// Starts no more operations, except those that are already queued.
+/// Stops all loads. Operations that are already queued still start.
 struct StopLoad
 {
 };
@@ -64,35 +65,37 @@ struct StartNode
     NodeId node;
 };
 
-/// Gives a member an empty disk, as `lightcone-node replace` does. A member that runs is stopped
-/// for that and started again. It follows its protocol's node::Rescue until it has caught up.
+/// Gives a member an empty disk, as `lightcone-node replace` does. A running member is stopped
+/// first and restarted afterwards. The member then follows its protocol's node::Rescue until it has
+/// caught up.
 struct ReplaceDisk
 {
     NodeId node;
 };
 
-/// Keeps a copy of what is durable on a member's disk, in place of an earlier copy.
+/// Saves a backup of the durable content of a member's disk, replacing any earlier backup.
 struct SaveDisk
 {
     NodeId node;
 };
 
-/// Puts the saved copy back. A member that runs is stopped for that and started again. Nobody is
-/// told: only the guard of its peers can notice.
+/// Restores a member's disk from its backup. A running member is stopped first and restarted
+/// afterwards. No node is notified, so only the disk guards of the peers can detect the restore.
 struct RestoreDisk
 {
     NodeId node;
 };
 
-/// Slows a member's processor, or ends that. It outlasts a restart.
+/// Slows down a member's CPU, or restores its speed. The setting survives a restart.
 struct SetCpu
 {
     NodeId node;
     faults::network::CpuCondition condition{};
 };
 
-/// Closes a connection: messages under way on it are lost, and its sender notices. It opens again
-/// after faults::network::Network::reconnect. Without `to`: all connections of that node.
+/// Closes a connection. The messages in flight on it are lost, and the sender notices. The
+/// connection reopens after faults::network::Network::reconnectDelay. Without `to`, closes all
+/// connections of the node `from`.
 struct CloseConnection
 {
     NodeId from;
@@ -100,27 +103,29 @@ struct CloseConnection
     trace::Direction direction = trace::Direction::Both;
 };
 
-/// A verb for each member of a region that it fits, or for the links that leave the region.
+/// Applies a verb to each member of a region for which it is possible, or to the links that leave
+/// the region.
 struct RegionAction
 {
     faults::actions::Verb verb = faults::actions::Verb::Crash;
     std::string region;
-    std::string other{}; ///< for Cut and Heal: only the links to that region
+    std::string other{}; ///< for Cut and Heal: affects only the links to this region
     trace::Direction direction = trace::Direction::Both;
 };
 
-/// Armed timers, messages under way and the contents of a load's requests stay as they are.
+/// Switches to another random seed. Armed timers, messages in flight and the contents of a load's
+/// requests are unaffected.
 struct Reseed
 {
     std::uint64_t seed = 0;
 };
 
-/// Now: at the current instant. Due: time advances to when the event is due; other events that are
-/// due earlier then come late.
+/// When a manually chosen event happens. Now: at the current instant. Due: time advances to the
+/// event's due time, and other events that were due earlier then happen late.
 enum class EventTiming : std::uint8_t { Now, Due };
 
-/// The message's id is the number of its Send or Duplicate event. Held and lost messages can be
-/// delivered too.
+/// Delivers a message, even one that is held or lost. A message's id is the number of its Send or
+/// Duplicate event.
 struct DeliverMessage
 {
     EventId message;
@@ -150,29 +155,29 @@ struct FireTimer
     EventTiming when = EventTiming::Now;
 };
 
-/// The disk finishes its current sync.
+/// Makes the node's disk finish its current sync.
 struct FinishSync
 {
     NodeId node;
     EventTiming when = EventTiming::Now;
 };
 
-/// The client's time-out or pause ends.
+/// Ends the client's timeout or back-off pause.
 struct WakeClient
 {
     NodeId client;
     EventTiming when = EventTiming::Now;
 };
 
-/// The next operation of the client's open loop begins.
+/// Starts the next operation of the client's open loop.
 struct StartArrival
 {
     NodeId client;
     EventTiming when = EventTiming::Now;
 };
 
-/// An event without an effect: narration, a question, a judged expectation or a violation. No Act
-/// is recorded for it.
+/// Records an event that has no effect: narration, a question, a checked expectation or a
+/// violation. No Act event is recorded for an annotation.
 struct Annotation
 {
     trace::Kind kind = trace::Kind::Say;
@@ -191,8 +196,8 @@ using Action =
                  StartArrival, Annotation, CloseConnection, ReplaceDisk, RegionAction, Reseed,
                  SaveDisk, RestoreDisk, SetCpu>;
 
-/// The verb of an action that has only a node, or only the ends of a link. Such an action is bound
-/// and printed by its members.
+/// The verb of an action that consists only of a node, or only of the ends of a link. Generic code
+/// binds and prints such an action from its members.
 template <class>
 inline constexpr auto plainVerb = faults::actions::Verb::Other;
 template <>

@@ -13,15 +13,16 @@
 
 namespace lightcone::sim {
 
-/// Which faults may occur, how often and how hard. By default these are the faults that a protocol
-/// for crashing nodes and asynchronous networks must tolerate; a forgetful disk is not one of them.
-/// Narrow links and closed connections are off, so that a seed keeps its run.
+/// Which random faults may occur, how often, and how severe they are. The defaults are the faults
+/// that a protocol for crashing nodes and asynchronous networks must tolerate, which excludes
+/// forgetful disks. Bandwidth limits and closed connections are off by default, so that existing
+/// seeds keep their runs.
 struct ChaosSettings
 {
     Duration gap = std::chrono::milliseconds(150); ///< the mean time between two faults
     bool crashes = true;
     bool pauses = true;
-    bool cuts = true; ///< in both directions and in one
+    bool cuts = true; ///< both two-way and one-way cuts
     bool partitions = true;
     bool losses = true;
     bool duplicates = true;
@@ -32,17 +33,18 @@ struct ChaosSettings
     bool slowDisks = true;
     bool fullDisks = true;
     bool forgetfulDisks = false;
-    bool bandwidths = false; ///< links become narrow
+    bool bandwidths = false; ///< links get a bandwidth limit
     bool closes = false; ///< connections close
     double mostLoss = 0.3;
     double mostDuplicate = 0.3;
     double mostReorder = 0.5;
     Duration mostLatency = std::chrono::milliseconds(40);
-    Duration mostDelay = std::chrono::seconds(2); ///< long enough to cross elections and views
-    Duration mostSkew = std::chrono::milliseconds(200); ///< zero: clocks drift and never jump
+    /// Long enough to span elections and view changes.
+    Duration mostDelay = std::chrono::seconds(2);
+    Duration mostSkew = std::chrono::milliseconds(200); ///< zero: clocks drift but never jump
     double mostDrift = 0.2; ///< a clock's rate lies between 1 - mostDrift and 1 + mostDrift
-    double mostSlow = 200; ///< a slow disk's largest factor
-    Bandwidth leastBandwidth = 2'000; ///< a narrow link has up to 128 times as much
+    double mostSlow = 200; ///< the max slowdown factor of a disk
+    Bandwidth leastBandwidth = 2'000; ///< limits range from this value to 128 times as much
 };
 BOOST_DESCRIBE_STRUCT(ChaosSettings, (),
                       (gap, crashes, pauses, cuts, partitions, losses, duplicates, reorders,
@@ -50,20 +52,22 @@ BOOST_DESCRIBE_STRUCT(ChaosSettings, (),
                        mostDuplicate, mostReorder, mostLatency, mostDelay, mostSkew, mostDrift,
                        mostSlow, bandwidths, closes, leastBandwidth))
 
-/// Generates random faults for one world; the same dice give the same faults. It only proposes
-/// possible actions: the caller applies them and calls again when due() is reached.
+/// Generates random faults for one simulation; the same Dice give the same faults. The generator
+/// only proposes actions that are possible. The caller applies each action, and calls nextFault()
+/// again when due() is reached.
 class FaultGenerator
 {
 public:
     FaultGenerator(const ChaosSettings&, Dice, Instant begin);
 
-    /// The time of the next fault.
+    /// Returns the time of the next fault.
     [[nodiscard]] Instant due() const { return m_due; }
 
-    /// The next fault. Also draws the time of the one after it.
+    /// Returns the next fault, and draws the time of the following fault.
     Action nextFault(const Simulation&);
 
-    /// The actions that restart all members, heal all links and repair all clocks and disks.
+    /// Returns the actions that restart all members, heal all links and repair all clocks and
+    /// disks.
     [[nodiscard]] static std::vector<Action> repairActions(const Simulation&);
 
 private:

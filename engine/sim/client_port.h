@@ -10,8 +10,9 @@
 
 namespace lightcone::sim {
 
-/// All that Clients and Loads may do with their world. The world makes a port for one call, and
-/// nothing stores it, so a copy of the world holds no reference to the original.
+/// The operations that Clients and LoadGenerator may perform on their Simulation. The simulation
+/// creates a port for each call and nothing stores the port, so a copy of the simulation holds no
+/// reference to the original.
 class ClientPort
 {
 public:
@@ -31,7 +32,8 @@ public:
         return m_simulation.m_config->regions;
     }
 
-    /// Numbers the next event. `make` is called only if the run is recorded.
+    /// Records an event and returns its id. `make` builds the event, and is called only if the run
+    /// is recorded.
     template <class Make>
     EventId record(Make make) const
     {
@@ -44,13 +46,13 @@ public:
         return m_simulation.sendPacket(std::move(request), cause, m_sink);
     }
 
-    /// `kind` and `where` are as in Due.
+    /// Schedules the alarm. `where` becomes QueueEntry::index; see EntryKind.
     void setAlarm(Alarm& alarm, Instant at, EntryKind kind, std::uint32_t where) const
     {
         m_simulation.m_eventQueue.setAlarm(alarm, {at, m_simulation.nextOrder(), where, kind});
     }
 
-    /// Lets an idle client pull work from the open loops, without a dependency on Loads.
+    /// Lets an idle client pull work from the open loops, without a dependency on LoadGenerator.
     [[nodiscard]] std::optional<LoadOperation> takeQueuedOperation(Slot client) const
     {
         return m_simulation.m_loads.takeQueuedOperation(client);

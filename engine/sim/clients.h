@@ -26,19 +26,19 @@ class ClientPort;
 struct SimulatedClient
 {
     node::Client client;
-    Alarm alarm{}; ///< its timeout, the end of its back-off, or its closed loop's next operation
-    EventId request{}; ///< the event that began the operation
+    Alarm alarm{}; ///< for a timeout, the end of a back-off, or the closed loop's next operation
+    EventId request{}; ///< the event that began the current operation
     EventId cause{}; ///< the cause of the client's next event
     EventId lastSend{};
     ClosedLoop loop{};
 
-    /// The first and last sequence number of each series of operations that ended as done.
+    /// The operations that ended as done, as ranges of sequence numbers (first, last).
     boost::container::small_vector<std::pair<std::uint32_t, std::uint32_t>, 2> done{};
 };
 
-/// The clients of a world, addressed by their slots. It drives each node::Client, and turns the
-/// client's effects into events and messages. Between two calls no effect is left to execute, and a
-/// client's alarm is armed exactly if the client waits for an instant.
+/// The clients of a simulation, addressed by slot. This class drives each node::Client, and turns
+/// the client's effects into events and messages. Between calls, no effect is pending, and a
+/// client's alarm is armed if and only if the client waits for some instant.
 class Clients
 {
 public:
@@ -53,38 +53,40 @@ public:
     [[nodiscard]] NodeId idOf(Slot slot) const { return at(slot).client.self(); }
     [[nodiscard]] std::vector<NodeId> ids() const;
 
-    /// The slot of the client with this id; nothing if there is no such client.
+    /// Returns the slot of the client with this id, or nullopt if there is no such client.
     [[nodiscard]] std::optional<Slot> find(NodeId) const;
 
-    /// The client that the nodes know or knew by this id; nothing for a client of real nodes.
+    /// Returns the slot of the client that the nodes know or knew by this id (see
+    /// node::Client::knownAs()). Returns nullopt for a client of real nodes.
     [[nodiscard]] std::optional<Slot> findByIdAtNodes(NodeId) const;
 
-    /// Whether a client has learned that this operation is done. The id is as the nodes know it.
+    /// Returns true if a client has learned that this operation is done. The RequestId has the
+    /// client's id as the nodes know it.
     [[nodiscard]] bool wasDone(RequestId) const;
 
-    /// The number of operations that were submitted and have not ended.
+    /// Returns the number of operations that were submitted and have not ended.
     [[nodiscard]] std::size_t openRequests() const;
     [[nodiscard]] bool hasClosedLoop() const;
 
-    /// Begins an operation, or queues it at a busy client. `to` is as in Request.
+    /// Starts an operation, or queues it if the client is busy. `to` is as in Request.
     void submit(const ClientPort&, Slot, node::PayloadPtr body, NodeId to, EventId cause);
 
     /// Hands a reply to its client. `delivery` is the reply's Deliver event.
     void onReply(const ClientPort&, const Packet&, NodeId from, EventId delivery);
 
-    /// The network has made a copy of this request.
+    /// Tells the client that the network has duplicated this request.
     void onDuplicated(const Packet&);
 
     /// Ends the client's timeout or pause now, even if its alarm is not due yet.
     void wake(const ClientPort&, Slot);
 
-    /// Agenda::validateTop() for the client's alarm.
+    /// Calls EventQueue::validateTop() for the client's alarm.
     bool validateTop(EventQueue& agenda, Slot slot)
     {
         return agenda.validateTop(mutableAt(slot).alarm);
     }
 
-    /// The entry of the client's alarm has been taken from the agenda.
+    /// Handles the client's alarm, whose entry has just been taken from the event queue.
     void onAlarm(const ClientPort&, Slot);
 
     /// Replaces the client's closed loop. An operation that has begun continues.

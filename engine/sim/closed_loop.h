@@ -18,20 +18,20 @@ namespace lightcone::sim {
 struct LoadOperation
 {
     node::PayloadPtr body{};
-    EventId cause{}; ///< of its Request event
+    EventId cause{}; ///< the cause of the operation's Request event
 };
 
-/// What the loops of one Load action have in common. Copies share the requests.
+/// The settings that all loops of one Load action share. Copies share the request bodies.
 struct LoadPlan
 {
     std::shared_ptr<const std::vector<node::PayloadPtr>> bodies{}; ///< nullptr: there is no load
     node::WorkloadPtr workload{};
     Duration interval{};
     Instant until{}; ///< no operation begins at or after this instant
-    EventId act{}; ///< the act that started the load
+    EventId act{}; ///< the Act event that started the load
 
-    /// The request with this number: `bodies` in turn or, with a workload, `bodies` once and then
-    /// the requests that the workload creates.
+    /// Returns the request with this number. Without a workload, the requests cycle through
+    /// `bodies`. With a workload, `bodies` is used once, and the workload generates the rest.
     [[nodiscard]] node::PayloadPtr bodyAt(std::size_t number) const
     {
         return number < bodies->size() || !workload ? (*bodies)[number % bodies->size()]
@@ -39,29 +39,30 @@ struct LoadPlan
     }
 };
 
-/// One client's share of a closed-loop load. An operation begins no earlier than the interval after
-/// the start of the previous one, and no earlier than the think time after its end.
+/// One client's share of a closed-loop load. An operation starts when both the interval has passed
+/// since the previous operation started, and the think time has passed since that operation ended.
 class ClosedLoop
 {
 public:
-    /// A loop that does not run.
+    /// Creates a loop that is not running.
     ClosedLoop() = default;
 
-    /// The loop of the client at `position` in the load's list. Draws the first think time.
+    /// Creates the loop for the client at `position` in the load's list, and draws the first think
+    /// time.
     ClosedLoop(const Load&, LoadPlan, std::size_t position, const Dice&, Instant now);
 
     [[nodiscard]] bool isRunning() const { return m_plan.bodies != nullptr; }
 
-    /// Whether the next operation would begin after the end of the load.
+    /// Returns true if the next operation would start after the end of the load.
     [[nodiscard]] bool hasExpired(Instant now) const;
 
-    /// The earliest start of the next operation.
+    /// Returns the earliest time at which the next operation may start.
     [[nodiscard]] Instant nextStart() const { return m_nextStart; }
 
     /// Returns the operation that the client begins now.
     LoadOperation takeOperation(Instant now);
 
-    /// Starts the think time, because an operation of the client has ended.
+    /// Starts the think time. Call this when an operation of the client has ended.
     void onFinished(Instant now);
 
     void reseed(std::uint64_t seed) { m_dice = m_dice.fork(seed); }

@@ -9,8 +9,9 @@
 
 namespace lightcone::sim {
 
-/// Holds a cloneable T. Copies share it until one of them changes it, so a snapshot of a world
-/// costs only what changes later. Copies may be used on different threads.
+/// A copy-on-write holder of a T that has clone(). Copies share the object until one copy calls
+/// detach(), so a snapshot of a simulation costs only what changes later. Copies may be used on
+/// different threads.
 template <class T>
 class CopyOnWrite
 {
@@ -26,7 +27,8 @@ public:
     const T* operator->() const { return m_block->held.get(); }
     const T& operator*() const { return *m_block->held; }
 
-    /// Exclusive access for changes. Older references may refer to the previous object.
+    /// Returns the object for writing, and clones it first if it is shared. References obtained
+    /// earlier may still refer to the previous object.
     T& detach()
     {
         // Acquire: reads through other copies, which have since been released, must complete before

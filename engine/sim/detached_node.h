@@ -7,15 +7,15 @@
 
 namespace lightcone::sim {
 
-/// Equal for messages that their receiver cannot tell apart.
+/// Returns a hash that is equal for messages that their receiver cannot tell apart.
 std::uint64_t fingerprintOf(const Packet&);
 
-/// One member with its disk, clock and timers, or one client, apart from its world. A search keeps
-/// each different site once, however many states of the cluster contain it.
+/// One member with its disk, clock and timers, or one client, taken out of its Simulation. A search
+/// stores each distinct DetachedNode once, however many cluster states contain it.
 class DetachedNode
 {
 public:
-    /// Something that happens without a message.
+    /// An event that can happen without a message, such as a timer.
     struct LocalEvent
     {
         Instant at{};
@@ -27,26 +27,28 @@ public:
     [[nodiscard]] trace::Life life() const { return m_machine ? m_machine->life : trace::Life::Up; }
     [[nodiscard]] bool isIdleClient() const { return m_client && m_client->client.open() == 0; }
 
-    /// The member as invariants see it. Empty for a client.
+    /// Returns the member as invariants see it. Empty for a client.
     [[nodiscard]] node::Sight sight() const;
 
-    /// Its timers and the end of its sync. A healthy disk takes no time for forced writes.
+    /// Returns the node's timers and the end of its disk sync. On a healthy disk, forced writes
+    /// take no time.
     [[nodiscard]] std::vector<LocalEvent> localEvents() const;
 
-    /// Equal for sites that react alike to every input. Event numbers do not count.
+    /// Returns a hash that is equal for nodes that react identically to every input. Event numbers
+    /// are ignored.
     [[nodiscard]] std::uint64_t fingerprint() const;
 
 private:
     friend class DetachedNodeRunner;
 
     Slot m_slot;
-    std::optional<Simulation::Machine> m_machine; ///< its timers are indexes in m_timers
+    std::optional<Simulation::Machine> m_machine; ///< its timers are indices into m_timers
     std::vector<Simulation::Timer> m_timers;
     RecoveryState m_recovery;
     std::optional<SimulatedClient> m_client;
 };
 
-/// Lets a site make one step, by the same code as in a whole world.
+/// Runs one step of a DetachedNode, with the same code as in a complete Simulation.
 class DetachedNodeRunner
 {
 public:
@@ -54,15 +56,16 @@ public:
     {
         DetachedNode detachedNode;
         std::vector<Packet> sent{};
-        std::optional<node::Effects> effects{}; ///< if the protocol made a step
+        std::optional<node::Effects> effects{}; ///< set if the protocol made a step
         bool restarted = false;
         std::optional<node::TimerId> timer{}; ///< see node::Observation
     };
 
-    /// For the sites of this world.
+    /// Creates a runner for nodes that were detached from this simulation.
     explicit DetachedNodeRunner(const Simulation&);
 
-    /// The action must concern only this site. Returns nothing if the action is impossible.
+    /// Applies an action, which must concern only this node. Returns nullopt if the action is
+    /// impossible.
     std::optional<StepResult> run(const DetachedNode&, Instant now, const Action&);
     std::optional<StepResult> run(const DetachedNode&, Instant now, Packet arriving);
 

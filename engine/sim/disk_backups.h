@@ -20,28 +20,28 @@ class MemberView;
 class RecoveryPort;
 class Simulation;
 
-/// Part of DiskRecovery: the saved copies of disks, and each member's guard against them. It begins
-/// with the first copy, because no earlier moment can come back.
+/// The part of DiskRecovery that holds the disk backups, and each member's guard against restored
+/// disks. It is created with the first backup, because no earlier state can be restored.
 class DiskBackups
 {
 public:
     explicit DiskBackups(const MemberView&);
     [[nodiscard]] std::unique_ptr<DiskBackups> clone() const;
 
-    /// A disk was restored or replaced.
+    /// Records that a member's disk was restored or replaced.
     struct DiskSwap
     {
         EventId act{};
         Slot member = 0;
-        EventId saved{}; ///< the act that saved the copy; none: the disk is empty
+        EventId saved{}; ///< the action that saved the backup; unset if the new disk is empty
         CopyOnWrite<node::Disk> lost{};
-        std::vector<CopyOnWrite<node::Disk>> after{}; ///< of all members
+        std::vector<CopyOnWrite<node::Disk>> after{}; ///< the disks of all members after the swap
     };
     [[nodiscard]] const std::vector<DiskSwap>& swaps() const { return m_swaps; }
 
     [[nodiscard]] bool hasCopy(Slot member) const { return m_members[member].copy.has_value(); }
 
-    /// Why the member must not start on its disk; empty if it may.
+    /// Returns why the member must not start on its disk, or an empty string if it may start.
     [[nodiscard]] const std::string& whyMustNotStart(Slot member) const
     {
         return m_members[member].stored.whyMustNotStart;
@@ -51,46 +51,53 @@ public:
         return m_members[member].links[peer].isIgnored;
     }
 
-    /// What a real node has in its files of discarded writes.
+    /// Returns the writes that the member has discarded, which a real node keeps in files.
     [[nodiscard]] const node::DiscardedWrites& discardedBy(Slot member) const
     {
         return m_members[member].stored.discarded;
     }
 
-    /// Whether a member would refuse or ignore another if all were started now and could meet.
+    /// Returns true if some member would refuse or ignore another, were all members started now and
+    /// connected.
     [[nodiscard]] bool wouldRaiseAlarm(const Simulation&) const;
 
-    /// Precedes the end of a sync.
+    /// Keeps the client writes that the current sync discards. Call this before the sync ends.
     void recordDiscardedWrites(const MemberView&, Slot);
 
-    /// The copy includes the member's recovery state.
+    /// Saves a backup of the member's disk, together with the member's recovery state.
     void save(const RecoveryPort&, Slot, EventId act, RecoveryState);
 
-    /// Requires a crashed member. Installs the copy, and returns the recovery state saved with it.
+    /// Installs the member's backup, and returns the recovery state saved with it. The member must
+    /// be crashed.
     [[nodiscard]] RecoveryState restore(const RecoveryPort&, Slot, EventId act);
 
-    /// Requires a crashed member. The caller installs the empty disk afterwards.
+    /// Resets the member's guard for a new, empty disk, which the caller installs afterwards. The
+    /// member must be crashed.
     void replace(const RecoveryPort&, Slot, EventId act);
 
-    /// The member's process starts. False if a peer refuses it at once; it then stays crashed.
+    /// Called when the member's process starts. Returns false if a peer refuses the member at once;
+    /// the member then stays crashed.
     bool admitStart(const RecoveryPort&, Slot);
 
-    /// Whether this message between two members counts. Its sender or receiver may be stopped.
+    /// Returns true if this message between two members may be delivered. May stop the sender or
+    /// the receiver.
     bool admitMessage(const RecoveryPort&, const Packet&);
 
-    /// Precedes each step and act: the regular reports, if they are due.
+    /// Exchanges the periodic reports of record counts if they are due. Call this before each step
+    /// and action.
     void sendDueReports(const MemberView&);
 
-    /// Follows each step and act: members that can reach each other tell their news.
+    /// Lets connected members exchange what they have newly learned about disks. Call this after
+    /// each step and action.
     void exchangeUpdates(const RecoveryPort&, bool afterAct);
 
 private:
-    /// What a data directory has beside the protocol's data.
+    /// What a data directory contains besides the protocol's data.
     struct GuardData
     {
         faults::disk_guard::AncestryGuard guard;
         std::map<Slot, faults::disk_guard::LegacyDiskCounters>
-            counts{}; ///< only with the guard of releases up to 0.5
+            counts{}; ///< used only by the guard of releases up to 0.5
         std::string whyMustNotStart{};
         node::DiscardedWrites discarded{};
     };
@@ -105,10 +112,10 @@ private:
         RecoveryState recovery;
     };
 
-    /// From a peer to a member.
+    /// What a member knows about its connection from one peer.
     struct PeerLink
     {
-        std::uint64_t checkedVersion = 0; ///< the peer's Member::version that was judged last
+        std::uint64_t checkedVersion = 0; ///< the peer's MemberState::version at the last check
         bool isIgnored = false;
     };
 
@@ -116,8 +123,8 @@ private:
     {
         GuardData stored;
         std::vector<PeerLink> links;
-        std::uint64_t version = 0; ///< changes when it has news for its peers
-        std::uint64_t skipped = 0; ///< what Storage::durable() counts beyond this disk's records
+        std::uint64_t version = 0; ///< changes when the member has an update for its peers
+        std::uint64_t skipped = 0; ///< SimulatedDisk::durable() minus the records on this disk
         std::optional<SavedDisk> copy{};
     };
 
@@ -138,7 +145,7 @@ private:
     bool m_comparesCounts;
     std::vector<MemberState> m_members;
     std::vector<DiskSwap> m_swaps;
-    std::uint64_t m_lastNumber = 0; ///< of boots, versions and disks
+    std::uint64_t m_lastNumber = 0; ///< the last id given to a boot, version or disk
     Instant m_nextReports;
     bool m_hasUpdates = false;
 };

@@ -18,30 +18,32 @@ class DiskBackups;
 class MemberView;
 class RecoveryPort;
 
-/// Members that return with an empty disk or with an older copy of their disk. From a replacement
-/// until it has caught up, a member is rejoining: its protocol's node::Rescue decides when it
-/// boots, and filters its messages and timers, as on a real node. Backups guards against older
-/// copies.
+/// Handles members that return with an empty disk or with an older copy of their disk. A member is
+/// *rejoining* from the replacement of its disk until it has caught up. Meanwhile, as on a real
+/// node, the protocol's node::Rescue decides when the member boots, and filters its messages and
+/// timers. DiskBackups guards against older copies.
 class DiskRecovery
 {
 public:
-    /// False until a disk is saved or replaced. Until then the hooks below do nothing, so hot paths
-    /// skip them.
+    /// Returns false until a disk is saved or replaced. Until then the hooks below do nothing, so
+    /// hot paths skip them.
     [[nodiscard]] bool isActive() const { return m_backups || !m_members.empty(); }
 
-    /// The saved disks, and the guard against them. nullptr until a disk is saved.
+    /// Returns the saved disks and their guards, or nullptr until a disk is saved.
     [[nodiscard]] const DiskBackups* backups() const;
 
-    /// False for the slot of a client.
+    /// Returns true if the slot is a rejoining member. Also accepts the slot of a client.
     [[nodiscard]] bool isRejoining(Slot slot) const
     {
         return slot < m_members.size() && m_members[slot].rejoin;
     }
 
-    /// Whether the process of a rejoining member runs, and its node has not booted yet.
+    /// Returns true if the member is rejoining and its process runs, but its node has not booted
+    /// yet.
     [[nodiscard]] bool waitsToBoot(Slot) const;
 
-    /// The order number of a rejoining member's boot, if that is on the agenda.
+    /// Returns the order number of a rejoining member's boot, or nullopt if the boot is not in the
+    /// event queue.
     [[nodiscard]] std::optional<std::uint64_t> scheduledBoot(Slot) const;
 
     /// See node::Observation::replaced. Includes all rejoining members.
@@ -49,14 +51,15 @@ public:
 
     // Actions.
 
-    /// A member that runs is stopped, and started again on the empty disk.
+    /// Gives the member an empty disk. A running member is stopped first and restarted afterwards.
     void replaceDisk(const RecoveryPort&, Slot, EventId act);
     void saveDisk(const RecoveryPort&, Slot, EventId act);
 
-    /// Requires a saved copy. Returns whether the member ran; the caller then starts it again.
+    /// Restores the member's backup, which must exist. Returns true if the member was running; the
+    /// caller then restarts it.
     [[nodiscard]] bool restoreDisk(const RecoveryPort&, Slot, EventId act);
 
-    /// Starts the process of a rejoining member. Its node boots as soon as the rules allow that.
+    /// Starts the process of a rejoining member. The node boots as soon as its node::Rejoin allows.
     void startRejoin(const RecoveryPort&, Slot, EventId cause);
 
     /// Stops the process of a member that waits to boot.
@@ -64,27 +67,30 @@ public:
 
     // Hooks for all members.
 
-    /// These three surround each step and each act of the world.
+    /// The simulation calls these three hooks around each step and each action.
     void beforeStepOrAct(const MemberView&);
     void afterStep(const RecoveryPort&);
     void afterAct(const RecoveryPort&);
 
-    /// Precedes a boot. False if a peer refuses the member's disk; the member then stays crashed.
+    /// Called before a boot. Returns false if a peer refuses the member's disk; the member then
+    /// stays crashed.
     [[nodiscard]] bool admitBoot(const RecoveryPort&, Slot);
     void onBooted(Slot);
     void onStopped(Slot);
 
-    /// Precedes each step of a member's node.
+    /// Called before each step of a member's node.
     void beforeNodeStep(Slot, NodeId);
 
-    /// Precedes the end of a sync.
+    /// Called before a sync ends.
     void beforeSync(const MemberView&, Slot);
 
-    /// Whether a message between members may arrive. Its sender or receiver may get stopped.
+    /// Returns true if a message between members may be delivered. May stop the sender or the
+    /// receiver.
     [[nodiscard]] bool admitMessage(const RecoveryPort&, const Packet&);
 
-    /// Gives the receiver the notices that travel ahead of an admitted message. Returns whether the
-    /// receiver has made a step to forget a vote. The message then arrives next.
+    /// Gives the receiver the ReplacementNotices that travel ahead of an admitted message. Returns
+    /// true if the receiver made a step to forget a vote. In that case the message is delivered
+    /// next.
     [[nodiscard]] bool deliverNotices(const RecoveryPort&, const Packet&,
                                       std::uint32_t packetIndex);
 
@@ -93,14 +99,16 @@ public:
     [[nodiscard]] EventId bootCauseOf(Slot member) const { return m_members[member].rejoin->cause; }
     [[nodiscard]] bool maySend(const Packet&) const;
 
-    /// Shows the rules a message that the node has handled, and the effects of that step.
+    /// Passes a message that the node has handled, and that step's effects, to the member's
+    /// node::Rejoin.
     void afterMessage(Slot, const node::Node&, NodeId from, const node::Payload&,
                       const node::Effects&);
 
-    /// Returns whether the rules hold the timer back. It is then armed again.
+    /// Returns true if the member's node::Rejoin holds the timer back. In that case the timer is
+    /// armed again.
     [[nodiscard]] bool holdTimer(const RecoveryPort&, Slot, node::TimerId, EventId cause) const;
 
-    // For Site, which takes a member out of its world.
+    // For DetachedNode, which takes a member out of its simulation.
 
     [[nodiscard]] RecoveryState stateOf(Slot) const;
 

@@ -8,12 +8,13 @@
 
 namespace lightcone::sim {
 
-/// The kind of a due event. `where` is the slot of its member or client, or the index of its
-/// message, timer or open loop.
+/// The kind of a queued event. Depending on the kind, QueueEntry::index is the slot of a member or
+/// client, or the index of a message, timer or open loop.
 enum class EntryKind : std::uint8_t { Boot, Message, Timer, Sync, Client, Arrival, Cpu };
 
-/// An entry of the agenda. It is valid only while the thing itself has the same order number. Moved
-/// or cancelled events leave their old entry behind, which is skipped.
+/// An entry of the event queue. The entry is valid only while the message, timer or other object
+/// that it refers to has the same order number. A rescheduled or cancelled event leaves a stale
+/// entry behind, which is skipped.
 struct QueueEntry
 {
     Instant at{};
@@ -22,22 +23,22 @@ struct QueueEntry
     EntryKind kind = EntryKind::Boot;
 };
 
-/// An event that is moved far more often than it fires, such as an election timer or a client's
-/// time-out. When it moves to a later time, its agenda entry stays, and is corrected when it comes
-/// up. The result is the same as moving it at once.
+/// An event that is rescheduled far more often than it fires, such as an election timer or a
+/// client's timeout. When an alarm is postponed, its queue entry stays in place, and is corrected
+/// when it reaches the top. The result is the same as moving the entry at once.
 struct Alarm
 {
     Instant due{};
-    std::uint64_t order = 0; ///< 0: off
+    std::uint64_t order = 0; ///< 0 if the alarm is not armed
     Instant entryAt{};
-    std::uint64_t entryOrder = 0; ///< 0: no entry on the agenda
+    std::uint64_t entryOrder = 0; ///< 0 if the alarm has no entry in the queue
 
     [[nodiscard]] bool armed() const { return order != 0; }
     void disarm() { order = 0; }
 };
 
-/// The due events, ordered by instant, then by insertion number. A heap with four children per
-/// node: flatter than a binary heap, and the children share one or two cache lines.
+/// The scheduled events, ordered by time and then by insertion order. The queue is a 4-ary heap,
+/// which is flatter than a binary heap, and whose siblings share one or two cache lines.
 class EventQueue
 {
 public:
@@ -79,8 +80,8 @@ public:
         }
     }
 
-    /// Whether the top entry, which belongs to this alarm, is valid. If not, it was removed or
-    /// moved to its later time.
+    /// Returns true if the top entry, which must belong to this alarm, is valid. Otherwise removes
+    /// the entry or moves it to the alarm's later time, and returns false.
     bool validateTop(Alarm& alarm)
     {
         auto line = top();

@@ -9,11 +9,11 @@
 
 namespace lightcone::sim {
 
-/// Adds up the time in which a processor or link works.
+/// Accumulates the time during which a CPU or a link is busy.
 class BusyTime
 {
 public:
-    /// Replaces the work that was planned from now on.
+    /// Sets the planned busy interval, replacing whatever was planned after `now`.
     void setBusyInterval(Instant now, Instant from, Instant until)
     {
         countUpTo(now);
@@ -21,7 +21,7 @@ public:
         m_until = until;
     }
 
-    /// The busy time between the previous call and `end`.
+    /// Returns the busy time between the previous call and `end`.
     Duration takeBusyTime(Instant end)
     {
         countUpTo(end);
@@ -42,16 +42,17 @@ private:
     Duration m_sum{};
 };
 
-/// Serves a member's messages and timers one at a time, in the order of their arrival.
+/// A member's CPU, which serves messages and timers one at a time in order of arrival.
 struct Processor
 {
     faults::network::CpuCondition condition{};
     Duration stepTime{};
-    std::deque<QueueEntry> queue{}; ///< it works on the first
+    std::deque<QueueEntry> queue{}; ///< the first entry is being served
     Instant freeSince{};
-    std::uint64_t order = 0; ///< of the agenda entry for the end of that work; 0: none
+    /// The order number of the event that ends the current work; 0 if there is none.
+    std::uint64_t order = 0;
     BusyTime busy{};
-    Instant overloadedUntil{}; ///< see World::shouldShed()
+    Instant overloadedUntil{}; ///< see Simulation::shouldShed()
 };
 
 } // namespace lightcone::sim

@@ -9,12 +9,13 @@
 
 namespace lightcone::sim {
 
-/// The scenario line for an action: "crash n3", "partition {n1 n2} {n3 n4 n5}". timers: the names
-/// from the protocol's card. A Load and an Annotation have no such line; they become a text in
-/// brackets.
+/// Returns the scenario line for an action: "crash n3", "partition {n1 n2} {n3 n4 n5}". `timers`
+/// has the timer names from the protocol's card. A Load and an Annotation have no scenario line,
+/// and become a text in brackets.
 std::string toLine(const Action&, const describe::NodeNames&, std::span<const std::string> timers);
 
-/// "rule hold Vote from n3", "rule delay 5ms any to n2 times 3 chance 0.2".
+/// Returns the scenario line for a rule: "rule hold Vote from n3", "rule delay 5ms any to n2 times
+/// 3 chance 0.2".
 std::string toLine(const Rule&, const describe::NodeNames&);
 
 } // namespace lightcone::sim

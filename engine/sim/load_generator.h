@@ -21,9 +21,9 @@ namespace lightcone::sim {
 class ClientPort;
 class Clients;
 
-/// Starts and stops the loads of a world. It hands each closed loop to its client, and runs the
-/// open loops itself. A client gets new operations from at most one load; operations that an older
-/// open loop has queued are still executed.
+/// Starts and stops the loads of a simulation. The generator hands each closed loop to its client,
+/// and runs the open loops itself. A client gets new operations from at most one load, but still
+/// executes the operations that an older open loop has queued.
 class LoadGenerator
 {
 public:
@@ -31,47 +31,51 @@ public:
     void start(const ClientPort&, Clients&, const Load&, EventId act);
     void stopAll(const ClientPort&, Clients&);
 
-    /// Forks the dice of the open loops, and of all loads that start later.
+    /// Reseeds the open loops, and all loads that start later.
     void reseed(std::uint64_t seed);
 
-    /// Whether an open loop has operations that are queued or have yet to arrive.
+    /// Returns true if an open loop has operations that are queued or have yet to arrive.
     [[nodiscard]] bool hasOpenLoop() const;
     [[nodiscard]] std::size_t queuedOperations() const;
 
     /// Removes and returns the oldest queued operation of the client's open loops, if there is one.
     std::optional<LoadOperation> takeQueuedOperation(Slot client);
 
-    /// Open loops are numbered from 0. One that has ended keeps its number.
+    /// Returns the number of open loops. They are numbered from 0, and an ended loop keeps its
+    /// number.
     [[nodiscard]] std::size_t openLoopCount() const { return m_openLoops.size(); }
 
-    /// The open loop that the client belongs to, unless its last operation has arrived.
+    /// Returns the open loop that the client belongs to. Returns nullopt if there is none, or if
+    /// the loop's last operation has arrived.
     [[nodiscard]] std::optional<std::size_t> findOpenLoop(Slot client) const;
 
-    /// The alarm is off if the loop has ended.
+    /// Returns the alarm for the loop's next operation. The alarm is disarmed if the loop has
+    /// ended.
     [[nodiscard]] const Alarm& nextArrival(std::size_t loop) const
     {
         return m_openLoops[loop].alarm;
     }
 
-    /// A client that stands for the loop in an Arrive action: a free one, or else the first.
+    /// Returns the client that identifies the loop in a StartArrival action: a free client, or else
+    /// the first.
     [[nodiscard]] Slot representativeOf(std::size_t loop, const Clients&,
                                         std::span<const trace::Region>) const;
 
-    /// The loop's next operation arrives now, even if it is not due yet. A free client begins it;
-    /// without one it is queued.
+    /// Makes the loop's next operation arrive now, even if it is not due yet. A free client starts
+    /// the operation; if no client is free, the operation is queued.
     void startNextArrival(const ClientPort&, Clients&, std::size_t loop);
 
-    /// Agenda::validateTop() for the loop's alarm.
+    /// Calls EventQueue::validateTop() for the loop's alarm.
     bool validateTop(EventQueue& agenda, std::size_t loop)
     {
         return agenda.validateTop(m_openLoops[loop].alarm);
     }
 
-    /// The entry of the loop's alarm has been taken from the agenda.
+    /// Handles the loop's alarm, whose entry has just been taken from the event queue.
     void onAlarm(const ClientPort&, Clients&, std::size_t loop);
 
 private:
-    /// Operations arrive at given times, whether or not earlier ones have ended.
+    /// A load whose operations arrive on schedule, whether or not earlier operations have ended.
     struct OpenLoop
     {
         LoadPlan plan{};
@@ -80,7 +84,8 @@ private:
         Dice dice{};
         std::size_t nextRequest = 0;
         Alarm alarm{};
-        std::deque<LoadOperation> queue{}; ///< each caused by the Note that says that it is queued
+        /// Each operation's cause is the Note that records its queueing.
+        std::deque<LoadOperation> queue{};
 
         [[nodiscard]] bool includes(Slot client) const;
         [[nodiscard]] std::optional<Slot> findFreeClient(const Clients&,
@@ -90,7 +95,7 @@ private:
     void planArrival(const ClientPort&, std::size_t loop, Instant since);
 
     std::vector<OpenLoop> m_openLoops;
-    std::optional<std::uint64_t> m_newSeed; ///< of the last Reseed
+    std::optional<std::uint64_t> m_newSeed; ///< the seed of the last Reseed action
 };
 
 } // namespace lightcone::sim

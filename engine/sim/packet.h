@@ -12,31 +12,32 @@
 
 namespace lightcone::sim {
 
-/// The index of a node or client in the world's lists: members first, then clients.
+/// The index of a member or client in the simulation's lists: members first, then clients.
 using Slot = std::uint32_t;
 
-/// A message under way.
+/// A message, request or reply in flight.
 struct Packet
 {
-    EventId id{}; ///< the number of its Send or Duplicate event; none: the slot is free
+    EventId id{}; ///< the packet's Send or Duplicate event; unset if this storage is unused
     Slot from = 0;
     Slot to = 0;
     trace::Channel channel = trace::Channel::Message;
     node::Answer answer = node::Answer::Done; ///< for a reply
-    std::optional<trace::DropReason> lost{}; ///< why it will not arrive
-    std::uint32_t heldBy = 0; ///< the rule that holds it
-    NodeId clientIdAtNodes{}; ///< for a request or reply: the client's id at the nodes
+    std::optional<trace::DropReason> lost{}; ///< if set, why the packet will not arrive
+    std::uint32_t heldBy = 0; ///< the id of the rule that holds the packet; 0 if none does
+    NodeId clientIdAtNodes{}; ///< for a request or reply: the id by which the nodes know the client
     RequestId request{}; ///< with the client's own id
     node::PayloadPtr payload{};
     Instant sent{};
     Instant due{};
-    std::uint64_t order = 0; ///< the order number of its agenda entry; 0: it has none
+    std::uint64_t order = 0; ///< the order number of the packet's queue entry; 0 if it has none
     Duration timeLeft{}; ///< see node::Deadline
 
-    // Only where a bandwidth applies.
-    trace::Resource bottleneck = trace::Resource::None; ///< the last to be done with it
-    Instant firstByte{}; ///< when its wait for the bottleneck ends
-    Instant lastByte{}; ///< when it has left its sender
+    // These members are set only where a bandwidth limit applies.
+    /// The resource that finishes sending the packet last.
+    trace::Resource bottleneck = trace::Resource::None;
+    Instant firstByte{}; ///< when the packet stops waiting for the bottleneck
+    Instant lastByte{}; ///< when the last byte has left the sender
     Instant uplinkDone{};
 
     [[nodiscard]] RequestId requestAtNodes() const { return {clientIdAtNodes, request.sequence}; }

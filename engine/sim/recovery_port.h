@@ -9,7 +9,8 @@
 
 namespace lightcone::sim {
 
-/// All that DiskRecovery and Backups may read of their world. Like a port, it exists for one call.
+/// The parts of a Simulation that DiskRecovery and DiskBackups may read. Like a RecoveryPort, a
+/// view exists for only one call.
 class MemberView
 {
 public:
@@ -41,10 +42,11 @@ public:
     [[nodiscard]] std::uint32_t bootCountOf(Slot member) const { return machine(member).boots; }
     [[nodiscard]] EventId lastStepOf(Slot member) const { return machine(member).lastStep; }
 
-    /// Requires a member that has booted.
+    /// Returns the member's node. The member must have booted.
     [[nodiscard]] const node::Node& nodeOf(Slot member) const { return *machine(member).node; }
 
-    /// Whether the member's process talks to its peers: its node is up, or waits to boot.
+    /// Returns true if the member's process communicates with its peers: the node is up, or waits
+    /// to boot.
     [[nodiscard]] bool processRuns(Slot member) const
     {
         return lifeOf(member) == trace::Life::Up || m_simulation.m_recovery.waitsToBoot(member);
@@ -64,8 +66,9 @@ private:
     const Simulation& m_simulation;
 };
 
-/// All that DiskRecovery and Backups may do with their world. The world makes a port for one call,
-/// and nothing stores it, so a copy of the world holds no reference to the original.
+/// The operations that DiskRecovery and DiskBackups may perform on their Simulation. The simulation
+/// creates a port for each call and nothing stores the port, so a copy of the simulation holds no
+/// reference to the original.
 class RecoveryPort : public MemberView
 {
 public:
@@ -81,7 +84,7 @@ public:
 
     void boot(Slot member, EventId cause) const { m_simulation.boot(member, cause, m_sink); }
 
-    /// Puts a boot on the agenda for this instant, and returns the entry's order number.
+    /// Schedules a boot for the current instant, and returns the order number of its queue entry.
     [[nodiscard]] std::uint64_t scheduleBoot(Slot member) const;
 
     void crash(Slot member, EventId cause) const
@@ -89,10 +92,10 @@ public:
         m_simulation.crash(member, trace::CrashReason::Hand, cause, m_sink);
     }
 
-    /// The member's process ends by itself, whether or not its node has booted.
+    /// Makes the member's process exit by itself, whether or not its node has booted.
     void exitProcess(Slot member, EventId cause) const;
 
-    /// Exchanges the durable content of the member's disk. Requires that no write is queued.
+    /// Replaces the durable content of the member's disk. No write may be queued.
     void installDisk(Slot member, std::unique_ptr<node::Disk>) const;
 
     void armTimer(Slot member, node::TimerId timer, Duration after, EventId cause) const
@@ -103,7 +106,7 @@ public:
     /// Fires the timer now, whether or not it is armed.
     void fireTimer(Slot member, node::TimerId, EventId cause) const;
 
-    /// Puts a message that was about to arrive back on the agenda, where it keeps its turn.
+    /// Puts a message that was about to arrive back into the event queue, at its original position.
     void deferDelivery(std::uint32_t packetIndex) const;
 
     /// Drops the matching messages that are in flight between members, oldest first.
@@ -118,7 +121,7 @@ public:
         }
     }
 
-    /// Discards the matching packets that wait for their sender's disk. That makes no event.
+    /// Discards the matching packets that wait for their sender's disk. Records no event.
     template <class Predicate>
     void discardUnsentIf(Predicate matches) const
     {

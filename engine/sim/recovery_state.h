@@ -9,21 +9,22 @@
 
 namespace lightcone::sim {
 
-/// A member's durable knowledge that a disk was replaced. The member's messages carry it.
+/// A member's durable knowledge that the disk of `node` was replaced. The member's messages carry
+/// the notice to its peers.
 struct ReplacementNotice
 {
     NodeId node{};
-    std::uint32_t boots = 0; ///< of that node, before the replacement
+    std::uint32_t boots = 0; ///< the boot count of `node` before the replacement
     EventId cause{};
     EventId knownAfter{};
-    bool isHandled = false; ///< the member counts no vote of the old disk
+    bool isHandled = false; ///< true once the member counts no vote from the old disk
 };
 
-/// What one member stores about replaced disks. A backup of its disk and a Site include it.
+/// What one member stores about replaced disks. Disk backups and DetachedNode include this state.
 struct RecoveryState
 {
     CopyOnWrite<RejoiningMember>
-        rejoin{}; ///< only from a replaced disk until the member has caught up
+        rejoin{}; ///< set from a disk replacement until the member has caught up
     std::vector<ReplacementNotice> notices{};
 };
 

@@ -18,14 +18,14 @@ struct Positions;
 
 namespace lightcone::sim {
 
-/// A member whose disk was replaced, until it has caught up.
+/// The state of a member whose disk was replaced, kept until the member has caught up.
 class RejoiningMember
 {
 public:
     enum class Stage : std::uint8_t {
-        Stopped, ///< its process does not run
-        Waiting, ///< its process runs, and hears its peers; the node has not booted
-        Booting, ///< the same, and its boot is on the agenda
+        Stopped, ///< the process is not running
+        Waiting, ///< the process runs and hears from its peers, but the node has not booted
+        Booting, ///< like Waiting, but the boot is in the event queue
         CatchingUp,
     };
 
@@ -35,26 +35,29 @@ public:
     RejoiningMember& operator=(const RejoiningMember&) = delete;
     ~RejoiningMember();
 
-    /// Whether worlds can be copied while a node follows these rules.
+    /// Returns true if a simulation can be copied while a node follows these rules; see
+    /// node::Rejoin::clone().
     [[nodiscard]] static bool supportsRules(const node::Rescue&);
 
     [[nodiscard]] std::unique_ptr<RejoiningMember> clone() const;
 
-    /// Its process starts, with new rules and without positions.
+    /// Starts the member's process, with a new node::Rejoin and no known peer positions.
     void start(const node::Rescue&, std::unique_ptr<node::Node> onDisk);
 
-    /// nullptr before start(), and if the node takes part at once.
+    /// Returns the rules for rejoining. nullptr before start(), or if the node may participate at
+    /// once.
     [[nodiscard]] const node::Rejoin* rules() const { return m_rules.get(); }
     [[nodiscard]] node::Rejoin* rules() { return m_rules.get(); }
     [[nodiscard]] node::Positions& peerPositions() { return *m_peers; }
 
     Stage stage = Stage::Stopped;
-    bool isBlank = true; ///< it has never been allowed to boot on this disk
+    bool isBlank = true; ///< true until the member is first allowed to boot on this disk
     CopyOnWrite<node::Node> stored{}; ///< the node as it would boot
-    std::vector<NodeId> waitsFor{}; ///< as its newest note says
-    EventId cause{}; ///< of its next note, or of its boot
-    std::uint64_t order = 0; ///< of its boot on the agenda
-    std::optional<std::uint64_t> caughtUpAt{}; ///< the write that must be durable
+    std::vector<NodeId> waitsFor{}; ///< the awaited peers that the newest note names
+    EventId cause{}; ///< the cause of the member's next note or of its boot
+    std::uint64_t order = 0; ///< the order number of the scheduled boot
+    /// The member has caught up once this write is durable.
+    std::optional<std::uint64_t> caughtUpAt{};
 
 private:
     Duration m_declared;

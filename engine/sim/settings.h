@@ -17,8 +17,8 @@
 
 namespace lightcone::sim {
 
-/// The settings of a simulated world. Scenarios' cluster lines and the option --set use the
-/// members' names.
+/// The settings of a simulation. A scenario's `cluster` line and the option --set refer to the
+/// settings by the names of these fields.
 struct Settings
 {
     std::uint64_t seed = 1;
@@ -35,12 +35,13 @@ struct Settings
     Duration clientPatience = node::ClientSettings{}.patience;
     bool retryRefused = node::ClientSettings{}.retryRefused;
     Bandwidth bandwidth = faults::network::unlimited;
-    std::string geography{}; ///< as faults::actions::regionsOf() reads it
+    std::string geography{}; ///< in the syntax of faults::actions::regionsOf()
     Duration cpuTime{};
     std::uint32_t cpuQueue = 1000;
     Bandwidth nodeBandwidth = faults::network::unlimited;
 
-    /// Whether the members are machines with limits. Only those lose unsent bytes in a crash.
+    /// Returns true if the nodes have a CPU or bandwidth limit. Only such nodes lose unsent bytes
+    /// in a crash.
     [[nodiscard]] bool hasLimits() const
     {
         return cpuTime > Duration::zero() || nodeBandwidth != faults::network::unlimited;
@@ -55,17 +56,17 @@ BOOST_DESCRIBE_STRUCT(Settings, (),
                        clientTimeout, clientBackOff, clientPatience, retryRefused, bandwidth,
                        geography, cpuTime, cpuQueue, nodeBandwidth))
 
-/// One card for each member of Settings, in order.
+/// Returns one card for each field of Settings, in order.
 const std::vector<node::ParameterCard>& settingCards();
 
-/// Whether Settings has a member of that name.
+/// Returns true if Settings has a field with this name.
 bool isSetting(std::string_view name);
 
-/// Sets a member from its text: "latency" "1ms..5ms", "loss" "20%" or "0.2". The error says what
-/// was expected, or lists the names if this one is unknown.
+/// Sets a field from its text, for example "latency" to "1ms..5ms", or "loss" to "20%" or "0.2".
+/// The error describes the expected value, or lists the valid names if `name` is unknown.
 Result<void> assign(Settings&, std::string_view name, std::string_view text);
 
-/// The text of a member's value; assign() reads it back.
+/// Returns a field's value as text, which assign() can read back.
 std::string settingText(const Settings&, std::string_view name);
 
 } // namespace lightcone::sim

@@ -13,37 +13,38 @@
 
 namespace lightcone::sim {
 
-/// The simulated disk of one node. Writes are queued. Each sync makes the writes durable that were
-/// queued when it began (group commit: DeWitt et al. 1984), while steps continue. Writes are
-/// numbered from 1.
+/// The simulated disk of one node. Writes are queued and numbered from 1. Each sync makes durable
+/// the writes that were queued when the sync began (group commit: DeWitt et al. 1984). The node
+/// keeps making steps during a sync.
 class SimulatedDisk
 {
 public:
     SimulatedDisk(std::unique_ptr<node::Disk> blank, Dice dice);
 
-    /// The acknowledged content.
+    /// Returns the content that the disk has acknowledged as durable.
     [[nodiscard]] const node::Disk& disk() const { return *m_disk; }
 
     [[nodiscard]] const DiskCondition& condition() const { return m_condition; }
     void setCondition(const DiskCondition&);
 
-    /// The number of queued writes, and of durable ones.
+    /// written() counts all writes so far, and durable() counts the writes that are durable.
     [[nodiscard]] std::uint64_t written() const { return m_written; }
     [[nodiscard]] std::uint64_t durable() const { return m_durable; }
 
-    /// The newest forced write. Messages that follow it may leave once durable() has reached it.
+    /// Returns the number of the newest forced write. Later messages may be sent once durable() has
+    /// reached this number.
     [[nodiscard]] std::uint64_t forced() const { return m_forced; }
 
     void write(Instant now, node::PayloadPtr record, EventId event, node::Sync);
 
-    /// The end of a newly planned sync; nothing if none is needed or one is already planned. A lazy
-    /// write waits until the disk has been idle for `flush`.
+    /// Plans a sync and returns its end. Returns nullopt if no sync is needed, or if the planned
+    /// sync stays as it is. A lazy write waits until the disk has been idle for `idle`.
     std::optional<Instant> planSync(Instant now, const LatencyModel&, Duration idle);
 
     [[nodiscard]] bool isSyncing() const { return m_lastWriteOfSync != 0; }
     [[nodiscard]] Instant syncDue() const { return m_due; }
 
-    /// The records that the planned sync covers.
+    /// Returns the records that the planned sync covers.
     [[nodiscard]] std::vector<node::PayloadPtr> recordsOfSync() const;
 
     /// Ends the planned sync. Returns the event of the last write that it covers.
@@ -54,13 +55,13 @@ public:
 
     void reseed(const Dice& dice) { m_dice = dice; }
 
-    /// Exchanges the durable content. Requires that no write is queued.
+    /// Replaces the durable content. No write may be queued.
     void install(std::unique_ptr<node::Disk>);
 
     /// Hashes the state that affects later steps.
     void addTo(Hasher&) const;
 
-    /// The order number of the planned sync's agenda entry.
+    /// The order number of the planned sync's entry in the event queue.
     std::uint64_t order = 0;
 
 private:

@@ -32,45 +32,45 @@
 
 namespace lightcone::sim {
 
-/// A possible next event, for running a world by hand.
+/// A possible next event, for manual stepping.
 struct PendingEvent
 {
     enum class Kind : std::uint8_t { Boot, Message, Timer, Sync, Client, Arrival };
     Kind kind = Kind::Message;
     Instant due{};
-    EventId message{}; ///< for a Message: its id
-    NodeId node{}; ///< the node where it happens
+    EventId message{}; ///< for a Message: the message's id
+    NodeId node{}; ///< the node at which the event happens
     NodeId from{}; ///< for a Message
     node::TimerId timer{};
-    bool held = false; ///< held by a rule; does not happen by itself
-    bool waits = false; ///< waits until a paused node resumes
+    bool held = false; ///< true if a rule holds the message, so it is not delivered by itself
+    bool waits = false; ///< true if the event waits for a paused node to resume
 };
 
-/// The state of a member that ran elsewhere, for a simulation that continues its run.
+/// The state of a member from another run, from which a simulation continues.
 struct ResumedMember
 {
     NodeId id;
     trace::Life life = trace::Life::NotStarted;
-    std::unique_ptr<node::Node> node{}; ///< nullptr: it never started
+    std::unique_ptr<node::Node> node{}; ///< nullptr if the member never started
     std::unique_ptr<node::Disk> disk{}; ///< the durable content; nullptr: none
-    std::vector<std::pair<node::TimerId, Duration>> timers{}; ///< the remaining times, on its own
-                                                              ///< clock
+    /// The remaining times, on the member's own clock.
+    std::vector<std::pair<node::TimerId, Duration>> timers{};
     ClockCondition clock{};
     DiskCondition diskCondition{};
     EventId lastStep{};
 };
 
-/// A simulated cluster with its network, disks, clocks and clients. A copy is a snapshot; a copy
-/// that runs on is a branch. The same plan, seed and actions give exactly the same events, whether
-/// they are recorded or not. Copies may be used on different threads, one world on one thread at a
-/// time. The protocol must outlive the world.
+/// A simulated cluster with its network, disks, clocks and clients. A copy is a snapshot, and a
+/// copy that keeps running is a branch. The same plan, seed and actions give exactly the same
+/// events, whether or not they are recorded. Different copies may be used on different threads, but
+/// each on only one thread at a time. The protocol must outlive the simulation.
 class Simulation
 {
 public:
     Simulation(const node::Protocol&, node::SetupPtr, const Settings&);
 
-    /// Continues another run after event `last`, on its network. Members that are not listed never
-    /// started. Messages under way and writes that were not durable are lost.
+    /// Continues another run after the event `last`, on that run's network. Members that are not
+    /// listed count as never started. Messages in flight and writes that were not durable are lost.
     Simulation(const node::Protocol&, node::SetupPtr, const Settings&, std::vector<ResumedMember>,
                const faults::network::Network&, EventId last, Instant now);
 
@@ -86,67 +86,71 @@ public:
     [[nodiscard]] const Clients& clients() const { return m_clients; }
     [[nodiscard]] const DiskRecovery& recovery() const { return m_recovery; }
 
-    /// The description for a trace of this world. The caller adds scenario and origin.
+    /// Returns the RunInfo for a trace of this simulation. The caller adds the scenario and the
+    /// origin.
     [[nodiscard]] trace::RunInfo about() const;
     [[nodiscard]] std::string nameOf(NodeId) const;
 
-    /// The current instant.
+    /// Returns the current simulated time.
     [[nodiscard]] Instant instant() const { return m_instant; }
 
-    /// The newest event; none before the first.
+    /// Returns the newest event's id, which is unset before the first event.
     [[nodiscard]] EventId last() const { return m_last; }
 
-    /// When the next event happens; nothing if there will be none. Overdue events (after running by
-    /// hand) happen now.
+    /// Returns the time of the next event, or nullopt if there is none. Events that are overdue
+    /// after manual stepping happen at the current time.
     [[nodiscard]] std::optional<Instant> nextDue() const
     {
         return m_eventQueue.empty() ? std::nullopt
                                     : std::optional(std::max(m_instant, m_eventQueue.top().at));
     }
 
-    /// Executes the next event with its immediate consequences, which makes at least one trace
-    /// event. False if nothing is left.
+    /// Executes the next event and its immediate consequences, which produces at least one trace
+    /// event. Returns false if no event is left.
     bool step(trace::EventSink*);
 
-    /// Executes everything that is due up to that instant, and advances to it.
+    /// Executes all events that are due up to the given time, and advances to that time.
     void advanceTo(Instant, trace::EventSink*);
 
-    /// Advances to that instant without executing anything. Events that were due earlier then come
-    /// late.
+    /// Advances to the given time without executing anything. Events that were due earlier then
+    /// happen late.
     void waitUntil(Instant);
 
-    /// Why the action is impossible now, in one sentence; nothing if it is possible.
+    /// Returns a sentence that explains why the action is impossible now, or nullopt if it is
+    /// possible.
     [[nodiscard]] std::optional<std::string> whyNot(const Action&) const;
 
-    /// Records an Act with that text (a scenario line) and applies the action; an Annotation gets
-    /// no Act. The error is that of whyNot(); then nothing has changed.
+    /// Records an Act event with `text`, a scenario line, and applies the action. An Annotation
+    /// gets no Act event. If the action is impossible, returns the error from whyNot() and changes
+    /// nothing.
     Result<void> apply(const Action&, std::string_view text, trace::EventSink*);
 
-    /// Whether members of a restarted region have yet to boot, at this instant.
+    /// Returns true if members of a restarted region have yet to boot at the current instant.
     [[nodiscard]] bool isRestartingRegion() const;
 
-    /// The single actions that it stands for now.
+    /// Returns the actions on single members or links that the region action currently stands for.
     [[nodiscard]] std::vector<Action> expandRegionAction(const RegionAction&) const;
 
-    /// All possible next events, in their expected order, then those that are held or wait.
+    /// Returns all possible next events in their expected order, followed by the events that are
+    /// held or wait for a paused node.
     [[nodiscard]] std::vector<PendingEvent> pendingEvents() const;
 
-    /// The messages under way, oldest first.
+    /// Returns the messages in flight, oldest first.
     [[nodiscard]] std::vector<Packet> packets() const;
     [[nodiscard]] const faults::network::Network& network() const { return m_network; }
 
-    /// Whether a load may still begin operations.
+    /// Returns true if a load may still start operations.
     [[nodiscard]] bool hasLoad() const;
 
     [[nodiscard]] trace::ClusterState state() const;
 
-    /// The same without `nodes`: messages under way, links and rules.
+    /// Like state(), but without `nodes`: only the messages in flight, the links and the rules.
     [[nodiscard]] trace::ClusterState networkState() const;
 
-    /// The members, then the clients.
+    /// Returns the ids of the members, followed by the ids of the clients.
     [[nodiscard]] std::vector<NodeId> membersAndClients() const;
 
-    /// The part of state() about one member or client, without its protocol's state.
+    /// Returns the part of state() for one member or client, without the protocol's state.
     [[nodiscard]] trace::NodeState conditionOf(NodeId) const;
     [[nodiscard]] trace::Life lifeOf(NodeId member) const
     {
@@ -160,25 +164,29 @@ public:
 
     [[nodiscard]] faults::network::CpuCondition cpuOf(NodeId member) const;
 
-    /// Whether the member's disk was replaced, and the member has not caught up yet.
+    /// Returns true if the member's disk was replaced and the member has not caught up yet.
     [[nodiscard]] bool isRejoining(NodeId member) const
     {
         return m_recovery.isRejoining(slotOf(member));
     }
 
-    /// Encodes the state of a member or client and returns its shape; nullptr if it never started.
+    /// Encodes the state of a member or client into `out`, and returns the state's shape. Returns
+    /// nullptr if the member never started.
     describe::ShapePtr encodeState(NodeId, Bytes& out) const;
 
-    /// All members in the plan's order. Valid until the next change.
+    /// Returns all members as invariants see them, in the plan's order. Valid until the simulation
+    /// changes.
     [[nodiscard]] std::span<const node::Sight> sights() const { return m_sights; }
 
-    /// The step that the last step() or apply() made, if any. Valid until the next change.
+    /// Returns the protocol step that the last step() or apply() made, if any. Valid until the
+    /// simulation changes.
     [[nodiscard]] std::optional<node::Observation> observation() const;
 
-    /// The number of operations that have begun or are queued, and have not ended.
+    /// Returns the number of operations that have started or are queued, and have not ended.
     [[nodiscard]] std::size_t openRequests() const;
 
-    /// The memory that a copy needs for clients, links and messages under way.
+    /// Returns the memory that a copy of the simulation needs for clients, links and messages in
+    /// flight.
     [[nodiscard]] std::size_t bytesBesideMembers() const;
 
 private:
@@ -193,8 +201,9 @@ private:
         const node::Protocol* protocol;
         node::SetupPtr setup;
         Settings settings;
-        std::vector<Slot> memberSlots; ///< of members, by node number
-        std::vector<CopyOnWrite<node::Node>> unstarted; ///< copied at each boot, which is quicker
+        std::vector<Slot> memberSlots; ///< indexed by node number
+        /// Initial nodes; a boot copies one, which is faster than constructing it.
+        std::vector<CopyOnWrite<node::Node>> unstarted;
         std::vector<trace::Region> regions;
     };
 
@@ -207,7 +216,7 @@ private:
         EventId cause{};
     };
 
-    /// What a message or reply waits for.
+    /// The disk write that a message or reply must wait for.
     struct WriteBarrier
     {
         std::uint64_t write = 0; ///< this write must be durable
@@ -236,7 +245,7 @@ private:
             timers{}; ///< sorted; indices into m_timers
         std::vector<QueueEntry> parked{}; ///< events that wait for Resume
         std::uint32_t boots = 0;
-        EventId bootCause{}; ///< it boots next, because this act restarted its region
+        EventId bootCause{}; ///< set if the member boots next: the action that restarted its region
     };
 
     template <class Make>
@@ -252,7 +261,7 @@ private:
         return m_last;
     }
 
-    // Agenda: world.cpp
+    // Event queue: simulation.cpp
     void perform(const QueueEntry&, trace::EventSink*);
     void skipStaleEntries();
     void reseed(std::uint64_t seed);
@@ -344,9 +353,10 @@ private:
     std::vector<std::uint32_t> m_freeTimers;
     std::vector<node::Sight> m_sights;
     DiskRecovery m_recovery;
-    std::vector<Processor> m_processors; ///< by member; empty if they have never had limits
-    std::map<std::pair<Slot, Slot>, BusyTime> m_busyLinks; ///< equal ends: that member's uplink
-    Instant m_nextReport = Instant::max(); ///< of utilisation
+    std::vector<Processor> m_processors; ///< by member; empty until a CPU limit is first set
+    /// By (from, to); from == to is that member's uplink.
+    std::map<std::pair<Slot, Slot>, BusyTime> m_busyLinks;
+    Instant m_nextReport = Instant::max(); ///< when to report utilisation next
 
     // The last step, and buffers that are reused.
     struct LastStep
@@ -358,7 +368,8 @@ private:
         std::optional<node::TimerId> timer{};
     };
     std::optional<LastStep> m_step;
-    std::optional<trace::QueueWait> m_cpuWait; ///< only during a step that a processor has served
+    /// Set only during a step that a Processor has served.
+    std::optional<trace::QueueWait> m_cpuWait;
     node::Effects m_effects;
 };
 

@@ -7,7 +7,8 @@
 #include <string>
 #include <string_view>
 
-/// Part of World: for each action, a function that checks it and one that applies it.
+/// Part of Simulation: for each action, one function that validates the action and one that applies
+/// it.
 namespace lightcone::sim {
 
 struct Simulation::ActionValidator
@@ -68,11 +69,11 @@ private:
     [[nodiscard]] Reason checkMessage(EventId name) const;
 };
 
-/// Applies an action that Checking has accepted.
+/// Applies an action that ActionValidator has accepted.
 struct Simulation::ActionHandler
 {
     Simulation& simulation;
-    EventId act; ///< the cause of the consequences; none for an Annotation
+    EventId act; ///< the Act event that causes the effects; unset for an Annotation
     trace::EventSink* sink;
 
     void operator()(const Request&) const;

@@ -13,11 +13,11 @@
 #include <variant>
 #include <vector>
 
-/// What a scenario or a person does to a cluster, as it is written. Verbs whose arguments have the
-/// same form share a struct.
+/// The actions that a scenario or a user performs on a cluster, as they are written. Verbs whose
+/// arguments have the same form share a struct.
 namespace lightcone::faults::actions {
 
-/// Each but Other has its row in verbs.cpp, in this order.
+/// The kind of an action. Each verb except Other has a row in verbs.cpp, in the same order.
 enum class Verb : std::uint8_t {
     Other,
     Crash,
@@ -27,7 +27,7 @@ enum class Verb : std::uint8_t {
     Resume,
     Isolate,
     Cut,
-    Heal, ///< one link, those of a node, or all
+    Heal, ///< heals one link, all links of a node, or all links
     Close,
     Partition,
     ChangeLink,
@@ -38,7 +38,7 @@ enum class Verb : std::uint8_t {
     DropMessage,
     DuplicateMessage,
     DelayMessage,
-    Pick, ///< a message or a timer comes next, when it is due
+    Pick, ///< makes a message or a timer the next event, at its due time
     FireTimer,
     AddRule,
     RemoveRule,
@@ -48,7 +48,7 @@ enum class Verb : std::uint8_t {
     SaveDisk,
     RestoreDisk,
     Request,
-    Load, ///< also its end
+    Load, ///< starts or stops a load
     Reseed,
     SetCpu,
 };
@@ -60,7 +60,8 @@ struct NodeAction
     friend bool operator==(const NodeAction&, const NodeAction&) = default;
 };
 
-/// For one node: all its links. Without ends: all links.
+/// An action on the link between two nodes. With only `from`, the action affects all links of that
+/// node. With neither end, it affects all links.
 struct LinkAction
 {
     Verb verb;
@@ -78,8 +79,8 @@ struct Partition
     friend bool operator==(const Partition&, const Partition&) = default;
 };
 
-/// How one link treats messages; without ends, all links. Without settings the link is reset to the
-/// plan.
+/// Changes how a link treats messages, or all links if no ends are given. Empty `settings` reset
+/// the link to the plan.
 struct ConfigureLink
 {
     std::optional<NodeReference> from{};
@@ -89,13 +90,14 @@ struct ConfigureLink
     friend bool operator==(const ConfigureLink&, const ConfigureLink&) = default;
 };
 
-/// A message under way, by a name that stays valid when other lines change.
+/// Identifies a message in flight by its type and ends. Unlike an event number, this name stays
+/// valid when other lines of the scenario change.
 struct MessageName
 {
     std::string type;
     NodeReference from;
     NodeReference to;
-    std::uint32_t number = 1; ///< among those that fit, oldest first
+    std::uint32_t number = 1; ///< which of the matching messages, oldest first
     friend bool operator==(const MessageName&, const MessageName&) = default;
 };
 
@@ -103,13 +105,14 @@ struct MessageAction
 {
     Verb verb;
     EventId message{};
-    Duration by{}; ///< for Delay
+    Duration by{}; ///< for Verb::DelayMessage
     std::optional<MessageName> name{}; ///< instead of `message`
     friend bool operator==(const MessageAction&, const MessageAction&) = default;
 };
 
-/// A timer fires now or, if picked by hand, next. "disk" stands for the current sync, "retry" for a
-/// client's time-out, "arrival" for the next operation of an open loop.
+/// Fires a timer now or, if `picked` is set by manual stepping, as the next event. Three timer
+/// names are special: "disk" is the current sync, "retry" is a client's timeout, and "arrival" is
+/// the next operation of an open loop.
 struct TimerAction
 {
     NodeReference node;
@@ -141,7 +144,8 @@ struct AddRule
     }
 };
 
-/// Removes a rule by name or number, from 1; empty: all rules. Messages that it held are released.
+/// Removes a rule by its name or its number, counted from 1. An empty name removes all rules.
+/// Messages that a removed rule held are released.
 struct RemoveRule
 {
     std::string name{};
@@ -182,7 +186,7 @@ struct Request
     friend bool operator==(const Request&, const Request&) = default;
 };
 
-/// Clients that send requests repeatedly.
+/// Starts or stops a load: clients that send requests repeatedly.
 struct Load
 {
     bool stop = false;
@@ -190,7 +194,7 @@ struct Load
     friend bool operator==(const Load&, const Load&) = default;
 };
 
-/// All further chance of a simulation comes from another seed.
+/// Makes a simulation draw all further random numbers from another seed.
 struct Reseed
 {
     std::uint64_t seed = 0;
@@ -203,17 +207,18 @@ using Act =
 
 Verb verbOf(const Act&);
 
-/// The error names the wrong setting.
+/// Parses the action's settings into a LinkChange. An error names the invalid setting.
 Result<network::LinkChange> changeOf(const ConfigureLink&);
 
-/// Reads a line that toText() has written. Any input is safe; nothing if it is no act.
+/// Parses a line that toText() has written. Any input is safe. Returns nullopt if the line is not
+/// an action.
 std::optional<Act> parseAct(std::string_view line);
 
-/// The canonical text: parseAct(toText(x)) == x.
+/// Returns the action's canonical text: parseAct(toText(x)) == x.
 std::string toText(const Act&);
 std::string toText(const NodeReference&);
 
-/// "strategy=quorum versions=lastWriterWins"
+/// Formats settings as in a line: "strategy=quorum versions=lastWriterWins".
 std::string toText(const std::vector<Setting>&);
 
 } // namespace lightcone::faults::actions

@@ -3,13 +3,13 @@
 #include "engine/faults/actions/act.h"
 #include "engine/faults/actions/word_reader.h"
 
-/// The readers of what follows a verb. They throw an Error.
+/// The parsers for the arguments that follow a verb. They throw an Error on invalid input.
 namespace lightcone::faults::actions::forms {
 
 Act parseNodeAction(WordReader&, Verb); ///< n1
 Act parseLinkAction(WordReader&, Verb); ///< n1 n2, or n1 -> n2
-Act parseLinkOrNodeAction(WordReader&, Verb); ///< the same, or n1
-Act parseAnyLinksAction(WordReader&, Verb); ///< the same, or nothing
+Act parseLinkOrNodeAction(WordReader&, Verb); ///< a link as above, or n1
+Act parseAnyLinksAction(WordReader&, Verb); ///< a link, a node, or no arguments
 Act parsePartition(WordReader&, Verb); ///< {n1 n2} {n3}
 Act parseLinkSettings(WordReader&, Verb); ///< n1 n2 loss=20%; no ends for the network
 Act parseMessageAction(WordReader&, Verb); ///< #812, or Vote from n2 to n1
@@ -23,7 +23,7 @@ Act parseRequest(WordReader&, Verb); ///< put x 1 from c2 to n1
 Act parseReseed(WordReader&, Verb);
 Act parseLoad(WordReader&, Verb); ///< rate=20/s
 
-/// The keys of a load line.
+/// Returns the names of the settings that a `load` line accepts.
 const std::vector<std::string>& loadSettingKeys();
 
 } // namespace lightcone::faults::actions::forms

@@ -29,37 +29,39 @@ struct LogicalLine
             .substr(words[index].begin, words[index].end - words[index].begin);
     }
 
-    /// Whether the word begins an indented line.
+    /// Returns true if the word is the first of an indented continuation line.
     [[nodiscard]] bool beginsContinuation(std::size_t index) const;
 
-    /// The text between two offsets. It remembers its source position.
+    /// Returns the text between two offsets, together with its source positions.
     [[nodiscard]] SourceText part(std::size_t begin, std::size_t end) const;
 };
 
-/// A comment line. Those before the first statement and the first blank line are the opening.
+/// A comment line of a scenario. The comments before the first statement and the first blank line
+/// form the scenario's header.
 struct CommentLine
 {
-    std::string text; ///< without the blanks around it
+    std::string text; ///< without surrounding blanks
     std::size_t indent = 0; ///< the number of blanks between # and the text
-    std::size_t number = 0; ///< of the line in the scenario's text
+    std::size_t number = 0; ///< the line number in the scenario's text
 };
 
-/// Reads what follows the # of a comment line.
+/// Parses the text that follows the # of a comment line.
 CommentLine parseCommentLine(std::string_view comment);
 
 struct LogicalLines
 {
     std::vector<LogicalLine> lines;
-    std::vector<CommentLine> headerComments; ///< one block: the title and what follows it
+    /// One block: the title and the comment lines after it.
+    std::vector<CommentLine> headerComments;
     std::vector<CommentLine> laterComments; ///< all other comment lines
 };
 
 /// Splits a text into logical lines. Indented lines and lines inside brackets continue the line
-/// above. A comment begins with `#` after a blank, unless a digit follows. Word processors replace
-/// quotes and blanks by others; outside of texts these count as the plain ones.
+/// above. A comment begins with `#` after a blank, unless a digit follows. Outside quoted text, the
+/// typographic quotes and spaces that word processors insert count as plain ones.
 Result<LogicalLines> splitLogicalLines(std::string_view text);
 
-/// The error for a text of more than longestText bytes.
+/// Returns the error for a text of more than maxTextBytes bytes.
 Error textTooLongError();
 
 constexpr std::size_t maxTextBytes = 1 << 20;

@@ -9,16 +9,16 @@
 
 namespace lightcone::faults::actions {
 
-/// The verb that stands in for Crash or Pause while the node's life rules that out; otherwise the
-/// verb itself.
+/// Returns the verb that fits the node's state: Restart or Start instead of Crash for a node that
+/// is down, and Resume instead of Pause for a paused node. Otherwise returns the given verb.
 Verb applicableVerb(trace::Life, Verb);
 
-/// What a menu is about.
+/// The node, link or message that a menu acts on.
 struct MenuTarget
 {
     std::string arguments; ///< as in a line: "n1", "n1 n2", "#812"
     trace::Life life = trace::Life::Up;
-    std::string displayName{}; ///< the name of a node in a label
+    std::string displayName{}; ///< the node's name in labels
 };
 
 struct MenuAction
@@ -29,7 +29,8 @@ struct MenuAction
 
 enum class Frontend : std::uint8_t { Window, Page };
 
-/// Whether a line is possible now, only the session knows. `phrases` may be nullptr.
+/// Returns the entries of a menu section for the target. The list may include actions that are
+/// impossible right now, which only the session can tell. `phrases` may be nullptr.
 std::vector<MenuAction> menuActions(MenuSection, const MenuTarget&, Frontend,
                                     const language::Phrases* phrases);
 

@@ -6,16 +6,17 @@
 
 namespace lightcone::faults::actions {
 
-/// What is true right after an act.
+/// The facts about the cluster right after an action that narrationOf() needs.
 struct StateAfterAct
 {
-    bool hasCuts = false; ///< some link is cut
-    bool disturbed = false; ///< a link is changed, or a rule can still meet a message
-    bool dropped = false; ///< the line has made a message disappear
-    std::string message{}; ///< the one that the line names by its number: "Vote from n2 to n1"
+    bool hasCuts = false; ///< true if any link is cut
+    /// True if a link's settings are changed, or a rule can still match a message.
+    bool disturbed = false;
+    bool dropped = false; ///< true if the action has dropped a message
+    std::string message{}; ///< the message that the line names by number: "Vote from n2 to n1"
 };
 
-/// Says what an act does: "n1 crashes."
+/// Returns a sentence that describes the action: "n1 crashes."
 std::string narrationOf(const Act&, const StateAfterAct&);
 
 } // namespace lightcone::faults::actions

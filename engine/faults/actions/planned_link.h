@@ -4,7 +4,7 @@
 
 namespace lightcone::faults::actions {
 
-/// How links treat messages at the start of a scenario. Nothing if the text has no cluster line.
+/// Returns the link model at the start of a scenario, or nullopt if the text has no `cluster` line.
 std::optional<network::LinkModel> initialLinkModel(std::string_view scenario);
 
 } // namespace lightcone::faults::actions

@@ -11,14 +11,14 @@
 
 namespace lightcone::faults::actions {
 
-/// The setting that holds the words of a scenario's `regions` line.
+/// The name of the setting that holds the arguments of a scenario's `regions` line.
 constexpr std::string_view geographySetting = "geography";
 
 struct Geography
 {
     std::string_view name;
     std::string_view title;
-    std::string_view regions; ///< what the name stands for
+    std::string_view regions; ///< the `regions` line that the name stands for
 };
 
 constexpr std::array<Geography, 4> geographies{{
@@ -28,9 +28,9 @@ constexpr std::array<Geography, 4> geographies{{
     {"threeContinents", "Three continents", "eu us asia eu-us=40ms eu-asia=110ms us-asia=70ms"},
 }};
 
-/// Reads "eu {n1 n2} us eu-us=40ms", or the name of a geography. Members of each role and clients
-/// that are not listed go to the regions in turn. Any input is safe; the error's column counts
-/// bytes of the text.
+/// Parses regions, given as "eu {n1 n2} us eu-us=40ms" or as the name of a Geography. Unlisted
+/// members of each role, and unlisted clients, are assigned to the regions round-robin. Any input
+/// is safe. An error's column counts bytes of the text.
 Result<std::vector<trace::Region>> regionsOf(std::string_view text, std::span<const node::Member>,
                                              std::uint32_t clients);
 

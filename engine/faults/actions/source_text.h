@@ -21,8 +21,8 @@ inline Error failAt(SourcePosition place, std::string message)
     return fail(std::move(message), place.line, place.column);
 }
 
-/// Part of the text for another parser: a query or a request's words. Continuation lines are
-/// joined, so each part remembers its position.
+/// A part of a scenario that is passed to another parser, such as a query or a request's body.
+/// Continuation lines are joined in `text`, so each segment records its source position.
 struct SourceText
 {
     struct Segment
@@ -33,14 +33,15 @@ struct SourceText
     std::string text;
     std::vector<Segment> segments{};
 
-    /// The source position of the byte at this offset.
+    /// Returns the source position of the byte at this offset of `text`.
     [[nodiscard]] SourcePosition positionAt(std::size_t offset) const;
     [[nodiscard]] SourcePosition position() const { return positionAt(0); }
     friend bool operator==(const SourceText& a, const SourceText& b) { return a.text == b.text; }
 };
 
-/// A reference to a node: a name, a role ("leader") or a query in parentheses. It selects the first
-/// matching node when the line is executed; for a role, the one with the highest epoch.
+/// A reference to a node: a name, a role ("leader") or a query in parentheses. When the line is
+/// executed, the reference selects the first matching node. A role selects the node with the
+/// highest epoch.
 struct NodeReference
 {
     SourceText source; ///< a query is stored without its parentheses
@@ -48,7 +49,7 @@ struct NodeReference
     friend bool operator==(const NodeReference&, const NodeReference&) = default;
 };
 
-/// key=value
+/// A `key=value` pair in a scenario line.
 struct Setting
 {
     std::string key;
@@ -57,7 +58,7 @@ struct Setting
     SourcePosition valuePosition{};
     SourceText rawValue{}; ///< the value as written, with its quotes
 
-    /// The source position of the byte at this offset of the value.
+    /// Returns the source position of the byte at this offset of the value.
     [[nodiscard]] SourcePosition positionAt(std::size_t offset) const;
     friend bool operator==(const Setting& a, const Setting& b)
     {

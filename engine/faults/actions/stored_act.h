@@ -9,31 +9,35 @@
 
 namespace lightcone::faults::actions {
 
-/// What an Act event says. Files and the wire keep only its line.
+/// The parsed content of an Act event. Files and the wire store only the event's scenario line.
 struct StoredAct
 {
     Verb verb = Verb::Other;
 
-    /// The members that its line names, each once and in that order. A role or a query names none,
-    /// and the words of a request count only if it is an operator's.
+    /// The members that the line names, in order and without duplicates. A role or a query names no
+    /// member. Names in a request's body count only for an operator's request.
     std::vector<NodeId> nodes{};
-    std::vector<std::string> regions{}; ///< that it names; their members are among `nodes`
-    EventId message{}; ///< of an act on one message, if the line has its number
+    std::vector<std::string> regions{}; ///< the named regions; their members are in `nodes`
+    EventId message{}; ///< the affected message, if the line gives its number
     network::LinkChange link{}; ///< what a link or network line sets
     std::string settings{}; ///< as written: "latency=50ms loss=20%", "skew=+1ns"
-    std::string request{}; ///< without its client and its receiver: "slow 4"
+    std::string request{}; ///< the request's body, without client and receiver: "slow 4"
 
-    /// A request that needs an operator. Files do not say so: their protocol must be loaded.
+    /// True for a request that needs an operator. Files do not store this, so for a file the flag
+    /// is only set if the protocol is loaded.
     bool isOperatorRequest = false;
 };
 
-/// Verb::Other for an event that is no Act, and for a line that is not understood.
+/// Parses an Act event. The verb is Verb::Other if the event is not an Act, or if its line cannot
+/// be parsed.
 StoredAct actOf(const trace::RunInfo&, const trace::Event&);
 
-/// The acts among the lines of a scenario, without those that a person added at an event.
+/// Returns the actions in a scenario's text, except for those that a user added at an event (`at
+/// #812 …`).
 std::vector<Act> scriptedActsOf(std::string_view scenario);
 
-/// The whole act, without looking up its names. Nothing where actOf() has Verb::Other.
+/// Parses an Act event into a complete Act, without resolving names. Returns nullopt where actOf()
+/// returns Verb::Other.
 std::optional<Act> parseActEvent(const trace::Event&);
 
 } // namespace lightcone::faults::actions

@@ -12,57 +12,60 @@ namespace lightcone::faults::actions {
 
 class WordReader;
 
-/// The groups of entries in the menus of window and page.
+/// The groups of entries in the menus of the window and of a playable page.
 enum class MenuSection : std::uint8_t { NodeBar, Life, Node, Clock, Disk, Link, Message, Cpu };
 
 struct MenuEntry
 {
     MenuSection menu;
     std::string_view label;
-    std::string_view arguments{}; ///< what follows the node, link or message
-    std::string_view pageLabel{}; ///< its label on a playable page; empty: it is not offered there
+    std::string_view arguments{}; ///< appended to the line after the node, link or message
+    std::string_view pageLabel{}; ///< the label on a playable page; empty if pages omit the entry
 };
 
-/// A sentence for each number of ends that an act names.
+/// The sentences that narrate an action, depending on its target: `one` node, a link in `both`
+/// directions, or a link `oneWay`.
 struct NarrationTemplates
 {
-    std::string_view one{}; ///< a node or a message
+    std::string_view one{}; ///< for a node or a message
     std::string_view both{};
     std::string_view oneWay{};
 };
 
-/// Of the verbs that share a word, the first has the reader, the step and the entries.
+/// A row of the verb table. If several verbs share a word, only the first has `read`, `step` and
+/// `entries`.
 struct VerbCard
 {
     Verb verb;
     std::string_view word;
     Act (*read)(WordReader&, Verb) = nullptr;
-    NarrationTemplates
-        narrated{}; ///< in a scenario that a search has written; empty: its form has the words
-    std::string_view step{}; ///< in the solution of a task; empty: the line itself
+    /// For scenarios that a search writes. If empty, narration.cpp has the sentence.
+    NarrationTemplates narrated{};
+    std::string_view step{}; ///< the text in a task's solution; if empty, the line itself is shown
     std::vector<MenuEntry> entries{};
 
-    /// For a fault that leaves no event of its own: the title of its episode, if its line names no
-    /// member, one, or more. The first stands in for an empty one.
+    /// For a fault that leaves no event of its own: the titles of its episode if the line names no
+    /// member, one member, or several. An empty title falls back to the first.
     std::array<std::string_view, 3> titles{};
 
-    /// Why real nodes or programs never do it. Only for a verb with a sim::plainVerb.
+    /// Why real nodes, or users' programs, refuse this verb; nullptr if they support it. Only for a
+    /// verb with a sim::plainVerb.
     const char* notOnRealNodes = nullptr;
     const char* notInPrograms = nullptr;
 };
 
 std::span<const VerbCard> verbCards();
 
-/// Not for Verb::Other.
+/// Returns the verb's card. The verb must not be Verb::Other.
 const VerbCard& cardOf(Verb);
 
-/// The first verb with that word, or nullptr.
+/// Returns the first card with this word, or nullptr if there is none.
 const VerbCard* findVerb(std::string_view word);
 
-/// Each word once.
+/// Returns the words of all verbs, without duplicates.
 std::vector<std::string> verbWords();
 
-/// The first word of any line, and what follows its blank.
+/// A line, split into its first word and the text after the following space.
 struct VerbAndArguments
 {
     std::string_view word;
@@ -70,7 +73,7 @@ struct VerbAndArguments
 };
 VerbAndArguments splitVerb(std::string_view line);
 
-/// "crash n1"
+/// Joins a verb's word and its arguments: "crash n1".
 std::string lineOf(Verb, std::string_view arguments);
 
 } // namespace lightcone::faults::actions

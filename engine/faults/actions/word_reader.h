@@ -14,16 +14,16 @@ namespace lightcone::faults::actions {
 
 bool isDigit(char c);
 
-/// Whether a word is a number without a unit, or a unit of time. Printed times have a blank between
-/// the number and the unit.
+/// Recognise a number without a unit, and a unit of time. Printed times have a space between the
+/// number and the unit, so they are two words.
 bool isNumber(std::string_view word);
 bool isTimeUnit(std::string_view word);
 
-/// Whether a word is a valid name of a node, role, protocol or key.
+/// Returns true if the word is a valid name for a node, role, protocol or key.
 bool isName(std::string_view word);
 
-/// Reads the words of one logical line from left to right. Errors are thrown; the parser catches
-/// them.
+/// Reads the words of one logical line from left to right. Throws an Error on invalid input, which
+/// the parser catches.
 class WordReader
 {
 public:
@@ -53,27 +53,30 @@ public:
         return same;
     }
 
-    /// The position of the next word, or the end of the line.
+    /// Returns the position of the next word, or of the end of the line. `back` goes back by that
+    /// many words.
     [[nodiscard]] SourcePosition sourcePosition(std::size_t back = 0) const;
 
     [[noreturn]] void throwError(std::string message, SourcePosition where) const;
 
-    /// Throws an error: the next word is not what was expected.
+    /// Throws an Error that reports that `what` was expected instead of the next word.
     [[noreturn]] void throwExpected(std::string_view what) const;
 
     void expectEnd(std::string_view orWhat = {}) const;
 
-    /// Everything from the next word up to the word with index `last`; at least one word.
+    /// Reads the words before the index `last` as one text. Throws unless there is at least one
+    /// word.
     SourceText readUpTo(std::size_t last, std::string_view expected);
 
     [[nodiscard]] std::size_t wordIndex() const { return m_next; }
     [[nodiscard]] std::size_t count() const { return m_end; }
 
-    /// Stops before this word; another reader reads the rest.
+    /// Makes the reader stop before the word at index `end`, so that another reader can read the
+    /// rest.
     void endAt(std::size_t end) { m_end = end; }
     void restoreEnd() { m_end = m_line->words.size(); }
 
-    /// Continues at this word.
+    /// Continues reading at the word with this index.
     void seek(std::size_t index) { m_next = index; }
     [[nodiscard]] std::string_view at(std::size_t index) const { return m_line->word(index); }
     [[nodiscard]] const LogicalLine& logicalLine() const { return *m_line; }

@@ -11,46 +11,50 @@
 
 namespace lightcone::faults::disk_guard {
 
-/// The latest known moment of each disk of each member, in the order of Ancestry::disk.
+/// For each member, the latest known Ancestry of each of its disks, ordered by Ancestry::disk.
 using KnownAncestries = std::map<NodeId, std::vector<Ancestry>>;
 
-/// Whether a Guard can take it. Ask this of all that comes from a file or a peer.
+/// Returns true if an AncestryGuard can accept the data. Check everything that comes from a file or
+/// a peer.
 bool isValid(const KnownAncestries&);
 
-/// What one node knows of all disks, its own included. Its data depends on no other history of any
-/// of them, because it hears only peers whose knowledge fits its own.
+/// Tracks what one node knows about all disks, including its own. The node accepts messages only
+/// from peers whose knowledge is consistent with its own, so its data never depends on a
+/// conflicting history of any disk.
 class AncestryGuard
 {
 public:
     explicit AncestryGuard(NodeId self, KnownAncestries stored = {});
 
-    /// Begins a boot, which must be durable before a peer hears of it. A new `disk` begins a new
-    /// ancestry. All functions below require one boot.
+    /// Records a new boot, which must be durable before any peer learns of it. A new `disk` number
+    /// starts a new ancestry. All functions below require at least one boot.
     void boot(std::int64_t disk, Boot, bool isReadmitted = false);
 
     [[nodiscard]] const KnownAncestries& knowledge() const { return m_known; }
     [[nodiscard]] const Ancestry& ownAncestry() const { return m_known.at(m_self).back(); }
 
-    /// Why the peer must not take part on this disk; empty if it may.
+    /// Returns why the peer must not participate with this disk, or an empty string if it may.
     [[nodiscard]] std::string whyRefused(std::string_view name, NodeId peer, const Ancestry&) const;
 
     struct MergeResult
     {
-        /// A member of whose disk the peer knows another history. Then nothing was learned, and no
-        /// message of the peer may count.
+        /// A member for whose disk the peer knows a conflicting history. If set, nothing was
+        /// merged, and the peer's messages must be ignored.
         NodeId forked{};
 
-        /// The knowledge must be stored before the peer's next message counts, and must reach the
-        /// other peers before this node's next message.
+        /// True if the peer knew of new boots. The node must then store its knowledge before
+        /// accepting the peer's next message, and send the knowledge to the other peers ahead of
+        /// its own next message.
         bool hasNewBoots = false;
     };
     MergeResult merge(const KnownAncestries&);
 
-    /// This boot of a member has so many durable records. False if a later boot is known to lack
-    /// some of them: no message of this boot may count any more.
+    /// Records that this boot of a member has `records` durable records. Returns false if a later
+    /// boot is known to lack some of those records. All further messages from this boot must then
+    /// be ignored.
     bool updateRecordCount(NodeId member, std::uint64_t boot, std::uint64_t records);
 
-    /// Keeps only the node's present disk.
+    /// Forgets everything except the node's own current disk.
     void forgetOthers();
 
 private:

@@ -11,14 +11,15 @@
 #include <optional>
 #include <string>
 
-/// Faults of disks, clocks and links. They are the payloads of the events that record them.
+/// Faults of disks, clocks and links. These types are also the payloads of the events that record
+/// the faults.
 namespace lightcone::faults::network {
 
 enum class DiskKind : std::uint8_t {
     Healthy,
     Slow, ///< the planned latency times `factor`, or `latency`
     Full, ///< the first write fails and stops the node
-    Forgetful, ///< acknowledges writes that it has not kept; a crash loses the newest ones
+    Forgetful, ///< acknowledges writes that are not durable; a crash loses the newest writes
 };
 BOOST_DESCRIBE_ENUM(DiskKind, Healthy, Slow, Full, Forgetful)
 
@@ -32,14 +33,14 @@ struct DiskCondition
 };
 BOOST_DESCRIBE_STRUCT(DiskCondition, (), (kind, factor, latency, writes))
 
-/// Empty when healthy, else "slow ×10", "slow 5ms", "full", "forgetful 3".
+/// Returns "slow ×10", "slow 5ms", "full" or "forgetful 3", or an empty string for a healthy disk.
 std::string toText(const DiskCondition&);
 
 /// How long a node's steps take, compared with the plan.
 struct CpuCondition
 {
     double factor = 1;
-    Duration time{}; ///< of each step; if not zero, it replaces the factor
+    Duration time{}; ///< the time per step; if not zero, it replaces the factor
     friend bool operator==(const CpuCondition&, const CpuCondition&) = default;
 };
 BOOST_DESCRIBE_STRUCT(CpuCondition, (), (factor, time))
@@ -47,7 +48,7 @@ BOOST_DESCRIBE_STRUCT(CpuCondition, (), (factor, time))
 /// A node's own clock, compared with the run's time.
 struct ClockCondition
 {
-    Duration offset{}; ///< how far it is ahead
+    Duration offset{}; ///< how far the clock is ahead
     double rate = 1; ///< seconds of the node's clock per second
     friend bool operator==(const ClockCondition&, const ClockCondition&) = default;
 };
@@ -63,7 +64,7 @@ public:
         return now + m_offset + Duration(driftOver(since));
     }
 
-    /// How much time passes while this clock advances by `local`.
+    /// Returns how much of the run's time passes while this clock advances by `local`.
     [[nodiscard]] Duration realDuration(Duration local) const;
 
     [[nodiscard]] ClockCondition condition(Instant now) const
@@ -92,15 +93,15 @@ private:
 };
 
 enum class RuleAction : std::uint8_t {
-    Hold, ///< until the rule is removed
+    Hold, ///< holds messages until the rule is removed
     Drop,
-    Delay, ///< added to the link's latency
+    Delay, ///< adds a delay to the link's latency
     Duplicate,
 };
 BOOST_DESCRIBE_ENUM(RuleAction, Hold, Drop, Delay, Duplicate)
 
-/// Decides what happens to matching messages when they are sent. Rules are checked in order; the
-/// first one that matches, and whose chance comes up, applies.
+/// Decides what happens to matching messages when they are sent. Rules are checked in order. The
+/// first matching rule whose random `chance` succeeds is applied.
 struct Rule
 {
     RuleAction action = RuleAction::Hold;
@@ -109,7 +110,7 @@ struct Rule
     std::optional<NodeId> to{};
     double chance = 1;
     Duration delay{}; ///< for Delay
-    std::uint32_t limit = 0; ///< how many messages it applies to; 0: no limit
+    std::uint32_t limit = 0; ///< the max number of messages to affect; 0: no limit
     friend bool operator==(const Rule&, const Rule&) = default;
 };
 BOOST_DESCRIBE_STRUCT(Rule, (), (action, message, from, to, chance, delay, limit))

@@ -22,7 +22,7 @@ struct Crash
 };
 BOOST_DESCRIBE_STRUCT(Crash, (), (node))
 
-/// The process stops. Messages, timers and the disk's answers wait for Resume.
+/// Pauses the process. Messages, timers and disk completions wait until Resume.
 struct Pause
 {
     NodeId node;
@@ -35,7 +35,8 @@ struct Resume
 };
 BOOST_DESCRIBE_STRUCT(Resume, (), (node))
 
-/// Messages that would arrive over a cut link are lost, including those already under way.
+/// Cuts a link. Messages that would arrive over the cut link are lost, including those already in
+/// flight.
 struct Cut
 {
     NodeId from;
@@ -60,7 +61,7 @@ struct Partition
 };
 BOOST_DESCRIBE_STRUCT(Partition, (), (groups))
 
-/// Cuts the node's links to all other members. Clients still reach it.
+/// Cuts the node's links to all other members. Clients can still reach the node.
 struct Isolate
 {
     NodeId node;
@@ -112,8 +113,8 @@ struct AddRule
     std::string name{}; ///< for RemoveRule; may be empty
 };
 
-/// Removes a rule by its name, or by its number from 1 in the order in which the rules were added.
-/// Messages that it held are released.
+/// Removes a rule by its name or its number. Rules are numbered from 1 in the order in which they
+/// were added. Messages that the rule held are released.
 struct RemoveRule
 {
     std::string rule{};
@@ -124,8 +125,8 @@ struct ClearRules
 {
 };
 
-/// Sets the node's clock; values that are not given stay. Timers run on the node's own clock: a new
-/// rate affects armed timers, a step does not.
+/// Sets the node's clock; omitted values stay unchanged. Timers run on the node's own clock: a new
+/// rate affects armed timers, but a new offset does not.
 struct SetClock
 {
     NodeId node;

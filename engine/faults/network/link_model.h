@@ -50,22 +50,23 @@ constexpr Bandwidth unlimited = 0;
 Result<Bandwidth> parseBandwidth(std::string_view);
 std::string bandwidthText(Bandwidth);
 
-/// How a link treats its messages. It keeps their order, as a TCP connection does. Only messages
-/// selected by `reorder` come later, by up to `reorderBy`, and can be overtaken.
+/// How a link treats messages. Like a TCP connection, a link delivers in order. The exception is a
+/// message selected by `reorder`, which is delayed by up to `reorderBy` and can be overtaken.
 struct LinkModel
 {
     LatencyModel latency =
         LatencyModel::uniform(std::chrono::milliseconds(1), std::chrono::milliseconds(5));
     double loss = 0; ///< probability that a message is lost
     double duplicate = 0; ///< probability that a message is duplicated
-    double reorder = 0; ///< probability that later messages may overtake it
+    double reorder = 0; ///< probability that a message is delayed and can be overtaken
     Duration reorderBy = std::chrono::milliseconds(10);
-    Bandwidth bandwidth = unlimited; ///< described only by NarrowLinkModel
+    Bandwidth bandwidth = unlimited; ///< not in the described members; see NarrowLinkModel
     friend bool operator==(const LinkModel&, const LinkModel&) = default;
 };
 BOOST_DESCRIBE_STRUCT(LinkModel, (), (latency, loss, duplicate, reorder, reorderBy))
 
-/// How an event records a link that has a bandwidth. Runs without one keep their bytes.
+/// The event payload for a link with a bandwidth limit. This is a separate type so that the
+/// encoding of runs without a limit does not change.
 struct NarrowLinkModel
 {
     LatencyModel latency{};
@@ -78,7 +79,7 @@ struct NarrowLinkModel
 BOOST_DESCRIBE_STRUCT(NarrowLinkModel, (),
                       (latency, loss, duplicate, reorder, reorderBy, bandwidth))
 
-/// Changes some settings of a link model; others stay.
+/// A partial change to a LinkModel. Settings that are nullopt stay unchanged.
 struct LinkChange
 {
     std::optional<LatencyModel> latency{};
@@ -91,14 +92,14 @@ struct LinkChange
     [[nodiscard]] bool empty() const;
     [[nodiscard]] LinkModel appliedTo(LinkModel) const;
 
-    /// Combines two changes. Values of this one win.
+    /// Returns the combination of two changes. Where both set a value, this change wins.
     [[nodiscard]] LinkChange mergedOver(const LinkChange& before) const;
     friend bool operator==(const LinkChange&, const LinkChange&) = default;
 };
 BOOST_DESCRIBE_STRUCT(LinkChange, (), (latency, loss, duplicate, reorder, reorderBy, bandwidth))
 
-/// The settings in which a model differs from another: "latency 50ms, loss 20%". Empty if there is
-/// no difference.
+/// Describes the settings in which a model differs from `from`: "latency 50ms, loss 20%". Returns
+/// an empty string if there is no difference.
 std::string difference(const LinkModel&, const LinkModel& from);
 
 /// Parses a probability from 0 to 1: "0.2" or "20%".
@@ -108,7 +109,7 @@ std::string chanceText(double);
 /// Parses a duration from 0 to 24 hours.
 Result<Duration> parseBoundedDuration(std::string_view);
 
-/// Without blanks at both ends.
+/// Returns the text without leading and trailing blanks.
 std::string_view trimmed(std::string_view);
 
 } // namespace lightcone::faults::network

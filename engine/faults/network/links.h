@@ -24,7 +24,7 @@ struct Endpoints
     std::span<const NodeId> clients{};
 };
 
-// Which links a fault cuts or heals, in a fixed order.
+// Return the links that a fault cuts or heals, in a fixed order.
 std::vector<LinkCut> linksOf(const Cut&, const Endpoints&);
 std::vector<LinkCut> linksOf(const Heal&, const Endpoints&);
 std::vector<LinkCut> linksOf(const Partition&, const Endpoints&);

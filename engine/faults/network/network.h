@@ -20,29 +20,31 @@ using NetworkFault =
     std::variant<Cut, Heal, Partition, Isolate, Rejoin, HealAll, ChangeNetwork, ChangeLink,
                  ResetLink, ResetNetwork, AddRule, RemoveRule, ClearRules>;
 
-/// At most a year, so that instants do not overflow.
+/// Converts nanoseconds to a Duration, capped at one year so that instants do not overflow.
 Duration queueTime(double nanoseconds);
 
-/// What the network does to one message. Cuts are not part of it: ask when the message arrives.
+/// What the network does to one message. The outcome ignores cuts: call isCut() when the message
+/// arrives.
 struct DeliveryOutcome
 {
     std::optional<trace::DropReason> lost{};
     Instant due{};
-    std::uint32_t heldBy = 0; ///< the id of a rule
+    std::uint32_t heldBy = 0; ///< the id of the rule that holds the message; 0 if none does
     bool isDuplicated = false;
 };
 
 /// The links of a cluster with their cuts, settings and rules. Simulated nodes, hosted programs and
-/// real nodes all use it. Each link has its own dice, so that messages on one link do not change
-/// the fate of those on another.
+/// real nodes all use this class. Each link has its own random generator, so that traffic on one
+/// link does not change the delivery outcomes on another.
 class Network
 {
 public:
     enum class Kind : std::uint8_t {
-        /// All ends are known from the start. A link keeps the order of its messages.
+        /// All endpoints are known from the start. Each link delivers its messages in order.
         Closed,
-        /// Only the members are known. As in Maelstrom, messages with different latencies overtake
-        /// each other, and the links of clients are perfect unless they are changed by name.
+        /// Only the members are known in advance. As in Maelstrom, messages with different
+        /// latencies overtake each other, and a client's links are perfect unless a fault names
+        /// them.
         Open,
     };
 
@@ -62,7 +64,7 @@ public:
         NodeId to{};
         std::uint8_t detail = 0;
         node::PayloadPtr payload{};
-        std::uint32_t releases = 0; ///< the id of a removed rule, whose held messages go on
+        std::uint32_t releases = 0; ///< the id of a removed rule, whose held messages are released
 
         [[nodiscard]] trace::Event event(EventId cause, Instant at) const
         {
@@ -70,13 +72,14 @@ public:
         }
     };
 
-    /// ends: the members, then the clients.
+    /// `ends` lists the members, followed by the clients.
     Network(std::vector<NodeId> ends, const LinkModel& plan, const Dice&, Kind = Kind::Closed);
 
-    /// Returns what has changed, in order. Links and rules that do not exist are left out.
+    /// Applies a fault and returns its effects, in order. Links and rules that do not exist are
+    /// skipped.
     std::vector<FaultEffect> apply(const NetworkFault&);
 
-    /// The queue of a link whose bandwidth has changed: it now ends at another time.
+    /// Describes how the end of a link's queue has moved after a change of bandwidth.
     struct QueueShift
     {
         NodeId from{};
@@ -85,42 +88,46 @@ public:
         Instant oldEnd{};
         Instant end{};
 
-        /// The new time of something that was planned on this link. Order is kept.
+        /// Maps a time that was planned on this link to its new time. The mapping preserves order.
         [[nodiscard]] Instant moved(Instant) const;
     };
 
-    /// Decides the fate of a message of that type that is sent now. Its size matters only if the
-    /// link isNarrow(). Its sender needs `handOver` to pass the last byte to the link.
+    /// Decides the delivery outcome of a message that is sent now. `bytes` matters only if
+    /// hasBandwidthLimit() is true for the link. `handOver` is the time that the sender needs to
+    /// pass the last byte to the link.
     DeliveryOutcome send(NodeId from, NodeId to, std::string_view type, Instant now,
                          std::size_t bytes = 0, Duration handOver = {});
 
-    /// When the last byte that was sent on a narrow link leaves.
+    /// Returns when the last queued byte leaves on a link with a bandwidth limit.
     [[nodiscard]] Instant queueEndOf(NodeId from, NodeId to);
 
-    /// Forgets what has not left yet. The rest has arrived by `lastArrival`.
+    /// Discards the bytes that are still queued on the link. The messages that have already left
+    /// arrive by `lastArrival`.
     void dropQueue(NodeId from, NodeId to, Instant now, Instant lastArrival);
 
-    /// Lets what waits in queues leave at the links' present bandwidths. Only for a closed network.
+    /// Reschedules the queued bytes at each link's current bandwidth, and returns the shifts. Only
+    /// for Kind::Closed.
     std::vector<QueueShift> requeue(Instant now);
 
-    /// Closes the connection that carries this direction. Its queue is gone, and what is sent
-    /// within `reconnect` is lost.
+    /// Closes the connection from `from` to `to`. Its queue is discarded, and messages that are
+    /// sent within `reconnectDelay` are lost.
     void close(NodeId from, NodeId to, Instant now);
     static constexpr Duration reconnectDelay = std::chrono::milliseconds(20);
 
-    /// Draws a latency of the link, ignoring its order.
+    /// Draws a random latency for the link, without regard to the order of its messages.
     Duration drawLatency(NodeId from, NodeId to);
 
     /// Copies the cuts, settings and rules of another network of the same members.
     void copyFaultsFrom(const Network& other);
 
-    /// Messages between regions take longer by their latency. Only for a closed network.
+    /// Sets the regions. The latency between two regions is added to the messages between them.
+    /// Only for Kind::Closed.
     void setRegions(const std::vector<trace::Region>&);
 
-    /// All further chance comes from these dice.
+    /// Draws all further random numbers from the given generator.
     void reseed(const Dice&);
 
-    /// Only for an open network.
+    /// Replaces the list of members. Only for Kind::Open.
     void setMembers(std::vector<NodeId>);
 
     [[nodiscard]] bool isCut(NodeId from, NodeId to) const
@@ -137,14 +144,15 @@ public:
     [[nodiscard]] const std::vector<ActiveRule>& rules() const { return m_rules; }
     [[nodiscard]] LinkModel model(NodeId from, NodeId to) const;
 
-    /// The memory that a copy needs for the links.
+    /// Returns the memory that a copy of the network needs for the links.
     [[nodiscard]] std::size_t memoryUsage() const;
 
-    /// The links that are cut or changed. Where there are many clients, a change of the whole
-    /// network leaves out the links between them, which carry nothing.
+    /// Returns the links that are cut or changed. If there are many clients, a change of the whole
+    /// network omits the links between clients, which carry no messages.
     [[nodiscard]] std::vector<trace::LinkState> links() const;
 
-    /// The index of a rule by its name or its number from 1; nothing if there is none.
+    /// Returns the index of the rule with this name or number (counted from 1), or nullopt if there
+    /// is none.
     [[nodiscard]] std::optional<std::size_t> findRule(std::string_view nameOrNumber) const;
 
 private:
@@ -154,7 +162,7 @@ private:
         Dice dice;
         Instant lastArrival{};
         Instant queueEnd{}; ///< when the last byte that was sent so far leaves
-        Bandwidth queuedAt = unlimited; ///< the bandwidth that gave that time
+        Bandwidth queuedAt = unlimited; ///< the bandwidth with which queueEnd was computed
         Instant closedUntil{};
     };
     struct RegionMap
@@ -173,16 +181,17 @@ private:
 
     Kind m_kind;
     std::shared_ptr<const std::vector<NodeId>> m_ends;
-    std::shared_ptr<const RegionMap> m_placement; ///< nullptr: one site
+    std::shared_ptr<const RegionMap> m_placement; ///< nullptr if there are no regions
     Dice m_dice;
     LinkModel m_plan;
-    LinkChange m_change; ///< of the whole network
-    LinkModel m_defaultModel; ///< the plan with that change
+    LinkChange m_change; ///< the change to the whole network
+    LinkModel m_defaultModel; ///< m_plan with m_change applied
     std::map<Link, LinkChange> m_changes;
     boost::container::flat_set<Link> m_cuts;
-    std::size_t m_tabledEnds; ///< so many of the first ends have their links in a table, for speed
-    std::vector<LinkTraffic> m_table; ///< by the places of both ends
-    std::map<Link, LinkTraffic> m_otherTraffic; ///< made at a link's first use
+    /// The links among this many first endpoints are in m_table, for speed.
+    std::size_t m_tabledEnds;
+    std::vector<LinkTraffic> m_table; ///< indexed by the positions of both endpoints
+    std::map<Link, LinkTraffic> m_otherTraffic; ///< created at a link's first use
     std::vector<ActiveRule> m_rules;
     std::uint32_t m_ruleIds = 0;
 };

@@ -2,11 +2,13 @@
 
 #include <algorithm>
 
-// A follower that is behind gets its entries or its snapshot through a kv::Feed. So heartbeats do
-// not queue up behind them, nothing is sent twice unless it was lost, and the log waits for it.
+// A lagging follower gets its entries or its snapshot through a kv::Feed, which limits the bytes in
+// flight. So heartbeats do not queue up behind the data, only lost data is sent twice, and log
+// compaction waits for the follower.
 namespace lightcone::protocols::raft {
 
-/// A follower is fed from a rejection or a long silence on, until it has been sent every entry.
+/// Opens or updates the follower's feed. A feed opens after a rejection or a long time without a
+/// response, and stays open until every entry has been sent.
 void Raft::updateFeed(const Moment& moment, NodeId follower, bool hasRejected)
 {
     const bool wasAway =
@@ -18,8 +20,8 @@ void Raft::updateFeed(const Moment& moment, NodeId follower, bool hasRejected)
     }
 }
 
-/// Whether new entries must pass the follower's feed. One that lacks little gets them with the
-/// others.
+/// Returns true if new entries must go through the follower's feed. A follower that is only
+/// slightly behind gets them together with the other followers.
 bool Raft::waitsForFeed(NodeId follower)
 {
     const auto* feed = m_feeds.find(follower);
@@ -27,7 +29,8 @@ bool Raft::waitsForFeed(NodeId follower)
     return feed != nullptr && (feed->isBusy() || next + probeLength(next) <= lastIndex());
 }
 
-/// A probe may be rejected, and each heartbeat repeats it. So it carries little.
+/// Returns the number of entries for a probe. A probe is small, because it may be rejected and each
+/// heartbeat repeats it.
 std::size_t Raft::probeLength(Index next) const
 {
     if (parameters().catchUpWindow == 0) {
@@ -36,7 +39,8 @@ std::size_t Raft::probeLength(Index next) const
     return kv::portionOf(m_log, next - m_logStart, parameters().maxBatch, kv::Feed::little).count;
 }
 
-/// Takes as many entries as the feed has room for, and returns their number.
+/// Records in the feed as many entries from `next` on as fit into its window, and returns their
+/// number.
 std::size_t Raft::feedEntries(const Moment& moment, kv::Feed& feed, Index next)
 {
     const auto portion =
@@ -47,8 +51,8 @@ std::size_t Raft::feedEntries(const Moment& moment, kv::Feed& feed, Index next)
     return portion.count;
 }
 
-/// While a piece is on its way, the heartbeat is an empty one. The answer tells whether the piece
-/// has arrived.
+/// Sends a heartbeat to a follower that is receiving a snapshot. While a chunk is in flight, the
+/// heartbeat is an empty InstallSnapshot, whose response shows whether the chunk has arrived.
 void Raft::heartbeatInSnapshot(const Moment& moment, NodeId follower, Out& out)
 {
     const auto& progress = m_progress[follower];

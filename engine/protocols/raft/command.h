@@ -14,7 +14,7 @@
 namespace lightcone::protocols::raft {
 
 using Term = std::uint64_t;
-using Index = std::uint64_t; ///< of a log entry, from 1; 0 is before the first
+using Index = std::uint64_t; ///< a position in the log, from 1; 0 is before the first entry
 using NodeSet = FlatSet<NodeId>;
 
 /// The voters and learners. While oldVoters is not empty, the cluster is in joint consensus:
@@ -39,8 +39,8 @@ struct Configuration
 };
 BOOST_DESCRIBE_STRUCT(Configuration, (), (voters, oldVoters, learners))
 
-/// A leader appends it at the start of its term, so that it can commit entries of earlier leaders
-/// (§3.6.2, §6.4).
+/// The command that a leader appends at the start of its term, so that it can commit the entries of
+/// earlier leaders (§3.6.2, §6.4).
 struct NoOp
 {
     friend bool operator==(const NoOp&, const NoOp&) = default;
@@ -49,8 +49,8 @@ BOOST_DESCRIBE_STRUCT(NoOp, (), ())
 
 using Command = std::variant<NoOp, kv::Put, kv::Get, kv::Delete, kv::Cas, Configuration>;
 
-/// One entry of the replicated log. `request` is the client request that it executes; empty for
-/// entries of the cluster itself.
+/// One entry of the replicated log. `request` identifies the client's request; it is empty for
+/// no-ops and configurations.
 struct Entry
 {
     Term term = 0;

@@ -13,7 +13,8 @@ void Raft::becomeFollower(const Moment& moment, Term term, NodeId leader, Out& o
     const bool wasLeader = isLeader();
     if (term != m_term) {
         out.applies("takesHigherTerm", m_term, term);
-        // A pre-candidate lacks a leader for its own reasons. The term may be an old election's.
+        // A pre-candidate already has its own reason for having no leader, and the higher term may
+        // come from an old election.
         if (m_role != Role::PreCandidate || vote) {
             out.learns(subjects::leader, "term");
         }
@@ -21,7 +22,7 @@ void Raft::becomeFollower(const Moment& moment, Term term, NodeId leader, Out& o
     if (wasLeader) {
         out.note("steps down as leader of term {}", m_term);
         redirectPending(leader, out);
-        persistNewEntries(out); // All entries of a follower are already on the way to its disk.
+        persistNewEntries(out); // A follower must have handed all its entries to its disk.
         m_gathers = false;
         m_nextIndex.clear();
         m_matchIndex.clear();
@@ -103,7 +104,7 @@ void Raft::becomeLeader(const Moment& moment, Out& out)
         m_change = MemberChange{{}, configuration().voters, {}};
     }
     beginHeartbeatRound(moment);
-    // §6.4: once this entry is committed, the leader knows how far its predecessors got.
+    // §6.4: once this entry is committed, the leader knows which earlier entries are committed.
     appendEntry(moment, Entry{m_term, {}, NoOp{}}, out);
     broadcastEntries(moment, out);
     advanceCommitIndex(moment, out);
@@ -129,9 +130,10 @@ void Raft::startElection(const Moment& moment, Out& out)
     }
 }
 
-/// The leader's process has probably ended, so this follower does not wait for its timeout. Safety
-/// does not depend on timing (§3.9), except with leases. If the leader is alive, the others still
-/// hear it and refuse the pre-vote (§9.6).
+/// Shortens the election timeout after the connection to the leader has closed, because the
+/// leader's process has probably ended. Safety does not depend on timing (§3.9), except with
+/// leases. If the leader is alive, the other nodes still get its heartbeats and refuse the pre-vote
+/// (§9.6).
 void Raft::suspectLeader(Out& out)
 {
     const bool harmless = parameters().preVote && parameters().checkQuorum
@@ -139,7 +141,8 @@ void Raft::suspectLeader(Out& out)
     if (!harmless || m_role != Role::Follower || !m_leader) {
         return;
     }
-    // All followers notice it at once. They take turns, so that they do not split the vote.
+    // All followers notice the closed connection at once. They take turns, so that they do not
+    // split the vote.
     const auto turn = std::ranges::count_if(
         otherVoters(), [&](NodeId other) { return other != m_leader && other < self(); });
     out.note("suspects n{}: the connection to it has closed", m_leader.value);
@@ -159,7 +162,8 @@ bool Raft::mustForget(NodeId peer) const
         && node::hasChange(parameters().release, "forgetsLostVotes");
 }
 
-/// The new disk does not know this term, so its node may have helped an earlier leader since.
+/// Stops counting the vote of a peer whose disk was replaced. The new disk has no record of this
+/// term, so the peer may have supported an earlier leader since its vote.
 void Raft::forgetVote(NodeId peer, Out& out)
 {
     if (mustForget(peer)) {
@@ -327,20 +331,22 @@ bool Raft::hasRecentLeader(const Moment& moment) const
     if (!parameters().checkQuorum) {
         return false;
     }
-    // If the clock was set back, nobody knows how long ago that was.
+    // If the clock was set back, the age of the leader's last message is unknown.
     return isLeader()
         || (m_heardLeaderAt && moment.now >= *m_heardLeaderAt
             && moment.now < *m_heardLeaderAt + parameters().electionTimeoutLow);
 }
 
-/// Whether a leader's lease may depend on this node not voting for others or itself (§6.4.1).
+/// Returns true if a leader's lease may rely on this node not voting for any node, including itself
+/// (§6.4.1).
 bool Raft::isBoundByLease(const Moment& moment) const
 {
     return parameters().readMode == ReadMode::Lease && hasRecentLeader(moment);
 }
 
-/// A late answer can raise this node's term after it has renewed a lease. The promise outlasts the
-/// term. Once the new term has a leader, a vote in it cannot elect anybody.
+/// Returns true if a lease of an earlier term forbids a vote in the current term. A late response
+/// can raise this node's term after the node has renewed a lease, and the promise not to vote
+/// outlasts the term. Once the new term has a leader, a vote in that term cannot elect anybody.
 bool Raft::isBoundByEarlierLease(const Moment& moment) const
 {
     return isBoundByLease(moment) && !m_leader && !hasBug(Mistake::LeaseGuardsOnlyHigherTerms)
@@ -355,8 +361,8 @@ bool Raft::isUpToDate(Term lastLogTerm, Index lastLogIndex) const
 
 bool Raft::mayCampaign() const
 {
-    // §4.2.2: a server that is missing in its latest configuration is still needed for elections
-    // until that configuration is committed.
+    // §4.2.2: a server that its latest configuration removes is still needed for elections until
+    // that configuration is committed.
     for (auto placed = m_configurations.rbegin(); placed != m_configurations.rend(); ++placed) {
         if (placed->configuration.votes(self())) {
             return true;

@@ -10,9 +10,9 @@
 #include <map>
 #include <utility>
 
-// The five properties of figure 3.2 and what clients rely on. Each invariant looks only at the node
-// that has just made a step, and only at what is new there, so that the cost of a step does not
-// grow with the log.
+// The five properties of figure 3.2, and the properties that clients rely on. Each invariant
+// examines only the changes on the node that has just made a step, so that the cost of a step does
+// not grow with the log.
 namespace lightcone::protocols::raft {
 namespace {
 
@@ -22,8 +22,9 @@ using node::Sight;
 using node::Verdict;
 using Step = node::Step<Raft>;
 
-/// A single node is its own majority. Its decisions count when they are on its disk. The step does
-/// not wait for that, but no message leaves earlier.
+/// Returns true if one of the node's configurations has a single voter, which is its own majority.
+/// Such a node's decisions count only once they are on its disk: the step does not wait for the
+/// write, but no message leaves before it.
 inline bool isAlone(const Raft& machine)
 {
     bool alone = false;
@@ -51,7 +52,7 @@ public:
         return index >= m_start && index <= last() ? &m_entries[index - m_start] : nullptr;
     }
 
-    /// Adds the entries up to an index from a log that reaches that far.
+    /// Copies the entries up to `upTo` from the node's log, which must reach that index.
     void extend(const Raft& machine, Index upTo)
     {
         if (upTo <= last()) {
@@ -206,8 +207,8 @@ private:
     PerPlace<LeaderLogEnd> m_seen;
 };
 
-/// By induction: if two logs have the same term at an index, they have the same entry there and the
-/// same term before it, so they are equal up to that index.
+/// Checks the Log Matching Property by induction: if two logs have the same term at an index, they
+/// have the same entry there and the same term before it, so they are equal up to that index.
 class LogMatching
 {
 public:
@@ -244,7 +245,7 @@ public:
 private:
     struct FirstSeenEntry
     {
-        Term termBefore = 0; ///< 0 if no node knows it
+        Term termBefore = 0; ///< the previous entry's term; 0 if unknown
         Entries entry{};
         NodeId seenAt{};
     };
@@ -257,7 +258,7 @@ private:
             m_start = index;
         }
         if (index < m_start) {
-            return std::nullopt; // All nodes have discarded it.
+            return std::nullopt; // All nodes have discarded this index.
         }
         if (index >= m_start + m_known.size()) {
             m_known.resize(index - m_start + 1);
@@ -353,7 +354,7 @@ private:
         }
         m_committedLog.extend(machine, committed);
         if (m_committedLog.first() > known) {
-            m_inTerm.clear(); // the ledger has begun anew
+            m_inTerm.clear(); // m_committedLog has restarted at a later index
         }
         m_inTerm.resize(m_committedLog.last() + 1 - m_committedLog.first(), machine.term());
         if (machine.term() >= m_newest) {
@@ -395,7 +396,7 @@ private:
     }
 
     CommittedLog m_committedLog;
-    std::deque<Term> m_inTerm; ///< the term in which each entry of the ledger was committed
+    std::deque<Term> m_inTerm; ///< the term in which each entry of m_committedLog was committed
     PerPlace<Term> m_led;
     Term m_newest = 0; ///< the latest term that had a leader
 };
@@ -443,8 +444,8 @@ private:
     CommittedLog m_committedLog;
 };
 
-/// The replies of a step to commands that it executed from the log, and to reads that it answered
-/// from its state.
+/// Divides the replies of a step into replies to commands that were executed from the log, and
+/// replies to reads that were served from the state machine.
 class StepReplies
 {
 public:
@@ -469,7 +470,8 @@ public:
     }
 
 private:
-    /// True if a snapshot replaced the command's entry in the same step. Reads leave no session.
+    /// Returns true if the reply belongs to a command whose entry a snapshot replaced in the same
+    /// step. Reads leave no session, so they never match.
     static bool isCommand(const Raft& machine, RequestId request, const kv::Result& result)
     {
         return machine.store().isPast(request) || result.outcome == kv::Outcome::Stale
@@ -496,8 +498,8 @@ public:
         if (step.restarted()) {
             seen = NodeReads{};
         }
-        // If a read was already waiting at the first observation, nobody knows what was committed
-        // when it arrived.
+        // If a read was already waiting at the first observation, the commit index at its arrival
+        // is unknown.
         const bool isNew = !std::exchange(seen.looked, true);
         Verdict verdict;
         StepReplies().forEach(
@@ -529,8 +531,8 @@ private:
     struct WaitingRead
     {
         RequestId read{};
-        std::optional<std::string> key{}; ///< nothing: unknown
-        Index committed = 0; ///< by any node when the read arrived
+        std::optional<std::string> key{}; ///< nullopt if unknown
+        Index committed = 0; ///< the highest commit index of any node when the read arrived
     };
     struct NodeReads
     {
@@ -539,7 +541,8 @@ private:
         std::vector<WaitingRead> reads{};
     };
 
-    /// The read that is answered now: one that was waiting, or one that arrived in this step.
+    /// Removes and returns the record of the read that gets its reply now. The read either was
+    /// waiting or has arrived in this step.
     [[nodiscard]] WaitingRead takeRead(NodeReads& reads, const Raft& machine, RequestId read) const
     {
         const auto found = std::find_if(reads.reads.begin(), reads.reads.end(),
@@ -556,8 +559,8 @@ private:
         return now;
     }
 
-    /// Whether an up-to-date node would give the same answer. Up to date means that it has executed
-    /// every entry that the read must see. If so, this node lacks only changes of other keys.
+    /// Returns true if a node that has executed every entry which the read must see would return
+    /// the same result. In that case the responding node misses only changes to other keys.
     static bool isStillRight(const Step& step, const WaitingRead& read, const kv::Result& result)
     {
         return read.key
@@ -629,7 +632,7 @@ private:
         for (const auto& sight : step.nodes()) {
             const bool holds = sight.disk != nullptr
                 && node::durableOf<Raft>(*sight.disk).hasEntry(index, machine.termAt(index));
-            if (holds || step.isReplaced(sight.id)) { // The lost disk may have had it.
+            if (holds || step.isReplaced(sight.id)) { // The lost disk may have had the entry.
                 holders.insert(sight.id);
             }
         }

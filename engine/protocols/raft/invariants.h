@@ -18,7 +18,7 @@ void addInvariant(std::vector<std::unique_ptr<node::Invariant>>& list, std::stri
         node::makeInvariant<Checker>({std::move(name), std::move(text), std::move(source)}));
 }
 
-/// Adds the invariants that say what a working cluster does for its clients.
+/// Adds the invariants about the service that a working cluster gives its clients.
 void addServiceInvariants(std::vector<std::unique_ptr<node::Invariant>>& list);
 
 } // namespace lightcone::protocols::raft

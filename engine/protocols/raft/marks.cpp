@@ -3,11 +3,12 @@
 
 #include <algorithm>
 
-// The marks that take more than a line. card_episodes.cpp has their words.
+// Marks record what a node waits for and why, so that delays and failures can be explained. This
+// file has the marks that take more than a line; card_episodes.cpp has their texts.
 namespace lightcone::protocols::raft {
 namespace {
 
-/// The voters that have not done their part, and how many of them a majority needs.
+/// The voters that have not responded yet, and how many of them are needed for a majority.
 struct QuorumShortfall
 {
     std::vector<NodeId> peers;
@@ -41,7 +42,7 @@ void Raft::markTimeout(const Moment& moment, Out& out) const
         return;
     }
     if (m_leader && m_heardLeaderAt) {
-        // The clock may have jumped since.
+        // The clock may have jumped since the last heartbeat.
         out.misses(subjects::leader, "heartbeat", m_leader,
                    std::clamp(moment.now - *m_heardLeaderAt, parameters().electionTimeoutLow,
                               parameters().electionTimeoutHigh));
@@ -50,7 +51,7 @@ void Raft::markTimeout(const Moment& moment, Out& out) const
     }
 }
 
-/// What a node waits for that has no leader and does not campaign.
+/// Marks the wait of a node that has no leader and does not campaign.
 void Raft::markLeaderless(Out& out) const
 {
     if (m_votedFor && m_votedFor != self()) {
@@ -80,13 +81,14 @@ void Raft::markVote(NodeId voter, Out& out) const
         return;
     }
     if (configuration().joint()) {
-        markCampaign(out); // It may lack the other majority now.
+        markCampaign(out); // The candidate may now be waiting for the other majority.
     } else {
         out.hears(subjects::leader, voter);
     }
 }
 
-/// Joint consensus needs two majorities. A mark names the one that has been silent for longer.
+/// Returns the voters that a mark should name. Joint consensus needs two majorities; the mark names
+/// the set whose majority has not responded for longer.
 const NodeSet& Raft::slowerVoters() const
 {
     const auto roundOf = [&](NodeId voter) {
@@ -114,8 +116,9 @@ void Raft::markMajority(RequestId id, Awaited awaited, Out& out) const
               subjects::answer);
 }
 
-/// While a follower catches up, no message is lost or late. A request waits for it only because
-/// other voters are silent.
+/// Marks the unresponsive voters as the reason why a request waits for a follower that is catching
+/// up. No message to that follower is lost or late: the request depends on it only because other
+/// voters do not respond.
 void Raft::markBehind(RequestId id, Out& out) const
 {
     const auto answers = [&](NodeId voter) {
@@ -132,7 +135,8 @@ void Raft::markBehind(RequestId id, Out& out) const
     }
 }
 
-/// The follower has stored these entries. Those that are not committed wait for other followers.
+/// Marks that the follower has stored the entries in (after, last]. Uncommitted entries go on
+/// waiting for other followers.
 void Raft::markStored(NodeId follower, Index after, Index last, Out& out) const
 {
     for (auto index = std::max(after, m_commitIndex) + 1; index <= std::min(last, lastIndex());
@@ -149,7 +153,7 @@ void Raft::markStored(NodeId follower, Index after, Index last, Out& out) const
     }
 }
 
-/// Gives the subject a ground if a majority of these voters is silent.
+/// Marks the unresponsive voters as the subject's reason if the remaining voters are no majority.
 void Raft::markSilence(const Moment& moment, node::Subject subject, const NodeSet& voters,
                        Out& out) const
 {
@@ -184,8 +188,8 @@ void Raft::markChange(Out& out) const
     }
 }
 
-/// A request is turned away because an operator has asked for something, and because of what holds
-/// that up.
+/// Marks why a request is turned away: an operator's leadership transfer or change of members is in
+/// progress. The request also inherits whatever delays that operation.
 void Raft::markBusy(RequestId id, Out& out) const
 {
     if (m_transfer) {

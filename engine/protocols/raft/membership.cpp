@@ -9,8 +9,8 @@
 namespace lightcone::protocols::raft {
 namespace {
 
-constexpr std::uint32_t maxCatchUpRounds = 10; // of catching up (§4.2.1)
-constexpr int silentTimeouts = 10; // election timeouts without an answer from a new server
+constexpr std::uint32_t maxCatchUpRounds = 10; // §4.2.1
+constexpr int silentTimeouts = 10; // election timeouts without a response from a new server
 
 NodeSet without(NodeSet nodes, const NodeSet& gone)
 {
@@ -29,7 +29,7 @@ std::string textOf(const NodeSet& nodes)
 
 void Raft::adoptConfiguration(Index index, Configuration configuration)
 {
-    // §4.1: it is in force at once, before its commit.
+    // §4.1: a configuration takes effect at once, before it is committed.
     m_quorum = static_cast<std::uint32_t>(configuration.voters.size() / 2 + 1);
     m_configurations.push_back({index, std::move(configuration)});
 }
@@ -134,8 +134,10 @@ void Raft::changeMembers(const Moment& moment, RequestId id, NodeSet voters, Out
     }
 }
 
-/// A configuration is in force as soon as it is in the log. Without a majority it could neither be
-/// committed nor taken back. New servers count, because they must catch up before they vote.
+/// Returns an error message if too few of the new voters respond to form a majority, otherwise an
+/// empty string. A configuration takes effect as soon as it is in the log, and without a majority
+/// it could be neither committed nor reverted. New servers count as responsive, because they must
+/// catch up before they vote.
 std::string Raft::whyNoMajority(const Moment& moment, const NodeSet& voters) const
 {
     NodeSet silent;
@@ -153,9 +155,9 @@ std::string Raft::whyNoMajority(const Moment& moment, const NodeSet& voters) con
                        textOf(voters), textOf(silent));
 }
 
-/// The mistake: the leader changes one member before it has committed an entry of its term. Another
-/// leader's change may still be in progress, and the two majorities may not overlap (Ongaro,
-/// raft-dev, 2015).
+/// Returns true if the injected bug applies: the leader changes one member before it has committed
+/// an entry of its term. Another leader's change may still be in progress, and the two majorities
+/// may not overlap (Ongaro, raft-dev, 2015).
 bool Raft::changesTooEarly() const
 {
     const auto& latest = m_configurations.back();
@@ -182,9 +184,9 @@ bool Raft::hasCommittedInTerm() const
 void Raft::continueMemberChange(const Moment& moment, Out& out)
 {
     if (m_transfer) {
-        // Do not append entries now: voters that have an entry which the next leader lacks would
-        // not vote for it. The next leader completes the change. If it does not take over, this
-        // leader continues.
+        // Do not append entries now: voters with an entry that the successor does not have would
+        // not vote for it. The successor completes the change. If the transfer fails, this leader
+        // continues the change.
         return;
     }
     // One step at a time: the next configuration is appended when the latest one is committed.

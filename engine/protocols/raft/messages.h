@@ -17,11 +17,12 @@
 /// comes with the message, so candidateId and leaderId of the paper's figure 2 are not repeated.
 namespace lightcone::protocols::raft {
 
-/// "Would you vote for me in that term?" Changes nothing at the receiver (§9.6).
+/// Asks whether the receiver would vote for the sender in `term`. Changes nothing at the receiver
+/// (§9.6).
 struct RequestPreVote
 {
-    /// The term that the sender would begin, or a later one, so that answers to an earlier question
-    /// do not count.
+    /// The term that the sender would begin, or a later term, so that responses to an earlier
+    /// RequestPreVote do not count.
     Term term = 0;
     Index lastLogIndex = 0;
     Term lastLogTerm = 0;
@@ -30,7 +31,7 @@ BOOST_DESCRIBE_STRUCT(RequestPreVote, (), (term, lastLogIndex, lastLogTerm))
 
 struct PreVote
 {
-    Term term = 0; ///< granted: the requested term; otherwise the voter's current term
+    Term term = 0; ///< the requested term if granted, otherwise the voter's current term
     bool granted = false;
 };
 BOOST_DESCRIBE_STRUCT(PreVote, (), (term, granted))
@@ -40,7 +41,7 @@ struct RequestVote
     Term term = 0;
     Index lastLogIndex = 0;
     Term lastLogTerm = 0;
-    bool transfer = false; ///< the leader asked for this election (§4.2.3)
+    bool transfer = false; ///< true if the leader asked for this election (§4.2.3)
 };
 BOOST_DESCRIBE_STRUCT(RequestVote, (), (term, lastLogIndex, lastLogTerm, transfer))
 
@@ -51,7 +52,7 @@ struct Vote
 };
 BOOST_DESCRIBE_STRUCT(Vote, (), (term, granted))
 
-/// Without entries it is a heartbeat.
+/// Replicates the leader's entries. A message without entries is a heartbeat.
 struct AppendEntries
 {
     Term term = 0;
@@ -69,23 +70,24 @@ struct Appended
 {
     Term term = 0;
     bool success = false;
-    Index index = 0; ///< success: the logs match up to here; otherwise the prevLogIndex that did
-                     ///< not match
+    /// On success, the last index at which the logs match; otherwise the prevLogIndex that did not
+    /// match.
+    Index index = 0;
     Term conflictTerm = 0; ///< the term of the follower's entry at index; 0 if its log is shorter
-    Index conflictIndex = 0; ///< the first index of that term, or the index after the end of its
-                             ///< log (§5.3)
+    /// The first index of conflictTerm, or the index after the end of the follower's log (§5.3).
+    Index conflictIndex = 0;
     std::uint64_t round = 0;
 };
 BOOST_DESCRIBE_STRUCT(Appended, (), (term, success, index, conflictTerm, conflictIndex, round))
 
-/// One piece of a snapshot (figure 5.3).
+/// One chunk of a snapshot (figure 5.3).
 struct InstallSnapshot
 {
     Term term = 0;
     Index lastIndex = 0; ///< the last entry that the snapshot covers
     Term lastTerm = 0;
     Configuration configuration{};
-    std::uint64_t offset = 0; ///< of data in the whole snapshot, in characters
+    std::uint64_t offset = 0; ///< the position of `data` in the snapshot, in characters
     std::string data{}; ///< the encoded state machine, two hexadecimal digits a byte
     bool done = false;
     std::uint64_t round = 0;
@@ -93,13 +95,14 @@ struct InstallSnapshot
 BOOST_DESCRIBE_STRUCT(InstallSnapshot, (),
                       (term, lastIndex, lastTerm, configuration, offset, data, done, round))
 
-/// The piece that the follower wants next, so that an interrupted transfer can continue.
+/// The response to InstallSnapshot. `offset` names the chunk that the follower needs next, so that
+/// an interrupted transfer can continue.
 struct SnapshotStored
 {
     Term term = 0;
     Index lastIndex = 0;
     std::uint64_t offset = 0;
-    bool done = false; ///< the follower's log reaches lastIndex
+    bool done = false; ///< true if the follower's log reaches lastIndex
     std::uint64_t round = 0;
 };
 BOOST_DESCRIBE_STRUCT(SnapshotStored, (), (term, lastIndex, offset, done, round))
@@ -111,8 +114,9 @@ struct TimeoutNow
 };
 BOOST_DESCRIBE_STRUCT(TimeoutNow, (), (term))
 
-/// A leader sends it to itself: entries that arrived in the meantime go out together (§10.2.2).
-/// A follower also sends it to itself, to execute committed commands after it has answered.
+/// A message that a node sends to itself. A leader uses it to send the entries that arrived in the
+/// meantime as one batch (§10.2.2). A follower uses it to execute committed commands after it has
+/// responded.
 struct Replicate
 {
 };
@@ -147,7 +151,7 @@ struct TransferLeadership
 };
 BOOST_DESCRIBE_STRUCT(TransferLeadership, (), (to))
 
-/// The receiver acts as if its election timer had fired.
+/// Makes the receiver act as if its election timer had expired.
 struct Campaign
 {
 };
@@ -185,7 +189,7 @@ BOOST_DESCRIBE_STRUCT(SetHardState, (), (term, votedFor))
 
 struct Append
 {
-    Index index = 0; ///< of the first entry
+    Index index = 0; ///< the index of the first entry
     Entries entries{};
 };
 BOOST_DESCRIBE_STRUCT(Append, (), (index, entries))
@@ -197,7 +201,7 @@ struct Truncate
 };
 BOOST_DESCRIBE_STRUCT(Truncate, (), (from))
 
-/// The node's own snapshot; entries up to keepAfter are no longer needed.
+/// Saves the node's own snapshot, and discards the entries up to keepAfter.
 struct SaveSnapshot
 {
     SnapshotPtr snapshot{};
@@ -205,7 +209,7 @@ struct SaveSnapshot
 };
 BOOST_DESCRIBE_STRUCT(SaveSnapshot, (), (snapshot, keepAfter))
 
-/// A piece of a leader's snapshot. Offset 0 begins a new one.
+/// Stores a chunk of a leader's snapshot. Offset 0 begins a new snapshot.
 struct SnapshotChunk
 {
     Index lastIndex = 0;
@@ -215,7 +219,7 @@ struct SnapshotChunk
 };
 BOOST_DESCRIBE_STRUCT(SnapshotChunk, (), (lastIndex, lastTerm, offset, data))
 
-/// All pieces have arrived and become the node's snapshot.
+/// Makes the received chunks the node's snapshot, after the last chunk has arrived.
 struct AdoptSnapshot
 {
     Index lastIndex = 0;
@@ -232,7 +236,8 @@ using describe::FieldFacet;
 using describe::Tag;
 using describe::Tone;
 
-/// Each request of a real cluster passes through these types.
+/// Selects the faster, compiled codec for the types that every request to a real cluster passes
+/// through.
 template <class T>
 constexpr bool hasCompiledCodec(Tag<T>)
 {

@@ -1,10 +1,12 @@
 #include "engine/node/releases.h"
 #include "engine/protocols/raft/raft.h"
 
-// A leader on a full link keeps its followers, and sends each command once.
+// Overload handling: a leader on a saturated link keeps its followers, and sends each command only
+// once.
 namespace lightcone::protocols::raft {
 
-/// Sends a batch that counts as one message of the window.
+/// Sends a batch of entries, in several parts if necessary. The batch counts as one message of the
+/// window.
 void Raft::sendBatch(const Moment& moment, std::span<const NodeId> followers, Index next,
                      std::size_t count, Out& out)
 {
@@ -21,11 +23,12 @@ void Raft::sendBatch(const Moment& moment, std::span<const NodeId> followers, In
     }
 }
 
-/// Whether the client has a command in a backlog of this term. A retry gets the answer to that
-/// entry. A client that has given it up must not lengthen the backlog, and asks again.
+/// Returns true if the client already has a command in a backlog of uncommitted entries of this
+/// term. A retry then gets the reply to that entry. A client that has abandoned the command must
+/// not lengthen the backlog with its next request, and has to retry that request later.
 bool Raft::isInBacklog(const Moment& moment, NodeId client) const
 {
-    // The search is too slow for each request of a cluster that keeps up.
+    // The search below is too slow to run for every request, so it runs only when replication lags.
     const bool isLate = !m_feeds.to.empty()
         || (!m_rounds.empty() && moment.now - m_rounds.front().begun > parameters().heartbeat);
     if (!isLate || !node::recoversFromOverload(parameters().release)) {

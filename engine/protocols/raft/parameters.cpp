@@ -40,7 +40,7 @@ std::optional<T> number(std::string_view text)
     return error == std::errc{} && rest == end ? std::optional(value) : std::nullopt;
 }
 
-/// "4" or "4:x=1".
+/// Parses an entry such as "4" or "4:x=1".
 Result<Entry> parseEntry(std::string_view word)
 {
     const auto colon = word.find(':');

@@ -24,7 +24,7 @@ enum class ReadMode : std::uint8_t {
 };
 BOOST_DESCRIBE_ENUM(ReadMode, ReadIndex, Lease, Log)
 
-/// Mistakes that people really make with Raft.
+/// The bugs that can be injected. Each of them is a mistake that people really make with Raft.
 enum class Mistake : std::uint8_t {
     None,
     CommitOldTermByCounting,
@@ -58,8 +58,9 @@ struct Parameters
     double leaseDriftBound = 1.1;
     std::uint32_t maxBatch = 64;
     std::uint32_t window = 8;
-    bool grouped = false; ///< many commands in one message, sent while the leader writes (§10.2)
-    Duration thriftyDelay{}; ///< how long entries wait for followers that no majority needs
+    bool grouped = false; ///< true to batch commands, and send them while the leader writes (§10.2)
+    /// How long entries are held back from followers that the majority does not need.
+    Duration thriftyDelay{};
     std::uint32_t snapshotThreshold = 1000;
     std::uint32_t snapshotChunk = 4096;
     std::string logs{};
@@ -75,13 +76,13 @@ BOOST_DESCRIBE_STRUCT(Parameters, (),
                        thriftyDelay, snapshotThreshold, snapshotChunk, logs, mistake, catchUpWindow,
                        catchUpLog, checksNewMajority, release))
 
-/// The initial logs of the nodes, as the parameter `logs` gives them: "n1: 1 1 4 4:x=1; n2: 1 1". A
-/// word is the term of one entry, which is a no-op or a put of x=1. Checks that these logs are
-/// possible: terms do not decrease, and two logs with the same term at an index are equal up to
-/// there.
+/// Parses the parameter `logs`, which gives the nodes' initial logs: "n1: 1 1 4 4:x=1; n2: 1 1".
+/// Each word is one entry: `4` is a no-op of term 4, and `4:x=1` a put of that term. Fails if the
+/// logs are impossible: terms must not decrease, and two logs with the same term at an index must
+/// be equal up to that index.
 Result<std::map<NodeId, Entries>> parseLogs(std::string_view text, std::uint32_t nodes);
 
-/// Returns one sentence about the first parameter that is out of range.
+/// Fails with a one-sentence error about the first parameter that is out of range.
 Result<void> validate(const Parameters&);
 
 } // namespace lightcone::protocols::raft

@@ -9,13 +9,14 @@
 
 namespace lightcone::protocols::raft {
 
-/// The largest number that a majority of these nodes has reached; 0 without nodes.
+/// Returns the largest value that a majority of the nodes has reached, or 0 if there are no nodes.
+/// For the match indexes 7, 5 and 2, the result is 5.
 template <class Function>
 std::uint64_t majorityValue(const NodeSet& nodes, const Function& reachedBy)
 {
     boost::container::small_vector<std::uint64_t, 8> reached(nodes.size() / 2 + 1, 0);
     for (const auto node : nodes) {
-        // Keeps the largest numbers in order, without branches that depend on them.
+        // Keeps the largest values sorted, without data-dependent branches.
         std::uint64_t number = reachedBy(node);
         for (auto& larger : reached) {
             const auto smaller = std::min(number, larger);
@@ -26,7 +27,8 @@ std::uint64_t majorityValue(const NodeSet& nodes, const Function& reachedBy)
     return reached.back();
 }
 
-/// The same for a configuration. In joint consensus both majorities must have reached it (§4.3).
+/// Returns the largest value that a majority of the configuration's voters has reached. In joint
+/// consensus, both majorities must have reached the value (§4.3).
 template <class Function>
 std::uint64_t quorumValue(const Configuration& configuration, const Function& reachedBy)
 {

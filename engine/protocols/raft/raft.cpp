@@ -58,7 +58,7 @@ void Raft::loadInitialLog(Out& out)
 {
     const auto logs = parseLogs(parameters().logs, parameters().nodes);
     check(logs.has_value(), "the starting logs were validated with the other parameters");
-    // Each of these terms had a leader, which a majority had elected.
+    // Each term in the initial logs had a leader, which a majority had elected.
     for (const auto& [node, log] : *logs) {
         m_term = std::max(m_term, log.empty() ? 0 : log.back().term);
     }

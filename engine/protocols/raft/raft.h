@@ -19,29 +19,29 @@
 
 namespace lightcone::protocols::raft {
 
-/// Which of a node's timers.
 enum class Timer : std::uint8_t {
     Election,
     Heartbeat,
     Transfer, ///< cancels a leadership transfer
-    LeaderLost, ///< a real node fires it when its connection to the leader closes
+    LeaderLost, ///< fired by a real node when its connection to the leader closes
     HeldEntries, ///< sends the entries that a thrifty leader has held back
-    PeerReplaced, ///< a driver fires it about a peer whose disk was replaced
+    PeerReplaced, ///< fired by the driver when a peer's disk was replaced
 };
 BOOST_DESCRIBE_ENUM(Timer, Election, Heartbeat, Transfer, LeaderLost, HeldEntries, PeerReplaced)
 
-/// What the marks are about, besides requests.
+/// The subjects of marks, apart from requests. A mark records what its subject waits for, or why.
 namespace subjects {
-constexpr node::Subject leader{"leader", 0}; ///< why the node has none
-constexpr node::Subject transfer{"transfer", 0}; ///< who asked for it
+constexpr node::Subject leader{"leader", 0}; ///< why the node has no leader
+constexpr node::Subject transfer{"transfer", 0}; ///< who asked for the leadership transfer
 constexpr node::Subject change{"change", 0}; ///< who asked for the change of members
-constexpr node::Subject answer{"answer", 0}; ///< a peer answers at once, whatever else it waits for
+/// Has no waits of its own: a peer responds at once, whatever else it waits for.
+constexpr node::Subject answer{"answer", 0};
 } // namespace subjects
 
 /// A server of the Raft consensus algorithm (Ongaro, "Consensus: Bridging Theory and Practice",
-/// 2014). Section and figure numbers refer to it; "paper" means Ongaro and Ousterhout 2014. One
-/// source file for each part of the protocol: election, replication, snapshot, catch_up,
-/// membership, transfer, reads, requests.
+/// 2014). Section and figure numbers refer to that dissertation; "paper" means Ongaro and
+/// Ousterhout 2014. Each part of the protocol has its own source file: election, replication,
+/// snapshot, catch_up, membership, transfer, reads, requests.
 class Raft
 {
 public:
@@ -95,13 +95,14 @@ public:
         return m_configurations.back().configuration;
     }
 
-    /// The term of the entry there, also of the one before the log's start; 0 if unknown.
+    /// Returns the term of the entry at `index`, or 0 if it is unknown. The term of the entry just
+    /// before the log's start is known.
     [[nodiscard]] Term termAt(Index index) const;
 
-    /// nullptr if the log does not have it, or no longer.
+    /// Returns nullptr if the entry does not exist or was discarded.
     [[nodiscard]] const Entry* entryAt(Index index) const;
 
-    /// Whether an open election counts the vote of this peer, whose disk was replaced.
+    /// Returns true if this candidate must forget the vote of `peer`, whose disk was replaced.
     [[nodiscard]] bool mustForget(NodeId peer) const;
 
 private:
@@ -283,32 +284,34 @@ private:
     Index m_commitIndex = 0;
     Index m_lastApplied = 0;
     NodeId m_leader{};
-    PerNode<Index> m_nextIndex{}; ///< leader: the next entry to send to each
-    PerNode<Index> m_matchIndex{}; ///< leader: the last entry known to be replicated on each
+    PerNode<Index> m_nextIndex{}; ///< leader: the next entry to send to each follower
+    PerNode<Index> m_matchIndex{}; ///< leader: the last entry known to be on each node
     PerNode<Progress> m_progress{};
     Index m_written = 0; ///< leader: the last entry that was handed to its disk
-    bool m_gathers = false; ///< leader: a Replicate is on its way
-    bool m_holdsEntries = false; ///< the timer HeldEntries is armed
+    bool m_gathers = false; ///< leader: true while a Replicate to itself is in flight
+    bool m_holdsEntries = false; ///< true if the timer HeldEntries is armed
     std::uint32_t m_quorum = 0; ///< the size of a majority of the voters
-    std::vector<PlacedConfiguration> m_configurations{}; ///< the last one is in force (§4.1)
+    /// Oldest first; the last configuration is in effect (§4.1).
+    std::vector<PlacedConfiguration> m_configurations{};
     kv::Store m_store{};
     Index m_logStart = 1;
-    Term m_discardedTerm = 0; ///< the term of the entry before the log's first
+    Term m_discardedTerm = 0; ///< the term of the entry before m_logStart
     SnapshotPtr m_snapshot{};
     std::optional<PartialSnapshot> m_receiving{};
     std::optional<MemberChange> m_change{};
     std::optional<Transfer> m_transfer{};
-    bool m_handsOver = false; ///< leader: has told another node to start an election in this term
+    bool m_handsOver = false; ///< leader: true if it has sent TimeoutNow in this term
     std::vector<PendingRead> m_reads{};
-    std::vector<Round> m_rounds{}; ///< leader: unconfirmed rounds, oldest first
-    std::uint64_t m_round = 0; ///< leader: the newest round
+    std::vector<Round> m_rounds{}; ///< leader: unconfirmed heartbeat rounds, oldest first
+    std::uint64_t m_round = 0; ///< leader: the newest heartbeat round
     std::uint64_t m_confirmedRound = 0;
-    Instant m_leaseUntil{}; ///< leader: no other node is elected before this (§6.4.1)
-    std::optional<Instant> m_heardLeaderAt{}; ///< follower: when it last heard from a leader
-    Term m_preVoteTerm = 0; ///< the term of the newest RequestPreVote: only answers to it count
-    Term m_receivingTerm = 0; ///< the term whose leader sends m_receiving; 0 after a restart
+    Instant m_leaseUntil{}; ///< leader: no other node is elected before this time (§6.4.1)
+    std::optional<Instant> m_heardLeaderAt{}; ///< follower: when a leader's message last arrived
+    /// The term of the newest RequestPreVote; only responses with this term count.
+    Term m_preVoteTerm = 0;
+    Term m_receivingTerm = 0; ///< the term of the leader that sends m_receiving; 0 after a restart
     std::optional<PendingRead> m_newestRead{}; ///< leader: the newest read that it received
-    kv::Feeds m_feeds{}; ///< leader: the followers that catch up
+    kv::Feeds m_feeds{}; ///< leader: the transfers to followers that are catching up
     kv::Pace m_pace{};
 
     BOOST_DESCRIBE_CLASS(Raft, (), (), (),
@@ -354,7 +357,7 @@ constexpr auto facets(Tag<Raft>)
 
 } // namespace lightcone::protocols::raft
 
-// Instantiated once, in protocol.cpp, because the code that follows from the field lists is large.
+// Instantiated once, in protocol.cpp, because the code generated from the field lists is large.
 namespace lightcone::node {
 extern template class TypedPayload<protocols::raft::Message>;
 extern template class TypedPayload<protocols::raft::Request>;

@@ -26,7 +26,7 @@ void Raft::handleRead(const Moment& moment, RequestId id, const kv::Get& get, Ou
         return;
     }
     confirmRounds(moment, out);
-    // A round that began before this read arrived does not confirm it.
+    // A heartbeat round that began before this read arrived cannot confirm the read.
     const bool idle = m_confirmedRound == m_round;
     m_reads.push_back({id, get.key, readIndex, m_round + 1});
     if (out.isMarking()) {
@@ -61,7 +61,8 @@ void Raft::confirmRounds(const Moment& moment, Out& out)
     m_confirmedRound = confirmed;
     auto round = m_rounds.begin();
     while (round != m_rounds.end() && round->number <= confirmed) {
-        // §6.4.1: the followers' promises began after the round did. Their clocks may run faster.
+        // §6.4.1: the followers promised not to vote after the round began, so the lease counts
+        // from the round's start. It is shortened because their clocks may run faster.
         const auto timeout = static_cast<double>(parameters().electionTimeoutLow.count());
         const auto length = timeout / parameters().leaseDriftBound;
         m_leaseUntil = round->begun + Duration(static_cast<Duration::rep>(length));
@@ -89,8 +90,8 @@ void Raft::serveReads(Out& out)
 
 bool Raft::holdsLease(const Moment& moment) const
 {
-    // A node that was told to campaign gets votes although there is a leader (§4.2.3), and the
-    // message may arrive late. So this term has no lease any more.
+    // A node that has received TimeoutNow gets votes although there is a leader (§4.2.3), and that
+    // message may arrive late. So a leader that has sent it has no lease for the rest of its term.
     return parameters().readMode == ReadMode::Lease && !m_handsOver && moment.now < m_leaseUntil;
 }
 

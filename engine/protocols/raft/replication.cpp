@@ -48,8 +48,9 @@ void Raft::onMessage(const Moment& moment, NodeId from, const AppendEntries& mes
     resetElectionTimer(moment, out);
 }
 
-/// The leader waits for the follower's disk, not for its state machine. So a follower answers
-/// first and executes later. It executes a few commands at once, because that saves a step.
+/// Returns true if the follower should respond first and execute the committed commands in a later
+/// step. The leader waits only for the follower's disk, not for its state machine. Fewer than
+/// minCommands commands are executed at once, because that saves a step.
 bool Raft::mayExecuteLater(Index committed) const
 {
     constexpr Index minCommands = 4;
@@ -61,8 +62,8 @@ void Raft::followLeader(const Moment& moment, NodeId leader, Out& out)
 {
     m_heardLeaderAt = moment.now;
     if (m_role == Role::PreCandidate) {
-        // Pre-votes from before this message may still be on their way. The next question uses
-        // another term, so that they do not count as answers to it.
+        // Pre-votes from before this message may still be in flight. The next RequestPreVote uses
+        // another term, so that they do not count as responses to it.
         ++m_preVoteTerm;
     }
     if (m_leader == leader && (m_role == Role::Follower || m_role == Role::Learner)) {
@@ -159,8 +160,8 @@ void Raft::onMessage(const Moment& moment, NodeId from, const Appended& message,
         onEntriesPersisted(moment, message.index, out);
         return;
     }
-    // A rejection always has a conflictIndex, unless it answers a message of an earlier term. Then
-    // it only tells the follower's term.
+    // A rejection always has a conflictIndex, unless it responds to a message of an earlier term.
+    // Such a rejection only reports the follower's term.
     const bool answersOldTerm = !message.success && message.conflictIndex == 0;
     if (found == m_progress.end() || answersOldTerm || message.index > lastIndex()) {
         out.ignoresBecause("the answer is out of date");
@@ -185,8 +186,9 @@ void Raft::onMessage(const Moment& moment, NodeId from, const Appended& message,
     }
 }
 
-/// Records an answer of this term. Returns whether it is the first one to that heartbeat round. An
-/// overtaken or duplicated answer does not show that the follower is still there.
+/// Records a follower's response in this term. Returns true if it is the first response to a newer
+/// heartbeat round. An overtaken or duplicated response does not show that the follower is still
+/// alive.
 bool Raft::recordResponse(const Moment& moment, Progress& progress, std::uint64_t round)
 {
     if (round <= progress.round) {
@@ -229,7 +231,7 @@ void Raft::onAppendAccepted(const Moment& moment, NodeId from, Index index, Out&
         }
         break;
     }
-    // Answers to heartbeats count too: in an idle cluster, a round of catching up has no entries.
+    // Responses to heartbeats count too: in an idle cluster, a catch-up round has no entries.
     advanceCatchUpRound(moment, from, match, out);
     if (advanced) {
         advanceCommitIndex(moment, out);
@@ -305,8 +307,8 @@ void Raft::appendEntry(const Moment& moment, Entry&& entry, Out& out)
     }
 }
 
-/// §10.2.2: requests that have arrived together share one write and one message. They are handled
-/// before the message that the node sends to itself.
+/// Schedules one write and one message for all requests that have arrived together (§10.2.2). The
+/// node handles these requests before the Replicate that it sends to itself.
 void Raft::scheduleBatch(Out& out)
 {
     if (!m_gathers) {
@@ -325,8 +327,8 @@ void Raft::onMessage(const Moment& moment, NodeId, const Replicate&, Out& out)
         out.applies("executesCommitted", m_commitIndex);
         commitTo(moment, m_commitIndex, out);
     }
-    // Messages that leave at once must not overtake those that still wait, so the start of a term
-    // is slow.
+    // Messages that leave at once must not overtake messages that still wait for the disk. So
+    // batching begins only when an entry of this term is durable.
     if (isLeader() && termIsDurable()) {
         broadcastEntries(moment, out);
     }
@@ -354,8 +356,8 @@ void Raft::trackOwnWrite(Out& out)
         m_matchIndex[self()] = m_written;
     } else {
         // §10.2.1: any majority of disks commits an entry, with or without the leader's. So the
-        // leader counts itself like the others, when its disk has the entry: this message waits for
-        // it.
+        // leader counts itself like a follower, once its disk has the entry. This message to itself
+        // waits for that write.
         out.send(self(), Appended{m_term, true, m_written, 0, 0, 0});
     }
 }
@@ -379,14 +381,15 @@ bool Raft::termIsDurable() const
     return own != m_matchIndex.end() && termAt(own->second) == m_term;
 }
 
-/// §10.2.1: entries need not wait for the leader's own disk. But it must remember its term first.
+/// Returns when entries may be sent. They need not wait for the leader's own disk (§10.2.1), but
+/// the leader's term must be durable first.
 node::Leaves Raft::entrySendPolicy() const
 {
     return parameters().grouped && termIsDurable() ? node::Leaves::AtOnce : node::Leaves::Durable;
 }
 
-/// When the leader answers, the result is already durable on a majority. That majority need not
-/// include the leader.
+/// Returns when replies to clients may be sent. The result is already durable on a majority by
+/// then, and that majority need not include the leader.
 node::Leaves Raft::responseSendPolicy() const
 {
     return parameters().grouped ? node::Leaves::AtOnce : node::Leaves::Durable;
@@ -503,7 +506,7 @@ void Raft::onHeartbeatTimeout(const Moment& moment, Out& out)
     }
     sendHeartbeats(moment, out);
     if (!m_reads.empty()) {
-        confirmRounds(moment, out); // A sole voter gets no answers that would confirm the round.
+        confirmRounds(moment, out); // A sole voter gets no responses that would confirm the round.
     }
     abortStalledCatchUp(moment, out);
 }
@@ -513,8 +516,8 @@ void Raft::sendHeartbeats(const Moment& moment, Out& out)
     if (hasBug(Mistake::HeartbeatsWithoutDisk)) {
         sendBareHeartbeats(out);
     }
-    // Probes and pieces of a snapshot are heartbeats too. Other followers get an empty
-    // AppendEntries after the messages that are on their way, which also detects losses.
+    // Probes and snapshot chunks serve as heartbeats too. Other followers get an empty
+    // AppendEntries behind the messages in flight, which also detects lost messages.
     PerNode<bool> done;
     for (auto& [node, progress] : m_progress) {
         if (progress.flow == Flow::Snapshot) {
@@ -539,7 +542,8 @@ void Raft::sendHeartbeats(const Moment& moment, Out& out)
     }
 }
 
-/// A mistake of real systems: these heartbeats come from a thread that knows nothing of the disk.
+/// Sends heartbeats that do not wait for the disk. This injected bug imitates real systems whose
+/// heartbeats come from a separate thread.
 void Raft::sendBareHeartbeats(Out& out)
 {
     for (const auto& [node, match] : m_matchIndex) {
@@ -579,7 +583,7 @@ void Raft::advanceCommitIndex(const Moment& moment, Out& out)
         const auto found = m_matchIndex.find(node);
         return found == m_matchIndex.end() ? Index{0} : found->second;
     });
-    // §3.6.2: an entry of an earlier term can be replaced even if a majority has it.
+    // §3.6.2: an entry of an earlier term can be replaced even if a majority has stored it.
     const bool counts = termAt(index) == m_term || hasBug(Mistake::CommitOldTermByCounting);
     if (index > m_commitIndex && counts) {
         if (out.isMarking() && termAt(index) == m_term) {
@@ -626,7 +630,7 @@ void Raft::applyEntry(const Entry& entry, Out& out)
             }
         },
         entry.command);
-    // This leader appended an entry of its own term itself, for a client that is waiting.
+    // An entry of the current term was appended by this leader, so its client is waiting here.
     if (executed && isLeader() && entry.term == m_term && entry.request) {
         if (out.isMarking() && !hasBug(Mistake::ForgetsClients)) {
             out.applies("answersClient", m_lastApplied);

@@ -10,10 +10,10 @@ namespace lightcone::protocols::raft {
 bool Raft::requireLeader(const Moment& moment, RequestId id, Out& out) const
 {
     if (isLeader()) {
-        out.ends(id); // It may have turned an earlier try away.
+        out.ends(id); // This node may have turned away an earlier attempt.
         return true;
     }
-    // A removed node does not hear of later leaders. It must not redirect clients in circles.
+    // A removed node never learns of later leaders, and must not redirect clients in circles.
     const bool recent =
         m_heardLeaderAt && moment.now <= *m_heardLeaderAt + 2 * parameters().electionTimeoutHigh;
     if (!m_leader) {
@@ -47,7 +47,8 @@ void Raft::propose(const Moment& moment, RequestId id, Command&& command, Out& o
         }
         return;
     }
-    // Any other retry is appended again. Its session makes it count once (§6.3).
+    // Any other retry is appended again. The client's session ensures that the command takes effect
+    // only once (§6.3).
     appendEntry(moment, Entry{m_term, id, std::move(command)}, out);
     if (out.isMarking()) {
         out.applies("appendsCommand", lastIndex());
@@ -166,8 +167,8 @@ void Raft::redirectPending(NodeId leader, Out& out)
     if (m_change && m_change->request) {
         redirect(m_change->request);
     }
-    // The next leader may or may not commit the entries that this leader appended. Asking it again
-    // is safe (§6.3).
+    // The next leader may or may not commit the entries that this leader appended. Their clients
+    // can safely retry there (§6.3).
     for (Index index = std::max(m_commitIndex + 1, m_logStart); index <= lastIndex(); ++index) {
         const auto& entry = *entryAt(index);
         if (entry.term == m_term && entry.request) {

@@ -7,9 +7,10 @@
 
 #include <algorithm>
 
-// A server that has lost its disk has forgotten its term, its vote and its entries. It first hears
-// from a member of every majority, and votes again only when it has the log of a leader. Those
-// members tell each candidate of the new disk, so that it forgets a vote of the old one.
+// A server that has lost its disk has forgotten its term, its vote and its entries. It first waits
+// for a report from a member of every majority, and votes again only when it has caught up with a
+// leader's log. Those members notify each candidate of the new disk, so that the candidate forgets
+// a vote of the old disk.
 namespace lightcone::protocols::raft {
 namespace {
 
@@ -58,7 +59,7 @@ public:
             if (!opening.waitsFor.empty()) {
                 return opening;
             }
-            // The operator has accepted the loss. The best log that is left should lead.
+            // The operator has accepted the loss. The node with the best remaining log should lead.
             m_isDone = own.end() == best->end();
         }
         NodeSet others(best->members.begin(), best->members.end());
@@ -69,7 +70,7 @@ public:
         if (!opening.waitsFor.empty()) {
             return opening;
         }
-        // Of two voters, each has all committed entries, and neither wins without the other.
+        // With two voters, each has all committed entries, and neither wins without the other.
         if (!isWitnessed || (best->members.size() == 2 && best->oldMembers.empty())) {
             for (const auto& [peer, position] : peers().byNode) {
                 if (position.hasData() && (!position.known || position.end() == best->end())) {
@@ -77,8 +78,8 @@ public:
                 }
             }
         }
-        // A leader notices an empty log, but not one that is shorter than it was. The next term
-        // makes it forget what this node had.
+        // A leader notices an empty log, but not a log that has become shorter. A new term makes
+        // the leader forget this node's match index.
         const auto term =
             std::max(peers().highestEpoch(), raft.term()) + (m_arrival.restored ? 1 : 0);
         if (term > raft.term()) {
@@ -103,7 +104,8 @@ public:
         return timer.kind != describe::indexOf(Timer::Election);
     }
 
-    /// When the logs match, the leader no longer counts on what this node had before.
+    /// Takes the leader's commit index as the catch-up target once the logs match. From then on,
+    /// the leader no longer relies on entries of this node's old disk.
     void afterMessage(const node::Node& node, NodeId, const node::Payload& payload,
                       const node::Effects&) override
     {
@@ -117,7 +119,8 @@ public:
         }
     }
 
-    /// Only an entry of its own term shows that a leader's commit index is complete (§6.4).
+    /// Returns true once the node has committed up to the target, and an entry of the leader's
+    /// term. Only such an entry shows that the leader's commit index is complete (§6.4).
     [[nodiscard]] bool hasCaughtUp(const node::Node& node) const override
     {
         const auto& raft = node::machineOf<Raft>(node);
@@ -129,7 +132,8 @@ public:
 private:
     [[nodiscard]] const node::Positions& peers() const { return *m_arrival.peers; }
 
-    /// Whether each majority of this position's voters has such a member.
+    /// Returns true if every majority of the voters in `best` contains a member that satisfies
+    /// `is`.
     [[nodiscard]] bool isCovered(const node::Position& best,
                                  bool (node::Positions::*is)(NodeId) const) const
     {
@@ -154,13 +158,14 @@ private:
             }
         }
         if (nodes.empty() && !m_arrival.restored) {
-            nodes.insert(self); // It was the only voter.
+            nodes.insert(self); // This node was the only voter.
         }
         return {nodes.begin(), nodes.end()};
     }
 
     node::Arrival m_arrival;
-    NodeSet m_electable; ///< the candidates that lack nothing
+    /// The candidates that this node may vote for, because they miss no entries.
+    NodeSet m_electable;
     bool m_isDone = false;
     Term m_targetTerm = 0;
     Index m_target = 0;
@@ -229,7 +234,8 @@ public:
         return 2 * whole > std::ssize(voters);
     }
 
-    /// Each leader has all committed entries (§3.6.3), and terms never decrease along a log.
+    /// Returns the index of a committed entry that the leader's message contradicts, or 0. Each
+    /// leader has all committed entries (§3.6.3), and terms never decrease along a log.
     [[nodiscard]] std::uint64_t contradicted(const node::Node& node,
                                              const node::Payload& payload) const override
     {
@@ -264,7 +270,7 @@ public:
         } else if (const auto* adopt = std::get_if<AdoptSnapshot>(&write); adopt != nullptr
                    && !disk.hasEntry(adopt->lastIndex, adopt->lastTerm)
                    && !disk.hasEntry(disk.lastIndex(), adopt->lastTerm)) {
-            // Only a log that ends in the snapshot's term is known to be a part of it.
+            // Only a log that ends in the snapshot's term is known to be contained in the snapshot.
             first = disk.snapshot ? disk.snapshot->lastIndex + 1 : 1;
         }
         for (auto index = std::max(first, disk.logStart); index <= disk.lastIndex(); ++index) {

@@ -42,7 +42,7 @@ public:
     [[nodiscard]] auto remembered() const { return std::tie(m_applied, m_newest); }
 
 private:
-    /// The newest command of a client, and where it was executed first.
+    /// A client's newest command, and the index at which it was first executed.
     struct NewestCommand
     {
         std::uint32_t sequence = 0;
@@ -74,7 +74,8 @@ private:
     std::map<NodeId, NewestCommand> m_newest;
 };
 
-/// Heartbeats prevent other nodes from electing a leader, so their sender must be able to write.
+/// Checks that a leader can write while it sends heartbeats, because they prevent the other nodes
+/// from electing another leader.
 class WorkingLeader
 {
 public:
@@ -100,7 +101,7 @@ public:
         if (waiting.term != machine.term() || waiting.index != index) {
             waiting = {machine.term(), index, newestRound(step)};
         }
-        // An answer counts once, also if its sender has missed the rounds before it.
+        // A response counts as one round, even if its sender has missed the rounds before it.
         if (round > waiting.round) {
             waiting.round = round;
             ++waiting.answered;
@@ -117,18 +118,19 @@ public:
     [[nodiscard]] auto remembered() const { return std::tie(m_waiting); }
 
 private:
-    /// Lost messages can delay an entry, but not for this many answered heartbeat rounds.
+    /// Lost messages can delay an entry, but not for this many acknowledged heartbeat rounds.
     static constexpr std::uint64_t maxRounds = 10;
 
-    /// A leader has answered all of its own rounds.
+    /// The leader's own value in answeredRound(): a leader acknowledges all of its own rounds.
     static constexpr auto everyRound = std::numeric_limits<std::uint64_t>::max();
 
-    /// The first uncommitted entry, and how many heartbeat rounds were answered while it waited.
+    /// The first uncommitted entry, and how many heartbeat rounds were acknowledged while it
+    /// waited.
     struct UncommittedEntry
     {
         Term term = 0;
         Index index = 0;
-        std::uint64_t round = 0; ///< later rounds are not counted yet
+        std::uint64_t round = 0; ///< only later rounds still count
         std::uint64_t answered = 0;
     };
 
@@ -152,8 +154,8 @@ private:
         });
     }
 
-    /// The newest round that the leader has begun. A voter that was away answers older ones at
-    /// once, and they say nothing about a new entry.
+    /// Returns the newest heartbeat round that the leader has begun. A voter that was unreachable
+    /// acknowledges older rounds in a burst, which proves nothing about a new entry.
     static std::uint64_t newestRound(const node::Step<Raft>& step)
     {
         const auto nodes = step.nodes();

@@ -33,7 +33,7 @@ void Raft::takeSnapshot(Out& out)
     }
     m_snapshot = std::make_shared<const Snapshot>(
         Snapshot{m_lastApplied, termAt(m_lastApplied), std::move(configuration), m_store});
-    m_imageReader = {}; // It would keep the old snapshot in memory.
+    m_imageReader = {}; // The reader would keep the old snapshot in memory.
     // A quarter of the entries stays, so that a follower that is only slightly behind does not need
     // the whole snapshot.
     const auto keepAfter = m_lastApplied - parameters().snapshotThreshold / 4;
@@ -90,7 +90,7 @@ void Raft::sendSnapshotChunk(const Moment& moment, NodeId follower, Out& out)
 void Raft::onMessage(const Moment& moment, NodeId from, const InstallSnapshot& message, Out& out)
 {
     if (message.term < m_term) {
-        // Leave out the round, as in the answer to an AppendEntries of an earlier term.
+        // Leave out the round, as in the response to an AppendEntries of an earlier term.
         out.applies("refusesOldTerm", m_term);
         out.refusesBecause("term {} is over", message.term);
         out.send(from, SnapshotStored{m_term, message.lastIndex, 0, false, 0});
@@ -107,7 +107,7 @@ void Raft::onMessage(const Moment& moment, NodeId from, const InstallSnapshot& m
     SnapshotStored answer{m_term, message.lastIndex, 0, false, message.round};
     if (message.lastIndex <= m_commitIndex) {
         out.applies("skipsPiece");
-        answer.done = true; // Everything that it covers is here already.
+        answer.done = true; // This node has already committed all that the snapshot covers.
     } else if (!isStaleChunk(message)) {
         answer.done = storeSnapshotChunk(moment, message, out);
         answer.offset = m_receiving ? m_receiving->data.size() : 0;
@@ -120,7 +120,8 @@ void Raft::onMessage(const Moment& moment, NodeId from, const InstallSnapshot& m
     resetElectionTimer(moment, out);
 }
 
-/// Whether it belongs to a snapshot that the leader has since replaced by a newer one.
+/// Returns true if the chunk belongs to a snapshot that the leader has since replaced by a newer
+/// snapshot.
 bool Raft::isStaleChunk(const InstallSnapshot& message) const
 {
     return m_receiving && m_receivingTerm == message.term
@@ -165,7 +166,7 @@ bool Raft::storeSnapshotChunk(const Moment& moment, const InstallSnapshot& messa
 void Raft::installSnapshot(const Moment& moment, const InstallSnapshot& message, kv::Store store,
                            Out& out)
 {
-    // Figure 5.3: later entries stay only if this log agrees with the snapshot's last one.
+    // Figure 5.3: later entries stay only if this log contains the snapshot's last entry.
     out.applies("installsSnapshot");
     m_receiving.reset();
     m_store = std::move(store);
@@ -197,18 +198,18 @@ void Raft::onMessage(const Moment& moment, NodeId from, const SnapshotStored& me
         return;
     }
     auto& progress = found->second;
-    // Only an answer to a later round shows that the follower has lost pieces. Other answers were
-    // overtaken.
+    // Only a response to a newer round shows that the follower has lost chunks. Other responses
+    // were overtaken.
     const bool isNewest = message.round > progress.round;
     const bool wantsOther = isNewest ? message.offset != progress.snapshotOffset
                                      : message.offset > progress.snapshotOffset;
     updateFeed(moment, from, false);
     auto* feed = m_feeds.find(from);
-    // It has answered a heartbeat that was sent after the piece, and still wants that piece.
+    // The chunk was lost if the follower responds to a later heartbeat and still asks for it.
     const bool wasLost = feed != nullptr && feed->isBusy() && message.round > feed->round
         && message.offset == progress.snapshotOffset;
-    // A follower without any piece sends the same answer as one that rejects a message of an
-    // earlier term. So this answer does not confirm a heartbeat round.
+    // A follower without any chunk sends the same response as a follower that rejects a message of
+    // an earlier term. So this response does not confirm a heartbeat round.
     const bool hasSome = message.done || message.offset != 0;
     const bool newRound = hasSome && recordResponse(moment, progress, message.round);
     if (message.done) {

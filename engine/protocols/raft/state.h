@@ -17,7 +17,7 @@
 #include <variant>
 #include <vector>
 
-/// The parts that a node's state is made of.
+/// The types that make up a node's state.
 namespace lightcone::protocols::raft {
 
 template <class T>
@@ -66,7 +66,7 @@ constexpr auto facets(describe::Tag<PartialSnapshot>)
     return std::array{describe::FieldFacet{"data", describe::Facet::Detail}};
 }
 
-/// The configuration from an entry of the log; index 0 for the initial one.
+/// A configuration with the index of its log entry. The initial configuration has index 0.
 struct PlacedConfiguration
 {
     Index index = 0;
@@ -76,20 +76,21 @@ BOOST_DESCRIBE_STRUCT(PlacedConfiguration, (), (index, configuration))
 
 /// How a leader sends entries to one follower.
 enum class Flow : std::uint8_t {
-    Probe, ///< searches for the point where the logs differ: one message at a time
-    Replicate, ///< logs match: sends ahead without waiting, up to the window
-    Snapshot, ///< the follower needs discarded entries: sends the snapshot in pieces
+    Probe, ///< searches for the point where the logs differ, one message at a time
+    Replicate, ///< the logs match: pipelines messages, up to the window
+    Snapshot, ///< the follower needs discarded entries: sends the snapshot in chunks
 };
 BOOST_DESCRIBE_ENUM(Flow, Probe, Replicate, Snapshot)
 
 struct Progress
 {
     Flow flow = Flow::Probe;
-    bool waiting = false; ///< Probe and Snapshot: for an answer, or for the next heartbeat
-    boost::container::small_vector<Index, 8> inFlight{}; ///< Replicate: last index of each message
-    Instant heardAt{}; ///< when the follower last answered in this term
-    std::uint64_t round = 0; ///< the newest heartbeat round that it has answered
-    Index snapshotIndex = 0; ///< Snapshot: which one
+    bool waiting = false; ///< Probe: true while waiting for a response or the next heartbeat
+    /// Replicate: the last index of each unacknowledged message.
+    boost::container::small_vector<Index, 8> inFlight{};
+    Instant heardAt{}; ///< when the follower last responded in this term
+    std::uint64_t round = 0; ///< the newest heartbeat round that the follower has acknowledged
+    Index snapshotIndex = 0; ///< Snapshot: the last index of the snapshot that is being sent
     std::uint64_t snapshotOffset = 0;
     std::shared_ptr<const std::string> snapshotData{}; ///< see kv::smallImageOf
 };
@@ -110,11 +111,11 @@ struct PendingRead
     RequestId request{};
     std::string key{};
     Index readIndex = 0;
-    std::uint64_t round = 0; ///< the heartbeat round that confirms it
+    std::uint64_t round = 0; ///< the heartbeat round that confirms leadership for this read
 };
 BOOST_DESCRIBE_STRUCT(PendingRead, (), (request, key, readIndex, round))
 
-/// A heartbeat round that a majority has not answered yet.
+/// A heartbeat round that a majority has not acknowledged yet.
 struct Round
 {
     std::uint64_t number = 0;
@@ -122,9 +123,9 @@ struct Round
 };
 BOOST_DESCRIBE_STRUCT(Round, (), (number, begun))
 
-/// The progress of a new server. It has caught up when a round took less than an election timeout.
-/// A round is the replication of everything that was in the leader's log when the round began
-/// (§4.2.1).
+/// The progress of a new server that is catching up. Each round replicates the entries that the
+/// leader had when the round began. The server has caught up when a round takes less than an
+/// election timeout (§4.2.1).
 struct CatchUp
 {
     std::uint32_t round = 1;
@@ -137,7 +138,7 @@ BOOST_DESCRIBE_STRUCT(CatchUp, (), (round, until, begun, done))
 /// A change of members that this leader executes.
 struct MemberChange
 {
-    RequestId request{}; ///< none if an earlier leader began it
+    RequestId request{}; ///< empty if an earlier leader began the change
     NodeSet voters{}; ///< the new voters
     PerNode<CatchUp> catchUp{};
 };
@@ -148,7 +149,7 @@ struct Transfer
 {
     RequestId request{};
     NodeId to{};
-    bool told = false; ///< TimeoutNow was sent
+    bool told = false; ///< true if TimeoutNow was sent
 };
 BOOST_DESCRIBE_STRUCT(Transfer, (), (request, to, told))
 

@@ -4,12 +4,13 @@
 #include <utility>
 
 // A thrifty leader sends new entries at once only to the followers that complete its majority. The
-// others get many entries in few messages, and sync their disks less often. Safety does not depend
-// on it: to a follower, a held entry is a late message.
+// other followers get many entries in few messages, and sync their disks less often. Safety is not
+// affected: to a follower, a held entry is just a late message.
 namespace lightcone::protocols::raft {
 
-/// Whether enough other voters are ahead of this follower. If one of those fails or is slow, this
-/// follower overtakes it with the held entries, and from then on gets entries at once.
+/// Returns true if entries may be held back from this follower, because enough other voters are
+/// ahead of it. If one of those voters fails or is slow, this follower overtakes that voter with
+/// the held entries, and from then on gets entries at once.
 bool Raft::mayDelayEntries(NodeId follower) const
 {
     const auto& settings = parameters();

@@ -37,7 +37,7 @@ void Raft::beginTransfer(const Moment& moment, RequestId id, NodeId to, Out& out
         m_transfer = Transfer{id, to, false};
         out.learns(subjects::transfer, "");
         out.waits(id, "successor", to, subjects::leader);
-        // §3.10: a successor that has failed must not keep the clients out.
+        // §3.10: a successor that has failed must not block the clients forever.
         out.arm(Timer::Transfer, parameters().electionTimeoutHigh);
         m_leaseUntil = moment.now;
         if (m_holdsEntries) {
@@ -92,14 +92,15 @@ void Raft::endTransfer(const Moment& moment, Out& out)
         out.refuse(m_transfer->request,
                    fmt::format("n{} did not catch up in time", m_transfer->to.value));
     }
-    // The other node was told to campaign and may still take over, so the result is unknown.
+    // If TimeoutNow was sent, the successor may still take over. The outcome is unknown, so the
+    // request gets no reply.
     m_transfer.reset();
     if (isLeader()) {
         continueMemberChange(moment, out);
     }
 }
 
-/// A new leader does not continue a transfer that was requested in an earlier term.
+/// Refuses a transfer that was requested in an earlier term. A new leader does not continue it.
 void Raft::forgetTransfer(Out& out)
 {
     if (!m_transfer) {

@@ -30,7 +30,7 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Prepare& message,
     }
     auto first = std::max(message.from, m_logStart);
     if (first <= m_chosenIndex && first + chosenBatch(first) <= m_chosenIndex) {
-        // Too much for one answer: the proposer has to learn the rest first.
+        // The chosen values do not fit into one promise, so the proposer has to learn them first.
         first = m_chosenIndex + 1;
     }
     auto entries =
@@ -50,8 +50,8 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Prepare& message,
         out.ignoresBecause("its answer is on the way");
         return;
     }
-    // §2.5: the promise must outlast a crash. A repeated request is answered again, because the
-    // first answer may be lost.
+    // §2.5: the promise must survive a crash. A repeated Prepare gets another response, because the
+    // first response may be lost.
     if (!hasBug(Mistake::ForgetsPromise)) {
         out.applies("promises");
         persistBallot(message.ballot, out);
@@ -60,11 +60,11 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Prepare& message,
     out.send(from, Promise{message.ballot, first, std::move(entries), m_chosenIndex});
 }
 
-/// §2.2, phase 2 (b): only a higher promise stands in the way of a proposal.
+/// §2.2, phase 2 (b): accepts the proposals, unless this acceptor has promised a higher ballot.
 void Paxos::onMessage(const Moment& moment, NodeId from, const Accept& message, Out& out)
 {
-    // A node that is further behind learns before it votes, so a log never gets more gaps than
-    // this.
+    // A node that is further behind than this must learn before it votes, which bounds the gaps in
+    // its log.
     constexpr Slot maxGaps = 100'000;
     if (message.entries.empty() || message.first > lastSlot() + maxGaps) {
         out.ignoresBecause("it is too far behind to vote");
@@ -123,13 +123,13 @@ void Paxos::persistBallot(Ballot ballot, Out& out)
 
 node::Sync Paxos::voteSyncMode() const
 {
-    // A proposer that is not an acceptor keeps its proposals, because it may have to teach them to
-    // others.
+    // A proposer that is not an acceptor also stores its proposals, because other nodes may have to
+    // learn the values from it. Nothing waits for that write.
     const bool waits = isAcceptor() && !hasBug(Mistake::AcceptsBeforeDurable);
     return waits ? node::Sync::Forced : node::Sync::Lazy;
 }
 
-/// Whether a leader relies on this acceptor not to promise anything to others now.
+/// Returns true if a leader's lease relies on this acceptor not giving `proposer` a promise now.
 bool Paxos::isBoundByLease(const Moment& moment, NodeId proposer) const
 {
     return parameters().reads == ReadMode::Lease && m_heardLeaderAt && proposer != m_leader
@@ -137,8 +137,9 @@ bool Paxos::isBoundByLease(const Moment& moment, NodeId proposer) const
         && moment.now < *m_heardLeaderAt + parameters().electionTimeoutLow;
 }
 
-/// A restarted acceptor does not know which leader relies on it. A late heartbeat can make it
-/// follow an earlier one, so it makes no exception for the leader that it follows.
+/// Returns true while a lease from before this acceptor's restart may be valid. The acceptor does
+/// not know which leader holds that lease, and a late heartbeat can make it follow an earlier
+/// leader. So it makes no exception for the leader that it follows.
 bool Paxos::hasForgottenLease(const Moment& moment) const
 {
     return parameters().reads == ReadMode::Lease && m_leaseUntil != Instant{}

@@ -5,7 +5,7 @@ namespace lightcone::protocols::paxos {
 void describeNodes(node::Pictures& pictures)
 {
     using node::Voice;
-    // A node that can do everything is a proposer only while it has something to propose.
+    // A node with all roles is shown as a proposer only while it has something to propose.
     pictures.roles = {
         {"preparing", "", "proposer"},
         {"proposing", "", "proposer"},

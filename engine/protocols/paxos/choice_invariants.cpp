@@ -8,8 +8,8 @@
 namespace lightcone::protocols::paxos {
 namespace {
 
-/// A value counts as learned when it is on the node's own disk. Whether it was chosen is judged at
-/// once.
+/// Checks that a node learns only values that a quorum has accepted. The check runs as soon as a
+/// node learns a value, and stops for that slot once the value is on a learner's own disk.
 class LearnedMeansChosen
 {
 public:
@@ -37,7 +37,7 @@ public:
         return verdict;
     }
 
-    /// The plan never changes.
+    /// Leaves out the topology, which never changes.
     void addTo(Hasher& hasher) const { node::addFingerprint(hasher, m_learned, m_known); }
 
 private:
@@ -79,7 +79,7 @@ private:
     BySlot<bool> m_known;
 };
 
-/// P2b, and with it P2: every higher-numbered proposal has the value that was chosen.
+/// Checks P2b, and with it P2: every higher-numbered proposal has the value that was chosen.
 class ChosenStaysChosen
 {
 public:
@@ -123,8 +123,8 @@ private:
     struct SlotState
     {
         Entry chosen{};
-        std::vector<std::pair<NodeId, Entry>> issued{}; ///< while it is open: the newest proposal
-                                                        ///< of each ballot
+        /// The newest proposal of each ballot, while the slot is open.
+        std::vector<std::pair<NodeId, Entry>> issued{};
     };
 
     Verdict onIssued(NodeId who, Slot slot, const Entry& entry)
@@ -143,12 +143,13 @@ private:
         if (known == issued.end()) {
             issued.emplace_back(who, entry);
         } else {
-            known->second = entry; // A crash lost the first one together with its ballot.
+            known->second = entry; // A crash lost the earlier proposal together with its ballot.
         }
         return std::nullopt;
     }
 
-    /// Later votes on the disk would make lost proposals look as if they had been sent.
+    /// Forgets the proposals that the restarted node never sent. Otherwise, later votes on its disk
+    /// would make them look as if they had been sent.
     void forgetUnsent(const Step& step)
     {
         m_slots.forEach([&](Slot slot, SlotState& state) {
@@ -158,7 +159,8 @@ private:
         });
     }
 
-    /// An acceptor's own proposal waits for its disk, so a crash can undo it.
+    /// Returns true if the proposal has been sent. A proposer that is also an acceptor sends only
+    /// after its own vote is on disk, so a crash can discard the proposal.
     static bool hasLeft(const Step& step, NodeId who, Slot slot, const Entry& entry)
     {
         const auto* machine = step.machineOf(who);
@@ -260,8 +262,8 @@ public:
     [[nodiscard]] auto remembered() const { return std::tie(m_applied, m_slots); }
 
 private:
-    /// If a crash of this node could still undo an entry, the check waits until other nodes execute
-    /// it.
+    /// Compares the executed entry with the first execution of that slot. An entry that a crash of
+    /// this node could still undo does not count as the first execution.
     Verdict execute(const Step& step, Slot slot)
     {
         const auto* entry = step.machine().entryAt(slot);

@@ -15,13 +15,13 @@
 
 namespace lightcone::protocols::paxos {
 
-using Ballot = std::uint64_t; ///< a proposal's number, from 1; 0 is before the first
+using Ballot = std::uint64_t; ///< a proposal number, from 1; 0 is before the first ballot
 using Slot = std::uint64_t; ///< an instance of the consensus algorithm, from 1
 using NodeSet = FlatSet<NodeId>;
 template <class T>
 using PerNode = boost::container::flat_map<NodeId, T>;
 
-/// Nothing was accepted in this slot, although something was in a later one.
+/// The placeholder for a slot without an accepted proposal, when a later slot has one.
 struct Gap
 {
     friend bool operator==(const Gap&, const Gap&) = default;
@@ -35,7 +35,7 @@ struct NoOp
 };
 BOOST_DESCRIBE_STRUCT(NoOp, (), ())
 
-/// A client's proposal when only one value is chosen (Paxos Made Simple §2).
+/// A client's value in single-decree mode (Paxos Made Simple §2).
 struct Decree
 {
     std::string value;
@@ -45,8 +45,8 @@ BOOST_DESCRIBE_STRUCT(Decree, (), (value))
 
 using Command = std::variant<Gap, NoOp, Decree, kv::Put, kv::Get, kv::Delete, kv::Cas>;
 
-/// A proposal in one slot: its number and its value. `request` is the client request that it
-/// executes; empty for no-ops.
+/// A proposal in one slot: its ballot and its value. `request` identifies the client's request; it
+/// is empty for no-ops.
 struct Entry
 {
     Ballot ballot = 0;
@@ -60,7 +60,7 @@ BOOST_DESCRIBE_STRUCT(Entry, (), (ballot, request, command))
 
 using Slots = kv::Log<Entry>; ///< proposals in slot order
 
-/// Whether two proposals have the same value.
+/// Returns true if two proposals have the same value, whatever their ballots.
 inline bool sameValue(const Entry& a, const Entry& b)
 {
     return a.request == b.request && a.command == b.command;

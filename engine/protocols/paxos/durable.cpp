@@ -49,8 +49,8 @@ void Durable::apply(const Write& write)
 bool Durable::isLargeCompaction(const Write& write)
 {
     const auto* save = std::get_if<SaveSnapshot>(&write);
-    // A snapshot from another node must be written, because this log lacks its slots. For such a
-    // snapshot, keepAfter is its last slot.
+    // A snapshot from another node must be written, because this log does not have the slots that
+    // it covers. For such a snapshot, keepAfter is the snapshot's last slot.
     return save != nullptr && save->snapshot && save->keepAfter < save->snapshot->last
         && kv::isLarge(save->snapshot->store);
 }

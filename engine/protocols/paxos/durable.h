@@ -6,8 +6,8 @@
 
 namespace lightcone::protocols::paxos {
 
-/// Proposals by slot, without those up to logStart. A disk and a node change their logs by the same
-/// rules.
+/// A reference to a log of proposals that begins at the slot logStart. The disk and the node both
+/// change their logs through this type, so they follow the same rules.
 struct LogRef
 {
     Slots& log;
@@ -19,25 +19,24 @@ struct LogRef
         return slot >= logStart && slot <= last() ? &log[slot - logStart] : nullptr;
     }
 
-    /// Replaces the proposal in that slot, unless the slot was discarded. Skipped slots become
-    /// gaps.
+    /// Replaces the proposal in `slot`, unless the slot was discarded. Skipped slots become gaps.
     void put(Slot slot, const Entry& entry) const;
 
-    /// Records a chosen value. If the slot already has the same value with a higher ballot, the
-    /// ballot stays, because it was a vote.
+    /// Records a chosen value. If the slot already has the same value with a higher ballot, that
+    /// ballot stays, because it records a vote.
     void putChosen(Slot slot, const Entry& entry) const;
 
     void discardUpTo(Slot slot) const;
 };
 
-/// What survives a crash: an acceptor's accepted proposals and highest promise (Paxos Made Simple
-/// §2.2), a proposer's newest number (§2.5), and a learner's chosen values.
+/// The state that survives a crash: an acceptor's accepted proposals and highest promise (Paxos
+/// Made Simple §2.2), a proposer's newest ballot (§2.5), and a learner's chosen values.
 struct Durable
 {
     Ballot ballot = 0;
     Slots log{};
     Slot logStart = 1; ///< the slot of the log's first entry
-    Slot chosen = 0; ///< everything in the log and the snapshot up to here was chosen, maybe more
+    Slot chosen = 0; ///< all slots up to this one were chosen; later slots may be too
     SnapshotPtr snapshot{};
 
     [[nodiscard]] Slot last() const { return logStart - 1 + log.size(); }

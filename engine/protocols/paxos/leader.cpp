@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <utility>
 
-// Phase 2, and the life of a leader: one proposer for all slots (§3).
+// Phase 2 and the leader, which is the single proposer for all slots (§3).
 namespace lightcone::protocols::paxos {
 
 void Paxos::becomeLeader(const Moment& moment, Out& out)
@@ -83,8 +83,9 @@ void Paxos::proposeOpenSlots(const Moment& moment, Slot last, Out& out)
     flush(last + 1);
 }
 
-/// §3: the window, α in the paper, limits how far proposals run ahead of the chosen slots.
-/// Open slots hold at most the bytes of one batch, because a promise reports them in one message.
+/// Proposes waiting commands as far as the window allows. The window, α in §3, limits how far
+/// proposals run ahead of the chosen slots. The open slots together hold at most the bytes of one
+/// batch, because a promise reports them in one message.
 void Paxos::proposePending(const Moment& moment, Out& out)
 {
     while (m_role == Role::Leader) {
@@ -116,7 +117,8 @@ void Paxos::proposePending(const Moment& moment, Out& out)
     }
 }
 
-/// Phase 2 (a) in some slots: sends accept requests and, where this node accepts, accepts.
+/// Runs phase 2 (a) for the slots from `first` on: sends the accept requests, and accepts them
+/// locally if this node is an acceptor.
 void Paxos::propose(const Moment& moment, Slot first, Slots entries, Out& out)
 {
     const auto last = first + entries.size() - 1;
@@ -141,7 +143,7 @@ void Paxos::propose(const Moment& moment, Slot first, Slots entries, Out& out)
     countAccepted(moment, self(), own, out);
 }
 
-/// Sends the proposals of open slots below `upTo` again, to acceptors that have not answered.
+/// Resends the proposals of open slots below `upTo` to the acceptors that have not responded.
 void Paxos::resendAccepts(const Moment& moment, Slot upTo, Out& out)
 {
     for (const auto acceptor : otherAcceptors()) {
@@ -186,19 +188,19 @@ void Paxos::sendHeartbeats(const Moment& moment, Out& out)
     m_rounds.push_back({++m_round, moment.now});
     m_heardLeaderAt = moment.now;
     out.arm(Timer::Heartbeat, parameters().heartbeat);
-    if (m_round > 1) { // The first one belongs to winning the ballot.
+    if (m_round > 1) { // The first heartbeat is part of winning the ballot.
         out.applies("sendsHeartbeats", m_ballot, m_chosenIndex);
     }
     out.broadcast(others(), Heartbeat{m_ballot, m_chosenIndex, m_round});
-    // Only proposals that could have been answered by now.
+    // Resend only the proposals that were already open at the previous heartbeat.
     resendAccepts(moment, m_openAtHeartbeat, out);
     m_openAtHeartbeat = m_nextSlot;
     dropExpiredRequests(moment, out);
     confirmRounds();
 }
 
-/// A leader without a quorum of answers cannot choose anything, and would prevent others from
-/// trying.
+/// Steps down if no phase 2 quorum has responded recently. Such a leader cannot get any value
+/// chosen, and would prevent other proposers from trying.
 void Paxos::checkQuorum(const Moment& moment, Out& out)
 {
     const auto timeout = backedOffTimeout(parameters().electionTimeoutHigh);
@@ -233,13 +235,13 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Heartbeat& messag
     }
     if (isProposing()) {
         out.ignoresBecause("it uses the same ballot itself");
-        return; // The mistake has already happened.
+        return; // Two proposers share this ballot, so the bug has already taken effect.
     }
     out.applies("followsLeader");
     followLeader(moment, from, out);
     if (isAcceptor()) {
         if (parameters().reads == ReadMode::Lease && !m_onRecord) {
-            // This node has received neither Prepare nor Accept, but its answer is a promise too.
+            // This node has received neither Prepare nor Accept, but its Alive is a promise too.
             persistBallot(m_ballot, out);
         }
         out.send(from, Alive{message.ballot, message.round});
@@ -276,8 +278,9 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Alive& message, O
     confirmRounds();
 }
 
-/// A quorum of phase 2 shares an acceptor with every quorum of phase 1. After it has answered a
-/// round, no other node can complete phase 1 until one of its acceptors listens to others again.
+/// Extends the lease for each heartbeat round that a phase 2 quorum has acknowledged. That quorum
+/// shares an acceptor with every phase 1 quorum. So no other node can complete phase 1 until one of
+/// these acceptors gives promises to other proposers again.
 void Paxos::confirmRounds()
 {
     while (!m_rounds.empty()) {
@@ -304,8 +307,8 @@ void Paxos::confirmRounds()
 
 bool Paxos::holdsLease(const Moment& moment) const
 {
-    // Values that earlier leaders may have chosen must be executed first. A clock can show times
-    // before the first lease.
+    // Values that earlier leaders may have chosen must be executed first. An unset m_leaseUntil is
+    // tested separately, because a skewed clock can show an even earlier time.
     return m_role == Role::Leader && parameters().reads == ReadMode::Lease
         && m_lastApplied >= m_inherited && m_leaseUntil != Instant{} && moment.now < m_leaseUntil;
 }

@@ -25,7 +25,8 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Accepted& message
     }
 }
 
-/// §2.2: a quorum of phase 2 chooses a value, if all its acceptances are of one ballot.
+/// Counts an acceptance. A value is chosen when a phase 2 quorum has accepted it in the same ballot
+/// (§2.2).
 void Paxos::countAccepted(const Moment& moment, NodeId acceptor, const Accepted& message, Out& out)
 {
     bool news = false;
@@ -92,10 +93,10 @@ void Paxos::recordChosen(Slot slot)
     }
 }
 
-/// The leader of this ballot knows the chosen values up to slot `chosen`. Local entries of this
-/// ballot in that range are chosen, because the leader proposes one value for each slot. The node
-/// requests the values of the other slots. Each answer causes the next question, so only a
-/// heartbeat asks again, in case one of them was lost.
+/// Learns from the current ballot's leader that the slots up to `chosen` are chosen. Local entries
+/// of this ballot in that range are the chosen values, because the leader proposes one value for
+/// each slot. The node requests the other values with Learn. Each response triggers the next Learn,
+/// so only a heartbeat repeats the request, in case a message was lost.
 void Paxos::learnUpTo(const Moment& moment, NodeId leader, Slot chosen, LearnRetry asks, Out& out)
 {
     if (chosen <= m_chosenIndex) {
@@ -127,8 +128,8 @@ bool Paxos::isCatchingUp() const
     return m_chosenIndex < m_heardChosen && !isSingleDecree() && parameters().catchUpWindow != 0;
 }
 
-/// Executes newly chosen values, answers the waiting clients, and continues work that waited for
-/// room.
+/// Executes newly chosen values, replies to the waiting clients, and proposes the commands that
+/// waited for room in the window.
 void Paxos::applyChosen(const Moment& moment, Out& out)
 {
     m_tallies.erase(m_tallies.begin(), m_tallies.upper_bound(m_chosenIndex));
@@ -140,7 +141,7 @@ void Paxos::applyChosen(const Moment& moment, Out& out)
     }
     m_nextSlot = std::max(m_nextSlot, m_chosenIndex + 1);
     if (m_receiving && m_receiving->last <= m_chosenIndex) {
-        m_receiving.reset(); // The slots themselves have arrived.
+        m_receiving.reset(); // The slots that the partial snapshot covers have arrived.
     }
     if (isSingleDecree()) {
         if (m_chosenIndex > 0) {
@@ -194,9 +195,9 @@ void Paxos::executeSlot(Slot slot, Out& out)
     }
 }
 
-/// Tells waiting clients the chosen value. While none is known, it answers only clients that asked
-/// before this ballot began: no value was chosen until then. Clients that asked later may know of a
-/// value that was chosen since with a higher ballot.
+/// Replies to the waiting clients with the chosen value. If no value is known, only the inquiries
+/// from before this ballot get a reply, because no value was chosen until then. A client that asked
+/// later may know of a value that a higher ballot has chosen since.
 void Paxos::replyWithDecision(Out& out)
 {
     Decision decision;
@@ -238,7 +239,7 @@ Learn Paxos::makeLearnRequest() const
                        : Learn{m_chosenIndex + 1, 0, 0};
 }
 
-/// How many chosen slots of the log fit into one message.
+/// Returns how many chosen slots from `first` on fit into one message.
 std::size_t Paxos::chosenBatch(Slot first) const
 {
     return kv::batchLength(m_log, first - m_logStart,
@@ -262,7 +263,8 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Learn& message, O
     }
 }
 
-/// The transfer to a node that asks. Its question tells what has arrived.
+/// Returns the feed (the catch-up transfer) for the sender of a Learn, updated with what that
+/// message acknowledges. Returns nullptr if no feed is used.
 kv::Feed* Paxos::feedFor(const Moment& moment, NodeId asker, const Learn& question)
 {
     auto* feed = isSingleDecree() ? nullptr : m_feeds.open(asker, feedLimits());
@@ -270,7 +272,7 @@ kv::Feed* Paxos::feedFor(const Moment& moment, NodeId asker, const Learn& questi
         return nullptr;
     }
     feed->hear(moment.now, feedLimits(), question.from);
-    // Slots that it has accepted meanwhile can take it past what is on its way.
+    // Slots that the asker has accepted in the meantime can take it past the data in flight.
     const bool isPast = feed->snapshot
         ? question.from > *feed->snapshot
         : !feed->unanswered.empty() && question.from > feed->unanswered.back().end;
@@ -325,7 +327,7 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Chosen& message, 
     }
 }
 
-/// Adopts the chosen values that another node knows, up to a slot.
+/// Stores the chosen values that another node has reported, for the slots from `first` to `upTo`.
 void Paxos::learnChosen(const Moment& moment, Slot first, const Slots& entries, Slot upTo, Out& out)
 {
     Slots fresh;
@@ -347,7 +349,8 @@ void Paxos::learnChosen(const Moment& moment, Slot first, const Slots& entries, 
     observeChosenBallot(moment, newest, out);
 }
 
-/// A single decree: the proposer that told the others may have crashed, or its messages were lost.
+/// Asks all other nodes for the single decree. The proposer that announced the value may have
+/// crashed, or its messages may have been lost.
 void Paxos::broadcastLearn(Out& out)
 {
     if (isSingleDecree() && isLearner() && m_chosenIndex == 0) {

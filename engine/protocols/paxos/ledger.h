@@ -9,26 +9,26 @@
 #include <utility>
 #include <vector>
 
-/// Shared by the invariants: access to a step, and memory of a run.
+/// Helpers that the invariants share, to read a step and to remember earlier steps.
 namespace lightcone::protocols::paxos {
 
 using node::PerPlace;
 using node::Verdict;
 using Step = node::Step<Paxos>;
 
-/// One item for each slot from some slot on. Slots that no node has any more are removed.
+/// Stores one item for each slot. trim() removes the slots that all nodes have discarded.
 template <class T>
 class BySlot
 {
 public:
-    /// nullptr before the beginning, or if nothing was stored there.
+    /// Returns nullptr if the slot was removed or has no item yet.
     [[nodiscard]] const T* at(Slot slot) const
     {
         return slot >= m_start && slot < m_start + m_each.size() ? &m_each[slot - m_start]
                                                                  : nullptr;
     }
 
-    /// nullptr if it was already removed.
+    /// Returns nullptr if the slot was already removed.
     T* findOrCreate(Slot slot)
     {
         if (slot < m_start) {
@@ -40,7 +40,7 @@ public:
         return &m_each[slot - m_start];
     }
 
-    /// Calls function(slot, item).
+    /// Calls function(slot, item) for each stored slot.
     template <class Function>
     void forEach(Function function)
     {
@@ -74,9 +74,9 @@ private:
     std::size_t m_trimAt = 1024;
 };
 
-/// The slots that a node learned in a step, and those that are now settled: on its disk as in its
-/// memory. A node may count its own vote before its disk has it, because nothing leaves the node
-/// earlier. A crash then undoes that knowledge.
+/// Tracks the slots that a node learns, and when they become settled: on its disk as well as in its
+/// memory. A node may count its own vote before its disk has the vote, because no message leaves
+/// the node earlier. A crash then undoes what the node has learned.
 class LearnedSlots
 {
 public:
@@ -139,10 +139,10 @@ private:
     std::vector<Item> m_waiting;
 };
 
-/// "n1", for messages.
+/// Returns a name such as "n1", for violation messages.
 std::string nameOf(NodeId node);
 
-/// "put x=1", for messages.
+/// Returns a text such as "put x=1", for violation messages.
 std::string textOf(const Entry& entry);
 
 // These functions add the invariants of proposals, of chosen values, and of replies to clients.

@@ -2,11 +2,12 @@
 
 #include <algorithm>
 
-// The marks that take more than a line. card_episodes.cpp has their words.
+// Marks record what a node waits for and why, so that delays and failures can be explained. This
+// file has the marks that take more than a line; card_episodes.cpp has their texts.
 namespace lightcone::protocols::paxos {
 namespace {
 
-/// The acceptors that have not done their part, and how many of them surely complete a quorum.
+/// The acceptors that have not responded yet, and how many of them are sure to complete a quorum.
 struct QuorumShortfall
 {
     std::vector<NodeId> peers;
@@ -30,7 +31,9 @@ node::Subject Paxos::subjectOfBallot() const
     return isSingleDecree() ? subjects::decree : subjects::leader;
 }
 
-/// The request of an inherited slot may come again, and get another one.
+/// Returns the subject of a slot's marks, which is usually the slot's request. A slot inherited
+/// from an earlier leader is its own subject, because its request may be retried and get another
+/// slot.
 node::Subject Paxos::subjectOf(Slot slot) const
 {
     if (isSingleDecree()) {
@@ -43,7 +46,7 @@ node::Subject Paxos::subjectOf(Slot slot) const
 void Paxos::markTimeout(const Moment& moment, Out& out) const
 {
     if (m_leader && m_heardLeaderAt) {
-        // The clock may have jumped since.
+        // The clock may have jumped since the last heartbeat.
         out.misses(subjects::leader, "heartbeat", m_leader,
                    std::clamp(moment.now - *m_heardLeaderAt, parameters().electionTimeoutLow,
                               parameters().electionTimeoutHigh));
@@ -52,8 +55,8 @@ void Paxos::markTimeout(const Moment& moment, Out& out) const
     }
 }
 
-/// A node without a leader expects the proposer of its highest ballot to lead. `learned` names what
-/// this step has told it, if anything.
+/// Marks the wait of a node without a leader, which expects the proposer of its highest ballot to
+/// lead. `learned` names what the node has learned in this step, and may be empty.
 void Paxos::markLeaderless(std::string_view learned, Out& out) const
 {
     if (!out.isMarking() || isSingleDecree()) {
@@ -93,7 +96,8 @@ void Paxos::markPhase2(Slot first, Slot last, Out& out) const
     }
 }
 
-/// A slot that is chosen waits for the nearest open one before it, and that for the next in turn.
+/// Marks an acceptance. A chosen slot then waits behind the nearest open slot before it, which in
+/// turn waits behind the next open slot once it is chosen.
 void Paxos::markAcceptance(Slot slot, NodeId acceptor, const Tally& tally, Out& out) const
 {
     if (!m_topology->quorums.isPhase2Quorum(tally.acceptors)) {

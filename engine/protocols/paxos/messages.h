@@ -13,8 +13,8 @@
 /// The messages between nodes, the requests of clients, and the writes to disk.
 namespace lightcone::protocols::paxos {
 
-/// Phase 1a, for the slot and all after it at once (Paxos Made Simple §2.2 and §3; NextBallot in
-/// The Part-Time Parliament).
+/// Phase 1a, for the slot `from` and all later slots at once (Paxos Made Simple §2.2 and §3;
+/// NextBallot in The Part-Time Parliament).
 struct Prepare
 {
     Ballot ballot = 0;
@@ -22,17 +22,19 @@ struct Prepare
 };
 BOOST_DESCRIBE_STRUCT(Prepare, (), (ballot, from))
 
-/// A Prepare with this ballot only asks whether a leader is missing, and a Nack of it says yes.
+/// A Prepare with this ballot is a pre-vote: it only asks whether the acceptor has lost its leader.
+/// A Nack with this ballot means yes.
 constexpr Ballot preVoteBallot = 0;
 
-/// Phase 1b: the acceptor shuts out lower ballots, and reports its newest votes (LastVote).
+/// Phase 1b: the acceptor promises to reject lower ballots, and reports its newest votes
+/// (LastVote).
 struct Promise
 {
     Ballot ballot = 0;
     Slot first = 0; ///< the slot of the first entry; later than requested if the earlier ones were
                     ///< discarded
     Slots entries{}; ///< the accepted proposals, with gaps
-    Slot chosen = 0; ///< the node knows the chosen values up to here
+    Slot chosen = 0; ///< the sender knows the chosen values up to this slot
 };
 BOOST_DESCRIBE_STRUCT(Promise, (), (ballot, first, entries, chosen))
 
@@ -42,7 +44,7 @@ struct Accept
     Ballot ballot = 0;
     Slot first = 0;
     Slots entries{};
-    Slot chosen = 0; ///< the sender knows the chosen values up to here
+    Slot chosen = 0; ///< the sender knows the chosen values up to this slot
 };
 BOOST_DESCRIBE_STRUCT(Accept, (), (ballot, first, entries, chosen))
 
@@ -56,7 +58,8 @@ struct Accepted
 };
 BOOST_DESCRIBE_STRUCT(Accepted, (), (ballot, first, last, entries))
 
-/// A higher number was promised, so the proposer need not wait for this acceptor (§2.2).
+/// Rejects a ballot because a higher ballot was promised, so the proposer need not wait for this
+/// acceptor (§2.2).
 struct Nack
 {
     Ballot ballot = 0; ///< the rejected ballot
@@ -64,7 +67,7 @@ struct Nack
 };
 BOOST_DESCRIBE_STRUCT(Nack, (), (ballot, promised))
 
-/// Shows that the leader is there, and how far it knows the chosen values.
+/// Shows that the leader is alive, and up to which slot it knows the chosen values.
 struct Heartbeat
 {
     Ballot ballot = 0;
@@ -80,25 +83,25 @@ struct Alive
 };
 BOOST_DESCRIBE_STRUCT(Alive, (), (ballot, round))
 
-/// Asks what was chosen, or for the rest of a snapshot.
+/// Asks for the chosen values from a slot on, or for the rest of a snapshot.
 struct Learn
 {
     Slot from = 0;
-    Slot snapshot = 0; ///< the snapshot that is being received; 0: none
-    std::uint64_t offset = 0; ///< how much of it has arrived
+    Slot snapshot = 0; ///< the last slot of the snapshot that is being received; 0 if none
+    std::uint64_t offset = 0; ///< how much of that snapshot has arrived
 };
 BOOST_DESCRIBE_STRUCT(Learn, (), (from, snapshot, offset))
 
-/// These were chosen (Success).
+/// Announces chosen values (Success in The Part-Time Parliament).
 struct Chosen
 {
     Slot first = 0;
     Slots entries{};
-    Slot chosen = 0; ///< the sender knows the chosen values up to here
+    Slot chosen = 0; ///< the sender knows the chosen values up to this slot
 };
 BOOST_DESCRIBE_STRUCT(Chosen, (), (first, entries, chosen))
 
-/// One piece of a snapshot, for a node that lacks slots which were discarded.
+/// One piece of a snapshot, for a node that needs discarded slots.
 struct SnapshotPiece
 {
     Slot last = 0; ///< the last slot that the snapshot covers
@@ -118,13 +121,14 @@ struct Propose
 };
 BOOST_DESCRIBE_STRUCT(Propose, (), (value))
 
-/// Asks what has been chosen. A node that does not know runs a ballot (§2.3; mode=single).
+/// Asks for the chosen value. A node that does not know the value runs a ballot (§2.3;
+/// mode=single).
 struct Inquire
 {
 };
 BOOST_DESCRIBE_STRUCT(Inquire, (), ())
 
-/// The receiver acts as if it had not heard from a leader for too long (mode=multi).
+/// Makes the receiver act as if its election timer had expired (mode=multi).
 struct Campaign
 {
 };
@@ -132,7 +136,7 @@ BOOST_DESCRIBE_STRUCT(Campaign, (), ())
 
 using Request = std::variant<kv::Put, kv::Get, kv::Delete, kv::Cas, Propose, Inquire, Campaign>;
 
-/// The chosen value; none if nothing was chosen yet.
+/// The reply with the chosen value, which is nullopt if no value was chosen yet.
 struct Decision
 {
     std::optional<std::string> value{};
@@ -147,23 +151,23 @@ BOOST_DESCRIBE_STRUCT(CampaignBegun, (), (ballot))
 
 using Reply = std::variant<kv::Result, Decision, CampaignBegun>;
 
-/// An acceptor's promise, or a proposer's newest number, which it must not use again (§2.5).
+/// Stores an acceptor's promise, or a proposer's newest ballot, which it must not use again (§2.5).
 struct Pledge
 {
     Ballot ballot = 0;
 };
 BOOST_DESCRIBE_STRUCT(Pledge, (), (ballot))
 
-/// Accepted proposals.
+/// Stores accepted proposals.
 struct Vote
 {
     Slot first = 0;
     Slots entries{};
-    Slot chosen = 0; ///< how far the chosen values are known; costs no extra write
+    Slot chosen = 0; ///< the chosen values are known up to this slot; stored here to save a write
 };
 BOOST_DESCRIBE_STRUCT(Vote, (), (first, entries, chosen))
 
-/// Chosen values that other nodes reported.
+/// Stores chosen values that other nodes have reported.
 struct Lesson
 {
     Slot first = 0;
@@ -172,7 +176,7 @@ struct Lesson
 };
 BOOST_DESCRIBE_STRUCT(Lesson, (), (first, entries, chosen))
 
-/// A snapshot, the node's own or another's; slots up to keepAfter are no longer needed.
+/// Saves the node's own snapshot or a received snapshot, and discards the slots up to keepAfter.
 struct SaveSnapshot
 {
     SnapshotPtr snapshot{};

@@ -4,7 +4,8 @@
 #include <algorithm>
 #include <utility>
 
-// What keeps proposals and promises from clogging a full link. The papers leave that open.
+// Overload handling: keeps proposals and promises from clogging a saturated link. The papers do not
+// cover this.
 namespace lightcone::protocols::paxos {
 
 bool Paxos::handlesOverload() const
@@ -12,8 +13,9 @@ bool Paxos::handlesOverload() const
     return node::recoversFromOverload(parameters().release);
 }
 
-/// `learners` get this node's own acceptance after each part: it has the entries too, and is no
-/// sign of a leader. Returns the bytes of the entries' keys and values.
+/// Sends the proposals to the acceptors `to`, in several parts if necessary. `learners` get this
+/// node's own Accepted after each part, not before: that message also carries the entries, but does
+/// not show that a leader is alive. Returns the bytes of the entries' keys and values.
 std::uint64_t Paxos::sendAccept(const NodeSet& to, const NodeSet& learners, Slot first,
                                 const Slots& entries, Out& out) const
 {
@@ -40,8 +42,9 @@ bool Paxos::isAwaitingAccepted(NodeId acceptor, Slot slot, const Tally& tally) c
         && !tally.acceptors.contains(acceptor);
 }
 
-/// The slot before which proposals go to this acceptor again now. A link keeps its order, so they
-/// are lost only if it has answered a later heartbeat. Small ones are repeated without that proof.
+/// Returns the slot below which proposals are resent to this acceptor now, or 0 for none. A link
+/// keeps its order, so proposals are known to be lost only if the acceptor has acknowledged a later
+/// heartbeat. Small proposals are resent without that proof.
 Slot Paxos::admitResends(const Moment& moment, NodeId acceptor, Slot upTo)
 {
     std::uint64_t bytes = 0;
@@ -53,7 +56,7 @@ Slot Paxos::admitResends(const Moment& moment, NodeId acceptor, Slot upTo)
         m_overdue.erase(acceptor);
         return upTo;
     }
-    if (isSingleDecree()) { // There are no heartbeats.
+    if (isSingleDecree()) { // This mode has no heartbeats.
         return kv::admitRepeat(m_backoffs, acceptor, moment.now, parameters().retry, bytes) ? upTo
                                                                                             : 0;
     }
@@ -71,7 +74,8 @@ bool Paxos::isLagging(const Peer& peer) const
         > parameters().electionTimeoutHigh;
 }
 
-/// The window bounds only what is under way to the quickest quorum.
+/// Adds a chosen entry to the backlog of each lagging acceptor that has not accepted it. The window
+/// bounds only the data in flight to the fastest quorum.
 void Paxos::countBacklogs(const Entry& chosen, const Tally& tally)
 {
     for (const auto& [acceptor, peer] : m_peers) {
@@ -83,7 +87,8 @@ void Paxos::countBacklogs(const Entry& chosen, const Tally& tally)
     }
 }
 
-/// Those that are left out learn the values later. If a quorum needs them, they get repeats.
+/// Returns the other acceptors, without those whose backlog is too large. The omitted acceptors
+/// learn the values later. If a quorum needs them, the proposals are resent to them.
 NodeSet Paxos::acceptorsThatKeepUp() const
 {
     auto acceptors = otherAcceptors();
@@ -95,8 +100,9 @@ NodeSet Paxos::acceptorsThatKeepUp() const
     return acceptors;
 }
 
-/// A large promise can take longer than an election timeout, and each new ballot asks for another.
-/// So the time-outs double with each such ballot after the first, until there is a leader.
+/// Counts a ballot with a large promise. Such a promise can take longer than an election timeout,
+/// and each new ballot asks for another promise. So the timeouts double with each such ballot after
+/// the first, until there is a leader.
 void Paxos::countLargeBallot(std::uint64_t promisedBytes)
 {
     if (promisedBytes > kv::Feed::little && handlesOverload()) {
@@ -110,10 +116,10 @@ Duration Paxos::backedOffTimeout(Duration timeout) const
     return kv::backedOff(timeout, std::clamp(m_largeBallots, 1U, maxBallots) - 1);
 }
 
-/// Drops the commands that wait for the window, and whose clients have given up.
+/// Drops the commands that wait for room in the window and whose deadline has passed.
 void Paxos::dropExpiredRequests(const Moment& moment, Out& out)
 {
-    // They are proposed in order, so the last rows are those that still wait.
+    // Commands are proposed in order, so those that still wait are at the end of m_waiting.
     const auto waiting = std::ranges::count(m_wants, Slot{0}, &Want::slot);
     m_waiting.erase(m_waiting.begin(), m_waiting.end() - std::min(waiting, std::ssize(m_waiting)));
     std::erase_if(m_waiting, [&](const WaitingWant& each) {

@@ -17,7 +17,8 @@ namespace lightcone::protocols::paxos {
 
 /// How many values there are to agree on.
 enum class Mode : std::uint8_t {
-    Single, ///< one: the algorithm of Paxos Made Simple §2, the synod of The Part-Time Parliament
+    /// One value: the algorithm of Paxos Made Simple §2, the synod of The Part-Time Parliament.
+    Single,
     Multi, ///< a log of values: the state machine of §3, the parliament
 };
 BOOST_DESCRIBE_ENUM(Mode, Single, Multi)
@@ -25,25 +26,25 @@ BOOST_DESCRIBE_ENUM(Mode, Single, Multi)
 /// Which sets of acceptors are quorums.
 enum class QuorumKind : std::uint8_t {
     Counted, ///< any q1 acceptors in phase 1, any q2 in phase 2
-    Grid, ///< acceptors stand in rows: a whole row in phase 1, a whole column in phase 2
+    Grid, ///< the acceptors form a grid: a whole row in phase 1, a whole column in phase 2
 };
 BOOST_DESCRIBE_ENUM(QuorumKind, Counted, Grid)
 
 /// How nodes learn that a value was chosen (Paxos Made Simple §2.3).
 enum class Learning : std::uint8_t {
-    Distinguished, ///< acceptors tell the proposer, and it tells the learners
-    Everyone, ///< acceptors tell every learner
+    Distinguished, ///< acceptors notify the proposer, which notifies the learners
+    Everyone, ///< acceptors notify every learner
 };
 BOOST_DESCRIBE_ENUM(Learning, Distinguished, Everyone)
 
 /// How a leader ensures that a read sees every write acknowledged before it.
 enum class ReadMode : std::uint8_t {
     Log, ///< sends the read through the log like a write
-    Lease, ///< relies on no other node leading for a while; otherwise through the log
+    Lease, ///< reads locally while no other node can lead; otherwise uses the log
 };
 BOOST_DESCRIBE_ENUM(ReadMode, Log, Lease)
 
-/// Mistakes that people really make with Paxos.
+/// The bugs that can be injected. Each of them is a mistake that people really make with Paxos.
 enum class Mistake : std::uint8_t {
     None,
     ForgetsPromise,
@@ -96,11 +97,11 @@ BOOST_DESCRIBE_STRUCT(Parameters, (),
                        snapshotThreshold, snapshotChunk, mistake, catchUpWindow, catchUpLog,
                        preVote, release))
 
-/// The nodes of a list such as "n1 n3 n4"; all nodes if it is empty. The error names the parameter
-/// and the unknown word.
+/// Parses a list of nodes such as "n1 n3 n4". An empty list means all nodes. The error names the
+/// parameter and the unknown word.
 Result<NodeSet> parseNodes(std::string_view parameter, std::string_view text, std::uint32_t nodes);
 
-/// Returns one sentence about the first parameter that is out of range.
+/// Fails with a one-sentence error about the first parameter that is out of range.
 Result<void> validate(const Parameters&);
 
 } // namespace lightcone::protocols::paxos

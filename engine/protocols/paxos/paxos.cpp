@@ -32,8 +32,8 @@ void Paxos::onStart(const Moment& moment, const Durable& disk, Out& out)
     applyChosen(moment, out);
     m_onRecord = disk.ballot != 0;
     if (m_onRecord) {
-        // Before its restart, this node may have let a leader rely on it for a while. Without this
-        // line a lease would not survive a restart.
+        // Before its restart, this node may have granted a leader a lease. Without this line, the
+        // lease would not survive the restart.
         m_heardLeaderAt = moment.now;
         if (parameters().reads == ReadMode::Lease) {
             m_leaseUntil = moment.now + parameters().electionTimeoutLow;
@@ -56,7 +56,7 @@ void Paxos::onTimer(const Moment& moment, Timer timer, std::uint64_t about, Out&
     case Timer::Election:
         if (isBoundByLease(moment, self())) {
             out.applies("honoursLease");
-            resetElectionTimer(moment, out); // Only a timer that a user fires comes this early.
+            resetElectionTimer(moment, out); // Only a user can fire the timer this early.
         } else if (m_role != Role::Leader) {
             markTimeout(moment, out);
             out.applies("missesLeader");

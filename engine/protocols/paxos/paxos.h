@@ -19,28 +19,30 @@
 
 namespace lightcone::protocols::paxos {
 
-/// Which of a node's timers.
 enum class Timer : std::uint8_t {
-    Election, ///< the node has not heard from a leader for too long
+    Election, ///< no message from a leader has arrived for too long
     Heartbeat,
-    Retry, ///< some nodes have not answered a Prepare or an Accept
+    Retry, ///< some nodes have not responded to a Prepare or an Accept
     BackOff, ///< the pause after a rejection is over
-    CatchUp, ///< a single decree: nothing learned yet, ask the others
-    PeerReplaced, ///< a driver fires it about a peer whose disk was replaced
+    CatchUp, ///< single decree: no value was learned yet, so the node asks the others
+    PeerReplaced, ///< fired by the driver when a peer's disk was replaced
 };
 BOOST_DESCRIBE_ENUM(Timer, Election, Heartbeat, Retry, BackOff, CatchUp, PeerReplaced)
 
-/// What the marks are about, besides requests and slots.
+/// The subjects of marks, apart from requests and slots. A mark records what its subject waits for,
+/// or why.
 namespace subjects {
-constexpr node::Subject leader{"leader", 0}; ///< why the node has none
+constexpr node::Subject leader{"leader", 0}; ///< why the node has no leader
 constexpr node::Subject decree{"decree", 0}; ///< the ballots for a single decree
-constexpr node::Subject answer{"answer", 0}; ///< a peer answers at once, whatever else it waits for
+/// Has no waits of its own: a peer responds at once, whatever else it waits for.
+constexpr node::Subject answer{"answer", 0};
 } // namespace subjects
 
-/// A process of Lamport's consensus algorithm: proposer, acceptor and learner as its plan says, for
-/// one decree or a log of them. Sections refer to "Paxos Made Simple" (2001) unless they name "The
-/// Part-Time Parliament" (1998). One source file for each part of the protocol: proposer (phase 1),
-/// pre_vote, acceptor, leader (phase 2, heartbeats), learner, snapshot, requests.
+/// A process of Lamport's consensus algorithm, for a single decree or a log of decrees. The
+/// Topology says whether it is a proposer, an acceptor and a learner. Sections refer to "Paxos Made
+/// Simple" (2001) unless they name "The Part-Time Parliament" (1998). Each part of the protocol has
+/// its own source file: proposer (phase 1), pre_vote, acceptor, leader (phase 2, heartbeats),
+/// learner, snapshot, requests.
 class Paxos
 {
 public:
@@ -70,12 +72,12 @@ public:
     [[nodiscard]] const Topology& topology() const { return *m_topology; }
     [[nodiscard]] Role role() const { return m_role; }
 
-    /// The highest number that this node has promised, used or seen.
+    /// Returns the highest ballot that this node has promised, used or seen.
     [[nodiscard]] Ballot ballot() const { return m_ballot; }
     [[nodiscard]] NodeId leader() const { return m_leader; }
     [[nodiscard]] const NodeSet& votes() const { return m_votes; }
 
-    /// The acceptors whose promises support this node's newest ballot.
+    /// Returns the acceptors whose promises support this node's newest ballot.
     [[nodiscard]] const NodeSet& promisedBy() const { return m_promisedBy; }
     [[nodiscard]] const Slots& log() const { return m_log; }
     [[nodiscard]] Slot logStart() const { return m_logStart; }
@@ -92,16 +94,18 @@ public:
     [[nodiscard]] const SnapshotPtr& snapshot() const { return m_snapshot; }
     [[nodiscard]] const std::string& readKey() const { return m_readKey; }
 
-    /// The proposal in that slot; nullptr if there is none, or it was discarded.
+    /// Returns the proposal in `slot`, or nullptr if the log does not reach the slot or has
+    /// discarded it.
     [[nodiscard]] const Entry* entryAt(Slot slot) const;
 
-    /// Whether this node knows the chosen value of that slot.
+    /// Returns true if this node knows the chosen value of `slot`.
     [[nodiscard]] bool isChosen(Slot slot) const
     {
         return slot <= m_chosenIndex || m_chosenAhead.contains(slot);
     }
 
-    /// Whether an incomplete quorum counts this acceptor, whose disk was replaced.
+    /// Returns true if this node must forget the vote of `acceptor`, whose disk was replaced,
+    /// because an incomplete quorum counts that vote.
     [[nodiscard]] bool mustForget(NodeId acceptor) const;
 
 private:
@@ -136,7 +140,7 @@ private:
     [[nodiscard]] bool isBoundByLease(const Moment&, NodeId proposer) const;
     void persistBallot(Ballot, Out&);
 
-    // leader.cpp: phase 2 and the leader's life
+    // leader.cpp: phase 2 and leadership
     void becomeLeader(const Moment&, Out&);
     void proposeOpenSlots(const Moment&, Slot last, Out&);
     void proposePending(const Moment&, Out&);
@@ -242,18 +246,19 @@ private:
     NodeId m_leader{};
     NodeSet m_votes{}; ///< acceptors that promised; in phase 2 of a single decree, those that
                        ///< accepted
-    Slots m_log{}; ///< proposals that were accepted here, or learned
-    Slot m_chosenIndex = 0; ///< this node knows the chosen values up to here
+    Slots m_log{}; ///< the proposals that this node has accepted or learned
+    Slot m_chosenIndex = 0; ///< this node knows the chosen values up to this slot
     Slot m_lastApplied = 0;
     std::uint32_t m_quorum = 0; ///< the minimum number of votes in this phase
     NodeSet m_promisedBy{};
     std::vector<Want> m_wants{};
     std::map<Slot, Entry> m_found{}; ///< Preparing: the highest-numbered proposal for each slot
     std::map<Slot, Tally> m_tallies{};
-    boost::container::flat_set<Slot> m_chosenAhead{}; ///< chosen slots after one that is not known
+    /// Chosen slots after a slot whose value is unknown.
+    boost::container::flat_set<Slot> m_chosenAhead{};
     Slot m_nextSlot = 1; ///< leader: the slot of the next proposal
     Slot m_inherited = 0; ///< leader: the last open slot when it became leader
-    Slot m_openAtHeartbeat = 1; ///< leader: the value of nextSlot at that time
+    Slot m_openAtHeartbeat = 1; ///< leader: m_nextSlot at the previous heartbeat
     kv::Store m_store{};
     Slot m_logStart = 1;
     SnapshotPtr m_snapshot{};
@@ -264,25 +269,28 @@ private:
     PerNode<Peer> m_peers{};
     std::vector<Round> m_rounds{};
     std::uint64_t m_round = 0;
-    /// Leader: no other node leads before this. After a restart: the end of any lease that relies
-    /// on this node.
+    /// On a leader, the time before which no other node can lead. After a restart, the end of any
+    /// lease that relies on this node.
     Instant m_leaseUntil{};
     std::optional<Instant> m_heardLeaderAt{};
 
-    /// Whether the disk shows that this node has taken part. Only then must it wait after a
-    /// restart, until a lease that relies on it has ended.
+    /// True if the disk shows that this node has taken part in a ballot. Only such a node must wait
+    /// after a restart until any lease that relies on it has ended.
     bool m_onRecord = false;
     std::uint64_t m_wantsAtBallot = 0; ///< single decree: the number of requests when the ballot
                                        ///< began
-    std::string m_readKey{}; ///< the key of the newest read that was answered without the log
-    kv::Feeds m_feeds{}; ///< the nodes that learn from this one
-    Slot m_heardChosen = 0; ///< a leader knows the chosen values up to here
-    std::optional<NodeSet> m_leaderless{}; ///< during a pre-vote: acceptors that hear no leader
+    std::string m_readKey{}; ///< the key of the newest read that was served without the log
+    kv::Feeds m_feeds{}; ///< the transfers to nodes that are catching up from this node
+    Slot m_heardChosen = 0; ///< the highest slot that a leader has reported as chosen
+    std::optional<NodeSet> m_leaderless{}; ///< during a pre-vote: acceptors that have no leader
     kv::Pace m_pace{};
     PerNode<Overdue> m_overdue{};
-    PerNode<std::uint64_t> m_backlogs{}; ///< bytes that were chosen without an acceptor that lags
-    kv::Backoffs<NodeId> m_backoffs{}; ///< of this ballot's promises, or its single decree
-    std::uint32_t m_largeBallots = 0; ///< with large promises, since this node had a leader
+    /// For each lagging acceptor, the bytes that were chosen without it.
+    PerNode<std::uint64_t> m_backlogs{};
+    /// Limits repeats of this ballot's promises, or of its single decree.
+    kv::Backoffs<NodeId> m_backoffs{};
+    /// Ballots with large promises since this node last had a leader.
+    std::uint32_t m_largeBallots = 0;
     std::vector<WaitingWant> m_waiting{};
 
     BOOST_DESCRIBE_CLASS(Paxos, (), (), (),
@@ -333,7 +341,7 @@ constexpr auto facets(Tag<Paxos>)
 
 } // namespace lightcone::protocols::paxos
 
-// Instantiated once, in protocol.cpp, because the code that follows from the field lists is large.
+// Instantiated once, in protocol.cpp, because the code generated from the field lists is large.
 namespace lightcone::node {
 extern template class TypedPayload<protocols::paxos::Message>;
 extern template class TypedPayload<protocols::paxos::Request>;

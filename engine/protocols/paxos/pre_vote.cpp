@@ -1,11 +1,12 @@
 #include "engine/protocols/paxos/paxos.h"
 
-// A higher ballot deposes a healthy leader. So a node may first ask whether the acceptors miss a
-// leader too, as in Raft (Ongaro 2014, §9.6). The papers on Paxos leave elections open. Safety does
-// not depend on the answers, and nodes of release 0.2 always say yes.
+// A higher ballot deposes a healthy leader. So a node may first ask whether the acceptors have lost
+// their leader too, as in Raft (Ongaro 2014, §9.6). The papers on Paxos leave elections open.
+// Safety does not depend on the responses, and nodes of release 0.2 always grant the pre-vote.
 namespace lightcone::protocols::paxos {
 
-/// A node that catches up has the least reason to trust its time-out, so it always asks.
+/// Begins a pre-vote or a ballot after an election timeout. A node that is catching up has the
+/// least reason to trust its timeout, so it always begins with a pre-vote.
 void Paxos::suspectLeader(const Moment& moment, Out& out)
 {
     if (isSingleDecree() || !(parameters().preVote || isCatchingUp())) {
@@ -26,7 +27,8 @@ void Paxos::suspectLeader(const Moment& moment, Out& out)
 
 void Paxos::handlePreVote(const Moment& moment, NodeId from, Slot firstLacking, Out& out)
 {
-    // Such a proposer would give up its ballot to learn first, and keep this one from leading.
+    // If this proposer is far ahead, the asker would have to abandon its ballot to learn first, and
+    // would only keep this node from leading.
     const bool isFarAhead = m_topology->isProposer(self()) && firstLacking <= m_chosenIndex
         && (firstLacking < m_logStart || firstLacking + chosenBatch(firstLacking) <= m_chosenIndex);
     if (m_role == Role::Leader) {
@@ -41,8 +43,9 @@ void Paxos::handlePreVote(const Moment& moment, NodeId from, Slot firstLacking, 
     }
 }
 
-/// A node that is far behind is busy with the transfer, and may be late in reading heartbeats. So
-/// it waits longer before it agrees with another node's suspicion.
+/// Returns true if this node still believes in a leader other than `asker`. A node that is far
+/// behind is busy with catching up, and may read heartbeats late. So it waits longer before it
+/// grants a pre-vote.
 bool Paxos::trustsLeader(const Moment& moment, NodeId asker) const
 {
     if (!m_heardLeaderAt || moment.now < *m_heardLeaderAt || m_leader == asker) {

@@ -4,8 +4,8 @@
 #include <map>
 #include <utility>
 
-// Invariants of ballots, promises and proposals. Each looks only at the node that has just made a
-// step, and only at what is new there.
+// Invariants of ballots, promises and proposals. Each examines only the changes on the node that
+// has just made a step.
 namespace lightcone::protocols::paxos {
 namespace {
 
@@ -45,8 +45,8 @@ private:
     std::map<Ballot, NodeId> m_owners;
 };
 
-/// A promise counts from the moment at which its proposer counts it, because it has then left the
-/// acceptor.
+/// Checks that an acceptor keeps its promises. A promise is binding from the moment at which the
+/// proposer counts it, because it has certainly been sent by then.
 class PromisesAreKept
 {
 public:
@@ -106,7 +106,7 @@ private:
     }
 
     PerPlace<CountedPromise> m_promises;
-    PerPlace<Ballot> m_lost; ///< the highest promise that went with a lost disk
+    PerPlace<Ballot> m_lost; ///< the highest promise that was lost with a replaced disk
 };
 
 class Validity
@@ -124,7 +124,7 @@ public:
         for (const auto& want : step.machine().pendingRequests()) {
             remember(want);
         }
-        // A node that is its own quorum answers in the same step.
+        // A node that is its own quorum replies in the same step.
         NodeSet answered;
         const auto note = [&](RequestId request, const auto&) { answered.insert(request.client); };
         step.forEachReply<kv::Result>(note);
@@ -188,7 +188,7 @@ private:
     bool m_forgets = false;
 };
 
-/// P2c, with the acceptors on whose promises the proposal rests as its set S.
+/// Checks P2c. The set S consists of the acceptors whose promises support the proposal.
 class ValuesFollowPromises
 {
 public:
@@ -239,11 +239,13 @@ private:
         Slots log{};
         Slot logStart = 1;
         boost::container::flat_set<Slot> issued{};
-        Ballot unseen = 0; ///< the proposals accepted before this ballot are unknown
+        /// A ballot that is not checked, because the proposals accepted before it are unknown.
+        Ballot unseen = 0;
         bool looked = false;
     };
 
-    /// A replaced acceptor no longer shows what it had accepted when it gave its promises.
+    /// Excludes the ballots that count the restarted acceptor's promise from the check. Its
+    /// replaced disk no longer shows what it had accepted when it gave the promise.
     void forgetPromises(const Step& step)
     {
         for (std::size_t place = 0; place < step.nodes().size(); ++place) {
@@ -281,7 +283,7 @@ private:
                 && (machine->isChosen(slot)
                     || (entry != nullptr && entry->ballot >= issued.ballot));
             if (unclear) {
-                return std::nullopt; // It has moved on since it promised.
+                return std::nullopt; // The acceptor's slot has changed since the promise.
             }
             if (entry != nullptr && !entry->isGap()
                 && (highest == nullptr || entry->ballot > highest->ballot)) {

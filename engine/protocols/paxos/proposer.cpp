@@ -4,12 +4,12 @@
 #include <algorithm>
 #include <utility>
 
-// Phase 1: a proposer finds a number that a quorum has not promised to reject, and learns what may
-// already be chosen (§2.2). One Prepare covers all slots (§3).
+// Phase 1: a proposer finds a ballot that a quorum has not promised to reject, and learns which
+// values may already be chosen (§2.2). One Prepare covers all slots (§3).
 namespace lightcone::protocols::paxos {
 
-/// §2.5: each ballot belongs to one proposer. With p proposers, the first one uses 1, 1 + p,
-/// 1 + 2p, …
+/// Returns this proposer's lowest ballot above `after`. Each ballot belongs to one proposer (§2.5):
+/// of p proposers, the first uses 1, 1 + p, 1 + 2p, …
 Ballot Paxos::nextBallot(Ballot after) const
 {
     if (hasBug(Mistake::SharedBallots)) {
@@ -44,7 +44,8 @@ void Paxos::beginBallot(const Moment& moment, Out& out)
     }
     persistBallot(m_ballot, out);
     if (isAcceptor()) {
-        // The node's own acceptor promises too. Its messages wait until that is on disk.
+        // The node's own acceptor promises too. The node's messages wait until that promise is on
+        // disk.
         m_votes.insert(self());
         if (m_chosenIndex < lastSlot()) {
             const auto from = std::max(m_chosenIndex + 1, m_logStart);
@@ -80,7 +81,8 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Promise& message,
             countLargeBallot(bytesIn(message.entries));
         }
         if (!m_leader && m_largeBallots > 1) {
-            // Newer answers wait behind this one. Another ballot would only lengthen their queue.
+            // Newer promises are queued behind this promise. Another ballot would only lengthen
+            // that queue.
             resetElectionTimer(moment, out);
         }
         return;
@@ -91,7 +93,7 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Promise& message,
     }
     if (message.chosen > m_chosenIndex) {
         if (message.first > m_chosenIndex + 1) {
-            // This node lacks too many chosen values, or the other node has discarded them.
+            // This node misses too many chosen values, or the acceptor has discarded them.
             out.note("gives up ballot {}: must first learn what n{} knows", m_ballot, from.value);
             out.sleeps(subjectOfBallot(), "behind");
             out.applies("learnsFirst", m_chosenIndex);
@@ -117,7 +119,8 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Promise& message,
     }
 }
 
-/// In a log, its acceptances may count: it promises nothing until their slots are chosen.
+/// In mode=multi, the old disk's acceptances may still count, because the replaced acceptor gives
+/// no promise until their slots are chosen.
 bool Paxos::mustForget(NodeId acceptor) const
 {
     const auto tally = isSingleDecree() ? m_tallies.find(1) : m_tallies.end();
@@ -127,7 +130,8 @@ bool Paxos::mustForget(NodeId acceptor) const
         && node::hasChange(parameters().release, "forgetsLostPromises");
 }
 
-/// The new disk has neither the promise nor the acceptance. The next retry asks its node again.
+/// Stops counting an acceptor whose disk was replaced, because the new disk has neither the promise
+/// nor the acceptance. The next retry asks that acceptor again.
 void Paxos::forgetVotes(NodeId acceptor, Out& out)
 {
     if (!mustForget(acceptor)) {
@@ -195,7 +199,7 @@ void Paxos::proposeDecree(const Moment& moment, Out& out)
             m_role = idleRole();
             m_votes.clear();
             replyWithDecision(out);
-            armCatchUp(out); // This node may miss the news of a later ballot.
+            armCatchUp(out); // This node may miss the result of a later ballot.
             retryBallot(moment, out);
             return;
         }
@@ -216,8 +220,8 @@ void Paxos::proposeDecree(const Moment& moment, Out& out)
     }
 }
 
-/// Sends the proposal again. A vote of a higher ballot replaces the tally of this node's ballot, so
-/// the node then gives its ballot up.
+/// Resends the single decree's proposal. If an acceptance of a higher ballot has replaced the tally
+/// of this node's ballot, the node abandons its ballot instead.
 void Paxos::resendProposal(const Moment& moment, Out& out)
 {
     const auto tally = m_tallies.find(1);
@@ -252,7 +256,8 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Nack& message, Ou
     stepDown(moment, message.promised, out);
 }
 
-/// Another proposer uses a higher number, so this node's own ballot has little chance (§2.2).
+/// Adopts the ballot `higher` and stops proposing. When another proposer uses a higher ballot, this
+/// node's own ballot has little chance (§2.2).
 void Paxos::stepDown(const Moment& moment, Ballot higher, Out& out)
 {
     const bool proposed = isProposing();
@@ -288,14 +293,14 @@ void Paxos::stepDown(const Moment& moment, Ballot higher, Out& out)
     }
     out.disarm(Timer::Heartbeat);
     resetElectionTimer(moment, out);
-    // The values that it has proposed may or may not be chosen. Clients can safely ask the next
-    // leader again, because an operation counts once.
+    // The values that this node has proposed may or may not be chosen. Clients can safely retry at
+    // the next leader, because an operation takes effect only once.
     redirectPending(NodeId{}, out);
 }
 
-/// A value was chosen with that ballot. A leader with a lower ballot must stop: it would tell its
-/// followers that the slot is chosen, and they would take its own proposal for the chosen value. An
-/// acceptor would accept a late proposal of a lower ballot although it knows the chosen value.
+/// Steps down if a value was chosen with a higher ballot. Otherwise a leader would tell its
+/// followers that the slot is chosen, and they would mistake its own proposal for the chosen value.
+/// An acceptor would accept a late proposal of a lower ballot although it knows the chosen value.
 void Paxos::observeChosenBallot(const Moment& moment, Ballot ballot, Out& out)
 {
     if (ballot <= m_ballot) {
@@ -307,8 +312,8 @@ void Paxos::observeChosenBallot(const Moment& moment, Ballot ballot, Out& out)
     stepDown(moment, ballot, out);
 }
 
-/// §2.4: two proposers can reject each other forever. A random pause, which doubles with each
-/// rejection, lets one of them succeed.
+/// Schedules the next ballot after a random pause, whose maximum doubles with each rejection.
+/// Without the pause, two proposers could pre-empt each other forever (§2.4).
 void Paxos::backOff(const Moment& moment, Out& out)
 {
     if (m_wants.empty() || m_chosenIndex > 0) {

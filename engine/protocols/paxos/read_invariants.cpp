@@ -5,12 +5,13 @@
 #include <set>
 #include <utility>
 
-// An answer is never older than any answer that a client had received before the request began.
+// The invariant for reads: a response is never older than any response that a client had received
+// before the request began.
 namespace lightcone::protocols::paxos {
 namespace {
 
-/// Whether the node has sent its answer for that slot. The answer waits until the acceptor's votes
-/// are on disk, so an earlier crash discards it.
+/// Returns true if the node has sent its response for `slot`. An acceptor's response waits until
+/// its votes are on disk, so an earlier crash discards the response.
 bool hasLeft(const Step& step, NodeId node, Slot slot)
 {
     const auto* machine = step.machineOf(node);
@@ -20,8 +21,8 @@ bool hasLeft(const Step& step, NodeId node, Slot slot)
         || (disk != nullptr && (slot < disk->logStart || disk->at(slot) != nullptr));
 }
 
-/// For a log: reads that a leader answers alone, because of its lease or by mistake. Reads through
-/// the log are ordinary commands.
+/// Checks the reads that a leader serves locally in mode=multi, because of its lease or an injected
+/// bug. Reads through the log are ordinary commands.
 class FreshValues
 {
 public:
@@ -45,7 +46,7 @@ public:
         Verdict verdict;
         step.forEachReply<kv::Result>([&](RequestId request, const kv::Result& result) {
             const auto command = m_newest.find(request.client);
-            // The answer comes from the log only if this node has executed that slot.
+            // The response comes from the log only if this node has executed that slot.
             if (command != m_newest.end() && command->second.sequence == request.sequence
                 && command->second.response.slot <= machine.lastApplied()) {
                 place.waiting.push_back({machine.lastApplied(), command->second.response});
@@ -64,7 +65,7 @@ public:
     }
 
 private:
-    /// An answer that a client received: from that slot on the key had this value, or a newer one.
+    /// A response that a client received: from `slot` on, the key had this value or a newer value.
     struct SeenValue
     {
         std::string key{};
@@ -102,14 +103,15 @@ private:
         newest = std::max(newest, request.sequence);
     }
 
-    /// A duplicate of a request may arrive when its client has moved on. Nobody receives the answer
-    /// then.
+    /// Returns false if the client has already sent a newer request. A duplicate of an old request
+    /// may still arrive, but no client receives its response.
     [[nodiscard]] bool isWaitedFor(RequestId request) const
     {
         return request.sequence >= m_asks.at(request.client);
     }
 
-    /// Each client's newest command, at its first execution; repetitions change nothing.
+    /// Records each client's newest command at its first execution. Repeated executions change
+    /// nothing.
     void noteExecuted(const Step& step, Slot before)
     {
         const auto& machine = step.machine();
@@ -127,7 +129,7 @@ private:
         }
     }
 
-    /// nullptr if the command has no key.
+    /// Returns nullptr if the command has no key.
     static const std::string* keyIn(const Command& command)
     {
         return std::visit(
@@ -141,7 +143,7 @@ private:
             command);
     }
 
-    /// Adds the answers that have left in the meantime.
+    /// Moves the responses that have been sent since the last step to m_reported.
     void recordSentResponses(const Step& step)
     {
         for (std::size_t number = 0; number < step.nodes().size(); ++number) {
@@ -198,7 +200,7 @@ private:
     std::map<std::string, SeenValue> m_reported;
 };
 
-/// For a single decree: a client that asks for the value must not get "nothing" after another
+/// Checks inquiries for a single decree: a client must not get an empty Decision after another
 /// client has received a value.
 class FreshDecisions
 {
@@ -234,12 +236,12 @@ public:
 private:
     struct AnswerProgress
     {
-        bool tells = false; ///< has answered with a value, which may not have left yet
+        bool tells = false; ///< true after a reply with a value, which may not have been sent yet
     };
 
     PerPlace<AnswerProgress> m_replicas;
     bool m_isReported = false;
-    std::set<RequestId> m_early; ///< requests from before the first answer
+    std::set<RequestId> m_early; ///< the requests from before the first reply with a value
 };
 
 class FreshReads

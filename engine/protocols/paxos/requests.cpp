@@ -48,9 +48,9 @@ void Paxos::submitCommand(const Moment& moment, RequestId id, Command command, O
 {
     const bool known = std::any_of(m_wants.begin(), m_wants.end(),
                                    [&](const Want& want) { return want.request == id; });
-    if (!known) { // A retry of a running request waits for the same answer.
+    if (!known) { // A retry of a pending request waits for the same reply.
         m_wants.push_back({id, std::move(command), 0});
-        out.ends(id); // It may have turned an earlier try away.
+        out.ends(id); // This node may have turned away an earlier attempt.
         proposePending(moment, out);
         if (!m_wants.empty() && m_wants.back().slot == 0) {
             if (handlesOverload()) {

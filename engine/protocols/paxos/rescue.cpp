@@ -9,9 +9,10 @@
 #include <algorithm>
 
 // An acceptor that has lost its disk has forgotten its promises and votes, and a proposer its
-// ballots. It first hears from a member of every quorum, and promises the highest ballot that they
-// know. It promises nothing more until it has learned each slot in which it may have voted.
-// Those members tell each proposer of the new disk, so that it forgets the votes of the old one.
+// ballots. The node first waits for a report from a member of every quorum, and promises the
+// highest ballot that these members know. It promises nothing more until it has learned each slot
+// in which it may have voted. The members notify each proposer of the new disk, so that the
+// proposer forgets the votes of the old disk.
 namespace lightcone::protocols::paxos {
 namespace {
 
@@ -65,7 +66,8 @@ public:
         } else if (!isWitnessed) {
             preferLongestLog(paxos);
         }
-        // If each phase 1 needs this node, it also needs all others, and they have every vote.
+        // If every phase 1 quorum needs this node, it also needs all other acceptors, which
+        // together have every vote.
         auto others = plan.acceptors;
         others.erase(paxos.self());
         m_isNeeded = isWitnessed && !plan.quorums.isPhase1Quorum(others);
@@ -91,7 +93,8 @@ public:
         return timer.kind != describe::indexOf(Timer::Election);
     }
 
-    /// The leader may have counted an earlier vote of this node in a slot that is still open.
+    /// Takes the leader's last slot as the catch-up target. The leader may have counted an earlier
+    /// vote of this node in a slot that is still open.
     void afterMessage(const node::Node& node, NodeId from, const node::Payload& payload,
                       const node::Effects&) override
     {
@@ -116,7 +119,8 @@ public:
 private:
     [[nodiscard]] const node::Positions& peers() const { return *m_arrival.peers; }
 
-    /// The learners of a single decree count acceptances too.
+    /// Waits for the nodes that may still count a vote of the old disk: the proposers, and for a
+    /// single decree also the learners.
     [[nodiscard]] node::Opening waitForProposers(const Paxos& paxos) const
     {
         const auto& plan = paxos.topology();
@@ -137,7 +141,8 @@ private:
         return waitForCandidates(peers(), std::move(counting), !isAnyQuorum(plan, others));
     }
 
-    /// A single decree: if a value was chosen, the highest proposal of the others has it (§2.2).
+    /// Accepts the highest-numbered proposal that any node has for the single decree. If a value
+    /// was chosen, that proposal has it (§2.2).
     void takeProposal(const Paxos& paxos, node::Opening& opening)
     {
         const auto* own = paxos.entryAt(1);
@@ -159,7 +164,7 @@ private:
         m_isDone = true;
     }
 
-    /// The operator has accepted the loss. The proposer that has kept the most should lead.
+    /// Lets only the proposers with the longest log lead, after the operator has accepted the loss.
     void preferLongestLog(const Paxos& paxos)
     {
         const auto& plan = paxos.topology();
@@ -178,14 +183,15 @@ private:
     }
 
     node::Arrival m_arrival;
-    NodeSet m_electable; ///< the proposers that lack nothing
+    NodeSet m_electable; ///< the proposers that may get a promise, because they miss no slots
     bool m_isNeeded = false;
     bool m_isDone = false;
     Ballot m_targetBallot = 0;
     Slot m_target = 0;
 };
 
-/// A node's own snapshot leaves some slots in the log, or ends with a proposal of its ballot.
+/// Returns true if the snapshot may come from another node. A node's own snapshot leaves some slots
+/// in the log, or ends with a proposal of the node's current ballot.
 bool mayBeForeign(const SaveSnapshot& save, const Durable& disk)
 {
     const auto* last = disk.at(save.snapshot->last);
@@ -308,7 +314,8 @@ public:
             && paxos.topology().quorums.isPhase2Quorum(whole);
     }
 
-    /// §2.2, P2b: each later proposal has the value that was chosen.
+    /// Returns a chosen slot that the Accept contradicts, or 0. Each later proposal must have the
+    /// value that was chosen (§2.2, P2b).
     [[nodiscard]] std::uint64_t contradicted(const node::Node& node,
                                              const node::Payload& payload) const override
     {
@@ -349,7 +356,7 @@ public:
             addOverwritten(*lesson);
         } else if (const auto* save = std::get_if<SaveSnapshot>(&write);
                    save != nullptr && mayBeForeign(*save, disk)) {
-            // Another node's snapshot does not tell which of these proposals were chosen.
+            // Another node's snapshot does not show which of these proposals were chosen.
             const auto last = std::min(disk.last(), save->keepAfter);
             for (auto slot = std::max(disk.chosen + 1, disk.logStart); slot <= last; ++slot) {
                 node::addDiscarded(discarded, slot, disk.log[slot - disk.logStart]);

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <utility>
 
-// Discards old slots. The papers leave this open ("The Part-Time Parliament" §3.3.5 lets a priest's
-// ledger be copied). Here a node that lacks discarded slots requests another node's snapshot in
+// Log compaction. The papers leave it open ("The Part-Time Parliament" §3.3.5 lets a priest's
+// ledger be copied). Here a node that needs discarded slots requests another node's snapshot in
 // pieces.
 namespace lightcone::protocols::paxos {
 
@@ -18,8 +18,8 @@ void Paxos::considerSnapshot(const Moment& moment, Out& out)
     if (threshold == 0 || m_lastApplied < last + kv::snapshotInterval(threshold, keys)) {
         return;
     }
-    // A quarter stays, so that a node that is only slightly behind does not need the whole
-    // snapshot.
+    // A quarter of the slots stays, so that a node that is only slightly behind does not need the
+    // whole snapshot.
     const auto keepAfter = m_lastApplied - threshold / 4;
     if (m_feeds.postpone(moment.now, feedLimits(), m_log,
                          {m_logStart, m_lastApplied, keepAfter, m_store.entries().bytes()})) {
@@ -36,12 +36,12 @@ void Paxos::considerSnapshot(const Moment& moment, Out& out)
 void Paxos::sendSnapshotPiece(const Moment& moment, NodeId to, const Learn& question, Out& out)
 {
     check(m_snapshot != nullptr, "only what a snapshot covers is discarded");
-    // An image stays as long as it helps the node that asks. If it were replaced with each new
-    // snapshot, nodes that lag at the same time would start again and again.
+    // An image (an encoded snapshot) stays as long as it helps the asker. If each new snapshot
+    // replaced the image, nodes that lag at the same time would start again and again.
     const bool helps = m_image && m_image->last >= question.from;
     const bool goesOn = helps && m_image->last == question.snapshot;
     auto* feed = m_feeds.find(to);
-    // If the log no longer continues the image, a second snapshot would have to follow it.
+    // If the log no longer begins where the image ends, the asker would need a second snapshot.
     const bool isOutdated = helps && !goesOn && feed != nullptr && m_image->last + 1 < m_logStart
         && std::ranges::none_of(m_feeds.to, [&](const auto& each) {
                                 return each.first != to && each.second.snapshot == m_image->last

@@ -14,7 +14,7 @@
 #include <memory>
 #include <string>
 
-/// The parts that a node's state is made of.
+/// The types that make up a node's state.
 namespace lightcone::protocols::paxos {
 
 /// What a node is doing. A proposer is a Follower while it does not lead.
@@ -40,7 +40,7 @@ constexpr auto tones(describe::Tag<Role>)
         EnumeratorTone{"Leader", Tone::Strong}};
 }
 
-/// The state machine after the commands of all slots up to one.
+/// The state machine after the commands of all slots up to `last`.
 struct Snapshot
 {
     Slot last = 0;
@@ -66,21 +66,21 @@ struct SnapshotImage
 {
     Slot last = 0;
     std::string data{}; ///< see kv::smallImageOf
-    kv::Store store{}; ///< only if it is too large for `data`
+    kv::Store store{}; ///< set only if the store is too large for `data`
 };
 BOOST_DESCRIBE_STRUCT(SnapshotImage, (), (last, data, store))
 using SnapshotImagePtr = std::shared_ptr<const SnapshotImage>;
 
-/// A client request that this proposer has not answered yet.
+/// A pending client request: this proposer has not replied to it yet.
 struct Want
 {
     RequestId request{};
-    Command command{}; ///< a gap: the client only asks for the chosen value
-    Slot slot = 0; ///< the slot of the proposal; 0: none yet
+    Command command{}; ///< a Gap if the client only asks for the chosen value
+    Slot slot = 0; ///< the slot of the proposal; 0 if not proposed yet
 };
 BOOST_DESCRIBE_STRUCT(Want, (), (request, command, slot))
 
-/// A request that has found the window full.
+/// A request that waits for room in the window, with its deadline.
 struct WaitingWant
 {
     RequestId request{};
@@ -88,15 +88,15 @@ struct WaitingWant
 };
 BOOST_DESCRIBE_STRUCT(WaitingWant, (), (request, deadline))
 
-/// Proposals that an acceptor has not answered in time.
+/// The proposals below the slot `before`, which an acceptor has not accepted in time.
 struct Overdue
 {
     Slot before = 0;
-    std::uint64_t round = 0; ///< the first heartbeat that was sent after them
+    std::uint64_t round = 0; ///< the first heartbeat round that was sent after the proposals
 };
 BOOST_DESCRIBE_STRUCT(Overdue, (), (before, round))
 
-/// The lengths of keys and values, also of a decree.
+/// Returns the length of the entry's key and values, or of its decree.
 inline std::uint64_t bytesIn(const Entry& entry)
 {
     const auto* decree = std::get_if<Decree>(&entry.command);
@@ -117,20 +117,20 @@ struct Tally
 {
     Ballot ballot = 0;
     NodeSet acceptors{};
-    Entry value{}; ///< the value, as acceptors reported it; a gap if the proposal is in this node's
-                   ///< log
+    /// The value that the acceptors reported; a Gap if the proposal is in this node's log.
+    Entry value{};
 };
 BOOST_DESCRIBE_STRUCT(Tally, (), (ballot, acceptors, value))
 
 /// What a leader knows about an acceptor.
 struct Peer
 {
-    Instant heardAt{}; ///< when it last answered in this ballot
-    std::uint64_t round = 0; ///< the newest heartbeat that it has answered
+    Instant heardAt{}; ///< when the acceptor last responded in this ballot
+    std::uint64_t round = 0; ///< the newest heartbeat round that the acceptor has acknowledged
 };
 BOOST_DESCRIBE_STRUCT(Peer, (), (heardAt, round))
 
-/// A heartbeat round without a quorum of answers so far.
+/// A heartbeat round that no quorum has acknowledged yet.
 struct Round
 {
     std::uint64_t number = 0;

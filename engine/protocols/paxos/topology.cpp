@@ -16,7 +16,7 @@ Quorums::Quorums(const Parameters& parameters, const NodeSet& acceptors)
         m_phase1 = m_columns;
         m_phase2 = all / m_columns;
         if (disjoint && m_phase1 > 1) {
-            --m_phase1; // All rows but one miss the column of that one.
+            --m_phase1; // A row without one acceptor does not intersect that acceptor's column.
         }
         return;
     }
@@ -98,7 +98,7 @@ Topology::Topology(const Parameters& parameters)
         }
     } else {
         learners = *learning;
-        // A proposer must learn the result, to tell the client.
+        // A proposer must learn the result, so that it can reply to the client.
         learners.insert(proposers.begin(), proposers.end());
     }
     quorums = Quorums(parameters, acceptors);

@@ -6,8 +6,8 @@
 
 namespace lightcone::protocols::paxos {
 
-/// Which sets of acceptors are quorums. Safety only needs that every quorum of phase 1 shares an
-/// acceptor with every quorum of phase 2 (Howard, Malkhi, Spiegelman 2016, §3).
+/// Decides which sets of acceptors are quorums. Safety only requires that every phase 1 quorum
+/// shares an acceptor with every phase 2 quorum (Howard, Malkhi, Spiegelman 2016, §3).
 class Quorums
 {
 public:
@@ -17,22 +17,22 @@ public:
     [[nodiscard]] bool isPhase1Quorum(const NodeSet& nodes) const;
     [[nodiscard]] bool isPhase2Quorum(const NodeSet& nodes) const;
 
-    /// The minimum size of a quorum.
+    /// Returns the minimum size of a quorum in that phase.
     [[nodiscard]] std::uint32_t phase1Size() const { return m_phase1; }
     [[nodiscard]] std::uint32_t phase2Size() const { return m_phase2; }
 
-    /// The fewest acceptors without which no quorum of that size is left.
+    /// Returns the smallest number of failed acceptors that can block every quorum of `size`.
     [[nodiscard]] std::size_t fewestToBlock(std::uint32_t size) const;
 
 private:
     [[nodiscard]] std::uint32_t count(const NodeSet& nodes) const;
 
-    /// The largest number of these nodes in one row (or column) of the grid.
+    /// Returns the largest number of `nodes` that share a row (or a column) of the grid.
     [[nodiscard]] std::uint32_t maxInRow(const NodeSet& nodes) const;
     [[nodiscard]] std::uint32_t maxInColumn(const NodeSet& nodes) const;
 
     std::vector<NodeId> m_acceptors; ///< row by row if they form a grid
-    std::uint32_t m_columns = 0; ///< 0: no grid
+    std::uint32_t m_columns = 0; ///< 0 if there is no grid
     std::uint32_t m_phase1 = 1;
     std::uint32_t m_phase2 = 1;
 };

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-// What a client may conclude from an answer.
+// Invariants of replies: what a client may conclude from a reply.
 namespace lightcone::protocols::two_phase_commit {
 namespace {
 
@@ -61,7 +61,8 @@ private:
         remember(waits ? m_waiting : m_sent, answer);
     }
 
-    /// An answer leaves when its record is durable. A crash before that takes it back.
+    /// Moves replies to m_sent once their record is durable, which is when they are sent. A crash
+    /// before that discards the reply.
     void followDisk(const Step& step)
     {
         std::erase_if(m_waiting, [&](const AbortResponse& answer) {
@@ -94,7 +95,7 @@ private:
         answers.push_back(answer);
     }
 
-    std::vector<AbortResponse> m_waiting; ///< for their records
+    std::vector<AbortResponse> m_waiting; ///< replies that wait for their record to be durable
     std::vector<AbortResponse> m_sent;
 };
 

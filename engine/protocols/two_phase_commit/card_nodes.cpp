@@ -33,7 +33,7 @@ void describeNodes(node::Pictures& pictures)
                             {"newRun.far.inquiry", "", "1s"},
                             {"newRun.far.lockTimeout", "", "1s"},
                             {"newRun.far.restartAfter", "", "200ms"}});
-    // On a slower disk, a fault is likely to find a participant in doubt.
+    // With a slower disk, a fault is likely to strike while a participant is in doubt.
     pictures.traffic = {{"", "Each transaction writes two of 300 keys. A disk write takes 5 ms.",
                          R"(arrivals=even keys=300 mix="{transact [write a 1, write b 1]}:1")", 30,
                          "sync=5ms clientTimeout=1s clientPatience=2s"}};

@@ -11,8 +11,8 @@ std::string wordOf(Outcome outcome)
     return describe::nameOf(outcome);
 }
 
-/// The decisions of each node that its disk will not lose. A decision that a crash undid before
-/// anyone was told does not count.
+/// Tracks each node's decisions. A decision that a crash undid before it was durable does not
+/// count, because no other node has learned of it.
 class DurableDecisions
 {
 public:
@@ -36,7 +36,7 @@ public:
             const auto own = all.find(step.node());
             const auto before = own != all.end() ? std::optional(own->second) : std::nullopt;
             if (before && before->isOperators) {
-                return; // The node only learns the correct decision.
+                return; // An operator has decided here; the node only learns the real decision.
             }
             const Decision now{outcome, isOperators};
             decided(id, before, now, all);
@@ -126,8 +126,8 @@ private:
     DurableDecisions m_decisions;
 };
 
-/// The first vote counts: a node that has lost a read-only vote in a crash may vote no when it is
-/// asked again.
+/// Checks AC3. Only a participant's first vote counts: a node that has lost a read-only vote in a
+/// crash may vote no when it is asked again.
 class CommitNeedsAllVotes
 {
 public:
@@ -180,7 +180,8 @@ private:
     RecentTransactions<PerNode<Ballot>> m_votes;
 };
 
-/// The converse: each abort must have a reason (a failure or a no vote) that really occurred.
+/// Checks AC4, the converse of AC3: each abort must have a reason (a failure or a no vote) that
+/// really occurred.
 class AbortNeedsAReason
 {
 public:
@@ -233,14 +234,14 @@ private:
     {
         std::optional<Instant> begun{};
         bool votedNo = false;
-        bool failed = false; ///< a participant failed
-        bool recovered = false; ///< its coordinator has crashed
-        bool decided = false; ///< participants have aborted it without the coordinator
-        bool hasShortTimer = false; ///< one was armed for less than its time-out
+        bool failed = false; ///< true if a participant has sent WorkFailed
+        bool recovered = false; ///< true if the coordinator has crashed
+        bool decided = false; ///< true if participants aborted without the coordinator
+        bool hasShortTimer = false; ///< true if a timer was armed for less than its timeout
         bool timedOut = false;
     };
 
-    /// The time-out of a coordinator's timer; nothing for other timers.
+    /// Returns the timeout of a coordinator's Work or Votes timer, and nullopt for other timers.
     static std::optional<Duration> timeoutOf(const Step& step, node::TimerId id)
     {
         const auto timer = describe::enumeratorAt<Timer>(id.kind);
@@ -251,7 +252,7 @@ private:
         return timer == Timer::Votes ? std::optional(parameters.voteTimeout) : std::nullopt;
     }
 
-    /// A time-out passes on the coordinator's own clock, which may be fast.
+    /// Records expired timers. A timeout runs on the coordinator's own clock, which may be fast.
     void noteTimeouts(const Step& step)
     {
         if (const auto timer = step.timer(); timer && timeoutOf(step, *timer)) {
@@ -291,8 +292,8 @@ private:
     RecentTransactions<AbortEvidence> m_known;
 };
 
-/// The part of AC5 that single steps can show. Random runs check that all nodes decide once
-/// everything is repaired.
+/// Checks the part of AC5 that single steps can show: a participant in doubt keeps asking. Random
+/// runs check that all nodes decide once all faults are repaired.
 class InDoubtKeepsAsking
 {
 public:
@@ -305,7 +306,7 @@ public:
         }
         auto& place = m_times[step.node()];
         const auto& parameters = step.machine().parameters();
-        // The node may have been paused, so the time counts only in part.
+        // The node may have been paused, so a long gap between its steps counts only in part.
         const auto gap = std::min(step.at() - place.last, parameters.inquiry / 4);
         place.last = step.at();
         if (step.restarted()) {

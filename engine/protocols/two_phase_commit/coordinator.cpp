@@ -4,12 +4,12 @@
 #include <algorithm>
 #include <utility>
 
-// The first phase on the coordinator: it asks for votes and counts them.
+// The coordinator's side of the first phase: asking for votes and counting them.
 namespace lightcone::protocols::two_phase_commit {
 namespace {
 
-/// The participants that must be told the decision. Those that changed nothing need not be (R*,
-/// PA).
+/// Returns the participants that must receive the decision. With readOnlyVotes, participants that
+/// changed nothing are left out (R*, PA).
 NodeSet hearersOf(const Transaction& transaction, bool readOnlyVotes)
 {
     NodeSet nodes;
@@ -21,7 +21,8 @@ NodeSet hearersOf(const Transaction& transaction, bool readOnlyVotes)
     return nodes;
 }
 
-/// After the work: whether the present round lacks this participant's answer.
+/// Returns true if the coordinator still waits for this participant's response in `phase`. Covers
+/// only the phases after the work.
 bool owesAnswer(Phase phase, const Part& part)
 {
     switch (phase) {
@@ -153,7 +154,8 @@ void TwoPhaseCommit::onMessage(const Moment&, NodeId from, const Ack& message, O
     endIfAcknowledged(message.transaction, out);
 }
 
-/// A participant has not answered: the message or the answer may be lost.
+/// Resends the messages of the current phase to the participants that have not responded, because a
+/// message or its response may be lost.
 void TwoPhaseCommit::resendRequests(const Moment& moment, TransactionId id, Out& out)
 {
     const auto found = m_transactions.find(id);
@@ -201,7 +203,8 @@ void TwoPhaseCommit::resendRequests(const Moment& moment, TransactionId id, Out&
     awaitResponses(moment, id, out, true);
 }
 
-/// The questions of the transaction's present phase were just sent.
+/// Arms the retry timer, and records in m_repeats that the messages of the transaction's current
+/// phase were just sent.
 void TwoPhaseCommit::awaitResponses(const Moment& moment, TransactionId id, Out& out, bool isRepeat)
 {
     out.arm(Timer::Retry, parameters().retry, id);
@@ -222,13 +225,14 @@ void TwoPhaseCommit::awaitResponses(const Moment& moment, TransactionId id, Out&
     }
 }
 
-/// A participant that still answers earlier questions is not silent. An abort would waste its work,
-/// and let the client add more to the queue.
+/// Extends a timeout and returns true if the participant is still responding to earlier messages.
+/// Such a participant is busy, not down. An abort would waste its work, and let the client add more
+/// to the queue.
 bool TwoPhaseCommit::extendsTimeout(const Moment& moment, Timer timer, TransactionId id,
                                     Out& out) const
 {
     const auto timeout = timer == Timer::Work ? parameters().workTimeout : parameters().voteTimeout;
-    // In a three-phase commit, participants rely on the coordinator's time-outs once they have
+    // In a three-phase commit, participants rely on the coordinator's timeouts once they have
     // voted.
     const bool isExtensible =
         timer == Timer::Work || (timer == Timer::Votes && !isVariant(Variant::ThreePhase));

@@ -2,8 +2,8 @@
 
 #include <utility>
 
-// The second phase on the coordinator: it decides, writes the records of its variant, sends the
-// decision, collects acknowledgements and forgets the transaction.
+// The coordinator's side of the second phase: it decides, writes the records that the variant
+// requires, sends the decision, collects acknowledgements and forgets the transaction.
 namespace lightcone::protocols::two_phase_commit {
 namespace {
 
@@ -55,12 +55,12 @@ void TwoPhaseCommit::decideCommit(const Moment& moment, TransactionId id, Out& o
         awaitResponses(moment, id, out);
     } else {
         out.applies("forgetsCommit", id);
-        forgetTransaction(id, out); // R*, PC: an unknown transaction was committed.
+        forgetTransaction(id, out); // R*, PC: an unknown transaction counts as committed.
     }
 }
 
-/// Before the first Prepare, nothing needs to be remembered: participants that do not receive the
-/// abort may abort alone.
+/// Aborts the transaction. Before the first Prepare, no acknowledgements are needed: participants
+/// that do not receive the Abort may abort unilaterally.
 void TwoPhaseCommit::decideAbort(const Moment& moment, TransactionId id, Reason reason, Out& out)
 {
     auto& transaction = m_transactions.at(id);
@@ -94,7 +94,7 @@ void TwoPhaseCommit::decideAbort(const Moment& moment, TransactionId id, Reason 
         awaitResponses(moment, id, out);
     } else {
         out.applies("forgetsAbort", id);
-        forgetTransaction(id, out); // R*, PA: an unknown transaction was aborted.
+        forgetTransaction(id, out); // R*, PA: an unknown transaction counts as aborted.
     }
 }
 
@@ -112,8 +112,8 @@ void TwoPhaseCommit::sendDecision(TransactionId id, const Transaction& transacti
     }
 }
 
-/// R*, §2: when all participants that were told have acknowledged, the coordinator writes an end
-/// record and forgets the transaction.
+/// R*, §2: when all participants that got the decision have acknowledged it, the coordinator writes
+/// an end record and forgets the transaction.
 void TwoPhaseCommit::endIfAcknowledged(TransactionId id, Out& out)
 {
     for (const auto& [node, part] : m_transactions.at(id).parts) {
@@ -144,8 +144,9 @@ void TwoPhaseCommit::replyCommitted(TransactionId id, const Transaction& transac
     out.reply(transaction.request, Committed{id, transaction.values});
 }
 
-/// A transaction that died because of a lock is tried again with its old age, so it will not be the
-/// youngest forever (Rosenkrantz, Stearns, Lewis 1978).
+/// Replies with Aborted, or schedules a rerun if a lock conflict caused the abort. The rerun keeps
+/// the original age, so it will not be the youngest transaction forever (Rosenkrantz, Stearns,
+/// Lewis 1978).
 void TwoPhaseCommit::replyAborted(const Moment& moment, TransactionId id,
                                   const Transaction& transaction, Out& out)
 {

@@ -2,13 +2,13 @@
 
 #include <algorithm>
 
-// Invariants of the disk: records are written before messages that depend on them, and stay until
-// nobody needs them.
+// Invariants of the disk: records are written before the messages that depend on them, and stay
+// until no node needs them.
 namespace lightcone::protocols::two_phase_commit {
 namespace {
 
-/// Messages leave after the writes that the step forced. So it is enough that the record was forced
-/// since the last boot.
+/// Checks that a yes vote is durable. Messages leave only after the forced writes before them, so
+/// it is enough that the prepare record was forced since the last boot.
 class YesIsDurable
 {
 public:
@@ -46,7 +46,7 @@ public:
     [[nodiscard]] auto remembered() const { return std::tie(m_forced); }
 
 private:
-    /// The votes from before the first observation.
+    /// Records the yes votes from before the first observation.
     static void initFromState(const Step& step, RecentTransactions<bool>& forced)
     {
         for (const auto& [id, branch] : step.machine().branches()) {
@@ -84,11 +84,13 @@ public:
             }
         });
         step.forEachWritten<CommitRecord>([&](const CommitRecord& record) {
-            known[record.transaction] = node::Sync::Forced; // The peer that told it has a record.
+            // The node that reported the commit has a record.
+            known[record.transaction] = node::Sync::Forced;
         });
         step.forEachWritten<EndRecord>([&](const EndRecord& record) {
-            // The coordinator may presume from now on, although this record is not forced. Only a
-            // late question can come, from a participant that has acknowledged the abort.
+            // From now on the coordinator may presume a commit, although this record is not forced.
+            // Only a late AskDecision can still arrive, from a participant that has acknowledged
+            // the abort.
             if (step.machine().parameters().variant == Variant::PresumedCommit
                 && known.find(record.transaction) == nullptr) {
                 known[record.transaction] = node::Sync::Forced;
@@ -113,7 +115,7 @@ public:
     [[nodiscard]] auto remembered() const { return std::tie(m_known); }
 
 private:
-    /// The decisions from before the first observation.
+    /// Records the commits from before the first observation.
     static void initFromState(const Step& step, RecentTransactions<node::Sync>& known)
     {
         for (const auto& [id, transaction] : step.machine().transactions()) {
@@ -140,7 +142,8 @@ private:
     PerNode<RecentTransactions<node::Sync>> m_known;
 };
 
-/// R*, PA and PC: a node that has forgotten a transaction presumes its outcome, and must be right.
+/// R*, PA and PC: a coordinator that has forgotten a transaction presumes its outcome, and the
+/// presumption must be right.
 class NothingForgottenTooEarly
 {
 public:
@@ -187,8 +190,8 @@ private:
     RecentTransactions<LoggedDecision> m_decided;
 };
 
-/// A transaction that a client was told is committed can be committed everywhere, and is never
-/// undone.
+/// Checks that a transaction which was reported to a client as committed can be committed
+/// everywhere, and is never undone.
 class AcknowledgedSurvives
 {
 public:
@@ -214,7 +217,7 @@ public:
             const auto& sessions = step.machine().sessions();
             const auto session = sessions.find(request.client);
             if (session != sessions.end() && session->second.sequence > request.sequence) {
-                return; // The client has sent a newer request and ignores this answer.
+                return; // The client has sent a newer request and ignores this reply.
             }
             auto& known = m_all[reply.transaction];
             known.acknowledged = request;
@@ -246,7 +249,8 @@ public:
         return verdict;
     }
 
-    /// A crash that was not seen may have kept an answer from leaving.
+    /// Forgets the commits that no participant has learned of. An unobserved crash may have kept
+    /// their replies from being sent.
     void afterGap()
     {
         for (auto& [id, known] : m_all) {
@@ -262,8 +266,10 @@ private:
     struct CommitStatus
     {
         NodeSet writers{};
-        RequestId acknowledged{}; ///< none: not yet
-        bool isFinal = false; ///< a participant has heard of the commit; matters only at gaps
+        RequestId acknowledged{}; ///< the request that got the reply Committed; empty until then
+        /// True once a participant has learned of the commit; matters only after a gap in the
+        /// observation.
+        bool isFinal = false;
 
         void addTo(Hasher& hasher) const { node::addFingerprint(hasher, writers, acknowledged); }
     };
@@ -282,7 +288,7 @@ private:
     {
         for (auto& [id, known] : m_all) {
             if (step.machine().placement().coordinatorOf(id) == step.node()) {
-                // The answer waited for the disk and has never left.
+                // A reply that was still waiting for the disk was never sent.
                 const auto session = step.disk().sessions.find(known.acknowledged.client);
                 const bool left = session != step.disk().sessions.end()
                     && session->second.sequence >= known.acknowledged.sequence;

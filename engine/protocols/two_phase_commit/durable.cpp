@@ -20,7 +20,8 @@ void finish(Durable& disk, TransactionId transaction, Outcome outcome)
     disk.prepared.erase(part);
 }
 
-/// An operator's earlier decision stays.
+/// Stores the real decision. If an operator has decided earlier, the data keeps the effect of that
+/// heuristic decision, and a mismatch is recorded as damage.
 void decide(Durable& disk, TransactionId transaction, Outcome outcome)
 {
     finish(disk, transaction, outcome);

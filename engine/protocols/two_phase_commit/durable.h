@@ -14,7 +14,7 @@
 /// records are forced (R*, §2, PA and PC).
 namespace lightcone::protocols::two_phase_commit {
 
-/// A participant's boot: its number and, at the first boot, the initial data.
+/// Records a participant's boot: the boot's number and, at the first boot, the initial data.
 struct StartRecord
 {
     std::uint64_t boot = 0;
@@ -22,15 +22,16 @@ struct StartRecord
 };
 BOOST_DESCRIBE_STRUCT(StartRecord, (), (boot, values))
 
-/// A coordinator uses no number above this one without another such record, so that it never uses a
-/// number twice.
+/// Reserves transaction numbers. A coordinator writes another such record before it uses a number
+/// above `upTo`, so that it never uses a number twice.
 struct NumbersRecord
 {
     TransactionId upTo = 0;
 };
 BOOST_DESCRIBE_STRUCT(NumbersRecord, (), (upTo))
 
-/// A participant can both commit and abort: its pending changes.
+/// Stores a participant's pending changes, so that it can still either commit or abort after a
+/// crash.
 struct PrepareRecord
 {
     TransactionId transaction = 0;
@@ -51,7 +52,7 @@ struct AbortRecord
 };
 BOOST_DESCRIBE_STRUCT(AbortRecord, (), (transaction))
 
-/// What an operator decided for this participant.
+/// Stores an operator's heuristic decision for this participant.
 struct HeuristicRecord
 {
     TransactionId transaction = 0;
@@ -59,7 +60,8 @@ struct HeuristicRecord
 };
 BOOST_DESCRIBE_STRUCT(HeuristicRecord, (), (transaction, outcome))
 
-/// Decisions about that coordinator's transactions below this number are no longer needed here.
+/// Lets a participant drop the outcomes of one coordinator's transactions with numbers less than
+/// `below`.
 struct ForgetRecord
 {
     NodeId coordinator{};
@@ -69,8 +71,8 @@ struct ForgetRecord
 };
 BOOST_DESCRIBE_STRUCT(ForgetRecord, (), (coordinator, below, coordinators))
 
-/// A coordinator is about to ask for votes (R*, PC: the collecting record; Bernstein et al.,
-/// §7.5: start-3PC).
+/// Records that a coordinator is about to ask for votes (R*, PC: the collecting record; Bernstein
+/// et al., §7.5: start-3PC).
 struct CollectingRecord
 {
     TransactionId transaction = 0;
@@ -80,8 +82,9 @@ struct CollectingRecord
 };
 BOOST_DESCRIBE_STRUCT(CollectingRecord, (), (transaction, participants, request, values))
 
-/// A coordinator's commit or abort record: the participants that must acknowledge it (none: it is
-/// forgotten at once), and the client's answer.
+/// A coordinator's commit or abort record. `participants` must acknowledge the decision; if there
+/// are none, the transaction is forgotten at once. `request` and `values` hold the reply to the
+/// client.
 struct DecisionRecord
 {
     TransactionId transaction = 0;
@@ -92,10 +95,10 @@ struct DecisionRecord
 };
 BOOST_DESCRIBE_STRUCT(DecisionRecord, (), (transaction, outcome, participants, request, values))
 
-/// The values of a DecisionRecord whose abort is the answer to its request.
+/// Returns the `values` for a DecisionRecord whose abort is the final reply to its request.
 Values finalAbort(Reason reason);
 
-/// All participants know the decision: the coordinator may forget it.
+/// Records that all participants know the decision, so the coordinator may forget the transaction.
 struct EndRecord
 {
     TransactionId transaction = 0;
@@ -106,7 +109,7 @@ using Record =
     std::variant<StartRecord, NumbersRecord, PrepareRecord, CommitRecord, AbortRecord,
                  HeuristicRecord, ForgetRecord, CollectingRecord, DecisionRecord, EndRecord>;
 
-/// A participant's part of a transaction for which it has voted yes.
+/// A participant's part of a transaction, after the participant has voted yes.
 struct PreparedPart
 {
     NodeSet participants{};
@@ -114,17 +117,18 @@ struct PreparedPart
 };
 BOOST_DESCRIBE_STRUCT(PreparedPart, (), (participants, writes))
 
-/// What a coordinator knows about a transaction until all participants know its outcome.
+/// A coordinator's durable record of a transaction, kept until all participants know the outcome.
 struct Pact
 {
-    std::optional<Outcome> outcome{}; ///< none: it was collecting votes
+    std::optional<Outcome> outcome{}; ///< nullopt while votes are being collected
     NodeSet participants{};
     RequestId request{};
     Values values{};
 };
 BOOST_DESCRIBE_STRUCT(Pact, (), (outcome, participants, request, values))
 
-/// A client's newest transaction and its outcome. Only commits survive a crash.
+/// A client's newest transaction and its outcome. A commit survives a crash, and with logsAborts so
+/// does a final abort.
 struct Session
 {
     std::uint32_t sequence = 0;
@@ -135,18 +139,19 @@ struct Session
 };
 BOOST_DESCRIBE_STRUCT(Session, (), (sequence, transaction, outcome, reason, values))
 
-/// What survives a crash: the state after all log records are applied.
+/// The state that survives a crash: the result of applying all log records.
 struct Durable
 {
     std::uint64_t boot = 0;
-    TransactionId numbers = 0; ///< a coordinator may have used numbers up to here
+    TransactionId numbers = 0; ///< a coordinator may have used transaction numbers up to this one
     kv::Entries store{};
     PerTransaction<PreparedPart> prepared{};
-    PerTransaction<Outcome> heuristics{}; ///< decided by an operator; the real decision is not
-                                          ///< known yet
-    PerTransaction<Outcome> outcomes{}; ///< decisions
-    PerTransaction<Outcome> damages{}; ///< an operator decided otherwise than the coordinator
-    PerNode<TransactionId> below{}; ///< by coordinator: outcomes below are forgotten
+    /// operators' decisions whose real outcome is not known yet.
+    PerTransaction<Outcome> heuristics{};
+    PerTransaction<Outcome> outcomes{}; ///< the decisions that a participant knows
+    PerTransaction<Outcome> damages{}; ///< operators' decisions that differ from the real outcome
+    /// For each coordinator, the number below which outcomes are forgotten.
+    PerNode<TransactionId> below{};
     PerTransaction<Pact> pacts{};
     PerNode<Session> sessions{};
 
@@ -156,7 +161,7 @@ BOOST_DESCRIBE_STRUCT(Durable, (),
                       (boot, numbers, store, prepared, heuristics, outcomes, damages, below, pacts,
                        sessions))
 
-/// Applies a part's writes.
+/// Applies a transaction's writes to the store.
 void install(const Values& writes, kv::Entries& store);
 
 constexpr auto facets(Tag<StartRecord>)

@@ -1,7 +1,8 @@
 #include "engine/protocols/two_phase_commit/two_phase_commit.h"
 
-// A participant in doubt asks for the decision. Bernstein et al., §7.4: the cooperative termination
-// protocol; R*, §2.2, PA and PC: how a coordinator answers about an unknown transaction.
+// A participant in doubt asks for the decision. Bernstein et al., §7.4, has the cooperative
+// termination protocol. R*, §2.2, PA and PC, has the coordinator's response about an unknown
+// transaction.
 namespace lightcone::protocols::two_phase_commit {
 
 void TwoPhaseCommit::requestDecision(const Moment& moment, TransactionId id, Out& out)
@@ -70,7 +71,7 @@ void TwoPhaseCommit::replyAsCoordinator(NodeId from, TransactionId id, Out& out)
             return;
         default:
             out.ignoresBecause("it has not decided yet");
-            return; // It has not decided yet, and will send the decision.
+            return; // The coordinator will send the decision once it has decided.
         }
         out.applies("tellsDecision", id);
     } else {
@@ -90,16 +91,17 @@ void TwoPhaseCommit::replyAsCoordinator(NodeId from, TransactionId id, Out& out)
     }
 }
 
-/// R*, PA and PC. With presumed nothing, a coordinator that does not know the transaction has
-/// crashed before it decided, or all participants know the outcome. The same holds for three-phase
-/// commit, whose collecting record is forced.
+/// Returns the outcome that a coordinator reports for an unknown transaction (R*, PA and PC). With
+/// presumed nothing, a coordinator that does not know the transaction has crashed before it
+/// decided, or all participants know the outcome. The same holds for three-phase commit, whose
+/// collecting record is forced.
 Outcome TwoPhaseCommit::presumedOutcome() const
 {
     return isVariant(Variant::PresumedCommit) ? Outcome::Committed : Outcome::Aborted;
 }
 
-/// Bernstein et al., §7.4: a node that has decided answers with the decision. A node that has not
-/// voted yet can decide to abort, and does. An uncertain node cannot help.
+/// Bernstein et al., §7.4: a participant that has decided responds with the decision. A participant
+/// that has not voted yet may abort, and does so. An uncertain participant cannot help.
 void TwoPhaseCommit::replyAsPeer(const Moment& moment, NodeId from, TransactionId id, Out& out)
 {
     if (const auto known = m_outcomes.find(id); known != m_outcomes.end()) {
@@ -124,8 +126,9 @@ void TwoPhaseCommit::replyAsPeer(const Moment& moment, NodeId from, TransactionI
         return;
     }
     if (const auto coordinator = m_placement->coordinatorOf(id); id < m_below[coordinator]) {
-        // The transaction is over, and its outcome is forgotten. If the coordinator itself asks, a
-        // crash has taken its end record. It has aborted, because a commit would be on its disk.
+        // The transaction is over, and its outcome is forgotten. If the coordinator itself asks, it
+        // has lost its end record in a crash. The transaction was then aborted, because a commit
+        // would be on the coordinator's disk.
         if (from == coordinator) {
             out.applies("tellsDecision", id);
             out.send(from, Abort{id});
@@ -135,7 +138,8 @@ void TwoPhaseCommit::replyAsPeer(const Moment& moment, NodeId from, TransactionI
         }
         return;
     }
-    // A yes would be on its disk. It has lost its part in a crash and will vote no.
+    // A yes vote would be on this participant's disk. So it has lost its part in a crash, and will
+    // vote no.
     out.note("has not voted on transaction {}, and aborts it", id);
     out.applies("abortsWhenAsked", id);
     m_outcomes[id] = Outcome::Aborted;

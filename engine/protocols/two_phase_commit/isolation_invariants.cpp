@@ -43,7 +43,7 @@ public:
     }
 };
 
-/// Why one transaction precedes another: both have used this key.
+/// The reason why one transaction precedes another: both have used this key.
 struct Conflict
 {
     NodeId node{};
@@ -60,19 +60,20 @@ struct Conflict
     }
 };
 
-/// The serialization graph of the committed transactions (Bernstein et al., §2.3). An edge leads
-/// from the transaction that must come first. Each new edge starts a search, which finds nothing
-/// behind it under two-phase locking.
+/// The serialization graph of the committed transactions (Bernstein et al., §2.3). An edge starts
+/// at the transaction that must come first. Each new edge starts a search for a cycle. Under
+/// two-phase locking, that search finds nothing beyond the new edge.
 class SerializationGraph
 {
 public:
-    /// Initial values come before everything, so they need no edges.
+    /// Transaction 0 stands for the initial values, which come before everything and need no edges.
     static bool isEdge(TransactionId first, TransactionId second)
     {
         return first != second && first != 0 && second != 0;
     }
 
-    /// The cycle that the edge closes: "2 → 3 → 2 (2 reads a of p1 before 3 writes it, …)".
+    /// Adds an edge. Returns the cycle that it closes, if any: "2 → 3 → 2 (2 reads a of p1 before 3
+    /// writes it, …)".
     Verdict add(const Step& step, TransactionId first, TransactionId second, Conflict why)
     {
         if (!isEdge(first, second) || !m_edges[first].emplace(second, std::move(why)).second) {
@@ -140,7 +141,8 @@ public:
         if (step.restarted()) {
             forgetUnfinished(step);
         }
-        // In order: a transaction that gets a lock from a commit reads in the same step.
+        // The order matters: a commit can release a lock to a transaction that reads in the same
+        // step.
         step.forEachOutput([&](const auto& text) {
             std::visit([&](const auto& held) { observeOutput(step, held); }, text);
         });
@@ -153,8 +155,8 @@ public:
     }
 
 private:
-    static constexpr std::size_t maxReaders = 64; ///< for each version; earlier readers are long
-                                                  ///< over
+    /// For each version; earlier readers ended long ago.
+    static constexpr std::size_t maxReaders = 64;
 
     struct KeyAtNode
     {
@@ -164,7 +166,7 @@ private:
     };
     struct Version
     {
-        TransactionId writer = 0; ///< 0: the initial value
+        TransactionId writer = 0; ///< 0 for the initial value
         std::vector<TransactionId> readers{}; ///< committed readers
     };
     struct Access
@@ -181,8 +183,8 @@ private:
         bool counted = false;
     };
 
-    /// A participant loses its work for transactions without a vote. If it repeats the work, it may
-    /// read other values.
+    /// Forgets the restarted participant's reads for transactions without a vote. The participant
+    /// has lost that work, and may read other values if it repeats the work.
     void forgetUnfinished(const Step& step)
     {
         for (auto& [id, known] : m_all) {
@@ -237,7 +239,7 @@ private:
         commitReads(step, reply.transaction);
     }
 
-    /// The values that a transaction reads for the first time.
+    /// Records the version of each key that the transaction reads for the first time.
     void observeOutput(const Step& step, const Worked& worked)
     {
         const auto id = worked.transaction;
@@ -296,7 +298,7 @@ private:
                 versions.begin(), versions.end(),
                 [&, writer = writer](const Version& each) { return each.writer == writer; });
             if (seen == versions.end()) {
-                continue; // Too long ago: no longer remembered.
+                continue; // The version is too old to be remembered.
             }
             add(step, writer, id, {place.node, place.key, true, false});
             if (seen->readers.size() == maxReaders) {

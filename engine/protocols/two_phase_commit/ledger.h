@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-/// Shared by the invariants: access to a step, and memory of a run.
+/// Helpers that the invariants share, to read a step and to remember earlier steps.
 namespace lightcone::protocols::two_phase_commit {
 
 using node::Verdict;
@@ -24,8 +24,8 @@ public:
     }
     [[nodiscard]] std::string name() const { return nameOf(node()); }
 
-    /// Everything that the step sent, wrote and answered, in order: calls see(message), see(record)
-    /// or see(reply).
+    /// Calls see(message), see(record) or see(reply) for everything that the step sent, wrote or
+    /// replied, in order.
     template <class See>
     void forEachOutput(See see) const
     {
@@ -62,8 +62,9 @@ public:
     }
 };
 
-/// One item for each of the newest transactions. Older ones are removed, so that an invariant costs
-/// no more late in a run. Numbers do not show the age, because each coordinator counts on its own.
+/// Stores one item for each of the newest transactions. Older items are removed, so that an
+/// invariant costs no more late in a run. Transaction numbers do not show the age, because each
+/// coordinator counts on its own.
 template <class T>
 class RecentTransactions
 {
@@ -88,8 +89,8 @@ public:
     [[nodiscard]] auto begin() { return m_each.begin(); }
     [[nodiscard]] auto end() { return m_each.end(); }
 
-    /// Call this in each step. A transaction stays while its coordinator works on it, because an
-    /// invariant would misjudge it from its later steps alone.
+    /// Removes the oldest items; call this in each step. A transaction stays while its coordinator
+    /// works on it, because an invariant would reach a wrong verdict from the later steps alone.
     void forgetOld(const Step& step)
     {
         constexpr int maxAtOnce = 4;
@@ -111,10 +112,10 @@ private:
     static constexpr std::size_t maxSize = 512;
 
     PerTransaction<T> m_each;
-    std::vector<TransactionId> m_order; ///< oldest first; empty while there are few
+    std::vector<TransactionId> m_order; ///< oldest first; empty while there are few items
 };
 
-// These functions add the invariants of atomic commitment, durability, isolation and answers.
+// These functions add the invariants of atomic commitment, durability, isolation and replies.
 void addCommitmentInvariants(std::vector<std::unique_ptr<node::Invariant>>& list);
 void addDurabilityInvariants(std::vector<std::unique_ptr<node::Invariant>>& list);
 void addIsolationInvariants(std::vector<std::unique_ptr<node::Invariant>>& list);

@@ -12,8 +12,8 @@ LockRequest requestOf(const Lock& lock)
     return {lock.transaction, lock.age, lock.key, lock.exclusive};
 }
 
-/// The transaction with the lower age is older. For a restarted transaction, the number
-/// distinguishes its attempts.
+/// Returns a sort key in which the older transaction comes first. The transaction number
+/// distinguishes the attempts of a restarted transaction, which share an age.
 std::pair<TransactionId, TransactionId> seniority(TransactionId age, TransactionId transaction)
 {
     return {age, transaction};
@@ -27,8 +27,9 @@ bool conflicts(const Lock& other, const LockRequest& requested)
 
 } // namespace
 
-/// Which of two waiting requests gets a free lock. Under wait-die the youngest, because the others
-/// may wait for it; otherwise the first one.
+/// Returns true if `other` gets a free lock before `waiter`. Under wait-die the youngest request
+/// goes first, because older transactions may wait for it. With timeouts, the earliest request goes
+/// first.
 bool LockTable::isAhead(const Lock& other, const Lock& waiter) const
 {
     return m_deadlocks == Deadlocks::Timeout
@@ -54,7 +55,7 @@ LockResult LockTable::request(const LockRequest& requested, Instant now) const
     bool free = true;
     bool mayWait = true;
     for (const auto& other : list) {
-        // A transaction that upgrades its shared lock goes before all that wait.
+        // A transaction that upgrades its shared lock goes before all waiting requests.
         if (!conflicts(other, requested) || (upgrade && other.waits)) {
             continue;
         }
@@ -125,7 +126,7 @@ std::vector<TransactionId> LockTable::grantNext(const std::string& key, Instant 
         }
         granted.push_back(next->transaction);
         const auto transaction = next->transaction;
-        std::erase_if(list, [&](const Lock& other) { // the shared lock that it has replaced
+        std::erase_if(list, [&](const Lock& other) { // the shared lock that the upgrade replaces
             return !other.waits && other.key == key && other.transaction == transaction;
         });
         const auto winner = std::find_if(list.begin(), list.end(), [&](const Lock& other) {

@@ -8,7 +8,6 @@
 
 namespace lightcone::protocols::two_phase_commit {
 
-/// A request for a lock.
 struct LockRequest
 {
     TransactionId transaction = 0;
@@ -20,8 +19,8 @@ struct LockRequest
 enum class LockResult : std::uint8_t { Granted, Waits, Dies };
 
 /// The lock table of a participant: shared and exclusive locks on keys, and the waiting requests.
-/// Under wait-die a transaction only waits for younger ones, so there are no cycles. With timeouts
-/// the first request goes first.
+/// Under wait-die, a transaction waits only for younger transactions, so there are no cycles. With
+/// timeouts, requests are served in order of arrival.
 class LockTable
 {
 public:
@@ -32,23 +31,24 @@ public:
     {
     }
 
-    /// A repeated request keeps waiting, or is granted if the transaction has the lock.
+    /// Requests a lock. A repeated request keeps waiting, or is granted if the transaction has the
+    /// lock.
     LockResult request(const LockRequest& requested, Instant now) const;
 
-    /// Releases all locks of a transaction. Returns the transactions that got a lock because of it,
-    /// in that order.
+    /// Releases all locks of a transaction. Returns the transactions that got a lock as a result,
+    /// in the order of the grants.
     std::vector<TransactionId> release(TransactionId transaction, Instant now) const;
 
-    /// The transactions that this one waits for.
+    /// Returns the transactions that `transaction` waits for.
     [[nodiscard]] std::vector<TransactionId> waitsFor(TransactionId transaction) const;
 
     [[nodiscard]] bool isWaiting(const LockRequest& requested) const;
 
-    /// The transaction that is most in the way of a request that was not granted: a holder rather
-    /// than one that waits, and then the oldest.
+    /// Returns the main blocker of a request that was not granted. A holder ranks before a waiter,
+    /// and then the oldest transaction comes first.
     [[nodiscard]] TransactionId blockerOf(const LockRequest& requested) const;
 
-    /// The waiting requests of which this transaction is the blocker.
+    /// Returns the waiting requests whose blockerOf() is `transaction`.
     [[nodiscard]] std::vector<LockRequest> blockedBy(TransactionId transaction) const;
 
 private:

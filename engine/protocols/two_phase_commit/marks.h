@@ -3,7 +3,8 @@
 #include "engine/node/marks.h"
 #include "engine/protocols/two_phase_commit/state.h"
 
-/// The subjects of marks, and the marks that several files make.
+/// Marks record what a node waits for and why, so that delays and failures can be explained. This
+/// file has their subjects, and the marks that several files make.
 namespace lightcone::protocols::two_phase_commit {
 
 constexpr node::Subject subjectOf(TransactionId id)
@@ -11,13 +12,14 @@ constexpr node::Subject subjectOf(TransactionId id)
     return {"transaction", id};
 }
 
-/// Its ground is the crash that ended this boot. A coordinator does not count its boots.
+/// Returns the subject whose reason is the crash that ended this boot. A coordinator does not count
+/// its boots, and uses 0.
 constexpr node::Subject crashOf(std::uint64_t boot = 0)
 {
     return {"crash", boot};
 }
 
-/// The transaction fails because of `ground`, whatever it has waited for before.
+/// Marks that the transaction fails because of `ground`, whatever it has waited for before.
 inline void markFailure(node::Marker& out, TransactionId id, std::string_view what,
                         node::Subject ground = {})
 {
@@ -25,15 +27,16 @@ inline void markFailure(node::Marker& out, TransactionId id, std::string_view wh
     out.infers(subjectOf(id), what, ground);
 }
 
-/// It fails for the same reason as on the sender of this step's message.
+/// Marks that the transaction fails for the reason that the sender of this step's message has
+/// marked.
 inline void markReportedFailure(node::Marker& out, TransactionId id)
 {
     out.ends(subjectOf(id));
     out.learns(subjectOf(id), "");
 }
 
-/// The coordinator waits for the participants that still take part. One is enough to tell it an
-/// outcome that it has lost.
+/// Marks that the coordinator waits for all participants that still take part. A recovering
+/// coordinator needs only one of them, to report the outcome that it has lost.
 inline void markRound(node::Marker& out, TransactionId id, std::string_view what,
                       const Transaction& transaction)
 {

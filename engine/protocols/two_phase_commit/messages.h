@@ -13,15 +13,15 @@
 /// Lindsay, Obermarck 1986) and of Bernstein, Hadzilacos, Goodman 1987, chapter 7.
 namespace lightcone::protocols::two_phase_commit {
 
-/// Execute these operations as part of the transaction, and keep the locks.
+/// Asks a participant to execute operations as part of the transaction, and to keep the locks.
 struct Work
 {
     TransactionId transaction = 0;
-    TransactionId age = 0; ///< the number of its first attempt: the transaction with the lower one
-                           ///< is older
-    std::uint32_t step = 0; ///< of the transaction, from 1
-    std::uint64_t boot = 0; ///< the participant's boot in which the work began; 0: any
-    TransactionId oldest = 0; ///< the sender's transactions below are over and forgotten
+    TransactionId age = 0; ///< the number of the transaction's first attempt; lower means older
+    std::uint32_t step = 0; ///< the transaction's step, from 1
+    std::uint64_t boot = 0; ///< the participant's boot in which the work began; 0 for any boot
+    /// The sender has finished and forgotten all its transactions below this number.
+    TransactionId oldest = 0;
     Operations operations{};
 };
 BOOST_DESCRIBE_STRUCT(Work, (), (transaction, age, step, boot, oldest, operations))
@@ -31,11 +31,11 @@ struct Worked
     TransactionId transaction = 0;
     std::uint32_t step = 0;
     std::uint64_t boot = 0;
-    Values values{}; ///< what was read
+    Values values{}; ///< the values that were read
 };
 BOOST_DESCRIBE_STRUCT(Worked, (), (transaction, step, boot, values))
 
-/// The participant has aborted its part.
+/// Reports that the participant has aborted its part.
 struct WorkFailed
 {
     TransactionId transaction = 0;
@@ -43,12 +43,12 @@ struct WorkFailed
 };
 BOOST_DESCRIBE_STRUCT(WorkFailed, (), (transaction, reason))
 
-/// VOTE-REQ of Bernstein et al.
+/// Asks for a vote (VOTE-REQ of Bernstein et al.).
 struct Prepare
 {
     TransactionId transaction = 0;
-    std::uint64_t boot = 0; ///< the participant's boot that has done the work
-    NodeSet participants{}; ///< the participants that must be told the decision
+    std::uint64_t boot = 0; ///< the participant's boot in which the work was done
+    NodeSet participants{}; ///< the participants that must receive the decision
     TransactionId oldest = 0;
 };
 BOOST_DESCRIBE_STRUCT(Prepare, (), (transaction, boot, participants, oldest))
@@ -98,40 +98,41 @@ struct Abort
 };
 BOOST_DESCRIBE_STRUCT(Abort, (), (transaction))
 
-/// The decision is on the participant's disk.
+/// Acknowledges that the decision is on the participant's disk.
 struct Ack
 {
     TransactionId transaction = 0;
-    bool damaged = false; ///< an operator had decided otherwise there
+    bool damaged = false; ///< true if an operator had forced the opposite outcome there
 };
 BOOST_DESCRIBE_STRUCT(Ack, (), (transaction, damaged))
 
-/// DECISION-REQ of Bernstein et al.: asks for the decision.
+/// Asks for the decision (DECISION-REQ of Bernstein et al.).
 struct AskDecision
 {
     TransactionId transaction = 0;
 };
 BOOST_DESCRIBE_STRUCT(AskDecision, (), (transaction))
 
-/// The receiver of the question does not know the decision either.
+/// The response to AskDecision from a node that does not know the decision either.
 struct Uncertain
 {
     TransactionId transaction = 0;
 };
 BOOST_DESCRIBE_STRUCT(Uncertain, (), (transaction))
 
-/// STATE-REQ of the termination protocol (Bernstein et al., §7.5).
+/// Asks for a process's state in the termination protocol (STATE-REQ of Bernstein et al., §7.5).
 struct AskState
 {
     TransactionId transaction = 0;
-    std::uint64_t round = 0; ///< the sender's round
-    bool recovered = false; ///< the sender has crashed since it voted, so it only decides with
-                            ///< answers from all
+    std::uint64_t round = 0; ///< the sender's round of the termination protocol
+    /// True if the sender has crashed since it voted; it then decides only with responses from all.
+    bool recovered = false;
 };
 BOOST_DESCRIBE_STRUCT(AskState, (), (transaction, round, recovered))
 
-/// What a process of a three-phase commit knows. A process that has crashed since it voted no
-/// longer counts as operational, because it has forgotten whether it could commit.
+/// The state that a process reports in the termination protocol of three-phase commit. A process
+/// that has crashed since it voted no longer counts as operational, because it has forgotten
+/// whether it could commit.
 enum class Standing : std::uint8_t { Unknown, Uncertain, Committable, Recovered };
 BOOST_DESCRIBE_ENUM(Standing, Unknown, Uncertain, Committable, Recovered)
 
@@ -147,7 +148,7 @@ using Message =
     std::variant<Work, Worked, WorkFailed, Prepare, VoteYes, VoteNo, VoteReadOnly, PreCommit,
                  PreCommitted, Commit, Abort, Ack, AskDecision, Uncertain, AskState, StateReport>;
 
-/// Several reads and writes as one.
+/// Executes several reads and writes as one transaction.
 struct Transact
 {
     Operations operations{};
@@ -163,10 +164,11 @@ struct Transfer
 };
 BOOST_DESCRIBE_STRUCT(Transfer, (), (from, to, amount))
 
-/// An operator decides for a participant in doubt, without knowing the real decision.
+/// An operator's heuristic decision: forces an outcome on a participant in doubt, without knowing
+/// the real decision.
 struct Heuristic
 {
-    TransactionId transaction = 0; ///< 0: the transaction in doubt there
+    TransactionId transaction = 0; ///< 0 for the first transaction that is in doubt there
     Outcome outcome = Outcome::Aborted;
 };
 BOOST_DESCRIBE_STRUCT(Heuristic, (), (transaction, outcome))
@@ -187,7 +189,7 @@ struct Aborted
 };
 BOOST_DESCRIBE_STRUCT(Aborted, (), (transaction, reason))
 
-/// The operator's decision is executed.
+/// The reply to Heuristic: the operator's decision was executed.
 struct Resolved
 {
     TransactionId transaction = 0;

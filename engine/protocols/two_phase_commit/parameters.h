@@ -15,20 +15,22 @@ namespace lightcone::protocols::two_phase_commit {
 /// Which commit protocol the nodes follow.
 enum class Variant : std::uint8_t {
     PresumedNothing, ///< both decisions are forced and acknowledged (R*'s "2P", §2)
-    PresumedAbort, ///< unknown transactions were aborted (R*, PA)
-    PresumedCommit, ///< unknown transactions were committed (R*, PC)
-    ThreePhase, ///< no participant commits before all could (Skeen 1981)
+    PresumedAbort, ///< unknown transactions count as aborted (R*, PA)
+    PresumedCommit, ///< unknown transactions count as committed (R*, PC)
+    ThreePhase, ///< no participant commits before all are able to (Skeen 1981)
 };
 BOOST_DESCRIBE_ENUM(Variant, PresumedNothing, PresumedAbort, PresumedCommit, ThreePhase)
 
 /// How deadlocks are prevented.
 enum class Deadlocks : std::uint8_t {
-    WaitDie, ///< the older one may wait, the younger one dies (Rosenkrantz, Stearns, Lewis 1978)
-    Timeout, ///< a transaction that waits too long gives up
+    /// An older transaction may wait, a younger one aborts (Rosenkrantz, Stearns, Lewis 1978).
+    WaitDie,
+    Timeout, ///< a transaction that waits too long aborts
 };
 BOOST_DESCRIBE_ENUM(Deadlocks, WaitDie, Timeout)
 
-/// Mistakes that people really make with atomic commitment.
+/// The bugs that can be injected. Each of them is a mistake that people really make with atomic
+/// commitment.
 enum class Mistake : std::uint8_t {
     None,
     VotesBeforeForced,
@@ -66,7 +68,7 @@ BOOST_DESCRIBE_STRUCT(Parameters, (),
                        deadlocks, lockTimeout, restarts, restartAfter, workTimeout, voteTimeout,
                        retry, inquiry, mistake, logsAborts, checksGuesses, release))
 
-/// Returns one sentence about the first parameter that is out of range.
+/// Fails with a one-sentence error about the first parameter that is out of range.
 Result<void> validate(const Parameters&);
 
 } // namespace lightcone::protocols::two_phase_commit

@@ -60,7 +60,7 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const Prepare&
     }
     out.disarm(Timer::Idle, id);
     if (branch.writes.empty() && parameters().readOnlyVotes) {
-        // R*, PA: either decision would leave its data as it is.
+        // R*, PA: either decision would leave this participant's data unchanged.
         out.note("votes read-only on transaction {}", id);
         out.applies("votesReadOnly", id);
         out.send(from, VoteReadOnly{id});
@@ -146,21 +146,21 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId, const Abort& messag
         out.applies("acceptsLateDecision", id);
     }
     if (id >= m_below[m_placement->coordinatorOf(id)]) {
-        // If the work arrives late, it finds that the transaction is over.
+        // A late Work message then finds that the transaction is over.
         m_outcomes.emplace(id, Outcome::Aborted);
     }
     acknowledge(id, Outcome::Aborted, out);
     releaseLocks(moment, id, out);
 }
 
-/// The end of a transaction for which it has voted yes.
+/// Commits or aborts a transaction for which this participant has voted yes.
 void TwoPhaseCommit::applyDecision(const Moment& moment, TransactionId id, Outcome outcome,
                                    Out& out)
 {
     const auto found = m_branches.find(id);
     const auto& branch = found->second;
-    // R*, §2: forced, because the coordinator forgets the transaction after the acknowledgement.
-    // With PA and PC it is not forced if there is no acknowledgement.
+    // R*, §2: the record is forced, because the coordinator forgets the transaction after the
+    // acknowledgement. With PA and PC, a decision without an acknowledgement is not forced.
     const auto sync = needsAck(outcome) ? node::Sync::Forced : node::Sync::Lazy;
     if (outcome == Outcome::Committed) {
         out.write(CommitRecord{id}, sync);
@@ -197,9 +197,9 @@ void TwoPhaseCommit::acknowledge(TransactionId id, Outcome outcome, Out& out) co
     }
 }
 
-/// If a node asks about a transaction that the coordinator has forgotten, it gets the presumed
-/// outcome; see replyAsPeer(). If the coordinator forgot a transaction before it asked for votes,
-/// the transaction is aborted.
+/// Drops the outcomes of the coordinator's transactions below `below`, which the coordinator has
+/// forgotten. replyAsPeer() handles later inquiries about them. A transaction that the coordinator
+/// forgot before this participant voted is aborted.
 void TwoPhaseCommit::forgetBelow(const Moment& moment, NodeId coordinator, TransactionId below,
                                  Out& out)
 {

@@ -9,7 +9,7 @@ namespace {
 
 constexpr std::string_view blanks = " \t\n,";
 
-/// Removes the next word from the text; empty at the end.
+/// Removes the next word from the text and returns it. Returns an empty word at the end.
 std::string_view takeWord(std::string_view& text)
 {
     text.remove_prefix(std::min(text.find_first_not_of(blanks), text.size()));
@@ -39,7 +39,7 @@ Result<Placement> Placement::fromParameters(const Parameters& parameters)
     return placement;
 }
 
-/// "p1: a=100 b"
+/// Parses one participant's part of `data`, such as "p1: a=100 b".
 Result<void> Placement::parseDataLine(std::string_view line)
 {
     const auto colon = line.find(':');
@@ -82,8 +82,9 @@ std::optional<NodeId> Placement::participantNamed(std::string_view name) const
                                              : std::nullopt;
 }
 
-/// The last character decides about a key that `data` does not place, so that users can tell where
-/// it is: a and 1 belong to the first participant, b and 2 to the second.
+/// Returns the participant that owns the key. For a key that `data` does not place, the last
+/// character decides, so that users can predict the owner: a and 1 belong to the first participant,
+/// b and 2 to the second.
 NodeId Placement::ownerOf(std::string_view key) const
 {
     if (const auto placed = m_assignments.find(key); placed != m_assignments.end()) {

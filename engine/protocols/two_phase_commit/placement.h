@@ -14,30 +14,30 @@ namespace lightcone::protocols::two_phase_commit {
 class Placement
 {
 public:
-    /// The error names the wrong word of `data`.
+    /// Fails with an error that names the invalid word of the parameter `data`.
     static Result<Placement> fromParameters(const Parameters&);
 
     [[nodiscard]] bool isCoordinator(NodeId node) const { return node.value <= m_coordinators; }
     [[nodiscard]] NodeId ownerOf(std::string_view key) const;
 
-    /// The keys in `data`, sorted.
+    /// Returns the keys that the parameter `data` names, sorted.
     [[nodiscard]] std::vector<std::string> namedKeys() const;
 
-    /// The coordinator of a transaction.
     [[nodiscard]] NodeId coordinatorOf(TransactionId transaction) const
     {
         return NodeId(static_cast<std::uint32_t>((transaction - 1) % m_coordinators) + 1);
     }
-    /// The coordinator's next number after that one.
+    /// Returns the coordinator's lowest transaction number above `after`.
     [[nodiscard]] TransactionId nextId(NodeId coordinator, TransactionId after) const;
 
-    /// The coordinator of a client's transactions. Retries must reach the one that knows them.
+    /// Returns the coordinator of all of a client's transactions. A retry must reach the
+    /// coordinator that knows the first attempt.
     [[nodiscard]] NodeId homeCoordinatorOf(NodeId client) const;
 
-    /// "tm1", "p2"
+    /// Returns a name such as "tm1" or "p2".
     [[nodiscard]] std::string nameOf(NodeId node) const;
 
-    /// The initial data of a participant at its first boot.
+    /// Returns the data with which a participant starts at its first boot.
     [[nodiscard]] Values initialData(NodeId participant) const;
 
 private:

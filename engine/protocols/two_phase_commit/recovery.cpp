@@ -5,9 +5,9 @@
 // The first actions after a boot: R*, §2.2, the recovery process.
 namespace lightcone::protocols::two_phase_commit {
 
-/// Sends decisions again that not all participants have acknowledged. If votes were being
+/// Resends the decisions that not all participants have acknowledged. If votes were being
 /// collected, presumed commit aborts, because nothing was decided. In a three-phase commit the
-/// participants may have decided in the meantime, so it asks them.
+/// participants may have decided in the meantime, so the coordinator asks them.
 void TwoPhaseCommit::recoverCoordinator(const Moment& moment, const Durable& disk, Out& out)
 {
     constexpr TransactionId block = 100;
@@ -54,14 +54,15 @@ void TwoPhaseCommit::recoverCoordinator(const Moment& moment, const Durable& dis
     }
 }
 
-/// R*, §2.2: for each prepared transaction it asks the coordinator repeatedly. It keeps the locks
-/// for its writes. Locks for reads are not needed any more, because the transaction takes no more
-/// locks anywhere.
+/// R*, §2.2: the participant asks the coordinator repeatedly about each prepared transaction, and
+/// takes its write locks again. Read locks are no longer needed, because the transaction takes no
+/// more locks anywhere.
 void TwoPhaseCommit::recoverParticipant(const Moment& moment, const Durable& disk, Out& out)
 {
     constexpr std::uint64_t roundsInALife = 1'000'000;
     m_boot = disk.boot + 1;
-    m_round = disk.boot * roundsInALife; // Answers to questions from before the crash do not count.
+    // Responses to rounds from before the crash must not count.
+    m_round = disk.boot * roundsInALife;
     m_store = disk.store;
     m_outcomes = disk.outcomes;
     m_damages = disk.damages;

@@ -69,7 +69,8 @@ void TwoPhaseCommit::transact(const Moment& moment, RequestId id, Operations ope
     }
 }
 
-/// A retry gets the first answer, or waits for it.
+/// Returns true if the request is a retry or is outdated. A retry gets the first attempt's reply,
+/// or waits for that reply.
 bool TwoPhaseCommit::handleDuplicate(RequestId id, Out& out)
 {
     const auto known = m_sessions.find(id.client);
@@ -128,8 +129,9 @@ void TwoPhaseCommit::beginTransaction(const Moment& moment, Rerun requested, Out
     nextStep(moment, id, out);
 }
 
-/// Releasing the locks of a participant in doubt may matter more than atomicity. An operator
-/// guesses the decision, which frees the locks. The guess may be wrong.
+/// Executes an operator's heuristic decision, which guesses the outcome and frees the locks. The
+/// guess may be wrong, but releasing the locks of a participant in doubt may matter more than
+/// atomicity.
 void TwoPhaseCommit::handleRequest(const Moment& moment, RequestId id, const Heuristic& heuristic,
                                    Out& out)
 {
@@ -159,7 +161,7 @@ void TwoPhaseCommit::handleRequest(const Moment& moment, RequestId id, const Heu
                        [&](const auto& each) { return inDoubt(each.second); });
     if (found != m_branches.end() && found->second.heuristic == heuristic.outcome) {
         out.applies("repeatsOutcome", found->first);
-        out.reply(id, Resolved{found->first, heuristic.outcome}); // The first answer was lost.
+        out.reply(id, Resolved{found->first, heuristic.outcome}); // The first reply was lost.
         return;
     }
     if (found == m_branches.end() || !inDoubt(found->second)) {

@@ -5,11 +5,12 @@
 
 #include <algorithm>
 
-// Each key and each decision has one copy.
+// Each key and each decision has only one copy, so a lost disk cannot be rebuilt from other nodes.
 namespace lightcone::protocols::two_phase_commit {
 namespace {
 
-/// The keys that `data` takes from their usual owners. Initial values count only at the first boot.
+/// Lists the keys that `data` assigns to another participant than their default owner. Initial
+/// values are left out, because they matter only at the first boot.
 std::string exceptionsOf(Parameters parameters)
 {
     const auto placement = Placement::fromParameters(parameters).value();
@@ -39,7 +40,8 @@ TransactionId maxKnownTransaction(const TwoPhaseCommit& participant)
     return max;
 }
 
-/// Participants would take a transaction with a used number for a late duplicate.
+/// Makes a restored coordinator skip the transaction numbers that the participants know. They would
+/// mistake a transaction with a used number for a late duplicate.
 node::Opening skipUsedNumbers(const node::Node& stored, const node::Positions& peers)
 {
     const auto& machine = node::machineOf<TwoPhaseCommit>(stored);
@@ -107,7 +109,7 @@ public:
                 : "a transaction that is in doubt on any participant can get the wrong outcome"};
     }
 
-    /// Without the writes of transactions that are only prepared.
+    /// Returns the committed data, without the writes of transactions that are only prepared.
     [[nodiscard]] std::optional<Contents> contents(const node::Disk& disk) const override
     {
         const auto& store = node::durableOf<TwoPhaseCommit>(disk).store;

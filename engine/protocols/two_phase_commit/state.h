@@ -12,18 +12,18 @@
 #include <string>
 #include <vector>
 
-/// The parts that a node's state is made of.
+/// The types that make up a node's state.
 namespace lightcone::protocols::two_phase_commit {
 
-/// What a node is doing. If it takes part in several transactions, the most important one counts.
+/// What a node is doing in a transaction. A node with several transactions shows the most important
+/// phase.
 enum class Phase : std::uint8_t {
     Idle,
-    Working, ///< reads and writes, holds locks; may still abort alone
+    Working, ///< reads and writes under locks; may still abort unilaterally
     Blocked, ///< participant: waits for a lock
     Collecting, ///< coordinator: has asked for votes
     InDoubt, ///< participant: has voted yes and does not know the decision; holds its locks
-    PreCommitting, ///< coordinator of a three-phase commit: all voted yes, and it tells the
-                   ///< participants
+    PreCommitting, ///< coordinator of a three-phase commit: all voted yes, and PreCommit was sent
     PreCommitted, ///< participant: knows that all voted yes
     Terminating, ///< participant: decides in place of the coordinator
     Recovering, ///< coordinator: has lost the outcome in a crash, and asks for it
@@ -64,19 +64,20 @@ struct Branch
 {
     TransactionId age = 0;
     Phase phase = Phase::Working;
-    Instant since{}; ///< since when it is in this phase
+    Instant since{}; ///< when the branch entered this phase
     std::uint32_t step = 0; ///< the newest step that was requested
-    bool worked = false; ///< that step is complete
-    Operations pending{}; ///< operations of that step, while it waits for locks
-    Values answer{}; ///< values that the step has read
+    bool worked = false; ///< true if `step` is complete
+    Operations pending{}; ///< the operations of `step`, while it waits for locks
+    Values answer{}; ///< the values that `step` has read
     boost::container::flat_set<std::string> reads{};
-    Values writes{}; ///< its pending changes
-    boost::container::flat_set<std::string> taken{}; ///< numbers that must not fall below 0
-    std::string objection{}; ///< why it must vote no, whatever happens next
-    NodeSet participants{}; ///< known after Prepare
-    bool recovered = false; ///< has crashed since it voted
-    std::optional<Outcome> heuristic{}; ///< an operator decided; it still asks for the real
-                                        ///< decision
+    Values writes{}; ///< the pending changes
+    /// The keys whose numbers must not fall below 0.
+    boost::container::flat_set<std::string> taken{};
+    std::string objection{}; ///< a reason to vote no, whatever happens next; may be empty
+    NodeSet participants{}; ///< empty until this participant votes yes
+    bool recovered = false; ///< true if the participant has crashed since it voted
+    /// An operator's decision; the participant still asks for the real decision.
+    std::optional<Outcome> heuristic{};
 };
 BOOST_DESCRIBE_STRUCT(Branch, (),
                       (age, phase, since, step, worked, pending, answer, reads, writes, taken,
@@ -85,11 +86,13 @@ BOOST_DESCRIBE_STRUCT(Branch, (),
 /// What a coordinator knows about one participant's part.
 struct Part
 {
-    std::uint64_t boot = 0; ///< the participant's boot in which it works; 0: no answer yet
+    /// The participant's boot in which the work runs; 0 before its first response.
+    std::uint64_t boot = 0;
     bool writes = false;
     Ballot vote = Ballot::None;
-    bool ready = false; ///< has acknowledged PreCommit
-    bool acknowledged = false; ///< has the decision on disk, or does not need it
+    bool ready = false; ///< true if the participant has acknowledged PreCommit
+    /// True if the participant has the decision on disk, or does not need it.
+    bool acknowledged = false;
 };
 BOOST_DESCRIBE_STRUCT(Part, (), (boot, writes, vote, ready, acknowledged))
 
@@ -101,7 +104,7 @@ struct Transaction
     std::uint32_t restarts = 0;
     Operations operations{};
     std::uint32_t step = 0;
-    std::uint32_t done = 0; ///< operations in earlier steps
+    std::uint32_t done = 0; ///< the number of operations in earlier steps
     Phase phase = Phase::Working;
     Instant since{};
     PerNode<Part> parts{};
@@ -112,7 +115,7 @@ BOOST_DESCRIBE_STRUCT(Transaction, (),
                       (request, age, restarts, operations, step, done, phase, since, parts, values,
                        reason))
 
-/// A transaction that died and will be tried again.
+/// A transaction that a lock conflict has aborted, and that will be retried.
 struct Rerun
 {
     RequestId request{};
@@ -123,12 +126,13 @@ struct Rerun
 };
 BOOST_DESCRIBE_STRUCT(Rerun, (), (request, age, restarts, operations, reason))
 
-/// The termination protocol of a three-phase commit, on its elected coordinator.
+/// The state of the termination protocol of a three-phase commit, on the participant that acts as
+/// the new coordinator.
 struct Termination
 {
     std::uint64_t round = 0;
     PerNode<Standing> reports{};
-    bool preCommits = false; ///< has told the nodes that could not commit yet, and waits for them
+    bool preCommits = false; ///< true after PreCommit was sent to the uncertain nodes
 };
 BOOST_DESCRIBE_STRUCT(Termination, (), (round, reports, preCommits))
 

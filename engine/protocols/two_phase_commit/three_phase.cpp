@@ -3,13 +3,13 @@
 #include <algorithm>
 #include <utility>
 
-// Three-phase commit and its termination protocol: Skeen 1981; Bernstein et al., §7.5. It assumes
-// that the network delivers in time, so that a silent node has crashed. Where that is wrong the
-// protocol is unsafe; a lesson shows it.
+// Three-phase commit and its termination protocol: Skeen 1981; Bernstein et al., §7.5. The protocol
+// assumes that the network delivers in time, so that a node which does not respond has crashed.
+// Where that assumption fails, the protocol is unsafe, as a lesson shows.
 namespace lightcone::protocols::two_phase_commit {
 
-/// All votes are yes. A node that receives PreCommit is no longer uncertain. No node commits before
-/// all have received PreCommit.
+/// Sends PreCommit after all votes were yes. A node that receives PreCommit is no longer uncertain.
+/// No node commits before all have received PreCommit.
 void TwoPhaseCommit::preCommit(const Moment& moment, TransactionId id, Out& out)
 {
     auto& transaction = m_transactions.at(id);
@@ -38,7 +38,7 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const PreCommi
     auto& branch = found->second;
     if (branch.recovered) {
         out.ignoresBecause("it has crashed since its vote");
-        return; // A recovered node does not count as operational. It will be told the decision.
+        return; // A recovered node does not count as operational. It will receive the decision.
     }
     if (branch.phase != Phase::PreCommitted) {
         branch.phase = Phase::PreCommitted;
@@ -80,8 +80,8 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const PreCommi
     }
 }
 
-/// How long a participant waits for the decision. In a three-phase commit the times differ, so that
-/// one participant starts the termination protocol first.
+/// Returns how long a participant waits for the decision. In a three-phase commit the timeouts are
+/// staggered, so that one participant starts the termination protocol first.
 Duration TwoPhaseCommit::decisionTimeoutOf(const Branch& branch) const
 {
     const auto& parameters = this->parameters();
@@ -104,8 +104,9 @@ Standing TwoPhaseCommit::reportedStateOf(TransactionId id) const
                                                 : Standing::Uncertain;
 }
 
-/// Bernstein et al., §7.5: the operational processes elect a coordinator, which asks all for their
-/// states. A process that has crashed since it voted asks too, but decides only if all answer.
+/// Bernstein et al., §7.5: the operational processes elect a coordinator, which asks all processes
+/// for their states. A process that has crashed since it voted asks too, but decides only if all
+/// respond.
 void TwoPhaseCommit::startTermination(const Moment& moment, TransactionId id, Out& out)
 {
     auto& branch = m_branches.at(id);
@@ -194,8 +195,8 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const StateRep
     applyTerminationRules(moment, message.transaction, false, out);
 }
 
-/// The termination rules of Bernstein et al., §7.5. TR1 and TR2 (a process has decided) need no
-/// code here, because such a process answers with its decision.
+/// Applies the termination rules of Bernstein et al., §7.5. TR1 and TR2 (a process has decided)
+/// need no code here, because such a process responds with its decision.
 void TwoPhaseCommit::applyTerminationRules(const Moment& moment, TransactionId id,
                                            bool waitedLongEnough, Out& out)
 {
@@ -242,7 +243,7 @@ void TwoPhaseCommit::applyTerminationRules(const Moment& moment, TransactionId i
         decideAsCoordinator(moment, id, Outcome::Aborted, out);
         return;
     }
-    // TR4: no process commits while an operational one is uncertain.
+    // TR4: no process commits while an operational process is uncertain.
     out.note("somebody can commit transaction {}: so shall all", id);
     out.applies("spreadsPreCommit", id);
     termination.preCommits = true;
@@ -257,7 +258,8 @@ void TwoPhaseCommit::applyTerminationRules(const Moment& moment, TransactionId i
     applyTerminationRules(moment, id, false, out);
 }
 
-/// Decides like a coordinator.
+/// Applies the outcome of the termination protocol, and sends it to the other participants and the
+/// original coordinator.
 void TwoPhaseCommit::decideAsCoordinator(const Moment& moment, TransactionId id, Outcome outcome,
                                          Out& out)
 {
@@ -272,7 +274,8 @@ void TwoPhaseCommit::decideAsCoordinator(const Moment& moment, TransactionId id,
     }
 }
 
-/// The participants have decided while the coordinator was down, or one answers its question.
+/// Adopts, on the coordinator, a decision that a participant reports. The participants have decided
+/// while the coordinator was down, or one of them responds to its AskDecision.
 void TwoPhaseCommit::adoptDecision(const Moment& moment, TransactionId id, Outcome outcome,
                                    Out& out)
 {

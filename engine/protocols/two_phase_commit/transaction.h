@@ -16,7 +16,7 @@
 #include <variant>
 #include <vector>
 
-/// The parts of a transaction, and its possible outcomes.
+/// The operations of a transaction, and its possible outcomes.
 namespace lightcone::protocols::two_phase_commit {
 
 using TransactionId = std::uint64_t; ///< from 1; determines the coordinator
@@ -42,7 +42,7 @@ struct Write
 };
 BOOST_DESCRIBE_STRUCT(Write, (), (key, value))
 
-/// Adds to a number; an absent one counts as 0.
+/// Adds to the number under a key. An absent key counts as 0.
 struct Add
 {
     std::string key{};
@@ -51,8 +51,8 @@ struct Add
 };
 BOOST_DESCRIBE_STRUCT(Add, (), (key, amount))
 
-/// Subtracts from a number, which must not fall below 0. The participant checks that at Prepare,
-/// and otherwise votes no.
+/// Subtracts from the number under a key. If the number is negative at Prepare, the participant
+/// votes no.
 struct Take
 {
     std::string key{};
@@ -74,7 +74,6 @@ inline bool isWrite(const Operation& operation)
     return !std::holds_alternative<Read>(operation);
 }
 
-/// The two outcomes of a transaction.
 enum class Outcome : std::uint8_t { Committed, Aborted };
 BOOST_DESCRIBE_ENUM(Outcome, Committed, Aborted)
 
@@ -82,9 +81,9 @@ BOOST_DESCRIBE_ENUM(Outcome, Committed, Aborted)
 enum class Reason : std::uint8_t {
     None,
     VotedNo, ///< a participant could not fulfil a condition of the transaction
-    Died, ///< wait-die: it would have had to wait for an older transaction
-    LockTimeout, ///< it waited too long for a lock
-    Silence, ///< a node did not answer in time
+    Died, ///< wait-die: the transaction would have had to wait for an older transaction
+    LockTimeout, ///< the transaction waited too long for a lock
+    Silence, ///< a node did not respond in time
     Restarted, ///< a participant has lost its part in a crash
     Recovered, ///< the coordinator crashed before it decided
 };
@@ -94,7 +93,7 @@ enum class Ballot : std::uint8_t {
     None,
     Yes,
     No,
-    ReadOnly, ///< yes, and it does not need the decision
+    ReadOnly, ///< yes, from a participant that does not need the decision
 };
 BOOST_DESCRIBE_ENUM(Ballot, None, Yes, No, ReadOnly)
 

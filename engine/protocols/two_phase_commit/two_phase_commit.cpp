@@ -15,7 +15,8 @@ std::shared_ptr<const Placement> placementOf(const Parameters& parameters)
     return std::make_shared<const Placement>(std::move(*placement));
 }
 
-/// If a node takes part in several transactions, the phase with the highest number here is shown.
+/// Ranks the phases. A node that takes part in several transactions shows the phase with the
+/// highest weight.
 int weightOf(Phase phase)
 {
     switch (phase) {
@@ -42,14 +43,15 @@ int weightOf(Phase phase)
     return 0;
 }
 
-/// Requires that a vote is missing.
+/// Returns the first participant that has not voted. At least one vote must be missing.
 NodeId firstWithoutVote(const Transaction& transaction)
 {
     const auto isSilent = [](const auto& each) { return each.second.vote == Ballot::None; };
     return std::find_if(transaction.parts.begin(), transaction.parts.end(), isSilent)->first;
 }
 
-/// The most important one; among equals the oldest. The map's end if there is none.
+/// Returns the transaction whose phase has the highest weight, and among equals the oldest. Returns
+/// end() if the map is empty.
 template <class Map>
 auto weightiest(const Map& map)
 {
@@ -113,7 +115,8 @@ void TwoPhaseCommit::onTimer(const Moment& moment, Timer timer, TransactionId ab
             decideAbort(moment, about, Reason::Silence, out);
         } else if (findInPhase(about, {Phase::PreCommitting}) != nullptr) {
             out.applies("commitsDespiteSilence", about);
-            decideCommit(moment, about, out); // A silent participant has crashed, and will ask.
+            // An unresponsive participant counts as crashed, and will ask for the decision.
+            decideCommit(moment, about, out);
         }
         break;
     case Timer::Rerun:
@@ -224,7 +227,8 @@ void TwoPhaseCommit::summariseParticipant()
     }
 }
 
-/// PA saves the acknowledgements of aborts, PC those of commits (R*, PA and PC).
+/// Returns true if participants must acknowledge this outcome. PA omits the acknowledgements of
+/// aborts, PC those of commits (R*, PA and PC).
 bool TwoPhaseCommit::needsAck(Outcome outcome) const
 {
     switch (parameters().variant) {
@@ -239,7 +243,8 @@ bool TwoPhaseCommit::needsAck(Outcome outcome) const
     return true;
 }
 
-/// The lowest number of its transactions that may still appear in an important message.
+/// Returns the lowest transaction number that this coordinator has not forgotten. Messages about
+/// lower numbers no longer matter.
 TransactionId TwoPhaseCommit::oldestActiveId() const
 {
     return m_transactions.empty() ? m_newest + 1 : m_transactions.begin()->first;

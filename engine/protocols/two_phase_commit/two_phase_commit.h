@@ -21,20 +21,21 @@ namespace lightcone::protocols::two_phase_commit {
 /// Each timer belongs to one transaction.
 enum class Timer : std::uint8_t {
     Work, ///< coordinator: the reads and writes have taken too long
-    Retry, ///< coordinator: a participant has not answered
-    Votes, ///< coordinator: a vote, or an answer to PreCommit, is overdue
-    Rerun, ///< coordinator: a transaction that died is tried again
+    Retry, ///< coordinator: a participant has not responded
+    Votes, ///< coordinator: a vote, or a response to PreCommit, is overdue
+    Rerun, ///< coordinator: retries a transaction that a lock conflict aborted
     Idle, ///< participant: no message about a transaction that it may still abort
-    Lock, ///< participant: it has waited too long for a lock
+    Lock, ///< participant: a transaction has waited too long for a lock
     Inquiry, ///< participant: in doubt for too long
-    Reports, ///< participant in the termination protocol: silent nodes have crashed
+    Reports, ///< termination protocol: nodes that have not responded count as crashed
 };
 BOOST_DESCRIBE_ENUM(Timer, Work, Retry, Votes, Rerun, Idle, Lock, Inquiry, Reports)
 
-/// A node of an atomic commitment protocol: a coordinator or a participant, as its placement says.
-/// "R*" is Mohan, Lindsay, Obermarck 1986, "Bernstein et al." their book of 1987, chapter 7. One
-/// source file for each part of the protocol: work, coordinator, decision, participant, inquiry,
-/// three_phase, recovery, requests.
+/// A node of an atomic commitment protocol. The Placement says whether it is a coordinator or a
+/// participant. "R*" is Mohan, Lindsay, Obermarck 1986, where PA means presumed abort and PC
+/// presumed commit. "Bernstein et al." is their book of 1987, chapter 7. Each part of the protocol
+/// has its own source file: work, coordinator, decision, participant, inquiry, three_phase,
+/// recovery, requests.
 class TwoPhaseCommit
 {
 public:
@@ -65,12 +66,12 @@ public:
     [[nodiscard]] bool isCoordinator() const { return m_placement->isCoordinator(self()); }
     [[nodiscard]] Phase phase() const { return m_phase; }
 
-    /// On a coordinator: the transactions that it has not forgotten.
+    /// Returns the transactions that this coordinator has not forgotten.
     [[nodiscard]] const PerTransaction<Transaction>& transactions() const { return m_transactions; }
     [[nodiscard]] const auto& sessions() const { return m_sessions; }
     [[nodiscard]] const PerTransaction<Rerun>& reruns() const { return m_reruns; }
 
-    /// On a participant: its parts of transactions whose outcome it does not know.
+    /// Returns this participant's parts of the transactions whose outcome it does not know.
     [[nodiscard]] const PerTransaction<Branch>& branches() const { return m_branches; }
     [[nodiscard]] const std::vector<Lock>& locks() const { return m_locks; }
     [[nodiscard]] const PerTransaction<Outcome>& outcomes() const { return m_outcomes; }
@@ -101,7 +102,7 @@ private:
     void releaseLocks(const Moment&, TransactionId, Out&);
     void markBlocked(const LockRequest&, Out&);
 
-    // coordinator.cpp: votes, and the participants that must be told the decision
+    // coordinator.cpp: votes, and the participants that must receive the decision
     void beginVoting(const Moment&, TransactionId, Out&);
     void sendPrepare(TransactionId, const Transaction&, Out&) const;
     void onMessage(const Moment&, NodeId, const VoteYes&, Out&);
@@ -174,7 +175,7 @@ private:
     node::Seat<TwoPhaseCommit> m_seat;
     std::shared_ptr<const Placement> m_placement;
 
-    // The most important transaction, for the user.
+    // A summary of the most important transaction, for display.
     Phase m_phase = Phase::Idle;
     TransactionId m_transaction = 0;
     NodeSet m_votes{};
@@ -187,19 +188,21 @@ private:
     PerTransaction<Branch> m_branches{};
     PerTransaction<Transaction> m_transactions{};
     kv::Entries m_store{};
-    PerTransaction<Rerun> m_reruns{}; ///< by the number that died
+    PerTransaction<Rerun> m_reruns{}; ///< keyed by the number of the aborted attempt
     PerTransaction<Outcome> m_outcomes{};
-    PerTransaction<Outcome> m_damages{}; ///< an operator had decided otherwise than the coordinator
-    std::set<TransactionId> m_readOnly{}; ///< voted read-only, and forgotten
-    PerNode<TransactionId> m_below{}; ///< by coordinator: transactions below are forgotten
-                                      ///< everywhere
+    PerTransaction<Outcome> m_damages{}; ///< operators' decisions that differ from the real outcome
+    /// The transactions that this participant left with a read-only vote.
+    std::set<TransactionId> m_readOnly{};
+    /// For each coordinator, the number below which transactions are forgotten everywhere.
+    PerNode<TransactionId> m_below{};
     PerTransaction<Termination> m_terminations{};
     PerNode<Session> m_sessions{};
-    TransactionId m_newest = 0; ///< the highest number used
-    TransactionId m_numbers = 0; ///< the highest number that can be used without another record
+    TransactionId m_newest = 0; ///< the highest transaction number used
+    /// The highest number that can be used without another NumbersRecord.
+    TransactionId m_numbers = 0;
     std::uint64_t m_boot = 0;
     std::uint64_t m_round = 0;
-    std::uint32_t m_forgettable = 0; ///< outcomes on disk that nobody needs
+    std::uint32_t m_forgettable = 0; ///< the number of outcomes on disk that no node needs any more
     kv::Repeats m_repeats{};
 
     BOOST_DESCRIBE_CLASS(TwoPhaseCommit, (), (), (),
@@ -234,7 +237,7 @@ constexpr auto facets(Tag<TwoPhaseCommit>)
 
 } // namespace lightcone::protocols::two_phase_commit
 
-// Instantiated once, in protocol.cpp, because the code that follows from the field lists is large.
+// Instantiated once, in protocol.cpp, because the code generated from the field lists is large.
 namespace lightcone::node {
 extern template class TypedPayload<protocols::two_phase_commit::Message>;
 extern template class TypedPayload<protocols::two_phase_commit::Request>;

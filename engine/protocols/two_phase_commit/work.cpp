@@ -19,7 +19,8 @@ std::optional<std::int64_t> numberIn(const std::string& text)
                                                                 : std::nullopt;
 }
 
-/// The end of the step that begins there: the first operation on another participant's data.
+/// Returns the end of the step that starts at `begin`: the index of the first operation on another
+/// participant's data.
 std::uint32_t endOfStep(const Operations& operations, std::uint32_t begin,
                         const Placement& placement)
 {
@@ -103,14 +104,15 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const WorkFail
     }
     const auto part = transaction->parts.find(from);
     if (part == transaction->parts.end() || part->second.vote != Ballot::None) {
-        // A participant that has voted does not give up: the message is older than the vote.
+        // A participant that has voted does not abort on its own, so the message is older than the
+        // vote.
         out.ignoresBecause("the message is older than the vote");
         return;
     }
     if (transaction->phase == Phase::Working) {
-        part->second.vote = Ballot::No; // It has aborted its part and need not be told.
+        part->second.vote = Ballot::No; // The participant has aborted, and needs no Abort.
     }
-    if (message.reason == Reason::Silence) { // Its first answer may have been lost.
+    if (message.reason == Reason::Silence) { // The participant's first response may be lost.
         out.givesUp(subjectOf(message.transaction));
         out.learns(subjectOf(message.transaction), "");
     } else {
@@ -145,11 +147,11 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const Work& me
     auto found = m_branches.find(id);
     if (found != m_branches.end() && !found->second.participants.empty()) {
         out.ignoresBecause("it has voted already");
-        return; // It has voted yes, maybe before a crash.
+        return; // This participant has voted yes, maybe before a crash.
     }
     if (message.boot != 0 && message.boot != m_boot) {
-        // It began this work before its last boot. The locks are lost, and the values that it read
-        // may have changed.
+        // This participant began the work before its last boot. The locks are lost, and the values
+        // that it read may have changed.
         out.refusesBecause("has lost its part in a crash");
         markFailure(out, id, "lostPart", crashOf(message.boot));
         out.applies("refusesLostPart", id);
@@ -164,7 +166,7 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const Work& me
     auto& branch = found->second;
     if (message.step < branch.step) {
         out.ignoresBecause("it has gone on to later work");
-        return; // It has moved on to a later step.
+        return; // The transaction has moved on to a later step.
     }
     out.arm(Timer::Idle, 2 * parameters().workTimeout, id);
     if (message.step == branch.step) {
@@ -235,7 +237,7 @@ void TwoPhaseCommit::lockAndExecute(const Moment& moment, TransactionId id, Out&
     out.send(m_placement->coordinatorOf(id), Worked{id, branch.step, m_boot, branch.answer});
 }
 
-/// Its writes are private until it commits.
+/// Executes the branch's pending operations. Its writes stay private until the commit.
 void TwoPhaseCommit::executeOperations(Branch& branch) const
 {
     branch.answer.clear();
@@ -279,7 +281,7 @@ void TwoPhaseCommit::executeOperations(Branch& branch) const
     branch.worked = true;
 }
 
-/// Empty if it can commit its changes.
+/// Returns an empty string if the branch's changes can be committed.
 std::string TwoPhaseCommit::reasonToVoteNo(const Branch& branch) const
 {
     if (!branch.objection.empty()) {
@@ -295,7 +297,7 @@ std::string TwoPhaseCommit::reasonToVoteNo(const Branch& branch) const
     return {};
 }
 
-/// A participant may abort alone until it has voted yes.
+/// Aborts a transaction without the coordinator, which a participant may do until it has voted yes.
 void TwoPhaseCommit::abortUnilaterally(const Moment& moment, TransactionId id, Reason reason,
                                        Out& out)
 {

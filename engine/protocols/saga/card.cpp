@@ -80,21 +80,21 @@ std::vector<node::RequestCard> requestCards()
     };
 }
 
-/// Too little money for the last step.
+/// A script with too little money for the last step.
 constexpr const char* poor =
     "script=\"service flights seats=5 service hotels rooms=5 service cards balance=100 "
     "saga trip(price=120) step seat on flights: take seats 1 undo add seats 1 "
     "step room on hotels: take rooms 1 undo add rooms 1 "
     "step pay on cards: take balance price undo add balance price\"";
 
-/// The step after the pivot fails more often than it is tried.
+/// A script whose step after the pivot fails more often than the default retries allow.
 constexpr const char* failing =
     "script=\"service flights seats=5 service cards balance=1000 service mail sent=0 "
     "saga trip(price=10) step seat on flights: take seats 1 undo add seats 1 "
     "step pay on cards: take balance price pivot "
     "step ticket on mail: add sent 1 retriable fails 1 2 3 4\"";
 
-/// Each saga reads what others may still undo.
+/// A script in which each saga reads a balance that other sagas may still compensate.
 constexpr const char* reading = "script=\"service cards balance=1000 service shop stock=50 "
                                 "saga trip(price=10) step look on cards: read balance as seen "
                                 "step pay on cards: take balance price undo add balance price "
@@ -129,7 +129,8 @@ std::vector<node::MistakeCard> mistakeCards()
     };
 }
 
-/// The position of a service: behind the orchestrator, or in the order in which sagas reach them.
+/// Returns a service's tier in the layout: behind the orchestrator, or in a choreography the order
+/// in which sagas reach the services.
 std::uint32_t tierOf(const Plan& plan, std::size_t service)
 {
     if (plan.isOrchestrated()) {

@@ -21,7 +21,7 @@ void describeNodes(node::Pictures& pictures)
         {"", "member=orchestrator and waitingFor.size=1", "waits for {waitingFor}"},
         {"", "member=orchestrator and waitingFor", "waits for {waitingFor.size} services"},
     };
-    // In a choreography each service tells the next, which is the order of their tiers.
+    // In a choreography each service notifies the next service, in the order of their tiers.
     pictures.lines = {{"member=orchestrator", "member=service", "mode=orchestrated"}};
     pictures.fields.insert(pictures.fields.end(), {{"newRun.far.timeout", "", "500ms"}});
     pictures.traffic = {{"", "Clients start sagas, and wait for their outcomes.", "arrivals=even",
@@ -32,7 +32,8 @@ void describeNodes(node::Pictures& pictures)
          "member=service",
          "awaited",
          {"step", "undo", "withdraw", "handOn", "undoHeard"}}};
-    // Real nodes of an earlier release would take another step than their explorer.
+    // Simulations only: a real node of an earlier release would handle this request differently
+    // from the explorer that replays its steps.
     pictures.offers = {{"Fail the next step", "member=service and simulated", "cancel 0"}};
     pictures.evidence = {
         {"steps in order", "", {"Execute", "Done"}},

@@ -5,10 +5,10 @@
 #include <fmt/format.h>
 #include <utility>
 
-// Choreographed (§4.2.1): no orchestrator. A service that has completed its step tells the next
-// step's service; one that has undone its step tells the previous one's. An event stays in the
-// outbox until it is acknowledged, and is acknowledged when its effect is on disk. So nothing is
-// lost, although no node sees the whole saga.
+// Choreography (§4.2.1): there is no orchestrator. A service that has completed its step notifies
+// the next step's service. A service that has compensated its step notifies the previous step's
+// service. An event stays in the outbox until it is acknowledged, and is acknowledged when its
+// effect is on disk. So nothing is lost, although no node sees the whole saga.
 namespace lightcone::protocols::saga {
 namespace {
 
@@ -58,7 +58,8 @@ StepCall Saga::callOf(const Attempt& attempt) const
             &attempt.values, finishedBoundOf(attempt.saga)};
 }
 
-/// A node that asks again while the step is being tried gets the answer when it is complete.
+/// Starts to execute or compensate a step. A repeated event for a step that is still being tried is
+/// acknowledged when that step is complete.
 void Saga::startAttempt(const Moment& moment, const Attempt& requested, Out& out)
 {
     m_focus = requested.saga;
@@ -117,7 +118,7 @@ void Saga::tryExecute(const Moment& moment, Attempt attempt, Out& out)
     finishAttempt(moment, attempt, outcome, out);
 }
 
-/// With the mistake, the step that was declined is undone like the earlier ones.
+/// The injected bug: compensates the declined step like the earlier steps.
 void Saga::compensateRefused(const StepCall& call, Outcome& outcome, Out& out) const
 {
     if (!call.stepPlan().undo) {
@@ -150,7 +151,7 @@ void Saga::tryCompensate(const Moment& moment, Attempt attempt, bool byHand, Out
         return;
     }
     if (outcome.commit && byHand) {
-        outcome.commit->entry.values = attempt.values; // with the receipt for the operator
+        outcome.commit->entry.values = attempt.values; // includes the receipt of a Settle
     }
     if (outcome.commit) {
         publishBackward(call, outcome.ran,
@@ -160,7 +161,8 @@ void Saga::tryCompensate(const Moment& moment, Attempt attempt, bool byHand, Out
     finishAttempt(moment, attempt, outcome, out);
 }
 
-/// The result and the events that announce it are on disk. The node that asked need not ask again.
+/// Writes the result together with the events that announce it, and sends them. Acknowledges the
+/// event that triggered the attempt, so that its sender stops repeating it.
 void Saga::finishAttempt(const Moment& moment, const Attempt& attempt, Outcome& outcome, Out& out)
 {
     commit(outcome, out);
@@ -205,7 +207,7 @@ void Saga::onRetry(const Moment& moment, std::uint64_t about, Out& out)
     }
 }
 
-/// Only this service knows that the saga has stopped.
+/// Parks a compensation that keeps failing. Only this service then knows that the saga has stopped.
 void Saga::parkHere(const Attempt& attempt, const StepCall& call, const std::string& reason,
                     Out& out)
 {
@@ -229,7 +231,8 @@ void Saga::parkHere(const Attempt& attempt, const StepCall& call, const std::str
     hear(attempt.from, attempt.saga, attempt.post, out);
 }
 
-/// Tells the next step's service, or the first one's that everything is complete.
+/// Adds the event for the next step's service to the commit. After the last step, the event tells
+/// the first step's service that the saga is complete.
 void Saga::publishDone(const StepCall& call, const Values& values, Commit& commit, Out& out)
 {
     const auto& steps = call.plan->steps;
@@ -259,7 +262,7 @@ void Saga::publishDone(const StepCall& call, const Values& values, Commit& commi
     }
 }
 
-/// Tells the service of the step that must be undone next.
+/// Adds the event for the service whose step must be compensated next to the commit.
 void Saga::publishBackward(const StepCall& call, bool ran, Event event, Commit& commit, Out& out)
 {
     if (const auto next = nextCompensationAfter(*call.plan, call.step, ran)) {
@@ -270,7 +273,8 @@ void Saga::publishBackward(const StepCall& call, bool ran, Event event, Commit& 
     }
 }
 
-/// The next step to undo, once `step` is undone or has not run; none if nothing is left.
+/// Returns the next step to compensate, once `step` is compensated or has not run. Returns nullopt
+/// if no step is left.
 std::optional<std::uint32_t> Saga::nextCompensationAfter(const SagaPlan& plan, std::uint32_t step,
                                                          bool ran) const
 {
@@ -356,8 +360,8 @@ void Saga::onResend(const Moment& moment, std::uint64_t number, Out& out)
     out.arm(Timer::Resend, timeout, number);
 }
 
-/// After completing a step, a service waits for the next one as long as an orchestrator would. Then
-/// it withdraws the next step, unless that has run.
+/// Withdraws the next step, unless it has run, once its service has not acknowledged Done for as
+/// long as an orchestrator would wait. Returns true if Withdraw was sent.
 bool Saga::withdrawNext(const Moment& moment, const Post& waiting, Out& out)
 {
     const auto* done = std::get_if<Done>(&waiting.event);
@@ -421,7 +425,7 @@ void Saga::onEvent(const Moment& moment, NodeId from, const Done& message, Out& 
     startAttempt(moment, requested, out);
 }
 
-/// The step after this node's own was not completed or is undone: now this one must be undone.
+/// Compensates this service's step after the following step has failed or was compensated.
 template <class Told>
 void Saga::compensateOnEvent(const Moment& moment, NodeId from, const Told& event, bool ran,
                              Out& out)
@@ -476,7 +480,7 @@ void Saga::onEvent(const Moment& moment, NodeId from, const Withdraw& message, O
     if (!call || entry(message.saga, call->step) != nullptr) {
         out.ignoresBecause("the step is decided already");
         out.applies("repeatsResult", message.saga);
-        hear(from, message.saga, message.post, out); // It has run, or was rejected.
+        hear(from, message.saga, message.post, out); // The step has run, or was declined.
         return;
     }
     m_focus = message.saga;
@@ -484,7 +488,7 @@ void Saga::onEvent(const Moment& moment, NodeId from, const Withdraw& message, O
     markReportedFailure(out, message.saga);
     auto outcome = compensateUnexecuted(*call, out);
     if (!outcome.commit) {
-        // With the mistake, nothing is remembered, but the event is sent.
+        // With the injected bug, no tombstone is stored, but the event is sent.
         outcome.commit = Commit{};
     }
     publishBackward(*call, false,
@@ -521,7 +525,8 @@ void Saga::onMessage(const Moment&, NodeId from, const Over& message, Out& out)
     hear(from, message.saga, message.post, out);
 }
 
-/// The first step was not completed, or is undone: nothing of the saga is left.
+/// Ends the saga as compensated if its first step has failed or is compensated, because no effect
+/// of the saga is left then.
 void Saga::endFailedSaga(SagaId saga, Out& out)
 {
     auto* run = findRun(m_runs, saga);
@@ -536,7 +541,8 @@ void Saga::endFailedSaga(SagaId saga, Out& out)
     }
 }
 
-/// After a crash: sends unacknowledged events again, and tries unfinished steps that began here.
+/// Resends unacknowledged events after a crash, and retries the unfinished first steps of sagas
+/// that began here.
 void Saga::resumeChoreography(const Moment& moment, Out& out)
 {
     for (auto& post : m_outbox) {

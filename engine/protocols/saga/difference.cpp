@@ -11,7 +11,8 @@ bool isPartOf(const LocalTransaction& deed, const Operation& operation)
                                [&](const Operation& each) { return &each == &operation; });
 }
 
-/// The last read into that name before the set, if it has read the set's own number.
+/// Returns the last read into `name` before the set, or nullopt if that read was of another number
+/// than the set changes.
 std::optional<DifferenceBasis> readInto(const std::string& name, const SagaPlan& plan,
                                         std::uint32_t step, const Operation& set,
                                         const Values& values)
@@ -67,7 +68,7 @@ std::optional<DifferenceBasis> basisOf(const SagaPlan& plan, std::uint32_t step,
             added = basis->isFresh || term.minus ? added : basis;
         }
     }
-    // A compensation that uses the present value has counted the changes of all other sagas.
+    // A compensation that uses the current value already includes the changes of all other sagas.
     if (fresh == 1 || (fresh != 0 && !isPartOf(plan.steps[step].action, set))) {
         return DifferenceBasis{};
     }

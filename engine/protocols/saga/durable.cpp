@@ -91,8 +91,9 @@ void ServiceStateRef::commit(const Commit& write) const
     prune(write.origin, write.origins, write.below);
 }
 
-/// An undone change cannot be undone again, unless another step of the saga has changed the number
-/// too.
+/// Removes the saga from the pending set of each number that the compensated step had changed. The
+/// saga stays pending if another of its steps has changed the number too and is not compensated
+/// yet.
 void ServiceStateRef::clearPending(const Entry& undone) const
 {
     const auto changes = [](const Entry& entry, const std::string& key) {
@@ -167,7 +168,7 @@ void applyLogEntry(Run& run, const StepLogged& write)
 {
     run.steps.at(write.step).state = write.state;
     if (write.state != StepState::Done) {
-        run.byHand = false; // A person has undone this step, not the earlier ones.
+        run.byHand = false; // The operator has compensated only this step, not the earlier steps.
     }
     for (const auto& [name, value] : write.values) {
         run.values[name] = value;

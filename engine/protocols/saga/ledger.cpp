@@ -62,7 +62,7 @@ void Ledger::afterGap()
     }
 }
 
-/// Nobody asks for sagas that are over everywhere.
+/// Removes the transactions of sagas that have ended everywhere, which no invariant asks for.
 void Ledger::trim(const Saga& machine, ServiceHistory& book)
 {
     book.removeIf([&](const ObservedTransaction& fact) {
@@ -86,7 +86,7 @@ Ledger::StepCounts Ledger::countsOf(const Step& step, SagaId saga, const SagaPla
             continue;
         }
         const bool durable = disk != nullptr && fact.index < disk->transactions;
-        // The node that makes the step sees its earlier writes, in that order.
+        // The node that makes the step sees its own earlier writes, which reach the disk first.
         counts.durableActions +=
             fact.effect == Effect::Action && (durable || node == step.node()) ? 1 : 0;
         counts.actions += fact.effect == Effect::Action ? 1 : 0;

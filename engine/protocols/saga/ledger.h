@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-/// Shared by the invariants: access to a step, and memory of a run.
+/// Helpers that the invariants share, to read a step and to remember earlier steps.
 namespace lightcone::protocols::saga {
 
 using Finding = node::Verdict; // avoids a conflict with the Verdict of a service that declines
@@ -24,11 +24,11 @@ public:
     [[nodiscard]] const Plan& plan() const { return machine().plan(); }
 };
 
-/// A local transaction that a service has made.
+/// A local transaction that a service has committed.
 struct ObservedTransaction
 {
-    std::uint64_t index = 0; ///< its index in its service, from 0; on disk when the disk has more
-                             ///< than that
+    /// Counted from 0 in each service; durable once the disk's `transactions` is larger.
+    std::uint64_t index = 0;
     SagaId saga = 0;
     std::string type{};
     std::uint32_t step = 0;
@@ -39,23 +39,25 @@ struct ObservedTransaction
 class Ledger
 {
 public:
-    /// Returns the transactions of this step in order; none for a start. The step owns the commits.
+    /// Records and returns the local transactions of this step, in order. A start has none. The
+    /// step owns the commits.
     std::vector<std::pair<ObservedTransaction, const Commit*>> observe(const Step& step);
 
-    /// How often a step was done and undone, according to a service that still remembers it.
+    /// How often a saga's step was executed and compensated, as long as its service remembers the
+    /// saga.
     struct StepCounts
     {
         std::uint32_t actions = 0;
         std::uint32_t durableActions = 0;
-        std::uint32_t undos = 0; ///< by a compensation or by hand
+        std::uint32_t undos = 0; ///< compensations, including manual ones
     };
     [[nodiscard]] StepCounts countsOf(const Step& step, SagaId saga, const SagaPlan& plan,
                                       std::size_t index) const;
 
-    /// Sagas with at least one completed step, and their types.
+    /// Returns the sagas with at least one completed step, and their types.
     [[nodiscard]] std::map<SagaId, std::string> begunSagas() const;
 
-    /// Keeps the transactions that were seen on a disk.
+    /// Keeps only the transactions that were seen on a disk.
     void afterGap();
 
     [[nodiscard]] auto remembered() const { return std::tie(m_books); }
@@ -66,8 +68,9 @@ private:
         std::uint64_t count = 0;
         std::size_t trimAt = 64;
         std::vector<ObservedTransaction> facts{};
-        std::uint64_t factsHash = 0; ///< kept up to date, because a search asks after each step
-        /// How many its disk had at its last step; nothing before the first, and after a gap.
+        std::uint64_t factsHash = 0; ///< kept up to date, because a search needs it after each step
+        /// The number of transactions on the service's disk at its last step. nullopt before the
+        /// first step, and after a gap in the observation.
         std::optional<std::uint64_t> durable{};
 
         void add(ObservedTransaction fact);
@@ -81,7 +84,7 @@ private:
     boost::container::flat_map<NodeId, ServiceHistory> m_books;
 };
 
-/// "room of saga 3 on hotels", for messages.
+/// Returns a text such as "room of saga 3 on hotels", for violation messages.
 std::string stepLabel(const Plan& plan, SagaId saga, const SagaPlan& type, std::size_t step);
 
 // These functions add the invariants of steps, of compensations, of whole sagas, and of numbers.

@@ -2,23 +2,26 @@
 
 #include <algorithm>
 
-// The marks that take more than a line.
+// Marks record what a node waits for and why, so that delays and failures can be explained. This
+// file has the marks that take more than a line.
 namespace lightcone::protocols::saga {
 namespace {
 
-/// A saga's semantic locks on this service.
+/// Returns the subject for a saga's semantic locks on this service.
 constexpr node::Subject locksOf(SagaId saga)
 {
     return {"locks", saga};
 }
 
-/// Choreographed: what will release them. First the saga itself, then a Confirm for that service.
+/// Choreographed: returns the subject for whatever will release a saga's locks on `service`. That
+/// is first the saga itself, and then a Confirm for that service.
 constexpr node::Subject releaseOf(SagaId saga, NodeId service)
 {
     return {"release", saga * maxServices + service.value};
 }
 
-/// Choreographed: these two wait for the acknowledgement of an event, wherever the saga is by now.
+/// Choreographed: the subjects undoingOf() and withdrawalOf() wait for the acknowledgement of an
+/// event, wherever the saga is by now.
 constexpr node::Subject undoingOf(SagaId saga)
 {
     return {"undoing", saga};
@@ -29,7 +32,8 @@ constexpr node::Subject withdrawalOf(SagaId saga)
     return {"withdrawal", saga};
 }
 
-/// The receiver of an event acts at once, so none of its own waits holds the event up.
+/// A subject without waits. The receiver of an event acts at once, so none of its own waits delays
+/// the event.
 constexpr node::Subject receipt{"receipt", 0};
 
 SagaId sagaOf(const Post& post)
@@ -116,9 +120,9 @@ void Saga::markRun(const Run& run, Out& out) const
     }
 }
 
-/// An event hands the saga on. Sending it again does not: perhaps only the acknowledgement was
-/// lost, and the saga is far ahead. Nor does a Withdraw, unless a crash has ended the wait before
-/// it.
+/// Marks that an event passes the saga on to its receiver. A repeated event does not: perhaps only
+/// the acknowledgement was lost, and the saga is far ahead. Nor does a Withdraw, unless a crash has
+/// ended the wait before it.
 void Saga::markPost(const Post& post, bool isRestart, Out& out) const
 {
     if (!out.isMarking() || post.tries > 0) {
@@ -141,7 +145,8 @@ void Saga::markPost(const Post& post, bool isRestart, Out& out) const
     }
 }
 
-/// The saga may have come back to this service before the acknowledgement.
+/// Ends the waits for an acknowledged event. The saga's own wait stays if the saga has come back to
+/// this service before the acknowledgement.
 void Saga::markHeard(const Post& post, Out& out) const
 {
     if (!out.isMarking() || tells<Confirm>(post)) {

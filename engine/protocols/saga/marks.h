@@ -3,25 +3,28 @@
 #include "engine/node/marks.h"
 #include "engine/protocols/saga/state.h"
 
-/// The subjects of marks.
+/// The subjects of marks. A mark records what its subject waits for, or why.
 namespace lightcone::protocols::saga {
 
-/// The whole saga, forward and backward.
+/// Returns the subject for the whole saga, including its compensations.
 constexpr node::Subject subjectOf(SagaId saga)
 {
     return {"saga", saga};
 }
 
-/// Its way forward. The ground is why the saga has turned back, whatever holds up its undoing.
+/// Returns the subject for the saga's forward steps. Its reason says why the saga is compensated,
+/// regardless of what delays the compensation.
 constexpr node::Subject forwardOf(SagaId saga)
 {
     return {"forward", saga};
 }
 
-/// The number with which a client tells a service to fail its next step. No saga has it.
+/// The saga number with which a client's Cancel tells a service to fail its next step. No saga has
+/// this number.
 constexpr SagaId nextSaga = 0;
 
-/// It cannot go forward, for the same reason as on the sender of this step's message.
+/// Marks that the saga cannot go forward, for the reason that the sender of this step's message has
+/// marked.
 inline void markReportedFailure(node::Marker& out, SagaId saga, std::string_view what = {})
 {
     out.ends(forwardOf(saga));

@@ -14,7 +14,8 @@
 /// The messages between the nodes of a saga, the requests of clients, and the writes to disk.
 namespace lightcone::protocols::saga {
 
-/// Orchestrated: execute this step. All sagas below `below` are over everywhere.
+/// Orchestrated: asks a service to execute a step. All sagas with numbers less than `below` have
+/// ended everywhere.
 struct Execute
 {
     SagaId saga = 0;
@@ -26,8 +27,9 @@ struct Execute
 };
 BOOST_DESCRIBE_STRUCT(Execute, (), (saga, step, type, tryNumber, values, below))
 
-/// Orchestrated: undo this step, or ensure that it never runs. byHand: a person has undone it, so
-/// its compensation does not run.
+/// Orchestrated: asks a service to compensate a step, or to ensure that the step never runs. If
+/// `byHand` is true, an operator has compensated the step manually, so its compensation does not
+/// run.
 struct Compensate
 {
     SagaId saga = 0;
@@ -40,8 +42,8 @@ struct Compensate
 };
 BOOST_DESCRIBE_STRUCT(Compensate, (), (saga, step, type, tryNumber, values, byHand, below))
 
-/// Ensure that this step never runs, unless it has already run. In a choreographed saga, the
-/// previous step's service sends it after waiting long enough.
+/// Asks a service to ensure that a step never runs, unless it has already run. In a choreographed
+/// saga, the previous step's service sends this event after its retries have timed out.
 struct Withdraw
 {
     SagaId saga = 0;
@@ -53,7 +55,7 @@ struct Withdraw
 };
 BOOST_DESCRIBE_STRUCT(Withdraw, (), (saga, step, type, values, below, post))
 
-/// The step is complete. In a choreographed saga, this event starts the next step.
+/// Reports that the step is complete. In a choreographed saga, this event starts the next step.
 struct Done
 {
     SagaId saga = 0;
@@ -61,19 +63,19 @@ struct Done
     std::string type{};
     Values values{};
     SagaId below = 0;
-    std::uint64_t post = 0; ///< choreographed: the number that Heard refers to
+    std::uint64_t post = 0; ///< choreographed: the event's number, which Heard acknowledges
 };
 BOOST_DESCRIBE_STRUCT(Done, (), (saga, step, type, values, below, post))
 
 enum class Verdict : std::uint8_t {
-    Declined, ///< permanently
-    Failed, ///< this time
+    Declined, ///< a permanent refusal
+    Failed, ///< a temporary failure
     Busy, ///< another saga has a semantic lock
 };
 BOOST_DESCRIBE_ENUM(Verdict, Declined, Failed, Busy)
 
-/// The step was not executed. In a choreographed saga it never will be, and the earlier services
-/// undo their steps.
+/// Reports that the step was not executed. In a choreographed saga it never will be, and the
+/// earlier services compensate their steps.
 struct Failed
 {
     SagaId saga = 0;
@@ -87,7 +89,7 @@ struct Failed
 };
 BOOST_DESCRIBE_STRUCT(Failed, (), (saga, step, type, verdict, reason, tryNumber, below, post))
 
-/// The step is undone, or has never run and never will.
+/// Reports that the step is compensated, or has never run and never will.
 struct Undone
 {
     SagaId saga = 0;
@@ -99,7 +101,7 @@ struct Undone
 };
 BOOST_DESCRIBE_STRUCT(Undone, (), (saga, step, type, ran, below, post))
 
-/// The compensation failed this time.
+/// Reports that this attempt at a compensation has failed.
 struct CompensationFailed
 {
     SagaId saga = 0;
@@ -109,7 +111,7 @@ struct CompensationFailed
 };
 BOOST_DESCRIBE_STRUCT(CompensationFailed, (), (saga, step, reason, tryNumber))
 
-/// The saga has passed its point of no return: its changes are permanent.
+/// Announces that the saga has passed its point of no return, so its changes are permanent.
 struct Confirm
 {
     SagaId saga = 0;
@@ -124,7 +126,7 @@ struct Confirmed
 };
 BOOST_DESCRIBE_STRUCT(Confirmed, (), (saga))
 
-/// Choreographed: the last step's service tells the first one's that the last step is complete.
+/// Choreographed: the last step's service tells the first step's service that the saga is complete.
 struct Over
 {
     SagaId saga = 0;
@@ -132,7 +134,7 @@ struct Over
 };
 BOOST_DESCRIBE_STRUCT(Over, (), (saga, post))
 
-/// Choreographed: the event has arrived, and its effect is on disk.
+/// Choreographed: acknowledges an event, once the event's effect is on disk.
 struct Heard
 {
     SagaId saga = 0;
@@ -154,7 +156,7 @@ struct Post
 };
 BOOST_DESCRIBE_STRUCT(Post, (), (number, to, event, tries))
 
-/// Starts a saga of that name with these arguments. Without a name it is the first of the script.
+/// Starts the named saga with these arguments. An empty name means the script's first saga.
 struct Start
 {
     std::string saga{};
@@ -169,28 +171,29 @@ struct Get
 };
 BOOST_DESCRIBE_STRUCT(Get, (), (key))
 
-/// Undoes a saga that has not passed its point of no return.
+/// Compensates a saga that has not passed its point of no return.
 struct Cancel
 {
     SagaId saga = 0;
 };
 BOOST_DESCRIBE_STRUCT(Cancel, (), (saga))
 
-/// A person has removed the cause that blocked a parked compensation: it is tried again.
+/// Retries a parked compensation, after an operator has removed the cause of its failures.
 struct Resume
 {
     SagaId saga = 0;
 };
 BOOST_DESCRIBE_STRUCT(Resume, (), (saga))
 
-/// A person has undone a parked step: the saga continues after it.
+/// Reports that an operator has compensated a parked step manually. The saga continues with the
+/// next compensation.
 struct Settle
 {
     SagaId saga = 0;
 };
 BOOST_DESCRIBE_STRUCT(Settle, (), (saga))
 
-/// The receiver's knowledge of a saga.
+/// Asks what the receiver knows about a saga.
 struct Status
 {
     SagaId saga = 0;
@@ -199,23 +202,24 @@ BOOST_DESCRIBE_STRUCT(Status, (), (saga))
 
 using Request = std::variant<Start, Get, Cancel, Resume, Settle, Status>;
 
-/// The result of a saga, or where it is parked.
+/// The reply to Start: the saga has completed, is compensated, or is parked.
 struct Ended
 {
     SagaState state = SagaState::Completed;
     SagaId saga = 0;
-    std::optional<std::string> reason{}; ///< why it was undone or parked
+    std::optional<std::string> reason{}; ///< why the saga was compensated or parked
 };
 BOOST_DESCRIBE_STRUCT(Ended, (), (state, saga, reason))
 
 struct Number
 {
     Amount value = 0;
-    bool pending = false; ///< a saga has changed it and may still undo that
+    bool pending = false; ///< true if a saga has changed the number and may still compensate that
 };
 BOOST_DESCRIBE_STRUCT(Number, (), (value, pending))
 
-/// What one node knows about a saga; none if it does not know the whole saga.
+/// The reply to Status: what one node knows about a saga. `state` is nullopt unless the node has
+/// the saga in its log.
 struct Known
 {
     std::optional<SagaState> state{};
@@ -245,11 +249,12 @@ struct StepLogged
     SagaId saga = 0;
     std::uint32_t step = 0;
     StepState state = StepState::Done;
-    Values values{}; ///< values that it has read
+    Values values{}; ///< the values that the step has read
 };
 BOOST_DESCRIBE_STRUCT(StepLogged, (), (saga, step, state, values))
 
-/// The saga is undone from the step before `end`. unsure: that step may or may not have run.
+/// Logs the decision to compensate the saga, starting with the step before `end`. If `unsure` is
+/// true, that step may or may not have run.
 struct SagaTurns
 {
     SagaId saga = 0;
@@ -289,38 +294,38 @@ struct SagaSettled
 };
 BOOST_DESCRIBE_STRUCT(SagaSettled, (), (saga))
 
-// What a service writes.
+// The records that a service writes.
 
 enum class Effect : std::uint8_t {
-    None, ///< no effect, but the service remembers it
+    None, ///< no data changes, but the service remembers the step
     Action,
     Undo,
-    ByHand, ///< a person has undone the action
+    ByHand, ///< an operator has compensated the action manually
 };
 BOOST_DESCRIBE_ENUM(Effect, None, Action, Undo, ByHand)
 
 /// One local transaction: the result of a step, the numbers that it changed, and the events for
-/// others (Microservices Patterns §3.3.7: the transactional outbox).
+/// other services (Microservices Patterns §3.3.7: the transactional outbox).
 struct Commit
 {
     Effect effect = Effect::None;
     Entry entry{};
     std::vector<Change> changes{};
     std::vector<Post> posts{};
-    std::uint32_t origin = 0; ///< the index of the saga's origin
+    std::uint32_t origin = 0; ///< the index of the node that started the saga, among the origins
     std::uint32_t origins = 1;
-    SagaId below = 0; ///< sagas of that origin below this number are over everywhere
+    SagaId below = 0; ///< that origin's sagas below this number have ended everywhere
 };
 BOOST_DESCRIBE_STRUCT(Commit, (), (effect, entry, changes, posts, origin, origins, below))
 
-/// The changes of a saga are permanent.
+/// Records that a saga's changes are permanent.
 struct Settles
 {
     SagaId saga = 0;
 };
 BOOST_DESCRIBE_STRUCT(Settles, (), (saga))
 
-/// Choreographed: new events, and others that no longer need to be sent.
+/// Choreographed: adds events to the outbox, and removes the events that no longer need to be sent.
 struct Posts
 {
     std::vector<Post> added{};

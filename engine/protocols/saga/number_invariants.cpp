@@ -6,8 +6,8 @@
 #include <fmt/format.h>
 #include <set>
 
-// The invariant of the numbers themselves. It calculates them from the script and the order of the
-// commits, without the version files and touches that the services use.
+// The invariant of the services' numbers. It calculates them from the script and the order of the
+// commits, independently of the version files and Touch records that the services use.
 namespace lightcone::protocols::saga {
 namespace {
 
@@ -22,7 +22,7 @@ struct TransactionDeltas
 class ServiceBalances
 {
 public:
-    /// Returns to what the disk has.
+    /// Resets the numbers to the state on the disk.
     void recover(const ServicePlan& service, const Durable& disk)
     {
         m_data = disk.data;
@@ -69,7 +69,7 @@ public:
     [[nodiscard]] auto remembered() const { return std::tie(m_data, m_bookings, m_ordered); }
 
 private:
-    /// What other sagas have added to the number since that step of this saga.
+    /// Returns the total that other sagas have added to the number since this saga's `step`.
     [[nodiscard]] Amount addedByOthers(SagaId saga, std::uint32_t step,
                                        const std::string& key) const
     {
@@ -83,7 +83,8 @@ private:
         return sum;
     }
 
-    /// The numbers that the deed uses, after it. Nothing if they cannot be known.
+    /// Returns the expected values of the numbers that `deed` uses, after it has run. Returns
+    /// nullopt if they cannot be known.
     std::optional<Data> calculate(const ObservedTransaction& fact, const SagaPlan& plan,
                                   const LocalTransaction& deed, Values values)
     {
@@ -124,7 +125,8 @@ private:
 
     Data m_data;
     std::vector<TransactionDeltas> m_bookings;
-    std::set<std::string> m_ordered; ///< were replaced or near their limit: the order decides
+    /// Numbers that were replaced or near their limit, so that the order of changes matters.
+    std::set<std::string> m_ordered;
 };
 
 class ChangesCountOnce

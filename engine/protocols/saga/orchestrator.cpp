@@ -5,9 +5,9 @@
 #include <fmt/format.h>
 #include <utility>
 
-// Forward: the orchestrator tells the services what to do, step by step (§4.2.2). It writes each
-// decision to its saga log before it sends it. After a crash it repeats what the log lacks, because
-// every step is idempotent.
+// The forward direction: the orchestrator tells the services what to do, step by step (§4.2.2). It
+// writes each decision to its saga log before it sends that decision. After a crash it repeats the
+// steps that are missing from the log, which is safe because every step is idempotent.
 namespace lightcone::protocols::saga {
 
 void Saga::beginSaga(const Moment& moment, RequestId request, const SagaPlan& plan, Values values,
@@ -20,7 +20,7 @@ void Saga::beginSaga(const Moment& moment, RequestId request, const SagaPlan& pl
     run.request = request;
     run.values = std::move(values);
     for (const auto& step : plan.steps) {
-        if (m_plan->isOrchestrated()) { // in a choreographed saga, no node knows all of them
+        if (m_plan->isOrchestrated()) { // in a choreography, no node knows all steps' states
             run.steps.push_back({StepState::Ahead, step.name});
         }
     }
@@ -65,7 +65,7 @@ void Saga::runNextStep(const Moment& moment, Run& run, Out& out)
 void Saga::ask(const Moment& moment, Run& run, Out& out)
 {
     const auto& step = stepOf(run);
-    if (run.failedTry == run.tries) { // After silence, the same wait goes on.
+    if (run.failedTry == run.tries) { // After a timeout, the earlier wait continues.
         out.waits(forwardOf(run.saga), "step", m_plan->nodeOf(step));
     }
     ++run.tries;
@@ -75,7 +75,8 @@ void Saga::ask(const Moment& moment, Run& run, Out& out)
     awaitResponse(moment, run, out);
 }
 
-/// The service of the present step was just asked.
+/// Arms the response timer, and records in m_repeats that the current step's service was just sent
+/// a request.
 void Saga::awaitResponse(const Moment& moment, const Run& run, Out& out)
 {
     const auto& step = stepOf(run);
@@ -91,8 +92,9 @@ std::uint64_t Saga::unsettledRuns() const
     return static_cast<std::uint64_t>(std::ranges::count(m_runs, false, &Run::settled));
 }
 
-/// A service that still answers earlier questions is not silent. For a silent one, a step with a
-/// limited number of tries takes its course, and the others back off.
+/// Returns true if the timeout should be extended. A service that still responds to earlier
+/// requests is busy, not down. If the service does not respond at all, a step with limited attempts
+/// times out as usual, and other requests back off.
 bool Saga::extendsTimeout(const Moment& moment, const Run& run)
 {
     const auto& step = stepOf(run);
@@ -130,9 +132,9 @@ void Saga::completeStep(const Moment& moment, Run& run, const Values& values, Ou
     out.disarm(Timer::Answer, run.saga);
     out.disarm(Timer::BackOff, run.saga);
     out.ends(forwardOf(run.saga));
-    // If the log loses a step, the step is requested and answered again. But to undo the saga from
-    // there, the node must know all later steps: so this one is on disk before the next step is
-    // requested. After the pivot, nothing is undone.
+    // If the log loses a step, the step is just requested again. But to compensate the saga, the
+    // node must know every step that may have run. So this step is on disk before the next step is
+    // requested. After the pivot, nothing is compensated.
     const bool maybeUndone = stepOf(run).kind == StepKind::Compensatable;
     if (!hasBug(Mistake::NoSagaLog)) {
         out.applies("logsStep", run.saga, run.at + 1);
@@ -145,8 +147,8 @@ void Saga::completeStep(const Moment& moment, Run& run, const Values& values, Ou
     runNextStep(moment, run, out);
 }
 
-/// From here on the saga only goes forward, so its changes are permanent. The services that still
-/// consider them reversible are told.
+/// Sends Confirm to the services whose changes could be compensated until now. From here on the
+/// saga only goes forward, so these changes are permanent.
 void Saga::passPointOfNoReturn(const Moment& moment, Run& run, Out& out)
 {
     const auto& plan = planOf(run);
@@ -215,11 +217,11 @@ void Saga::onMessage(const Moment& moment, NodeId from, const Failed& message, O
     m_repeats.answer(stepKey(run->saga), from);
     const auto why = fmt::format("{}: {}", message.step, message.reason);
     if (message.verdict == Verdict::Declined) {
-        if (run->steps[run->at].state == StepState::Asked) { // else it was given up before
+        if (run->steps[run->at].state == StepState::Asked) { // else it was abandoned earlier
             markReportedFailure(out, run->saga);
         }
         run->steps[run->at].state = StepState::Refused;
-        // With the mistake, the step that was declined is undone like those before it.
+        // With the injected bug, the declined step is compensated like the steps before it.
         const bool itself = hasBug(Mistake::CompensatesUnrun);
         if (!itself) {
             out.applies("turnsBack");
@@ -227,7 +229,7 @@ void Saga::onMessage(const Moment& moment, NodeId from, const Failed& message, O
         beginCompensation(moment, *run, run->at + (itself ? 1 : 0), itself, why, out);
     } else if (run->steps[run->at].state == StepState::Asked && message.tryNumber == run->tries
                && run->failedTry < run->tries) {
-        run->failedTry = run->tries; // The network may duplicate it.
+        run->failedTry = run->tries; // The network may duplicate this message.
         markReportedFailure(out, run->saga);
         retryOrCompensate(moment, *run, why, out);
     } else {
@@ -249,12 +251,13 @@ void Saga::onResponseTimeout(const Moment& moment, Run& run, Out& out)
     if (run.state == SagaState::Running && run.steps[run.at].state == StepState::Asked) {
         retryOrCompensate(moment, run, fmt::format("{}: no answer", step.name), out);
     } else if (run.state != SagaState::Parked) {
-        startBackOff(moment, run,
-                     out); // A step that must be undone is requested until it is answered.
+        // A compensation or withdrawal is repeated until it gets a response.
+        startBackOff(moment, run, out);
     }
 }
 
-/// §4.3.2: a retriable step has no way to fail for good, so its tries have no limit.
+/// Retries the current step, or gives it up after too many attempts. A retriable step must not fail
+/// permanently, so its attempts have no limit (§4.3.2).
 void Saga::retryOrCompensate(const Moment& moment, Run& run, const std::string& reason, Out& out)
 {
     const auto& step = stepOf(run);
@@ -277,7 +280,7 @@ void Saga::retryOrCompensate(const Moment& moment, Run& run, const std::string& 
         out.applies("withdrawsPivot", run.saga, m_plan->nodeOf(step));
         withdrawPivot(moment, run, reason, out);
     } else {
-        // It may have run anyway, or may run later, so it is undone too.
+        // The step may have run anyway, or may run later, so it is compensated too.
         if (step.kind != StepKind::Retriable) {
             out.applies("givesUpStep", run.saga, m_plan->nodeOf(step), run.tries);
         }
@@ -306,8 +309,9 @@ void Saga::onBackOffExpired(const Moment& moment, Run& run, Out& out)
     }
 }
 
-/// A pivot cannot be undone. Only its service knows whether it has run. If so, the service answers
-/// Done; if not, it ensures that the pivot never runs.
+/// Asks the pivot's service to withdraw the pivot, which cannot be compensated. Only that service
+/// knows whether the pivot has run. If so, the service responds with Done; if not, it ensures that
+/// the pivot never runs.
 void Saga::withdrawPivot(const Moment& moment, Run& run, const std::string& reason, Out& out)
 {
     const auto& step = stepOf(run);
@@ -342,13 +346,14 @@ void Saga::finishSaga(Run& run, SagaState state, Out& out)
     replyToClient(run, out);
 }
 
-/// The last log entry of a saga is written lazily, so a crash may lose it. Without this entry the
-/// services would keep their records of this saga and all later ones.
+/// Writes SagaSettled again for ended sagas. This last log entry of a saga is written lazily, so a
+/// crash may lose it. Without the entry, the services would keep their records of this saga and all
+/// later sagas.
 void Saga::settleEndedSagas(Out& out)
 {
     const auto focus = m_focus;
     for (auto& run : m_runs) {
-        // The services may still have to be told that a completed saga's changes are permanent.
+        // A completed saga may still have to send Confirm to its services.
         const bool tellsNobody = run.state == SagaState::Compensated || !m_plan->isOrchestrated();
         if (!run.isOpen() && !run.settled && tellsNobody) {
             appendToSagaLog(run, SagaSettled{run.saga}, node::Sync::Lazy, out);
@@ -357,7 +362,8 @@ void Saga::settleEndedSagas(Out& out)
     m_focus = focus;
 }
 
-/// Garcia-Molina and Salem §4: the log tells which sagas were running, and how far they were.
+/// Continues the sagas in the log, which shows how far each of them had come (Garcia-Molina and
+/// Salem §4).
 void Saga::resumeAfterCrash(const Moment& moment, Out& out)
 {
     for (auto& run : m_runs) {

@@ -15,11 +15,11 @@ namespace lightcone::protocols::saga {
 /// Who decides what happens next (Microservices Patterns §4.2).
 enum class Mode : std::uint8_t {
     Orchestrated, ///< an orchestrator tells the services what to do, and keeps the saga log
-    Choreographed, ///< each service reacts to the previous or the next one
+    Choreographed, ///< each service reacts to the events of the previous or the next service
 };
 BOOST_DESCRIBE_ENUM(Mode, Orchestrated, Choreographed)
 
-/// Mistakes that people really make with sagas.
+/// The bugs that can be injected. Each of them is a mistake that people really make with sagas.
 enum class Mistake : std::uint8_t {
     None,
     NoSagaLog,
@@ -34,7 +34,8 @@ enum class Mistake : std::uint8_t {
 BOOST_DESCRIBE_ENUM(Mistake, None, NoSagaLog, ForwardCompensation, NotIdempotent, CompensatesUnrun,
                     NoTombstone, CompensatesAfterPivot, AnswersBeforeDurable, ReadsPastLocks)
 
-/// A trip: two reservations, the payment as the pivot, and a final message.
+/// Returns a script that books a trip: two reservations, the payment as the pivot, and a final
+/// message.
 std::string defaultScript(std::int64_t trips = 50);
 
 struct Parameters
@@ -58,8 +59,8 @@ BOOST_DESCRIBE_STRUCT(Parameters, (),
                       (mode, script, timeout, retries, backOff, mostBackOff, semanticLock,
                        commutative, reread, versionFile, mistake, countsOnce, logsSettles, release))
 
-/// Returns one sentence about the first parameter that is out of range; for the script with the
-/// column.
+/// Fails with a one-sentence error about the first parameter that is out of range. An error in the
+/// script includes the column.
 Result<void> validate(const Parameters&);
 
 } // namespace lightcone::protocols::saga

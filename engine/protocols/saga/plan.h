@@ -16,7 +16,8 @@ struct RetryPolicy
     Duration maxBackOff{};
 };
 
-/// Services, origins and owners, from the parameters.
+/// The parsed script and the layout of the cluster: which node runs each service, starts each saga
+/// and owns each number.
 struct Plan
 {
     Script script;
@@ -36,13 +37,13 @@ struct Plan
     }
     [[nodiscard]] NodeId nodeOf(const StepPlan& step) const { return nodeOf(step.service); }
 
-    /// nullptr for the orchestrator.
+    /// Returns nullptr for the orchestrator.
     [[nodiscard]] const ServicePlan* serviceOf(NodeId node) const;
 
-    /// The owner of the number with that name, if there is one.
+    /// Returns the node that owns the number `key`, or an empty id if there is none.
     [[nodiscard]] NodeId ownerOf(std::string_view key) const;
 
-    /// The node that starts sagas of that type.
+    /// Returns the node that starts sagas of this type.
     [[nodiscard]] NodeId originOf(const SagaPlan& saga) const
     {
         return isOrchestrated() ? orchestrator : nodeOf(saga.steps.front());
@@ -53,7 +54,8 @@ struct Plan
     }
     [[nodiscard]] NodeId originOf(SagaId saga) const { return origins[originIndex(saga)]; }
 
-    /// The number of the next saga of that origin; 0: it has none yet.
+    /// Returns the number of the origin's next saga. `newest` is 0 if the origin has not started
+    /// any saga.
     [[nodiscard]] SagaId numberAfter(SagaId newest, NodeId origin) const;
 
     [[nodiscard]] RetryPolicy policyOf(const StepPlan& step) const;

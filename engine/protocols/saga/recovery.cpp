@@ -4,8 +4,8 @@
 #include <fmt/format.h>
 #include <utility>
 
-// Backward: a saga that cannot finish undoes the steps that it has done, the newest first
-// (Garcia-Molina and Salem 1987, §1).
+// The backward direction: a saga that cannot finish compensates its completed steps, the newest
+// first (Garcia-Molina and Salem 1987, §1).
 namespace lightcone::protocols::saga {
 
 void Saga::beginCompensation(const Moment& moment, Run& run, std::uint32_t end, bool unsure,
@@ -15,8 +15,8 @@ void Saga::beginCompensation(const Moment& moment, Run& run, std::uint32_t end, 
     out.disarm(Timer::BackOff, run.saga);
     out.note("saga {} is undone because of {}", run.saga, reason);
     out.infers(subjectOf(run.saga), "", forwardOf(run.saga));
-    // This decision must survive a crash: continuing forward over undone steps would be neither of
-    // the two sequences.
+    // This decision must survive a crash. Going forward again over compensated steps would neither
+    // complete the saga nor compensate it.
     appendToSagaLog(run, SagaTurns{run.saga, end, unsure, reason}, node::Sync::Forced, out);
     compensateNextStep(moment, run, out);
 }
@@ -39,7 +39,7 @@ std::optional<std::uint32_t> Saga::nextToCompensate(const Run& run) const
     return std::nullopt;
 }
 
-/// Continues with the last step that is not undone. Steps that only read leave nothing to undo.
+/// Continues with the last step that is not compensated. Steps that only read need no compensation.
 void Saga::compensateNextStep(const Moment& moment, Run& run, Out& out)
 {
     run.failures = 0;
@@ -65,7 +65,7 @@ void Saga::compensateNextStep(const Moment& moment, Run& run, Out& out)
 void Saga::sendCompensate(const Moment& moment, Run& run, Out& out)
 {
     const auto& step = stepOf(run);
-    if (run.failedTry == run.tries) { // After silence, the same wait goes on.
+    if (run.failedTry == run.tries) { // After a timeout, the earlier wait continues.
         out.waits(subjectOf(run.saga), "undo", m_plan->nodeOf(step));
     }
     ++run.tries;
@@ -88,7 +88,7 @@ void Saga::onMessage(const Moment& moment, NodeId from, const Undone& message, O
         return;
     }
     if (run->state == SagaState::Parked) {
-        // An earlier attempt succeeded late: no person has to undo the step any more.
+        // An earlier attempt succeeded late, so no operator has to compensate the step any more.
         out.note("saga {}: {} is undone after all", run->saga, message.step);
         appendToSagaLog(*run, SagaResumes{run->saga, false}, node::Sync::Lazy, out);
     }
@@ -121,7 +121,7 @@ void Saga::onMessage(const Moment& moment, NodeId from, const CompensationFailed
         out.ignoresBecause("it no longer waits for this answer");
         return;
     }
-    run->failedTry = run->tries; // The network may duplicate it.
+    run->failedTry = run->tries; // The network may duplicate this message.
     ++run->failures;
     m_repeats.answer(stepKey(run->saga), from);
     if (run->failures > m_plan->policyOf(stepOf(*run)).retries) {
@@ -133,8 +133,9 @@ void Saga::onMessage(const Moment& moment, NodeId from, const CompensationFailed
     }
 }
 
-/// A person must step in (Garcia-Molina and Salem 1987, §6). Until then no earlier step of the saga
-/// is undone, and no lock is held.
+/// Parks a saga whose compensation keeps failing, until an operator steps in (Garcia-Molina and
+/// Salem 1987, §6). Meanwhile no earlier step is compensated, and the saga holds no locks other
+/// than semantic locks.
 void Saga::park(Run& run, const std::string& reason, Out& out)
 {
     out.disarm(Timer::Answer, run.saga);

@@ -11,8 +11,8 @@ namespace {
 
 constexpr std::size_t maxOperators = 128; ///< clients whose newest request is remembered
 
-/// A receipt is a value of a saga, with the number of a client's newest settle. No script can use
-/// its name.
+/// Returns the name of a client's receipt. A receipt is stored among a saga's values, and holds the
+/// sequence number of the client's newest Settle. No script can use this name.
 std::string receiptName(RequestId id)
 {
     return fmt::format("settled by {}", id.client.value);
@@ -35,7 +35,8 @@ bool hasReceipt(const Saga& node, SagaId saga, RequestId id)
         || std::ranges::any_of(node.entries(), holdsIt);
 }
 
-/// Whether the compensation of an earlier step can fail. Only then can a retry of settle do harm.
+/// Returns true if the compensation of an earlier step can fail. Only then can a retry of Settle do
+/// harm.
 bool canParkBefore(const SagaPlan& plan, std::uint32_t step)
 {
     const auto canDecline = [](const Operation& each) {
@@ -57,7 +58,8 @@ void Saga::replyToClient(const Run& run, Out& out)
     }
 }
 
-/// Adds the script's default arguments. Returns one sentence if the arguments do not fit.
+/// Adds the script's default arguments. Returns a one-sentence error if the arguments do not fit,
+/// otherwise nullopt.
 std::optional<std::string> Saga::applyDefaults(const SagaPlan& plan, Values& values) const
 {
     for (const auto& argument : values) {
@@ -123,7 +125,7 @@ void Saga::handleRequest(const Moment& moment, RequestId id, const Start& start,
         } else {
             out.ignoresBecause("the client has sent a newer request");
         }
-        return; // It is running, or the request came late: the client has sent a newer one.
+        return; // The client's request has a saga already, or a newer request has replaced it.
     }
     auto values = start.arguments;
     if (auto wrong = applyDefaults(*plan, values)) {
@@ -158,7 +160,8 @@ void Saga::handleRequest(const Moment&, RequestId id, const Get& get, Out& out)
     out.reply(id, Number{found->second, pending});
 }
 
-/// Whether this request was already accepted, or a newer one of the same client.
+/// Returns true if this request, or a newer request of the same client, was already accepted. A
+/// retry gets its reply again.
 bool Saga::acceptedBefore(RequestId id, Out& out) const
 {
     const auto known = std::find_if(m_accepted.begin(), m_accepted.end(), [&](const auto& each) {

@@ -7,7 +7,8 @@
 #include <array>
 #include <set>
 
-// The log of sagas and the numbers of each service have one copy.
+// The saga log and each service's numbers have only one copy, so a lost disk cannot be rebuilt from
+// other nodes.
 namespace lightcone::protocols::saga {
 namespace {
 
@@ -26,7 +27,8 @@ std::string fixedText(const Sum& sum)
     return text;
 }
 
-/// Without injected failures, which may change at any time.
+/// Returns the operations as text, without the injected failures, which may change between two
+/// starts.
 std::string fixedText(const LocalTransaction& action)
 {
     constexpr std::array verbs{"add ", "take ", "set ", "read ", "need"};
@@ -61,7 +63,7 @@ void addFixedParts(const Plan& plan, const SagaPlan& saga, std::vector<node::Fix
     fixed.push_back({"script", actions, actionsPart + saga.name});
 }
 
-/// The sagas that may still take steps, as far as this disk shows, each with its name in the
+/// Returns the sagas that may still take steps according to this disk, each with its name in the
 /// script.
 std::map<SagaId, std::string> unfinishedSagas(const Durable& disk)
 {
@@ -86,7 +88,7 @@ std::map<SagaId, std::string> unfinishedSagas(const Durable& disk)
     return open;
 }
 
-/// Whether the operations can have changed this number, with the values that the step had.
+/// Returns true if the operations can have changed the number `key`, given the step's values.
 bool canChange(const LocalTransaction& action, const std::string& key, const Values& values)
 {
     return std::ranges::any_of(action.operations, [&](const Operation& each) {
@@ -101,7 +103,7 @@ bool canChange(const LocalTransaction& action, const std::string& key, const Val
 
 std::string contradictionOf(const Run& run, const SagaPlan& plan)
 {
-    if (run.steps.empty() // A choreographed saga has none.
+    if (run.steps.empty() // A choreographed saga lists no steps.
         || std::ranges::equal(run.steps, plan.steps, {}, &StepMark::step, &StepPlan::name)) {
         return {};
     }
@@ -131,7 +133,8 @@ std::string contradictionOf(const Entry& entry, const SagaPlan& plan)
     return {};
 }
 
-/// The news that a step is done waits for the service of the next one.
+/// Returns a description if a Done in the outbox is not addressed to the service of the script's
+/// next step, otherwise an empty string.
 std::string contradictionOf(const Post& post, const Plan& plan)
 {
     const auto* done = std::get_if<Done>(&post.event);
@@ -152,7 +155,7 @@ std::string contradictionOf(const Post& post, const Plan& plan)
 struct KnownNumbers
 {
     SagaId max = 0;
-    SagaId below = 0; ///< sagas with lower numbers are over everywhere
+    SagaId below = 0; ///< sagas with lower numbers have ended everywhere
     std::vector<Entry> entries{}; ///< the node's steps of choreographed sagas
 };
 BOOST_DESCRIBE_STRUCT(KnownNumbers, (), (max, below, entries))
@@ -183,8 +186,9 @@ NumbersByOrigin numbersKnownTo(const Saga& machine)
     return known;
 }
 
-/// A service does not repeat an event that was acknowledged. So the copy posts to itself the events
-/// that follow from the steps of its peers. It ignores those that it has handled already.
+/// Rebuilds the events that a node restored from a backup may have forgotten. A service does not
+/// repeat an acknowledged event, so the restored node posts to itself the events that follow from
+/// its peers' steps. It ignores the events that it has already handled.
 Posts forgottenEvents(const Saga& machine, const std::vector<Entry>& ofPeers)
 {
     Posts posts;
@@ -216,8 +220,10 @@ Posts forgottenEvents(const Saga& machine, const std::vector<Entry>& ofPeers)
     return posts;
 }
 
-/// Services would answer a saga with a used number from their records, without executing it. They
-/// would never answer one that is open in the copy, and has ended since.
+/// Reconciles a restored node with its peers: skips the saga numbers that they know, and ends the
+/// sagas that have ended since the backup. Services would respond to a saga with a used number from
+/// their records, without executing it. They would never respond to a saga that is open in the
+/// backup and has ended since.
 node::Opening skipUsedNumbers(const node::Node& stored, const node::Positions& peers)
 {
     const auto& machine = node::machineOf<Saga>(stored);
@@ -249,8 +255,8 @@ node::Opening skipUsedNumbers(const node::Node& stored, const node::Positions& p
     if (!isOrigin) {
         return opening;
     }
-    // The log has no record for a number alone. An ended saga without a request stands in for one.
-    // It replaces the client's earlier saga, whose result is not known.
+    // The log has no record for a number alone, so an ended saga without a request serves as a
+    // placeholder. It replaces the client's earlier saga, whose result is not known.
     const auto writePlaceholder = [&](NodeId client) {
         all.max = plan.numberAfter(all.max, self);
         write(SagaBegins{{.saga = all.max,
@@ -391,8 +397,9 @@ public:
         return {};
     }
 
-    /// Only an orchestrator has the names of all steps. If another member refuses the script, this
-    /// one must still be able to go back to the old one.
+    /// Only an orchestrator stores the names of all steps, so other members cannot verify the
+    /// script while a saga is open. If another member refuses the script, this member must still be
+    /// able to go back to the old script.
     [[nodiscard]] bool mayLearn(const node::FixedParameter& fixed,
                                 const node::Disk& stored) const override
     {

@@ -4,7 +4,7 @@
 
 namespace lightcone::protocols::saga {
 
-/// The rules for a real node whose disk was lost or put back from a copy.
+/// Returns the rules for a node whose disk was lost or restored from a backup.
 const node::Rescue& rescue();
 
 } // namespace lightcone::protocols::saga

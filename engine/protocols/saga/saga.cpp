@@ -94,7 +94,7 @@ bool Saga::isOver(SagaId saga) const
     return saga == 0 || saga < finishedBelow(saga);
 }
 
-/// The lowest number of this node's sagas that is not over everywhere.
+/// Returns the lowest number of this node's sagas that has not ended everywhere.
 SagaId Saga::oldestUnfinished() const
 {
     auto lowest = m_plan->numberAfter(m_newest, self());
@@ -113,7 +113,7 @@ Duration Saga::backOffDelay(const RetryPolicy& policy, std::uint32_t count, Dice
         pause *= 2;
     }
     pause = std::min(pause, policy.maxBackOff);
-    // random, so that two sagas that block each other can proceed
+    // The pause is random, so that two sagas that block each other can proceed.
     return dice.between(pause / 2, pause);
 }
 
@@ -175,8 +175,8 @@ void Saga::updateProgress()
     }
 }
 
-/// The steps of a saga that this node knows: all of them on an orchestrator, its own ones on a
-/// service.
+/// Returns the steps of a saga that this node knows: all steps on an orchestrator, and only its own
+/// steps on a service.
 std::vector<StepMark> Saga::stepStatesOf(SagaId saga) const
 {
     if (const auto* run = findRun(m_runs, saga); run != nullptr && isOrchestrator()) {

@@ -20,17 +20,18 @@
 
 namespace lightcone::protocols::saga {
 
-/// Each timer belongs to a saga, except Retry and Resend in a choreographed one.
+/// A timer's `about` is the saga's number, except for Retry and Resend.
 enum class Timer : std::uint8_t {
-    Answer, ///< a step or a compensation has no answer in time
-    BackOff, ///< the pause before the next try is over
+    Answer, ///< a step or a compensation has got no response in time
+    BackOff, ///< the pause before the next attempt is over
     Confirm, ///< some services have not confirmed that the changes are permanent
-    Retry, ///< choreographed: a service tries again; `about` is the saga's number × 64 + the step's
-    Resend, ///< choreographed: an event is not acknowledged; `about` is its number
+    /// Choreographed: a service retries; `about` is the saga's number × 64 + the step's index.
+    Retry,
+    Resend, ///< choreographed: an event is not acknowledged; `about` is the event's number
 };
 BOOST_DESCRIBE_ENUM(Timer, Answer, BackOff, Confirm, Retry, Resend)
 
-/// A step that a service must execute or undo.
+/// A step that a service must execute or compensate.
 struct StepCall
 {
     SagaId saga = 0;
@@ -43,30 +44,30 @@ struct StepCall
     [[nodiscard]] const StepPlan& stepPlan() const { return plan->steps[step]; }
 };
 
-/// The result, before it is on disk.
+/// The result of executing or compensating a step, before that result is on disk.
 struct Outcome
 {
     enum class Kind : std::uint8_t {
         Done,
-        Refused, ///< permanently
-        Failed, ///< this time
+        Refused, ///< a permanent refusal
+        Failed, ///< a temporary failure
         Busy, ///< another saga has a semantic lock
-        PastPivot, ///< it cannot be undone, because it is the pivot and has run
+        PastPivot, ///< the step is the pivot and has run, so it cannot be compensated
     };
     Kind kind = Kind::Done;
-    bool ran = true; ///< for a compensation: there was something to undo
-    bool isOnRequest = false; ///< a client has asked for this failure
+    bool ran = true; ///< for a compensation: true if the step had run
+    bool isOnRequest = false; ///< true if a client has asked for this failure
     std::string reason{};
-    std::optional<Commit> commit{}; ///< none: it was done earlier, or there was nothing to do
+    std::optional<Commit> commit{}; ///< nullopt if there is nothing new to write
     std::vector<std::string> remarks{};
     AnomalyCounts anomalies{};
-    Values values{}; ///< the values that the action has read, and its arguments
+    Values values{}; ///< the action's arguments, and the values that it has read
 };
 
-/// A process of a saga: its orchestrator, or a service that owns numbers. Sections refer to Chris
-/// Richardson, Microservices Patterns (2018), unless they name Garcia-Molina and Salem, Sagas
-/// (1987). One source file for each part of the protocol: orchestrator (forward), recovery
-/// (backward), service, choreography, requests.
+/// A process of a saga: the orchestrator, or a service that owns numbers (named values, such as
+/// `seats`). Sections refer to Chris Richardson, Microservices Patterns (2018), unless they name
+/// Garcia-Molina and Salem, Sagas (1987). Each part of the protocol has its own source file:
+/// orchestrator (forward), recovery (backward), service, choreography, requests.
 class Saga
 {
 public:
@@ -116,7 +117,8 @@ public:
     [[nodiscard]] std::uint32_t dirtyReads() const { return m_dirtyReads; }
     [[nodiscard]] std::uint32_t fuzzyReads() const { return m_fuzzyReads; }
 
-    /// Sagas of the same origin below this number are over everywhere, as far as this node knows.
+    /// Returns the number below which all sagas of the same origin as `saga` have ended everywhere,
+    /// as far as this node knows.
     [[nodiscard]] SagaId finishedBelow(SagaId saga) const;
 
 private:
@@ -133,7 +135,7 @@ private:
     [[nodiscard]] bool extendsTimeout(const Moment&, const Run&);
     [[nodiscard]] std::uint64_t unsettledRuns() const;
 
-    // An orchestrator's keys in m_repeats. A service uses the numbers of its posts.
+    // An orchestrator's keys in m_repeats. A service uses the numbers of its outbox events.
     static constexpr kv::Repeats::Key stepKey(SagaId saga) { return 2 * saga; }
     static constexpr kv::Repeats::Key confirmKey(SagaId saga) { return 2 * saga + 1; }
     void finishSaga(Run&, SagaState, Out&);
@@ -270,10 +272,11 @@ private:
     std::vector<StepMark> m_progress{}; ///< the steps of one saga, as far as this node knows them
     std::string m_alarm{};
     NodeSet m_waitingFor{};
-    std::set<std::string> m_pending{}; ///< numbers with changes that may still be undone
+    std::set<std::string> m_pending{}; ///< the numbers with changes that may still be compensated
     Data m_data{};
     std::vector<Run> m_runs{};
-    std::uint32_t m_lostUpdates = 0; ///< seen here since the last start, like the counters below
+    /// Counted on this node since its last start, like the two counters below.
+    std::uint32_t m_lostUpdates = 0;
     std::uint32_t m_dirtyReads = 0;
     std::uint32_t m_fuzzyReads = 0;
     std::vector<Post> m_outbox{};
@@ -318,7 +321,7 @@ constexpr auto facets(Tag<Saga>)
 
 } // namespace lightcone::protocols::saga
 
-// Instantiated once, in protocol.cpp, because the code that follows from the field lists is large.
+// Instantiated once, in protocol.cpp, because the code generated from the field lists is large.
 namespace lightcone::node {
 extern template class TypedPayload<protocols::saga::Message>;
 extern template class TypedPayload<protocols::saga::Request>;

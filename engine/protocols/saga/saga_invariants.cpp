@@ -6,15 +6,15 @@
 #include <set>
 #include <utility>
 
-// Invariants of whole sagas: none is forgotten, and a result is final.
+// Invariants of whole sagas: no saga is forgotten, and a result is final.
 namespace lightcone::protocols::saga {
 namespace {
 
-/// Sagas that have ended, except those whose end a crash undid before anyone was told.
+/// The sagas that have ended. An end that a crash undid before it was reported does not count.
 class EndedSagas
 {
 public:
-    /// Called before the step's effects are judged.
+    /// Drops the ends that a restarted node has lost. Call this before checking the step's effects.
     void recover(const Step& step)
     {
         const auto* disk = step.restarted() ? step.diskOf(step.node()) : nullptr;
@@ -35,7 +35,7 @@ public:
         step.forEachWritten<SagaEnds>([&](const SagaEnds& end) { m_ended[end.saga] = end.state; });
     }
 
-    /// nullptr until it has ended.
+    /// Returns nullptr if the saga has not ended.
     [[nodiscard]] const SagaState* find(SagaId saga) const
     {
         const auto found = m_ended.find(saga);
@@ -48,7 +48,7 @@ private:
     std::map<SagaId, SagaState> m_ended;
 };
 
-/// The saga log is read after a crash. With an orchestrator it is in one place. In a choreographed
+/// Checks that the saga log survives a crash. An orchestrator has the whole log. In a choreographed
 /// saga all outboxes together are the log, so no service may forget an unacknowledged event.
 class SagasAreRemembered
 {
@@ -200,7 +200,7 @@ public:
     [[nodiscard]] auto remembered() const { return std::tie(m_ledger, m_ends, m_parked, m_undone); }
 
 private:
-    /// A late copy of the request of an undone saga must not begin another one.
+    /// Checks that a late duplicate of a compensated saga's request does not begin another saga.
     Finding checkRequests(const Step& step)
     {
         Finding finding;
@@ -241,9 +241,10 @@ private:
 
     Ledger m_ledger;
     EndedSagas m_ends;
-    std::set<std::pair<SagaId, std::uint32_t>> m_parked; ///< steps that a person may have undone
-    /// By origin and client: the sequence of the newest request whose saga is undone, and that
-    /// saga.
+    /// The steps that an operator may have compensated manually.
+    std::set<std::pair<SagaId, std::uint32_t>> m_parked;
+    /// For each origin and client: the sequence number of the newest request whose saga is
+    /// compensated, and that saga.
     std::map<std::pair<NodeId, NodeId>, std::pair<std::uint32_t, SagaId>> m_undone;
 };
 

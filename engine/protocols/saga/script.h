@@ -11,13 +11,13 @@
 #include <string_view>
 #include <vector>
 
-/// A saga as users write it: services and their numbers, and sagas as named steps on them.
-/// The manual describes the language.
+/// A parsed script: services with their numbers (named values, such as `seats=5`), and sagas as
+/// named steps on those services. The manual describes the language.
 namespace lightcone::protocols::saga {
 
 using Amount = std::int64_t;
 
-/// The absolute limit of numbers.
+/// The maximum absolute value of a number.
 constexpr Amount maxAmount = 1'000'000'000'000'000;
 
 constexpr std::size_t maxScriptLength = 1 << 16;
@@ -31,11 +31,11 @@ constexpr std::uint32_t maxRetries = 100;
 /// Richardson, Microservices Patterns, §4.1.3 and §4.3.2.
 enum class StepKind : std::uint8_t {
     Compensatable, ///< can be undone by a compensation
-    Pivot, ///< after it, the saga always continues to its end
+    Pivot, ///< once the pivot has run, the saga always continues to its end
     Retriable, ///< follows the pivot and is tried until it succeeds
 };
 
-/// One part of a sum.
+/// One term of a sum.
 struct SumTerm
 {
     enum class Kind : std::uint8_t { Number, Value, Key };
@@ -59,15 +59,17 @@ enum class Comparison : std::uint8_t { Less, LessEqual, Greater, GreaterEqual, E
 struct Operation
 {
     OperationKind verb = OperationKind::Add;
-    std::string key{}; ///< for Need: none
-    bool keyIsParameter = false; ///< the key is the value of that parameter
+    std::string key{}; ///< the number's name; empty for Need
+    /// True if `key` names a parameter whose value is the number's name.
+    bool keyIsParameter = false;
     Sum sum{}; ///< for Need: the left side
     Comparison comparison = Comparison::Equal; ///< for Need
     Sum right{}; ///< for Need
     std::string into{}; ///< for Read
 };
 
-/// Injected failures, by the number of the attempt, from 1.
+/// The attempts at which a failure is injected: all, a random share, or the listed attempts (from
+/// 1).
 struct InjectedFailures
 {
     bool always = false;
@@ -77,7 +79,7 @@ struct InjectedFailures
     [[nodiscard]] bool none() const { return !always && chance == 0 && tries.empty(); }
 };
 
-/// What a service does in one local transaction.
+/// The operations that a service executes atomically, as a step's action or compensation.
 struct LocalTransaction
 {
     std::vector<Operation> operations{};
@@ -90,7 +92,7 @@ struct LocalTransaction
 struct StepPlan
 {
     std::string name;
-    std::size_t service = 0; ///< its index in Script::services
+    std::size_t service = 0; ///< an index into Script::services
     LocalTransaction action{};
     std::optional<LocalTransaction> undo{};
     StepKind kind = StepKind::Compensatable;
@@ -114,8 +116,8 @@ struct SagaPlan
     std::vector<ParameterPlan> parameters{};
     std::vector<StepPlan> steps{};
 
-    /// The number of steps up to the point of no return, itself included. After them the saga
-    /// continues to its end. It is the pivot, or else the last step that is not retriable.
+    /// The number of steps up to and including the point of no return, after which the saga always
+    /// continues to its end. That point is the pivot, or else the last step that is not retriable.
     std::size_t pointOfNoReturn = 0;
 
     [[nodiscard]] std::optional<std::size_t> indexOf(std::string_view step) const;
@@ -124,7 +126,7 @@ struct SagaPlan
 struct ServicePlan
 {
     std::string name;
-    std::map<std::string, Amount, std::less<>> data{}; ///< its initial numbers
+    std::map<std::string, Amount, std::less<>> data{}; ///< the initial numbers
 };
 
 struct Script
@@ -132,18 +134,18 @@ struct Script
     std::vector<ServicePlan> services{};
     std::vector<SagaPlan> sagas{};
 
-    /// nullptr if there is none with that name. An empty name means the first saga.
+    /// Returns nullptr if no saga has that name. An empty name means the first saga.
     [[nodiscard]] const SagaPlan* find(std::string_view saga) const;
 };
 
-/// Parses a script. The error is one sentence with the column (in bytes, from 1) and what was
-/// expected there. Any text is safe.
+/// Parses a script; any input is safe. The error is one sentence with the column (in bytes, from 1)
+/// and what was expected there.
 Result<Script> parseScript(std::string_view text);
 
-/// Whether a word can name a number.
+/// Returns true if the word is a valid name for a number.
 bool isScriptName(std::string_view word);
 
-/// The value of a number word, within maxAmount.
+/// Parses an integer. Returns nullopt if the word is none, or exceeds ±maxAmount.
 std::optional<Amount> amountOf(std::string_view word);
 
 } // namespace lightcone::protocols::saga

@@ -12,7 +12,7 @@ namespace {
 
 constexpr std::size_t longestShown = 40;
 
-/// What word processors and the keyboards of other languages type, and what is meant.
+/// A symbol that word processors or non-English keyboards produce, and its ASCII equivalent.
 struct SymbolAlias
 {
     std::string_view typed;
@@ -41,7 +41,7 @@ const SymbolAlias* typedSignAt(std::string_view text)
     return found == typedSigns.end() ? nullptr : &*found;
 }
 
-/// The first character of a text: its code point, and its bytes.
+/// The first character of a text: its code point, and its length in bytes.
 struct Character
 {
     char32_t code = 0; ///< 0 for a byte that is not UTF-8
@@ -87,7 +87,7 @@ struct Character
     }
 };
 
-/// The length of a symbol in bytes; 0 if there is none.
+/// Returns the length in bytes of the symbol at the start of the text, or 0 if there is none.
 std::size_t symbolLength(std::string_view text)
 {
     constexpr std::array<std::string_view, 4> pairs{"<=", ">=", "==", "!="};
@@ -99,7 +99,7 @@ std::size_t symbolLength(std::string_view text)
     return std::string_view(":,;=+-()<>").find(text.front()) != std::string_view::npos ? 1 : 0;
 }
 
-/// The token at an offset. Its text is empty if none begins there.
+/// Returns the token at offset `at`. The token's text is empty if no token begins there.
 Token next(std::string_view text, std::size_t at)
 {
     const auto rest = text.substr(at);

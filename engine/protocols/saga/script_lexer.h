@@ -10,12 +10,12 @@
 
 namespace lightcone::protocols::saga {
 
-/// A word of a script.
+/// A token of a script.
 struct Token
 {
     enum class Kind : std::uint8_t {
-        Name, ///< seats
-        Number, ///< 50
+        Name, ///< such as `seats`
+        Number, ///< such as `50`
         Measure, ///< 50ms, 20%: digits followed by other characters
         Symbol, ///< : , ; = + - ( ) and comparisons
         End,
@@ -25,10 +25,10 @@ struct Token
     std::size_t column = 1; ///< in bytes, from 1
 };
 
-/// How errors show a token.
+/// Returns the token as error messages show it.
 std::string tokenLabel(const Token& token);
 
-/// The tokens of a script, followed by an End.
+/// Returns the tokens of a script, followed by an End token.
 Result<std::vector<Token>> tokenize(std::string_view text);
 
 } // namespace lightcone::protocols::saga

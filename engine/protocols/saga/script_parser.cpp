@@ -20,7 +20,7 @@ bool isKeyword(std::string_view word)
     return std::find(keywords.begin(), keywords.end(), word) != keywords.end() || word == "nothing";
 }
 
-/// "n1" and "c1" are the default names of nodes and clients.
+/// Returns true for words such as "n1" and "c1", the default names of nodes and clients.
 bool resemblesNodeName(std::string_view word)
 {
     return word.size() > 1 && (word[0] == 'n' || word[0] == 'c')
@@ -219,7 +219,8 @@ private:
         }
     }
 
-    /// The use of a parameter is known after all steps have been read.
+    /// Checks the types of the parameters' defaults. A parameter's type is known only after all
+    /// steps have been parsed.
     void checkDefaults()
     {
         for (std::size_t i = 0; i < m_plan.parameters.size(); ++i) {
@@ -371,7 +372,8 @@ private:
         return plan;
     }
 
-    /// Checks which kind of step is allowed here, and whether it can be undone.
+    /// Checks that this kind of step is allowed here, and that it has a compensation if it needs
+    /// one.
     void checkStepKind(const Token& token, const StepPlan& plan)
     {
         const auto named = "step " + tokenLabel(token);

@@ -4,8 +4,8 @@
 #include <fmt/format.h>
 #include <utility>
 
-// A service: it commits locally, records each action under the saga's and the step's name, and
-// answers repeated requests from that record.
+// A service commits each action locally, and records it under its saga and step. Repeated requests
+// get their response from that record.
 namespace lightcone::protocols::saga {
 namespace {
 
@@ -31,8 +31,8 @@ Countermeasures rulesOf(const Saga& service)
 
 } // namespace
 
-/// Sagas that are over elsewhere are removed here. A crash may have restored the state in which one
-/// of them could still be undone, with a semantic lock that nobody would ever release.
+/// Removes the sagas that have ended everywhere. A crash may have restored a state in which such a
+/// saga could still be compensated, with a semantic lock that no node would ever release.
 void Saga::pruneFinished(SagaId saga, SagaId below)
 {
     const auto origin = m_plan->originIndex(saga);
@@ -44,7 +44,8 @@ void Saga::pruneFinished(SagaId saga, SagaId below)
     }
 }
 
-/// Nothing if the script has no such step, or it belongs to another service.
+/// Returns nullopt if the saga has ended, the script has no such step, or the step belongs to
+/// another service.
 std::optional<StepCall> Saga::callOf(SagaId saga, const std::string& type, const std::string& step,
                                      const Values& values, std::uint32_t tryNumber,
                                      SagaId below) const
@@ -64,7 +65,7 @@ void Saga::onMessage(const Moment& moment, NodeId from, const Execute& message, 
                              message.tryNumber, message.below);
     if (!call || !m_plan->isOrchestrated()) {
         out.ignoresBecause("saga {} is over", message.saga);
-        return; // The saga is over: nobody waits for an answer.
+        return; // The saga has ended, so no node waits for a response.
     }
     auto outcome = executeStep(moment, *call, out);
     markStep(*call, outcome, out);
@@ -134,7 +135,8 @@ void Saga::onMessage(const Moment&, NodeId from, const Confirm& message, Out& ou
     });
     out.applies("settles", message.saga);
     if (news) {
-        // If a crash loses this, the next command repairs it: it says which sagas are over.
+        // If a crash loses this write, a later message repairs that: its `below` says which sagas
+        // have ended.
         serviceState().makePermanent(message.saga);
         out.write(Settles{message.saga}, node::Sync::Lazy);
         out.note("the changes of saga {} stay", message.saga);
@@ -227,7 +229,7 @@ Outcome Saga::executeStep(const Moment& moment, const StepCall& call, Out& out)
     return outcome;
 }
 
-/// Undoes a step once. If the step has not run, ensures that it never will.
+/// Compensates a step once. If the step has not run, ensures that it never will.
 Outcome Saga::compensateStep(const Moment& moment, const StepCall& call, bool byHand,
                              Out& out) const
 {
@@ -272,8 +274,8 @@ Outcome Saga::compensateStep(const Moment& moment, const StepCall& call, bool by
     return undone;
 }
 
-/// A step that has never run leaves nothing to undo. The tombstone prevents a late request from
-/// executing it.
+/// Handles the compensation of a step that has never run: stores a tombstone, which prevents a late
+/// request from executing the step.
 Outcome Saga::compensateUnexecuted(const StepCall& call, Out& out) const
 {
     const auto& step = call.stepPlan();
@@ -317,7 +319,8 @@ Outcome Saga::runCompensation(const StepCall& call, const Entry& before, Out& ou
     return outcome;
 }
 
-/// The result is on disk before anyone is told.
+/// Applies and writes the outcome. The write is forced, so the result is on disk before any message
+/// reports it.
 void Saga::commit(Outcome& outcome, Out& out)
 {
     for (const auto& remark : outcome.remarks) {
@@ -341,8 +344,8 @@ void Saga::commit(Outcome& outcome, Out& out)
               hasBug(Mistake::AnswersBeforeDurable) ? node::Sync::Lazy : node::Sync::Forced);
 }
 
-/// Sagas that have read an undone change go on as if nothing had happened (Garcia-Molina and Salem
-/// 1987, §1). The user sees a note.
+/// Adds a note for the user about each saga that has read a change which is now compensated. Such
+/// sagas go on as if nothing had happened (Garcia-Molina and Salem 1987, §1).
 void Saga::noteDirtyReaders(const Commit& write, Out& out) const
 {
     if (write.effect != Effect::Undo) {

@@ -17,13 +17,15 @@
 #include <string>
 #include <vector>
 
-/// The parts that a node's state is made of.
+/// The types that make up a node's state.
 namespace lightcone::protocols::saga {
 
-using SagaId = std::uint64_t; ///< from 1; those of one origin grow by the number of origins
+/// From 1; each origin (a node that starts sagas) counts in steps of the number of origins.
+using SagaId = std::uint64_t;
 using SagaSet = boost::container::flat_set<SagaId>;
 using NodeSet = FlatSet<NodeId>;
-using Values = std::map<std::string, std::string, std::less<>>; ///< numbers, and names of numbers
+/// Each value is an integer or the name of a number.
+using Values = std::map<std::string, std::string, std::less<>>;
 using Data = std::map<std::string, Amount, std::less<>>;
 
 using describe::EnumeratorTone;
@@ -35,11 +37,11 @@ using describe::Tone;
 /// What a node is doing.
 enum class Role : std::uint8_t {
     Idle, ///< no saga is running here
-    Running, ///< an orchestrator or an origin whose saga goes forward
-    Compensating, ///< whose saga is being undone
-    Holding, ///< a service with changes that may still be undone
+    Running, ///< an orchestrator whose saga goes forward
+    Compensating, ///< an orchestrator whose saga is being compensated
+    Holding, ///< a service with changes that may still be compensated
     Retrying, ///< a service that retries an action itself
-    Parked, ///< a compensation keeps failing and needs a person
+    Parked, ///< a compensation keeps failing and needs an operator
 };
 BOOST_DESCRIBE_ENUM(Role, Idle, Running, Compensating, Holding, Retrying, Parked)
 constexpr auto tones(Tag<Role>)
@@ -62,10 +64,10 @@ constexpr auto tones(Tag<SagaState>)
 
 enum class StepState : std::uint8_t {
     Ahead,
-    Asked, ///< its action was requested
+    Asked, ///< the step's action was requested
     Done,
-    Refused, ///< it was not executed and never will be
-    Undoing, ///< its compensation or withdrawal was requested
+    Refused, ///< the step was not executed and never will be
+    Undoing, ///< the step's compensation or withdrawal was requested
     Undone,
     Parked,
 };
@@ -87,24 +89,24 @@ struct StepMark
 };
 BOOST_DESCRIBE_STRUCT(StepMark, (), (state, step))
 
-/// A saga as its orchestrator knows it, or in a choreographed saga as the service of the first step
-/// does.
+/// The state of one saga on the node that started it: the orchestrator, or in a choreography the
+/// first step's service.
 struct Run
 {
     SagaId saga = 0;
-    std::string type{}; ///< its name in the script
+    std::string type{}; ///< the saga's name in the script
     SagaState state = SagaState::Running;
     std::vector<StepMark> steps{};
-    std::uint32_t at = 0; ///< the step that is being executed or undone
+    std::uint32_t at = 0; ///< the step that is being executed or compensated
     RequestId request{}; ///< the client request that gets the result
-    Values values{}; ///< its arguments, and the values that its steps have read
-    std::string reason{}; ///< why it is undone or parked
-    bool byHand = false; ///< a person has undone the parked step
-    bool settled = false; ///< all services know that its changes are permanent
-    std::uint32_t tries = 0; ///< attempts at this step so far
+    Values values{}; ///< the saga's arguments, and the values that its steps have read
+    std::string reason{}; ///< why the saga is compensated or parked
+    bool byHand = false; ///< true if an operator has compensated the parked step manually
+    bool settled = false; ///< true once no service needs a Confirm for this saga any more
+    std::uint32_t tries = 0; ///< the attempts at the current step so far
     std::uint32_t failedTry = 0; ///< the newest attempt that is known to have failed
-    std::uint32_t failures = 0; ///< failures of this compensation since a person last resumed it
-    NodeSet unsettled{}; ///< services that have yet to be told
+    std::uint32_t failures = 0; ///< failures of this compensation since an operator last resumed it
+    NodeSet unsettled{}; ///< the services that have not acknowledged Confirm
 
     [[nodiscard]] bool isOpen() const
     {
@@ -123,25 +125,26 @@ constexpr auto facets(Tag<Run>)
                       FieldFacet{"byHand", Facet::Detail},  FieldFacet{"unsettled", Facet::Detail}};
 }
 
-/// What a step has read or changed of one number.
+/// One read or change of a number by a step.
 struct Touch
 {
     std::string key;
-    std::uint64_t version = 0; ///< the number's version after the step
+    std::uint64_t version = 0; ///< the number's version after this access
     Amount value = 0;
     bool changed = false;
-    bool seen = false; ///< the saga knows this value, because it has read or overwritten it
-    SagaId dirty = 0; ///< the saga whose unsettled change was read here
+    bool seen = false; ///< true if the saga knows this value, because it has read or overwritten it
+    /// For a dirty read, the saga that may still compensate the value; otherwise 0.
+    SagaId dirty = 0;
     friend bool operator==(const Touch&, const Touch&) = default;
 };
 BOOST_DESCRIBE_STRUCT(Touch, (), (key, version, value, changed, seen, dirty))
 
-/// An entry of a version file.
+/// An entry of a version file, which lists a number's changes so that they can be replayed.
 struct Mark
 {
     SagaId saga = 0;
     std::uint32_t step = 0;
-    bool overwrites = false; ///< otherwise it adds
+    bool overwrites = false; ///< true if `amount` replaces the number, false if it is added
     Amount amount = 0;
     friend bool operator==(const Mark&, const Mark&) = default;
 };
@@ -151,16 +154,16 @@ BOOST_DESCRIBE_STRUCT(Mark, (), (saga, step, overwrites, amount))
 struct Record
 {
     std::uint64_t version = 0; ///< increases with each change
-    SagaId writer = 0; ///< who changed it last
-    SagaSet pending{}; ///< sagas that may still undo their changes of it
-    Amount base = 0; ///< the value before the entries of the file
-    std::vector<Mark> file{}; ///< for the countermeasure versionFile, by saga and step
+    SagaId writer = 0; ///< the saga that changed the number last
+    SagaSet pending{}; ///< the sagas that may still compensate their changes to the number
+    Amount base = 0; ///< the value before the first entry of `file`
+    std::vector<Mark> file{}; ///< the version file, sorted by saga and step; only with versionFile
     friend bool operator==(const Record&, const Record&) = default;
 };
 BOOST_DESCRIBE_STRUCT(Record, (), (version, writer, pending, base, file))
 using Records = std::map<std::string, Record, std::less<>>;
 
-/// A number after a local transaction.
+/// A number's new value and record after a local transaction.
 struct Change
 {
     std::string key;
@@ -176,15 +179,15 @@ constexpr auto facets(Tag<Change>)
 
 enum class EntryState : std::uint8_t {
     Done,
-    Refused, ///< it was declined
+    Refused, ///< the step was declined
     Undone,
-    Withdrawn, ///< a tombstone: it was undone before it ran, and never will run
-    Parked, ///< choreographed: its compensation keeps failing
+    Withdrawn, ///< a tombstone: the step was cancelled before it ran, and will never run
+    Parked, ///< choreographed: the step's compensation keeps failing
 };
 BOOST_DESCRIBE_ENUM(EntryState, Done, Refused, Undone, Withdrawn, Parked)
 
-/// A service's record of one step of one saga. A repeated request gets the same answer without a
-/// second execution.
+/// A service's record of one step of one saga. It lets a repeated request get the same response
+/// without a second execution.
 struct Entry
 {
     SagaId saga = 0;
@@ -204,8 +207,8 @@ constexpr auto facets(Tag<Entry>)
                       FieldFacet{"tries", Facet::Detail}};
 }
 
-/// Choreographed: an action that a service is still trying. The node that requested it repeats the
-/// request until it is complete, so a crash may lose this.
+/// Choreographed: an action or compensation that a service is still trying. A crash may safely lose
+/// it, because the requesting node repeats its event until the attempt is complete.
 struct Attempt
 {
     SagaId saga = 0;
@@ -215,8 +218,9 @@ struct Attempt
     Values values{};
     std::uint32_t tries = 0;
     std::uint32_t failures = 0;
-    NodeId from{}; ///< the node that gets the acknowledgement; none: this node's own saga, or a
-                   ///< person
+    /// The node that gets the acknowledgement; empty for a saga's first step and for an operator's
+    /// request.
+    NodeId from{};
     std::uint64_t post = 0;
 };
 BOOST_DESCRIBE_STRUCT(Attempt, (), (saga, step, undo, type, values, tries, failures, from, post))
@@ -226,8 +230,8 @@ constexpr auto facets(Tag<Attempt>)
                       FieldFacet{"type", Facet::Detail}};
 }
 
-/// An operator's request and its answer. A retry gets the same answer and changes nothing, because
-/// another step of the saga may be parked by then.
+/// An operator's request that was accepted. A retry gets the same reply and changes nothing,
+/// because another step of the saga may be parked by then.
 struct AcceptedRequest
 {
     RequestId request{};

@@ -3,14 +3,14 @@
 #include <algorithm>
 #include <fmt/format.h>
 
-// Invariants of steps and compensations, judged when a service commits one.
+// Invariants of steps and compensations, checked whenever a service commits a local transaction.
 namespace lightcone::protocols::saga {
 namespace {
 
 template <class Check>
 concept ChecksOneService = Check::isOfOneService;
 
-/// Calls a judge for each local transaction that has an effect.
+/// Calls Check::checkEffect() for each local transaction that has an effect.
 template <class Check>
 class PerEffectChecker
 {

@@ -156,7 +156,7 @@ void Transaction::put(const std::string& key, Number& number, Amount value, bool
     number.changed = true;
     ++number.record.version;
     number.record.writer = m_step.saga;
-    // After the pivot nothing is undone, so these changes are permanent at once.
+    // After the pivot nothing is compensated, so these changes are permanent at once.
     if (!m_step.undo && m_step.kind == StepKind::Compensatable) {
         number.record.pending.insert(m_step.saga);
     }
@@ -194,8 +194,8 @@ std::optional<std::string> Transaction::set(const Operation& operation, Amount r
     return std::nullopt;
 }
 
-/// Keeps what other sagas have added since the basis was read: the gaps between this saga's
-/// touches.
+/// Executes a `set` but keeps what other sagas have added since its basis was read. Their changes
+/// are the gaps between this saga's Touch records.
 void Transaction::setCommutatively(const std::string& key, Amount requested,
                                    const DifferenceBasis& basis)
 {
@@ -221,7 +221,8 @@ void Transaction::setCommutatively(const std::string& key, Amount requested,
     addDifference(key, alone, requested);
 }
 
-/// Records the value before a change, where commute() could not tell it from those of others.
+/// Records the number's value before a change, if setCommutatively() could otherwise not tell this
+/// change from those of other sagas.
 void Transaction::recordPriorValue(const Operation& operation)
 {
     if (!m_countermeasures.commutative || !m_countermeasures.countsOnce) {
@@ -247,7 +248,8 @@ void Transaction::addDifference(const std::string& key, Amount seen, Amount requ
     put(key, number, clampAmount(number.value + requested - seen), true);
 }
 
-/// An update is lost if this saga replaces a value of another one that it has not seen (§4.3.1).
+/// Replaces a number; returns the reason if `reread` declines that. An update is lost if this saga
+/// replaces another saga's value that it has not seen (§4.3.1).
 std::optional<std::string> Transaction::overwrite(const std::string& key, Amount requested)
 {
     auto& number = at(key);
@@ -281,8 +283,9 @@ std::optional<std::string> Transaction::overwrite(const std::string& key, Amount
     return std::nullopt;
 }
 
-/// A read is dirty if another saga may still undo the value. It is fuzzy if this saga has read
-/// the number before, and another one has changed it since (§4.3.1).
+/// Reads a number, and counts anomalies. A read is dirty if another saga may still compensate the
+/// value. It is fuzzy if this saga has read the number before, and another saga has changed it
+/// since (§4.3.1).
 Amount Transaction::read(const std::string& key, bool keeps)
 {
     const auto& number = at(key);
@@ -327,7 +330,7 @@ Amount Transaction::savedValue(const std::string& name) const
     return found == m_values.end() ? 0 : amountOf(found->second).value_or(0);
 }
 
-/// What this saga has read and changed of a number here, since its first step.
+/// Calls function(touch) for each read and change of the number by this saga, since its first step.
 template <class Function>
 void Transaction::forEachTouch(const std::string& key, Function function) const
 {

@@ -16,11 +16,11 @@ struct Countermeasures
     bool commutative = false;
     bool reread = false;
     bool versionFile = false;
-    bool countsOnce = false; ///< needs the plan here, and that of the doer
+    bool countsOnce = false; ///< requires `plan` and ExecutingStep::plan
     const Plan* plan = nullptr;
 };
 
-/// The step that executes the action.
+/// Identifies the step whose action or compensation a Transaction executes.
 struct ExecutingStep
 {
     SagaId saga = 0;
@@ -28,7 +28,7 @@ struct ExecutingStep
     StepKind kind = StepKind::Compensatable;
     bool undo = false;
     const SagaPlan* plan = nullptr;
-    node::Marker* marks = nullptr; ///< nullptr: no rules are marked
+    node::Marker* marks = nullptr; ///< nullptr if no rules are to be marked
 };
 
 struct AnomalyCounts
@@ -38,29 +38,30 @@ struct AnomalyCounts
     std::uint32_t fuzzyReads = 0;
 };
 
-/// The nearest value within maxAmount.
+/// Clamps the value to ±maxAmount.
 Amount clampAmount(Amount value);
 
-/// The number after that entry of a version file.
+/// Returns the value after one entry of a version file is applied to it.
 Amount applyFileEntry(Amount value, const Mark& mark);
 
-/// The number after all of them.
+/// Returns the number's value after all entries of its version file.
 Amount replayVersionFile(const Record& record);
 
-/// Another saga that may still undo its change of a number that the action reads or changes; 0 if
-/// there is none. That saga has a semantic lock.
+/// Returns another saga with a semantic lock on a number that `deed` reads or changes, or 0 if
+/// there is none. A saga holds that lock while it may still compensate its change of the number.
 SagaId lockHolderOf(const LocalTransaction& deed, const Values& values, const Records& records,
                     SagaId saga);
 
-/// One local transaction of a service, in memory: the changes of an action. It also detects
-/// anomalies that arise because sagas are not isolated from each other.
+/// Executes one local transaction of a service in memory, and collects its changes. It also detects
+/// the anomalies that arise because sagas are not isolated from each other.
 class Transaction
 {
 public:
     Transaction(const Data& data, const Records& records, const std::vector<Entry>& entries,
                 const Countermeasures& rules, const ExecutingStep& doer, Values values);
 
-    /// The reason if it is declined.
+    /// Executes the operations. Returns the reason if the transaction is declined, otherwise
+    /// nullopt.
     std::optional<std::string> run(const LocalTransaction& deed);
 
     [[nodiscard]] std::vector<Change> changes() const;

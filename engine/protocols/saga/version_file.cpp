@@ -5,8 +5,9 @@
 #include <algorithm>
 #include <utility>
 
-// The version file (§4.3.2) lists the changes of a number, which is the result of replaying them.
-// They are sorted by the numbers of their sagas, as far as each of them then counts once.
+// A version file (§4.3.2) lists the changes of a number, and the number's value is the result of
+// replaying them. The entries (type Mark) are sorted by saga number, as far as each change then
+// still counts exactly once.
 namespace lightcone::protocols::saga {
 namespace {
 
@@ -19,7 +20,8 @@ Amount valueBefore(const Record& record, std::size_t place)
     return value;
 }
 
-/// By how much the chosen marks change the number. Asks about each mark once, in their order.
+/// Returns by how much the chosen entries change the number. Calls isChosen once for each entry, in
+/// order.
 template <class Predicate>
 Amount effectOfMarks(const Record& record, Predicate isChosen)
 {
@@ -66,14 +68,16 @@ bool Transaction::isOwnStep(const Mark& mark) const
     return mark.saga == m_step.saga && mark.step == m_step.step;
 }
 
-/// Only the numbers of one origin tell which saga began first.
+/// Returns true if the entry's saga has the same origin as the executing saga. Only the numbers of
+/// one origin show which saga began first.
 bool Transaction::hasOwnOrigin(const Mark& mark) const
 {
     return m_countermeasures.plan->originIndex(mark.saga)
         == m_countermeasures.plan->originIndex(m_step.saga);
 }
 
-/// A mark can hold the result of a difference. The script tells that from a replacement.
+/// Returns true if the entry really replaces the number. An overwriting entry can also hold the
+/// result of a difference, and only the script distinguishes the two.
 bool Transaction::isReplacement(const std::string& key, const Mark& mark) const
 {
     const auto* entry = mark.overwrites ? findEntry(*m_entries, mark.saga, mark.step) : nullptr;
@@ -88,8 +92,8 @@ bool Transaction::isReplacement(const std::string& key, const Mark& mark) const
             && overwritesNumber(*plan, mark.step, *step.undo, key, entry->values));
 }
 
-/// The marks from that place on are about to be replayed on another value, so results become the
-/// differences that they stand for.
+/// Turns the entries from `place` on that hold the result of a difference back into differences,
+/// because they are about to be replayed on another value.
 void Transaction::rebase(const std::string& key, std::size_t place)
 {
     auto& record = at(key).record;
@@ -103,7 +107,7 @@ void Transaction::rebase(const std::string& key, std::size_t place)
     }
 }
 
-/// Whether the saga has read that version of the number, or a later one.
+/// Returns true if the saga has read that version of the number, or a later version.
 bool Transaction::hasRead(SagaId saga, const std::string& key, std::uint64_t version) const
 {
     const auto reads = [&](const Touch& touch) {
@@ -115,8 +119,8 @@ bool Transaction::hasRead(SagaId saga, const std::string& key, std::uint64_t ver
            });
 }
 
-/// Whether a new change has to come after this mark. One that `cancels` a mark stays with that one
-/// if it can, so that a replacement hides both or neither.
+/// Returns true if a new change must come after the entry `mark`. A change that `cancels` an
+/// earlier entry stays next to that entry if it can, so that a replacement hides both or neither.
 bool Transaction::mustFollow(const std::string& key, const Mark& mark, bool overwrites,
                              bool cancels) const
 {
@@ -140,7 +144,7 @@ bool Transaction::mustFollow(const std::string& key, const Mark& mark, bool over
            });
 }
 
-/// Returns the place of the new mark.
+/// Inserts an entry into the version file, and returns its index.
 std::size_t Transaction::addFileEntry(const std::string& key, bool overwrites, Amount amount)
 {
     marker().applies("filesChange", m_step.saga);
@@ -156,7 +160,7 @@ std::size_t Transaction::addFileEntry(const std::string& key, bool overwrites, A
         place = mustFollow(key, marks[i], overwrites, cancels) ? i + 1 : place;
     }
     rebase(key, place);
-    // A replacement cannot go before a take for which it leaves too little.
+    // A replacement cannot go before a `take` for which it would leave too little.
     auto value = amount;
     for (auto i = place; m_countermeasures.countsOnce && overwrites && i < marks.size(); ++i) {
         value = applyFileEntry(value, marks[i]);
@@ -169,7 +173,8 @@ std::size_t Transaction::addFileEntry(const std::string& key, bool overwrites, A
     return place;
 }
 
-/// By how much the set would change the number if no other saga had changed it since the read.
+/// Returns by how much the `set` would change the number if no other saga had changed it since the
+/// read.
 Amount Transaction::differenceOf(const std::string& key, Amount requested,
                                  const DifferenceBasis& basis)
 {
@@ -190,8 +195,8 @@ void Transaction::fileDifference(const std::string& key, Amount requested,
 {
     const auto place = addFileEntry(key, false, differenceOf(key, requested, basis));
     auto& record = at(key).record;
-    // The mark shows the value that the script has set, if rebase() can still find this step's
-    // entry whenever a mark before it is undone.
+    // The entry shows the value that the script has set, provided that rebase() can still find this
+    // step's Entry whenever an earlier change is compensated.
     bool showsResult = valueBefore(record, place + 1) == requested
         && !overwritesNumber(*m_step.plan, m_step.step, m_step.plan->steps[m_step.step].action, key,
                              m_values);
@@ -206,8 +211,8 @@ void Transaction::fileDifference(const std::string& key, Amount requested,
     put(key, at(key), replayVersionFile(record), true);
 }
 
-/// A compensation that restores an old value removes the marks of its step instead. If it sets
-/// another value, it is a change like any other.
+/// Executes a compensation's `set`. If the set restores an old value, the step's entries are
+/// removed from the version file instead. Any other value is filed as an ordinary change.
 void Transaction::removeFileEntries(const std::string& key, Amount requested,
                                     const std::optional<DifferenceBasis>& basis)
 {
@@ -227,7 +232,8 @@ void Transaction::removeFileEntries(const std::string& key, Amount requested,
     put(key, at(key), replayVersionFile(record), true);
 }
 
-/// Whether removing the marks of this step, which begin at `first`, does what the set asks for.
+/// Returns true if removing this step's entries, which begin at `first`, has the effect that the
+/// `set` asks for.
 bool Transaction::restoresOldValue(const std::string& key, Amount requested,
                                    const std::optional<DifferenceBasis>& basis, std::size_t first)
 {
@@ -244,7 +250,7 @@ bool Transaction::restoresOldValue(const std::string& key, Amount requested,
         return differenceOf(key, requested, *basis)
             == -effectOfMarks(record, [&](const Mark& mark) { return isOwnStep(mark); });
     }
-    // Any value since the saga's previous change is an old one.
+    // Any value since the saga's previous change counts as an old value.
     auto value = record.base;
     bool isOld = value == requested;
     for (std::size_t i = 0; i < first; ++i) {

@@ -10,8 +10,8 @@
 
 namespace lightcone::protocols::replication {
 
-/// Compares one range with one of the other nodes that keep it. The next call continues with the
-/// next range.
+/// Starts to compare one range with one of its other replicas. Successive calls cycle through all
+/// pairs of range and replica.
 void AntiEntropy::startNextComparison(Out& out)
 {
     std::vector<std::pair<NodeId, std::uint32_t>> pairs;
@@ -64,8 +64,9 @@ void AntiEntropy::sendLeaf(const Moment& moment, NodeId to, const MerkleLeaf& le
     sendInParts(moment, to, {range, place, m_trees.keysOf(m_versions, range, place), true}, out);
 }
 
-/// Splits a large leaf into several messages. These ask for no reply, because each reply would
-/// repeat the other parts. The receiver's keys come in a comparison in the opposite direction.
+/// Sends a leaf, split into several messages if it is large. The parts request no reply, because
+/// each reply would repeat the other parts. The receiver's keys arrive later, through a comparison
+/// in the opposite direction.
 void AntiEntropy::sendInParts(const Moment& moment, NodeId to, const Exchange& whole, Out& out)
 {
     auto next = whole.keys.begin();

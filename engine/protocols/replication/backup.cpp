@@ -12,8 +12,8 @@
 
 namespace lightcone::protocols::replication {
 
-/// Accepts entries only from the primary or the previous link, and only in a view that has not
-/// ended.
+/// Returns true if the sender is this node's primary or chain predecessor (the tail, for a joining
+/// node), and its view has not ended.
 bool Backup::acceptsSender(NodeId from, const View& theirs, Out& out)
 {
     if (theirs.epoch < m_promised) {
@@ -30,7 +30,8 @@ bool Backup::acceptsSender(NodeId from, const View& theirs, Out& out)
     return true;
 }
 
-/// The tail does not ask to admit a node that does not answer it.
+/// Returns true if this node is deaf and outside the chain. It then ignores the tail, so the tail
+/// does not ask the monitor to admit it.
 bool Backup::staysOutOfChain() const
 {
     return m_untoldViews >= viewsUntilDeaf && !isMember(self());
@@ -60,7 +61,8 @@ void Backup::onMessage(const Moment& moment, NodeId from, const Ship& ship, Out&
         return;
     }
     const auto match = ship.after + ship.entries.size();
-    // The tail decides itself which writes are committed. All other nodes are told.
+    // The tail decides itself which writes are committed. All other nodes learn the commit index
+    // from the message.
     if (!isChain() || back() != self()) {
         if (std::min(ship.commit, match) > m_commit) {
             out.applies("executesCommitted", std::min(ship.commit, match));
@@ -75,8 +77,9 @@ void Backup::onMessage(const Moment& moment, NodeId from, const Ship& ship, Out&
     Membership(m_node).updateRole(moment, out);
 }
 
-/// Two logs that agree on an entry's index and view agree on all entries before it, because only
-/// one node assigns indexes in a view and sends them in order.
+/// Returns true if the shipped entries continue this log; otherwise requests earlier entries. Two
+/// logs that agree on an entry's index and view agree on all entries before it, because only one
+/// node assigns indexes in a view and sends them in order.
 bool Backup::checkLogMatch(const Moment& moment, NodeId from, const Ship& ship, Out& out)
 {
     if (ship.after > lastIndex()) {
@@ -96,7 +99,8 @@ bool Backup::checkLogMatch(const Moment& moment, NodeId from, const Ship& ship, 
     return false;
 }
 
-/// Asks for the entries from there on; 0: for a snapshot, because nothing here can be kept.
+/// Requests the entries from `index` on. Index 0 requests a snapshot, because no part of this log
+/// can be kept.
 void Backup::requestEntries(const Moment& moment, NodeId from, Index index, Out& out)
 {
     Missing missing{m_epoch, index, index > 1 ? epochAt(index - 1) : 0, 0, 0, moment.now};
@@ -107,8 +111,9 @@ void Backup::requestEntries(const Moment& moment, NodeId from, Index index, Out&
     out.send(from, missing);
 }
 
-/// Adds the new entries. Entries that the sender's log does not have were never committed, so they
-/// are discarded. Returns false if they are in this node's snapshot, which cannot be undone.
+/// Appends the new entries. Local entries that the sender's log lacks were never committed, so they
+/// are discarded. Returns false if such entries are in this node's snapshot, which cannot be rolled
+/// back.
 bool Backup::appendShipped(const Moment& moment, NodeId from, const Ship& ship, Out& out)
 {
     const auto keeps = m_snapshot ? m_snapshot->last : 0;
@@ -155,17 +160,17 @@ bool Backup::appendShipped(const Moment& moment, NodeId from, const Ship& ship, 
     return true;
 }
 
-/// The first entry here that the sender's log never had; the index after the end of this log if
-/// there is none. The message may have been overtaken by later ones of the same view.
+/// Returns the index of the first surplus entry, which is an entry that the sender's log never had,
+/// or lastIndex() + 1 if there is none. Later messages of the same view may have overtaken `ship`.
 ///
 /// A primary's log gains no entry of an older view while its own view lasts. So an entry of an
-/// older view beyond the end of any of its messages is surplus.
+/// older view is surplus if it lies beyond the end of the primary's log in any message.
 ///
-/// The log of a link does gain such entries: those that the previous link still had to pass on. An
-/// old message must not remove them from the next link, because clients may rely on that copy. But
-/// a member has no surplus, because its log is a prefix of the log of the previous link. A node
-/// outside the chain is made such a prefix once in each view, before it first answers. Its disk
-/// records that, because the node is then in the list of nodes being admitted.
+/// A chain node's log does gain such entries, which its predecessor still had to pass on. An old
+/// message must not remove them from the successor, because clients may rely on that copy. But a
+/// member has no surplus, because its log is a prefix of its predecessor's log. A node outside the
+/// chain truncates its log to such a prefix once in each view, before it first responds. It records
+/// this on disk by adding itself to the nodes that are being admitted.
 Index Backup::firstSurplusIndex(const Ship& ship, Index end) const
 {
     const auto none = lastIndex() + 1;
@@ -181,8 +186,8 @@ Index Backup::firstSurplusIndex(const Ship& ship, Index end) const
     return reachesTheEnd && end < lastIndex() && epochAt(end + 1) < m_epoch ? end + 1 : none;
 }
 
-/// How far this node is behind: in writes, and in the time since the oldest of them was accepted,
-/// on the clock of the node that accepted it.
+/// Updates this node's lag, as a number of writes and as the age of the oldest unapplied write.
+/// That write's timestamp comes from the clock of the node that accepted it.
 void Backup::updateLag(const Moment& moment, const Ship& ship, Out&)
 {
     m_lagEntries = ship.last > m_applied ? ship.last - m_applied : 0;
@@ -207,8 +212,8 @@ void Backup::onMessage(const Moment& moment, NodeId from, const Piece& piece, Ou
     }
     if (!needsSnapshot(piece.last, piece.starts)) {
         out.applies("skipsPiece");
-        // This log agrees with the snapshot, but may differ after it. The sender must learn that,
-        // or it offers the same snapshot again and again.
+        // This log agrees with the snapshot, but may diverge after it. Tell the sender, which would
+        // otherwise keep offering the same snapshot.
         if (piece.offset == 0 && m_partsAt == 0) {
             out.refusesBecause("it has all that the snapshot covers");
             requestEntries(moment, from, piece.last + 1, out);
@@ -219,7 +224,7 @@ void Backup::onMessage(const Moment& moment, NodeId from, const Piece& piece, Ou
     }
     const bool same = m_receiving && m_receiving->last == piece.last;
     if (same && m_receiving->starts != piece.starts) {
-        m_receiving.reset(); // begun in an older view, from a log that differs from this one
+        m_receiving.reset(); // the transfer began in an older view, from a different log
     }
     if (piece.offset == 0 && (!m_receiving || !same)) {
         m_receiving = PartialSnapshot{piece.last, piece.starts, {}};
@@ -229,7 +234,7 @@ void Backup::onMessage(const Moment& moment, NodeId from, const Piece& piece, Ou
     if (!fits) {
         out.applies("skipsPiece");
         out.ignoresBecause("it waits for another piece");
-        return; // a repeat, or part of another snapshot: the next heartbeat asks again
+        return; // a duplicate, or part of another snapshot: the next heartbeat asks again
     }
     m_receiving->data += piece.data;
     if (!piece.done) {
@@ -241,9 +246,9 @@ void Backup::onMessage(const Moment& moment, NodeId from, const Piece& piece, Ou
     requestEntries(moment, from, lastIndex() + 1, out);
 }
 
-/// Whether a snapshot of the sender is useful. If this node's own snapshot differs from the
-/// sender's log, any snapshot is useful that includes everything this node has acknowledged in this
-/// view.
+/// Returns true if this node should install the sender's snapshot. If this node's own snapshot has
+/// diverged from the sender's log, it needs any snapshot that includes everything that it has
+/// acknowledged in this view.
 bool Backup::needsSnapshot(Index last, const ViewStarts& starts) const
 {
     if (m_partsAt != 0) {

@@ -4,8 +4,8 @@
 
 namespace lightcone::protocols::replication {
 
-/// Receives the log as a backup, a link behind the head, or a node that joins. It fills gaps, and
-/// repairs a log that differs.
+/// Receives the log as a backup, as a chain node behind the head, or as a joining node. Fills gaps,
+/// and repairs a log that has diverged from the sender's.
 class Backup : public LogRole
 {
 public:

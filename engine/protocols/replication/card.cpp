@@ -265,7 +265,7 @@ Result<std::vector<node::Member>> Replication::members(const Parameters& paramet
     if (auto result = validate(parameters); !result) {
         return result.error();
     }
-    // A chain stands in a row.
+    // The nodes of a chain are drawn in a row.
     const bool chain = parameters.strategy == Strategy::Chain;
     std::vector<node::Member> members;
     for (std::uint32_t number = 1; number <= parameters.nodes; ++number) {

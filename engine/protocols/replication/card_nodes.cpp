@@ -17,7 +17,7 @@ void describeNodes(node::Pictures& pictures)
         {"", "hints.size=1", "keeps a hint"},
         {"", "hints", "keeps {hints.size} hints"},
     };
-    // A chain has its lines from the order of its members.
+    // A chain needs no entry here: its lines follow from the order of its members.
     pictures.lines = {{"role=primary", "role=backup|joining", "strategy=primaryBackup"}};
     pictures.fields.insert(pictures.fields.end(),
                            {{"newRun.far.suspectAfter", "", "1s"},

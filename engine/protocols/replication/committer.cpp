@@ -9,7 +9,7 @@
 
 namespace lightcone::protocols::replication {
 
-/// The nodes whose disks must have a write before it is committed.
+/// Returns the nodes whose disks must have a write before it is committed.
 NodeSet Committer::requiredBackups() const
 {
     NodeSet required = m_admitting;
@@ -20,8 +20,9 @@ NodeSet Committer::requiredBackups() const
     return required;
 }
 
-/// The nodes outside the view that commits wait for, so that these nodes get all committed writes
-/// and can be admitted. The monitor knows nothing of this wait, so it ends if a node falls silent.
+/// Returns the nodes outside the view that commits wait for, so that these nodes get all committed
+/// writes and can be admitted. The monitor does not know of this wait, so the wait ends if the node
+/// stops responding.
 NodeSet Committer::awaitedJoiners(const Moment& moment) const
 {
     NodeSet joiners;
@@ -33,7 +34,8 @@ NodeSet Committer::awaitedJoiners(const Moment& moment) const
     return joiners;
 }
 
-/// The last write that the members allow to commit, as the primary or the tail sees it.
+/// Returns the highest index that the primary or tail may commit, given the members'
+/// acknowledgements.
 Index Committer::safeIndex() const
 {
     if (waitsForMembers()) {
@@ -43,7 +45,7 @@ Index Committer::safeIndex() const
     boost::container::small_vector<Index, 8> matches;
     for (const auto node : requiredBackups()) {
         if (!all && !isMember(node)) {
-            continue; // It could not take over yet, so it does not count among the k.
+            continue; // A joining node cannot take over yet, so it is not one of the k.
         }
         const auto follower = m_followers.find(node);
         matches.push_back(follower == m_followers.end() ? 0 : follower->second.match);
@@ -102,8 +104,8 @@ void Committer::advanceCommit(const Moment& moment, Out& out)
     }
 }
 
-/// Executes committed writes. The node that received the request answers the client, if it may
-/// still serve.
+/// Commits and executes the writes up to `index`. The node that received a request responds to the
+/// client, if it may still serve.
 void Committer::commitUpTo(const Moment& moment, Index index, Out& out)
 {
     if (index <= m_commit) {

@@ -4,7 +4,8 @@
 
 namespace lightcone::protocols::replication {
 
-/// Commits writes and answers their clients. The primary or the tail decides; the others are told.
+/// Commits writes and responds to their clients. The primary or the tail decides what is committed;
+/// the other nodes learn the commit index from messages.
 class Committer : public LogRole
 {
 public:

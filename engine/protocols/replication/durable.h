@@ -6,7 +6,8 @@
 
 namespace lightcone::protocols::replication {
 
-/// A log without the entries before logStart. A disk and a node change it by the same rules.
+/// A reference to a log whose entries before logStart were discarded. The log on disk and the log
+/// in memory are both changed through this type, so they follow the same rules.
 struct LogRef
 {
     Log& log;
@@ -14,21 +15,21 @@ struct LogRef
 
     [[nodiscard]] Index last() const { return logStart - 1 + log.size(); }
 
-    /// Truncates the log there and appends the entries.
+    /// Removes the entries from `first` on, and appends `entries`.
     void append(Index first, const Log& entries) const;
     void truncateFrom(Index first) const;
     void discardUpTo(Index index) const;
 
-    /// Removes everything. Entries up to that index are in a snapshot.
+    /// Removes all entries, because a snapshot covers the log up to `index`.
     void restartAfter(Index index) const;
 };
 
-/// What survives a crash: the log with its snapshot and the node's last view; in a quorum store the
-/// versions and hints; on the monitor its decisions.
+/// The state that survives a crash. A replica stores its log, snapshot and last view; a node of a
+/// quorum store its versions and hints; the monitor its decisions.
 struct Durable
 {
-    View view{}; ///< epoch 0: the first view, which the plan defines
-    Epoch promised = 0; ///< rejects everything from earlier views
+    View view{}; ///< epoch 0: the initial view, which follows from the parameters
+    Epoch promised = 0; ///< the node rejects messages from views before this one
     Log log{};
     Index logStart = 1;
     SnapshotPtr snapshot{};

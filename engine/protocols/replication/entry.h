@@ -17,7 +17,7 @@
 #include <variant>
 #include <vector>
 
-/// Writes, the log, and views.
+/// Types for log entries, views and lost writes.
 namespace lightcone::protocols::replication {
 
 using Epoch = std::uint64_t; ///< a view's number, from 1
@@ -36,8 +36,8 @@ inline const std::string& keyOf(const Command& command)
 
 struct Entry
 {
-    Epoch epoch = 0; ///< the view in which it was accepted
-    Instant at{}; ///< when, on the clock of the node that accepted it
+    Epoch epoch = 0; ///< the view in which the write was accepted
+    Instant at{}; ///< time of acceptance, on the accepting node's clock
     RequestId request{};
     Command command{};
     friend bool operator==(const Entry&, const Entry&) = default;
@@ -56,14 +56,14 @@ struct View
     {
         return std::find(members.begin(), members.end(), node) != members.end();
     }
-    /// The primary or head; none if the view is empty.
+    /// Returns the primary or head, or an empty NodeId if the view is empty.
     [[nodiscard]] NodeId front() const { return members.empty() ? NodeId{} : members.front(); }
     [[nodiscard]] NodeId back() const { return members.empty() ? NodeId{} : members.back(); }
     friend bool operator==(const View&, const View&) = default;
 };
 BOOST_DESCRIBE_STRUCT(View, (), (epoch, members))
 
-/// "n1 n3", for notes.
+/// Formats the nodes for a note, such as "n1 n3".
 inline std::string namesOf(const std::vector<NodeId>& nodes)
 {
     std::string text;
@@ -73,8 +73,7 @@ inline std::string namesOf(const std::vector<NodeId>& nodes)
     return text;
 }
 
-/// A position in the log that a session has seen: the write with this number, accepted in that
-/// view.
+/// A log position that a session has seen: the write at `index`, accepted in view `epoch`.
 struct Token
 {
     Epoch epoch = 0;
@@ -83,10 +82,11 @@ struct Token
 };
 BOOST_DESCRIBE_STRUCT(Token, (), (epoch, index))
 
-/// The index of each view's first write. It gives the view of any write, also of discarded ones.
+/// Maps each view to the index of its first write. This gives the view of any write, even after its
+/// entry was discarded.
 using ViewStarts = boost::container::flat_map<Epoch, Index>;
 
-/// The view of the write at that index; 0 before the first.
+/// Returns the view of the write at `index`, or 0 if the index precedes all views.
 inline Epoch viewOf(const ViewStarts& starts, Index index)
 {
     Epoch found = 0;
@@ -98,7 +98,7 @@ inline Epoch viewOf(const ViewStarts& starts, Index index)
     return found;
 }
 
-/// Writes that were discarded although clients may have been told that they are done.
+/// A range of writes that were discarded, although they may have been acknowledged to clients.
 struct LostRange
 {
     Index first = 0;
@@ -106,8 +106,7 @@ struct LostRange
     friend bool operator==(const LostRange&, const LostRange&) = default;
 };
 BOOST_DESCRIBE_STRUCT(LostRange, (), (first, last))
-using LostRanges = boost::container::flat_map<Epoch, LostRange>; ///< by the view in which they were
-                                                                 ///< accepted
+using LostRanges = boost::container::flat_map<Epoch, LostRange>; ///< keyed by the writes' view
 
 inline void addLost(LostRanges& ranges, Epoch epoch, const LostRange& more)
 {
@@ -118,11 +117,11 @@ inline void addLost(LostRanges& ranges, Epoch epoch, const LostRange& more)
     }
 }
 
-/// For some views, the index from which their writes were certainly never acknowledged. Only the
-/// primary that has accepted a write acknowledges it: a retry is another entry.
+/// Maps a view to the index from which its writes were certainly never acknowledged. Only the
+/// primary that accepted a write can acknowledge it, because a retry gets a new entry.
 using Unacknowledged = boost::container::flat_map<Epoch, Index>;
 
-/// The part of these writes that may have been acknowledged.
+/// Returns `ranges` without the writes that were certainly never acknowledged.
 inline LostRanges without(const LostRanges& ranges, const Unacknowledged& never)
 {
     LostRanges rest;

@@ -23,19 +23,21 @@ void FailoverLosses::observe(const Step& step, EventId event,
         }
         m_kept.push_back({write.request, write.executed, write.key});
     }
-    // A primary that was replaced can still answer.
+    // A deposed primary can still acknowledge writes.
     const auto* primary = step.machineOf(m_view.front());
     if (!answered.empty() && m_view.front() != step.node() && primary != nullptr) {
         loseWrites(*primary, event);
     }
-    // A failover loses the newest writes, so older ones would only add keys to its remark.
+    // A failover loses the newest writes. Keeping older writes would only add keys to the report of
+    // a loss.
     constexpr std::size_t maxKept = 1024;
     while (m_kept.size() > maxKept) {
         m_kept.pop_front();
     }
 }
 
-/// A backup that was passed over may take over before it has discarded its writes.
+/// Stops counting writes as lost if the new primary has them. A backup that was not promoted
+/// earlier may take over before it has discarded its writes.
 void FailoverLosses::reviveWrites(const Replication& primary)
 {
     for (auto each = m_lost.begin(); each != m_lost.end();) {

@@ -9,12 +9,12 @@
 
 namespace lightcone::protocols::replication {
 
-/// The answered writes that failovers of async and semiSync have lost. The run reports those whose
-/// answers have reached their clients.
+/// Tracks acknowledged writes that a failover has lost, with async or semiSync. The run reports a
+/// lost write only if its response reached the client.
 class FailoverLosses
 {
 public:
-    /// `answered`: the writes that this step answers.
+    /// Updates the losses after a step. `answered` holds the writes that the step acknowledges.
     void observe(const Step&, EventId, const std::vector<Acknowledgements::Write>& answered);
 
     [[nodiscard]] const std::vector<node::Loss>& list() const { return m_losses.list; }
@@ -33,8 +33,8 @@ private:
     void loseWrites(const Replication& primary, EventId);
     void forgetLoss(RequestId);
 
-    View m_view; ///< the newest view whose primary knows it
-    std::deque<Write> m_kept; ///< the newest answered writes that are not lost
+    View m_view; ///< the newest view that its primary has installed
+    std::deque<Write> m_kept; ///< the newest acknowledged writes that are not lost
     std::map<RequestId, Write> m_lost;
     node::Losses m_losses;
 };

@@ -8,8 +8,8 @@
 
 namespace lightcone::protocols::replication {
 
-/// Maps keys to nodes: a ring with as many equal ranges as there are nodes. The N nodes that follow
-/// a range keep it (Dynamo §4.2 and §6.2, strategy 3).
+/// Maps keys to nodes. The ring is divided into equal ranges, one for each node. A range is stored
+/// on the N nodes that follow it (Dynamo §4.2 and §6.2, strategy 3).
 class HashRing
 {
 public:
@@ -23,11 +23,11 @@ public:
     [[nodiscard]] std::uint32_t ranges() const { return m_nodes; }
     [[nodiscard]] std::uint32_t rangeOf(std::string_view key) const;
 
-    /// All nodes in the order in which they are asked: first the key's N nodes, then their stand-
-    /// ins.
+    /// Returns all nodes in the order in which a coordinator tries them: first the range's N
+    /// replicas, then the fallback nodes.
     [[nodiscard]] std::vector<NodeId> preferenceList(std::uint32_t range) const;
 
-    /// The N nodes that keep the range.
+    /// Returns the N nodes that store the range.
     [[nodiscard]] std::vector<NodeId> replicasOf(std::uint32_t range) const;
     [[nodiscard]] bool isReplica(NodeId node, std::uint32_t range) const;
 
@@ -36,7 +36,7 @@ private:
     std::uint32_t m_replicas = 1;
 };
 
-/// The hash that gives a key its position on the ring; the same on all platforms.
+/// Returns the hash that positions a key on the ring. It is the same on all platforms.
 std::uint64_t ringPositionOf(std::string_view key);
 
 } // namespace lightcone::protocols::replication

@@ -10,7 +10,8 @@
 
 namespace lightcone::protocols::replication {
 
-/// Sets the versions that are held for a node; none: the node has them.
+/// Sets the versions that are held for the hint's owner. An empty list removes the hint, after its
+/// delivery.
 void HintedHandoff::setHint(const HintKey& hint, const Siblings& versions, Out& out)
 {
     if (versions.empty()) {
@@ -37,7 +38,8 @@ void HintedHandoff::storeHint(const HintKey& hint, const Siblings& versions, Out
     }
 }
 
-/// The hints to send to a node now. Their number is limited, because the node may be down for long.
+/// Returns the hints to send to the owner now. Their number is limited, because the owner may be
+/// down for a long time.
 std::pair<Hints::const_iterator, Hints::const_iterator> HintedHandoff::dueHints(NodeId owner) const
 {
     kv::Batch batch(parameters().window);
@@ -60,7 +62,8 @@ void HintedHandoff::deliverHints(const Moment& moment, Out& out)
     out.arm(Timer::Handoff, parameters().handoff);
 }
 
-/// Hints that fit into the smallest window are simply sent again each time.
+/// Sends the due hints to the owner. Hints that fit into the min window are resent on every call; a
+/// larger backlog goes through the pacer.
 void HintedHandoff::offerTo(const Moment& moment, NodeId owner, Out& out)
 {
     const auto [first, end] = dueHints(owner);

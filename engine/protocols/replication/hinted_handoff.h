@@ -4,7 +4,7 @@
 
 namespace lightcone::protocols::replication {
 
-/// Holds versions for a replica that did not answer, and delivers them later (Dynamo §4.6).
+/// Holds versions for a replica that did not respond, and delivers them later (Dynamo §4.6).
 class HintedHandoff : public RoleView
 {
 public:

@@ -19,7 +19,7 @@ bool isAnswerToRead(const Reply& reply)
     return outcomeOf(reply) == kv::Outcome::Found || outcomeOf(reply) == kv::Outcome::NotFound;
 }
 
-/// The value of the key after the command.
+/// Returns the value of the key after the command has succeeded.
 std::optional<std::string> valueAfter(const Command& command)
 {
     if (const auto* put = std::get_if<kv::Put>(&command)) {
@@ -33,7 +33,7 @@ std::optional<std::string> valueAfter(const Command& command)
 
 void Acknowledgements::recordPositions(const Step& step)
 {
-    constexpr std::ptrdiff_t remembered = 32; // of each client
+    constexpr std::ptrdiff_t remembered = 32; // requests for each client
     step.forEachWritten<Append>([&](const Append& write) {
         for (std::size_t i = 0; i < write.entries.size(); ++i) {
             const auto& request = write.entries[i].request;
@@ -56,7 +56,8 @@ void Acknowledgements::recordPositions(const Step& step)
     });
 }
 
-/// A retry may be in the log twice. The last copy that this step executed is the acknowledged one.
+/// Collects the responses of a step. A retried write may be in the log twice; the last copy that
+/// this step executed counts as the acknowledged one.
 Acknowledgements::StepResponses Acknowledgements::observe(const Step& step)
 {
     const auto& machine = step.machine();
@@ -70,8 +71,8 @@ Acknowledgements::StepResponses Acknowledgements::observe(const Step& step)
     step.forEachSuccess([&](RequestId request, const Reply& reply) {
         const auto asked = m_asked.find(request);
         if (asked == m_asked.end()) {
-            // The store keeps a session for writes, also for those whose position was never seen.
-            // It also recognises requests that arrive too late.
+            // Tell reads from writes whose position was never observed: the store's client sessions
+            // know those writes, and also requests that arrive too late.
             if (isAnswerToRead(reply) && !machine.store().isPast(request)) {
                 responses.reads.push_back(request);
             }

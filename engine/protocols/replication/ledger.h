@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-/// Shared by the invariants: access to a step, and memory of a run.
+/// Helpers that the invariants share: access to a step, and a record of acknowledged writes.
 namespace lightcone::protocols::replication {
 
 using node::PerPlace;
@@ -21,14 +21,14 @@ class Step : public node::Step<Replication>
 public:
     using node::Step<Replication>::Step;
 
-    /// Whether the step was made by a node of that strategy, and its state is known.
+    /// Returns true if the state of the step's node is known and the node uses this strategy.
     [[nodiscard]] bool hasStrategy(Strategy strategy) const
     {
         return there() && parameters().strategy == strategy;
     }
     [[nodiscard]] const Parameters& parameters() const { return machine().parameters(); }
 
-    /// Calls function(request, reply) for the requests that the step answered successfully.
+    /// Calls function(request, reply) for each successful response that the step sends.
     template <class Function>
     void forEachSuccess(Function function) const
     {
@@ -40,30 +40,31 @@ public:
     }
 };
 
-/// The writes that clients were told about. A reply leaves when the node's disk has everything that
-/// it wrote before, so a crash can still prevent it. Each invariant that needs this keeps its own
-/// copy.
+/// Tracks the writes that were acknowledged to clients. A reply leaves a node only when the node's
+/// earlier writes are on disk, so a crash can still prevent it. Each invariant that needs this
+/// class has its own instance.
 class Acknowledgements
 {
 public:
     struct Write
     {
         RequestId request{};
-        Token position{}; ///< its position in the log
-        Instant at{}; ///< when the client was told
+        Token position{}; ///< the write's position in the log
+        Instant at{}; ///< when the write was acknowledged
         NodeId by{};
         std::string key{};
-        std::optional<std::string> value{}; ///< the key's value after it; none: no value
-        bool changed = false; ///< whether it changed something: false for deleting an absent key
-        Token executed{}; ///< the position of the copy that took effect: the first one in this log
-        bool isRetry = false; ///< some log has had another copy
+        std::optional<std::string> value{}; ///< the key's value after the write; nullopt: absent
+        bool changed = false; ///< false if the write had no effect, such as deleting an absent key
+        /// Position of the copy that took effect, which is the first copy in this log.
+        Token executed{};
+        bool isRetry = false; ///< true if some log has held another copy of the request
     };
 
     struct StepResponses
     {
-        std::vector<Write> acknowledged{}; ///< writes that this step answers
+        std::vector<Write> acknowledged{}; ///< writes that this step acknowledges
         std::vector<Write> settled{}; ///< writes whose replies have left by now
-        std::vector<RequestId> reads{}; ///< reads that this step answers
+        std::vector<RequestId> reads{}; ///< reads to which this step responds
     };
     StepResponses observe(const Step& step);
 
@@ -73,23 +74,23 @@ private:
     struct RequestedWrite
     {
         Command command{};
-        std::vector<Token> positions{}; ///< its positions: a retry is in the log twice
+        std::vector<Token> positions{}; ///< several positions if the request was retried
     };
 
     void recordPositions(const Step& step);
 
     std::map<RequestId, RequestedWrite> m_asked;
-    std::vector<Write> m_waiting; ///< answered, but the reply may not have left
+    std::vector<Write> m_waiting; ///< acknowledged, but the reply may not have left yet
     PerPlace<Index> m_applied;
 };
 
-/// "n1", for messages.
+/// Formats a node for a violation's text, such as "n1".
 std::string nameOf(NodeId node);
 
-/// "put x=1", for messages.
+/// Formats an entry for a violation's text, such as "put x=1".
 std::string textOf(const Entry& entry);
 
-// These functions add the invariants that use this header.
+// Each of these functions appends one group of invariants to the list.
 void addServingInvariants(std::vector<std::unique_ptr<node::Invariant>>& list);
 void addLogInvariants(std::vector<std::unique_ptr<node::Invariant>>& list);
 void addReadInvariants(std::vector<std::unique_ptr<node::Invariant>>& list);

@@ -6,7 +6,8 @@
 namespace lightcone::protocols::replication {
 namespace {
 
-/// A view and an index identify one write and its predecessor, on all disks.
+/// Checks that a view and an index identify the same write, with the same predecessor, on all
+/// disks.
 class OneHistory
 {
 public:
@@ -39,11 +40,11 @@ private:
     {
         Entry entry{};
         Epoch before = 0;
-        NodeId by{}; ///< the first node that had it
+        NodeId by{}; ///< the first node that had the entry
     };
 
-    /// If the node had not written an entry to disk before it crashed, no other node has seen it.
-    /// The index is then used again.
+    /// Forgets the entries that a restarted node had not written to disk before its crash. No other
+    /// node has seen them, and their indices are reused.
     void forgetUnwritten(const Step& step)
     {
         const auto* disk = step.diskOf(step.node());
@@ -122,8 +123,8 @@ private:
     }
 };
 
-/// With asynchronous and semi-synchronous backups writes can be lost. Only writes that the new
-/// primary did not have may be lost, and the node that discards them must report them.
+/// Checks the losses of async and semiSync. A write may be lost only if the new primary did not
+/// have it, and the node that discards the write must report it.
 class LossesAreReported
 {
 public:
@@ -153,7 +154,7 @@ public:
     }
 
 private:
-    /// A new primary must have everything that it had acknowledged to the old one.
+    /// Checks that a new primary has every write that it had acknowledged to the old primary.
     Verdict checkTakeover(const Step& step)
     {
         const auto& machine = step.machine();
@@ -213,7 +214,7 @@ private:
 
     Acknowledgements m_acknowledgements;
     boost::container::flat_set<Token> m_acknowledged;
-    View m_newest; ///< the newest view whose primary knows it
+    View m_newest; ///< the newest view that its primary has installed
 };
 
 } // namespace

@@ -67,7 +67,8 @@ void LogStorage::discardFrom(Index first, Out& out)
     out.write(Discard{first, std::move(lost)});
 }
 
-/// The writes that a primary may have acknowledged without waiting for all backups.
+/// Returns the writes from `first` on that a primary may have acknowledged without waiting for all
+/// backups.
 LostRanges LogStorage::lostWritesFrom(Index first) const
 {
     LostRanges lost;
@@ -93,7 +94,8 @@ void LogStorage::considerSnapshot(const Moment& moment, Out& out)
     }
 }
 
-/// Some entries stay, so that a node that lacks few of them needs no snapshot.
+/// Returns the last index that a snapshot removes from the log. Some entries stay, so that a
+/// follower that is only slightly behind needs no snapshot.
 Index LogStorage::lastToDiscard() const
 {
     const auto spare = parameters().snapshotThreshold / 4;
@@ -116,8 +118,8 @@ void LogStorage::takeSnapshot(Out& out)
     logRef().discardUpTo(keepAfter);
 }
 
-/// Replaces this node's state with the other node's. Entries of this log after the point where the
-/// two differ are lost.
+/// Replaces this node's state with the received snapshot. Local entries after the point where the
+/// two logs diverge are lost.
 void LogStorage::rebuildFrom(const PartialSnapshot& received, Out& out)
 {
     auto store = kv::storeFrom(received.data);
@@ -141,11 +143,11 @@ void LogStorage::rebuildFrom(const PartialSnapshot& received, Out& out)
         addLost(m_lost, epoch, range);
     }
     if (received.last < m_applied) {
-        m_freshAsOf = {}; // For a while it may lack entries that it had.
+        m_freshAsOf = {}; // For a while, this node may lack entries that it had before.
     }
     out.applies("installsSnapshot");
     m_snapshot = snapshot;
-    m_image.reset(); // It may end at the same number, with other writes.
+    m_image.reset(); // The cached image may end at the same index, but with other writes.
     m_store = snapshot->store;
     m_starts = snapshot->starts;
     m_applied = m_commit = snapshot->last;

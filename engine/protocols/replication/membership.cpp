@@ -171,7 +171,8 @@ void Membership::installView(const Moment& moment, const View& view, Out& out)
     out.applies("takesView", m_epoch);
     out.write(TakeView{view});
     markViewTaken(out);
-    // A request to join from an older view has been answered by this view, or never will be.
+    // An admission that was requested in an older view has been decided by this view, or never will
+    // be.
     m_admitting.clear();
     m_agreed = 0;
     m_partsAt = 0;
@@ -237,7 +238,8 @@ void Membership::markStart(Out& out) const
     }
 }
 
-/// Takes the monitor's grounds for the new view from the sender, and keeps them for the next node.
+/// Copies the monitor's reasons for the new view from the sender's marks, so that this node can
+/// pass them on.
 void Membership::markViewTaken(Out& out) const
 {
     if (!out.isMarking()) {

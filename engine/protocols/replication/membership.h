@@ -4,7 +4,8 @@
 
 namespace lightcone::protocols::replication {
 
-/// A replica's side of the monitor: reports, leases, views, and its role in a view.
+/// A replica's side of the protocol with the monitor: sends reports, receives leases and views, and
+/// derives the node's role from the view.
 class Membership : public LogRole
 {
 public:

@@ -10,7 +10,7 @@ namespace lightcone::protocols::replication {
 
 std::uint64_t MerkleTrees::leafOf(std::string_view key) const
 {
-    // Uses other bits of the hash than the ones that chose the range.
+    // The leaf is chosen by other bits of the hash than the range.
     const auto bits = ringPositionOf(key) >> 32U;
     return (std::uint64_t{1} << m_depth) + (bits & ((std::uint64_t{1} << m_depth) - 1));
 }
@@ -23,7 +23,7 @@ void MerkleTrees::invalidateKey(const std::string& key)
     const auto leaf = leafOf(key);
     auto index = 1 + m_ring.rangeOf(key);
     for (auto level = m_depth; level > 0; --level) {
-        auto& vertex = m_vertices[index]; // adds it if it is new
+        auto& vertex = m_vertices[index]; // creates the vertex if it is new
         vertex.hash.reset();
         auto& child = vertex.children.at((leaf >> (level - 1)) & 1U);
         if (child == 0) {

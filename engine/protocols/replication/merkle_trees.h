@@ -13,11 +13,11 @@
 namespace lightcone::protocols::replication {
 
 /// A tree of hashes over the keys of each range. Two replicas find their differences by comparing
-/// the roots, and then only the children that differ (Merkle 1987; Dynamo §4.7). Places are
-/// numbered as in a heap; the root is 1.
+/// the roots, and then only the children that differ (Merkle 1987; Dynamo §4.7). A `place` is a
+/// position in a tree, numbered as in a binary heap: the root is 1.
 ///
-/// The trees follow from the versions, so they are not part of a node's state. They are built on
-/// first use. After that, only the hashes above a changed key are computed again.
+/// The trees are derived from the versions, so they are not part of a node's state. They are built
+/// on first use. After that, only the hashes above a changed key are recomputed.
 class MerkleTrees
 {
 public:
@@ -27,10 +27,10 @@ public:
     {
     }
 
-    /// Call it for each key that is added to the versions or changed in them.
+    /// Marks the hashes above the key as outdated. Call it whenever a key is added or changed.
     void invalidateKey(const std::string& key);
 
-    /// 0 if no key is below that place.
+    /// Returns the hash of the subtree at `place`, or 0 if the subtree has no keys.
     [[nodiscard]] std::uint64_t hashAt(const Versions&, std::uint32_t range, std::uint64_t place);
     [[nodiscard]] Versions keysOf(const Versions&, std::uint32_t range, std::uint64_t leaf);
 
@@ -42,12 +42,12 @@ public:
     [[nodiscard]] std::uint64_t leafOf(std::string_view key) const;
 
 private:
-    /// Exists only if there are keys below it, or if it is a root.
+    /// A tree node. Apart from the roots, a vertex exists only if its subtree has keys.
     struct Vertex
     {
-        std::optional<std::uint64_t> hash{}; ///< none: a key below it has changed
-        std::array<std::uint32_t, 2> children{}; ///< indexes of vertices; 0: none
-        kv::SharedMap<std::string, std::monostate> keys{}; ///< of a leaf
+        std::optional<std::uint64_t> hash{}; ///< nullopt if a key in the subtree has changed
+        std::array<std::uint32_t, 2> children{}; ///< indices into m_vertices; 0: no child
+        kv::SharedMap<std::string, std::monostate> keys{}; ///< only in a leaf
     };
 
     [[nodiscard]] std::uint32_t vertexAt(const Versions&, std::uint32_t range, std::uint64_t place);
@@ -55,7 +55,8 @@ private:
 
     HashRing m_ring;
     std::uint32_t m_depth;
-    /// By index: an empty one, the roots, and the rest; none before first use.
+    /// The vertices by index: an empty placeholder at 0, then the roots, then all others. The map
+    /// is empty before first use.
     kv::SharedMap<std::uint32_t, Vertex> m_vertices;
 };
 

@@ -13,11 +13,12 @@
 /// The messages between nodes, the requests of clients, and the writes to disk.
 namespace lightcone::protocols::replication {
 
-/// A node's report to the monitor: it is alive, how far its log goes, and what it had to discard.
+/// A node's periodic report to the monitor: where its log ends, whether it serves, and which writes
+/// it had to discard.
 struct Alive
 {
     Epoch epoch = 0;
-    Instant at{}; ///< its own clock
+    Instant at{}; ///< the sender's clock
     Index last = 0;
     Epoch lastEpoch = 0;
     bool serves = false;
@@ -25,15 +26,16 @@ struct Alive
 };
 BOOST_DESCRIBE_STRUCT(Alive, (), (epoch, at, last, lastEpoch, serves, lost))
 
-/// The monitor's answer: the current view. A member may rely on its membership until its lease
-/// ends. The lease began when the member asked.
+/// The monitor's response to Alive, with the current view. A member may rely on its membership
+/// until its lease ends. The lease counts from the moment at which the member sent Alive.
 ///
-/// Sent to the monitor, it says that writes are stalled, and which members should keep their
-/// leases. If it names only nodes outside the view, the members have lost data that those have.
+/// A replica sends this message to the monitor to report that writes are stalled; `view` then lists
+/// the members that should keep their leases. If `view` lists only non-members, the members have
+/// lost data that the listed nodes still have.
 struct Lease
 {
     View view{};
-    std::optional<Instant> at{}; ///< the node's own time, as it was reported; none: no lease
+    std::optional<Instant> at{}; ///< Alive::at, echoed; nullopt: no lease is granted
 };
 BOOST_DESCRIBE_STRUCT(Lease, (), (view, at))
 
@@ -45,7 +47,7 @@ struct Admit
 };
 BOOST_DESCRIBE_STRUCT(Admit, (), (epoch, node))
 
-/// The monitor asks a backup to reject everything from views before that one.
+/// The monitor asks a backup to reject all messages from views before `epoch`.
 struct Seal
 {
     Epoch epoch = 0;
@@ -55,43 +57,45 @@ BOOST_DESCRIBE_STRUCT(Seal, (), (epoch))
 struct Sealed
 {
     Epoch epoch = 0;
-    Token last{}; ///< the end of its log
+    Token last{}; ///< the end of the backup's log
 };
 BOOST_DESCRIBE_STRUCT(Sealed, (), (epoch, last))
 
-/// Writes in order, from a primary to its backups or down the chain; also a heartbeat.
+/// Carries log entries from a primary to a backup, or down the chain. Without entries it is a
+/// heartbeat.
 struct Ship
 {
     View view{};
-    Index after = 0; ///< the index of the entry before the first one
+    Index after = 0; ///< the index that precedes the first entry
     Epoch afterEpoch = 0;
     Log entries{};
     Index last = 0; ///< where the sender's log ends
     Index commit = 0; ///< writes up to here are committed
     Instant at{}; ///< the sender's clock
-    Instant echo{}; ///< the receiver's own time, as it last reported it
+    Instant echo{}; ///< the receiver's clock, as the receiver last reported it
 };
 BOOST_DESCRIBE_STRUCT(Ship, (), (view, after, afterEpoch, entries, last, commit, at, echo))
 
-/// The log up to there is on this node's disk. Up the chain it also means that these writes are
-/// committed.
+/// Confirms that the sender's disk has the log up to `match`. In a chain, `commit` also tells the
+/// predecessor which writes are committed.
 struct Ack
 {
     Epoch epoch = 0;
     Index match = 0;
     Index commit = 0;
-    Instant at{}; ///< its own clock
+    Instant at{}; ///< the sender's clock
 };
 BOOST_DESCRIBE_STRUCT(Ack, (), (epoch, match, commit, at))
 
-/// The shipped entries do not continue this node's log: there is a gap, or the logs differ.
+/// Rejects a Ship whose entries do not continue the receiver's log, because of a gap or because the
+/// logs have diverged.
 struct Missing
 {
     Epoch epoch = 0;
-    Index from = 0; ///< the first missing entry; 0: everything, as a snapshot
-    Epoch before = 0; ///< the view of the entry before that
-    Index snapshot = 0; ///< the snapshot that is being received; 0: none
-    std::uint64_t offset = 0; ///< how much of it has arrived
+    Index from = 0; ///< the first missing index; 0 requests a snapshot
+    Epoch before = 0; ///< the view of the entry before `from`
+    Index snapshot = 0; ///< last index of the snapshot being received; 0: none
+    std::uint64_t offset = 0; ///< bytes of that snapshot received so far
     Instant at{};
 };
 BOOST_DESCRIBE_STRUCT(Missing, (), (epoch, from, before, snapshot, offset, at))
@@ -108,10 +112,10 @@ struct Piece
 };
 BOOST_DESCRIBE_STRUCT(Piece, (), (view, last, starts, offset, data, done))
 
-/// The shipped entries belong to a view that has ended.
+/// Rejects a Ship or Piece that belongs to a view that has ended.
 struct Outdated
 {
-    Epoch epoch = 0; ///< the current view, as far as this node knows
+    Epoch epoch = 0; ///< the newest view that the sender knows of
 };
 BOOST_DESCRIBE_STRUCT(Outdated, (), (epoch))
 
@@ -131,10 +135,11 @@ struct TailSays
 };
 BOOST_DESCRIBE_STRUCT(TailSays, (), (epoch, request, commit))
 
-/// Asks a replica to keep versions of a key, or to hold them for `owner` if that is set.
+/// Asks a replica to store versions of a key. If `owner` is set, the receiver holds them as a hint
+/// for that node.
 struct StoreVersions
 {
-    std::uint64_t operation = 0; ///< 0: a repair, which needs no answer
+    std::uint64_t operation = 0; ///< 0: read repair, which needs no response
     std::string key{};
     Siblings versions{};
     NodeId owner{}; ///< the node that the hint is for
@@ -154,8 +159,8 @@ struct Fetch
 };
 BOOST_DESCRIBE_STRUCT(Fetch, (), (operation, key))
 
-/// A Fetch whose answer only shows that the link has carried all before it. Operations have random
-/// numbers of 64 bits.
+/// Returns a probe: a Fetch without a key, whose response shows that all earlier messages have left
+/// the link. A probe's number has 32 bits, whereas operations have random 64-bit numbers.
 inline Fetch probeOf(std::uint64_t position)
 {
     return {position & UINT32_MAX, {}};
@@ -197,13 +202,14 @@ struct Compare
 };
 BOOST_DESCRIBE_STRUCT(Compare, (), (range, place, hash))
 
-/// The keys of a leaf whose hashes differ: all of them, or a part of a large leaf.
+/// The keys and versions of a Merkle leaf that differs between two replicas. A large leaf is split
+/// into several messages.
 struct Exchange
 {
     std::uint32_t range = 0;
     std::uint64_t place = 0;
     Versions keys{};
-    bool reply = false; ///< the receiver answers with the versions that only it has
+    bool reply = false; ///< true if the receiver should respond with the versions that only it has
 };
 BOOST_DESCRIBE_STRUCT(Exchange, (), (range, place, keys, reply))
 
@@ -211,7 +217,7 @@ using Message = std::variant<Alive, Lease, Admit, Seal, Sealed, Ship, Ack, Missi
                              AskTail, TailSays, StoreVersions, Stored, Fetch, Fetched, HandOff,
                              HandedOff, Compare, Exchange>;
 
-/// A read with the token of the session's last write and read (reads=any).
+/// A read that carries the tokens of the session's last write and last read (reads=any).
 struct GetAfter
 {
     std::string key;
@@ -220,7 +226,7 @@ struct GetAfter
 };
 BOOST_DESCRIBE_STRUCT(GetAfter, (), (key, written, seen))
 
-/// A write with the version that its client had read (strategy=quorum).
+/// A write that replaces the versions that its client has read (strategy=quorum).
 struct PutOver
 {
     std::string key;
@@ -229,7 +235,7 @@ struct PutOver
 };
 BOOST_DESCRIBE_STRUCT(PutOver, (), (key, value, context))
 
-/// A delete with the version that its client had read.
+/// A delete that replaces the versions that its client has read.
 struct DeleteOver
 {
     std::string key;
@@ -239,14 +245,17 @@ BOOST_DESCRIBE_STRUCT(DeleteOver, (), (key, context))
 
 using Request = std::variant<kv::Put, kv::Get, kv::Delete, kv::Cas, GetAfter, PutOver, DeleteOver>;
 
-/// A reply with reads=any: the state that it was read from, which the session remembers.
+/// A reply with reads=any. Its token identifies the state that the node responded from; the
+/// client's session remembers the token.
 struct Sight
 {
     kv::Outcome outcome = kv::Outcome::Done;
     std::optional<std::string> value{};
     Token token{};
-    Duration behind{}; ///< the maximum staleness: every write committed before that is included
-    bool sessionLost = false; ///< the node no longer has what the session had seen or written
+    /// Staleness bound: the reply includes all writes committed longer ago than this.
+    Duration behind{};
+    /// True if the node no longer has what the session had read or written.
+    bool sessionLost = false;
 };
 BOOST_DESCRIBE_STRUCT(Sight, (), (outcome, value, token, behind, sessionLost))
 
@@ -257,13 +266,14 @@ struct Found
     std::optional<std::string> value{}; ///< the value, if there is exactly one
     std::vector<std::string> values{};
     Clock context{}; ///< the client sends it with its next write of the key
-    std::optional<Dot> written{}; ///< the identity of the write
+    std::optional<Dot> written{}; ///< identifies the new version, in the reply to a write
 };
 BOOST_DESCRIBE_STRUCT(Found, (), (outcome, value, values, context, written))
 
 using Reply = std::variant<kv::Result, Sight, Found>;
 
-/// The session guarantees of a client: the tokens of its replies (Terry et al. 1994, §4).
+/// A client's state for session guarantees: the newest tokens from the replies to its writes and
+/// reads (Terry et al. 1994, §4).
 struct Session
 {
     Token written{};
@@ -283,23 +293,24 @@ struct Append
 };
 BOOST_DESCRIBE_STRUCT(Append, (), (first, entries))
 
-/// A view that the monitor has decided, or that a node has adopted. A quorum store has no views:
-/// there the epoch is 0, and the only member is the node's new name as a writer.
+/// Records a view that the monitor has decided, or that a node has adopted. A quorum store has no
+/// views, and uses this record to rename a writer: the epoch is 0, and the only member is the
+/// node's new writer name.
 struct TakeView
 {
     View view{};
 };
 BOOST_DESCRIBE_STRUCT(TakeView, (), (view))
 
-/// Rejects everything from views before that one.
+/// Records the promise to reject all messages from views before `epoch`.
 struct Promise
 {
     Epoch epoch = 0;
 };
 BOOST_DESCRIBE_STRUCT(Promise, (), (epoch))
 
-/// A node that is being admitted: writes are no longer acknowledged without it. If it is the
-/// monitor, the stored view is only a proposal, which needs the monitor's decision.
+/// Records that `node` is being admitted, so that no write is acknowledged without it. If `node` is
+/// the monitor, the stored view is only a proposal that awaits the monitor's decision.
 struct Require
 {
     Epoch epoch = 0;
@@ -307,7 +318,7 @@ struct Require
 };
 BOOST_DESCRIBE_STRUCT(Require, (), (epoch, node))
 
-/// Discards the entries from `first` on. Clients may have been told about those in `lost`.
+/// Discards the entries from `first` on. The writes in `lost` may have been acknowledged.
 struct Discard
 {
     Index first = 0;
@@ -315,7 +326,7 @@ struct Discard
 };
 BOOST_DESCRIBE_STRUCT(Discard, (), (first, lost))
 
-/// A snapshot of the node's own log; entries up to keepAfter are no longer needed.
+/// Saves a snapshot of the node's own state, and discards the entries up to keepAfter.
 struct SaveSnapshot
 {
     SnapshotPtr snapshot{};
@@ -323,7 +334,7 @@ struct SaveSnapshot
 };
 BOOST_DESCRIBE_STRUCT(SaveSnapshot, (), (snapshot, keepAfter))
 
-/// Replaces everything with another node's snapshot.
+/// Replaces the log and the snapshot with another node's snapshot.
 struct Rebuild
 {
     SnapshotPtr snapshot{};
@@ -331,7 +342,7 @@ struct Rebuild
 };
 BOOST_DESCRIBE_STRUCT(Rebuild, (), (snapshot, lost))
 
-/// The current versions of a key.
+/// Stores the current versions of a key.
 struct Keep
 {
     std::string key{};
@@ -339,7 +350,8 @@ struct Keep
 };
 BOOST_DESCRIBE_STRUCT(Keep, (), (key, versions))
 
-/// The current versions of a key that are held for another node; empty: delivered.
+/// Stores the versions of a key that are held as a hint for another node. An empty list removes the
+/// delivered hint.
 struct Hold
 {
     HintKey hint{};
@@ -347,7 +359,7 @@ struct Hold
 };
 BOOST_DESCRIBE_STRUCT(Hold, (), (hint, versions))
 
-/// The coordinator has used this number.
+/// Records that the coordinator has used `number` in a dot of the key.
 struct Issue
 {
     std::string key{};

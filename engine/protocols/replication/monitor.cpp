@@ -14,14 +14,14 @@ void Monitor::start(const Moment& moment, Out& out)
     m_freshAsOf = moment.now;
     out.applies("startsMonitor", m_epoch);
     for (const auto replica : allReplicas()) {
-        // It may have granted a lease just before it crashed.
+        // The monitor may have granted a lease just before it crashed.
         m_watch->leasedAt[replica] = moment.now;
         if (isMember(replica)) {
             out.ends(subject::lease(replica));
         }
     }
     if (m_promised > m_epoch) {
-        // A change was in progress, and backups may have sealed their logs for it.
+        // A view change was in progress, and backups may have sealed their logs for it.
         out.learns(subject::view(nextEpoch()), "");
         out.applies("renewsView", nextEpoch());
         commitView(moment, View{nextEpoch(), m_members}, out);
@@ -42,7 +42,7 @@ bool Monitor::hasFailed(const Moment& moment, NodeId node) const
         || moment.now - leased->second > std::max(parameters().suspectAfter, lease);
 }
 
-/// Whether at most one report of the node is overdue.
+/// Returns true if the node has reported within the last two heartbeats.
 bool Monitor::isReporting(const Moment& moment, NodeId node) const
 {
     const auto report = m_watch->reports.find(node);
@@ -80,7 +80,8 @@ void Monitor::onMessage(const Moment& moment, NodeId from, const Alive& alive, O
     trackAvailability(moment, from, alive, out);
 }
 
-/// The service is available while the primary, or the head and the tail, report that they serve.
+/// Updates the outage metrics. The service is available while the primary, or the head and the
+/// tail, report that they serve.
 void Monitor::trackAvailability(const Moment& moment, NodeId from, const Alive& alive, Out& out)
 {
     auto& watch = *m_watch;
@@ -90,7 +91,7 @@ void Monitor::trackAvailability(const Moment& moment, NodeId from, const Alive& 
     } else if (from == front() || (isChain() && from == back())) {
         watch.reports[from].servedAt.reset();
     }
-    // The service was available until the earliest last report of the nodes that it needs.
+    // The service was available until the oldest of the required nodes' latest reports.
     std::optional<Instant> until;
     for (const auto node : {front(), isChain() ? back() : front()}) {
         const auto report = watch.reports.find(node);
@@ -108,12 +109,12 @@ void Monitor::trackAvailability(const Moment& moment, NodeId from, const Alive& 
         watch.recovery = gap;
         out.note("the service is back in view {} after {}", m_epoch, toText(gap));
     } else if (m_freshAsOf > watch.upAt) {
-        countOutage(watch.upAt); // It was no outage after all.
+        countOutage(watch.upAt); // The gap was too short for an outage: take back the count.
     }
     watch.upAt = *until;
 }
 
-/// Counts the present outage as lasting until then, in place of what was counted of it before.
+/// Counts the current outage as lasting up to `until`, replacing its earlier count.
 void Monitor::countOutage(Instant until)
 {
     m_watch->unavailable += until - std::max(m_watch->upAt, m_freshAsOf);
@@ -167,7 +168,8 @@ bool Monitor::isHandOver(NodeId from, const View& requested) const
         && std::ranges::all_of(requested.members, isOutside);
 }
 
-/// Members that have lost data do not report, so the usual failover follows.
+/// Adds the proposed successors to the view. The members that have lost data do not report, so a
+/// normal failover follows.
 void Monitor::admitSuccessors(const Moment& moment, NodeId from, const View& requested, Out& out)
 {
     out.note("hears that n{} has lost data: takes back {}", from.value, namesOf(requested.members));
@@ -225,7 +227,7 @@ void Monitor::checkMembers(const Moment& moment, Out& out)
     }
     if (there.empty()) {
         out.applies("waitsForMember", m_epoch);
-        return; // Any of the failed nodes has all acknowledged writes when it comes back.
+        return; // Wait: whichever member returns first has all acknowledged writes.
     }
     if (!isChain() && there.front() != front()) {
         out.note("has not heard n{} for too long: looks for another primary", front().value);
@@ -236,7 +238,8 @@ void Monitor::checkMembers(const Moment& moment, Out& out)
         beginSealing(moment, NodeSet(there.begin(), there.end()), out);
         return;
     }
-    // The rest may have failed a moment later. A view of them would shut out whole replicas.
+    // The remaining members may have failed a moment later. A view of only failed nodes would shut
+    // out replicas that have all data, so at least one member must still report.
     const auto reports = [&](NodeId node) { return isReporting(moment, node); };
     if (!parameters().avoidsDeadViews || std::ranges::any_of(there, reports)) {
         markGone(moment, out);
@@ -249,8 +252,8 @@ void Monitor::checkMembers(const Moment& moment, Out& out)
     }
 }
 
-/// Backups stop accepting entries from the old primary before the new one is chosen, so that the
-/// ends of their logs are known and stay the same.
+/// Asks the backups to stop accepting entries from the old primary. This happens before the new
+/// primary is chosen, so that the ends of their logs are known and no longer change.
 void Monitor::beginSealing(const Moment& moment, const NodeSet& candidates, Out& out)
 {
     Sealing sealing;
@@ -278,8 +281,8 @@ void Monitor::onMessage(const Moment& moment, NodeId from, const Sealed& sealed,
     }
 }
 
-/// Asks the silent backups again. With semiSync, one of them may have the only copy of an
-/// acknowledged write, so the monitor waits longer for those that still report to it.
+/// Repeats Seal to the backups that have not responded. With semiSync, one of them may have the
+/// only copy of an acknowledged write, so the monitor waits longer for those that still report.
 void Monitor::continueSealing(const Moment& moment, Out& out)
 {
     const auto& sealing = *m_watch->sealing;
@@ -299,8 +302,9 @@ void Monitor::continueSealing(const Moment& moment, Out& out)
     }
 }
 
-/// Each acknowledged write of the ending view is on k of its backups. If fewer than k are silent,
-/// the longest sealed log has them all.
+/// Records which writes of the ending view were never acknowledged. Each acknowledged write is on k
+/// backups. So if fewer than k backups are silent, the longest sealed log has all acknowledged
+/// writes.
 void Monitor::learnUnacknowledged(const Token& longest, std::size_t answers)
 {
     const auto silent = m_members.size() - 1 - answers;
@@ -309,7 +313,7 @@ void Monitor::learnUnacknowledged(const Token& longest, std::size_t answers)
     }
 }
 
-/// The backup that lacks the fewest writes takes over.
+/// Promotes the backup with the most up-to-date sealed log.
 void Monitor::finishSealing(const Moment& moment, Out& out)
 {
     const auto sealing = *m_watch->sealing;
@@ -343,8 +347,8 @@ void Monitor::finishSealing(const Moment& moment, Out& out)
     commitView(moment, std::move(next), out);
 }
 
-/// The monitor counts the outage, and renews no lease of those that are to leave. They are then
-/// removed like nodes that have failed.
+/// Handles a stall report: counts the outage, and stops renewing the leases of the members that
+/// should leave. Those members are then removed like failed nodes.
 void Monitor::handleStall(const Moment& moment, NodeId from, const View& requested, Out& out)
 {
     auto& watch = *m_watch;
@@ -353,7 +357,7 @@ void Monitor::handleStall(const Moment& moment, NodeId from, const View& request
         return;
     }
     m_idleSince.erase(from); // Only a node with a lease reports a stall.
-    // The outage began before the report, but not before the last one ended.
+    // The outage began before the report, but not before the previous outage ended.
     if (m_freshAsOf <= watch.upAt) {
         watch.upAt = std::clamp(moment.now - stallTime(parameters()), m_freshAsOf, watch.upAt);
     }
@@ -379,8 +383,8 @@ void Monitor::handleStall(const Moment& moment, NodeId from, const View& request
     }
 }
 
-/// Returns whether the wait for the leases of those that leave is over. If another member has
-/// failed meanwhile, they stay, because the stall may have ended with it.
+/// Returns true when the wait for the leaving members' leases is over. If another member has failed
+/// meanwhile, the leaving members stay, because removing the failed member may end the stall.
 bool Monitor::finishRemoval(const Moment& moment, Out& out)
 {
     const auto staying = m_watch->sealing->asked;
@@ -401,14 +405,15 @@ bool Monitor::finishRemoval(const Moment& moment, Out& out)
     return true;
 }
 
-/// Called before the report is recorded.
+/// Tracks since when a primary, head or tail has not served. Call it before the report is recorded.
 void Monitor::trackIdleness(const Moment& moment, NodeId from, const Alive& alive)
 {
     if (!dropsDeaf() || !isMember(from)) {
         return;
     }
     const auto& before = m_watch->reports[from];
-    // A new primary waits for backups that catch up, and a deaf one passes on its last writes.
+    // Restart the wait while logs still grow: a new primary waits for backups that catch up, and a
+    // deaf primary passes on its last writes.
     if (!isChain() && alive.last != before.last) {
         m_idleSince.clear();
     }
@@ -419,9 +424,10 @@ void Monitor::trackIdleness(const Moment& moment, NodeId from, const Alive& aliv
     }
 }
 
-/// Whether another member could serve in its place. It must know this view, or a monitor that
-/// nobody hears would remove one member after the other. With semiSync, the backups that had a
-/// write may have left the view, so it must also have the whole log.
+/// Returns true if another member could serve in place of `member`. The successor must know this
+/// view; otherwise a monitor that nobody hears would remove one member after the other. With
+/// semiSync, the backups that had a write may have left the view, so the successor must also have
+/// the whole log.
 bool Monitor::hasSuccessor(const Moment& moment, NodeId member) const
 {
     const auto& own = m_watch->reports.at(member);
@@ -433,8 +439,9 @@ bool Monitor::hasSuccessor(const Moment& moment, NodeId member) const
     });
 }
 
-/// The monitor waits until a member with a lease would have reported a stall. The member may hear
-/// again at any time, so it is removed only when its leases have ended, like one that has failed.
+/// Stops renewing the lease of a member that reports but does not serve. The monitor first waits
+/// until a member with a lease would have reported a stall. The member may hear the monitor again
+/// at any time, so it is removed like a failed node, only after its lease has ended.
 void Monitor::dropDeafMember(const Moment& moment, Out& out)
 {
     const auto timeout = stallTime(parameters()) + parameters().suspectAfter;
@@ -461,22 +468,24 @@ void Monitor::dropDeafMember(const Moment& moment, Out& out)
     }
 }
 
-/// A backup needs no lease, but a chain admits a node as its tail. Each refusal is a new view, so
-/// the monitor refuses a node until that node can tell whether it is still deaf.
+/// Returns true if a node that was removed for being deaf may not rejoin yet. This matters only in
+/// a chain, which admits a node as its tail; a backup needs no lease. Each refusal creates a new
+/// view, so the monitor refuses the node until the node can tell whether it is still deaf.
 bool Monitor::isBarred(NodeId node) const
 {
     const auto barred = m_barredUntil.find(node);
     return barred != m_barredUntil.end() && m_epoch < barred->second;
 }
 
-/// The monitor gives the node no lease, because it does not hear it.
+/// Marks that the monitor withholds the node's lease because no reports arrive.
 void Monitor::markSilent(NodeId node, Out& out) const
 {
     out.sleeps(subject::lease(node), "withheld");
     out.misses(subject::lease(node), "reports", node, parameters().suspectAfter);
 }
 
-/// A member that has reported since its last lease was refused one, and that has its ground.
+/// Marks the failed members as silent. Skips a member that has reported since its last lease: the
+/// monitor refused it a lease, and has already marked the reason.
 void Monitor::markGone(const Moment& moment, Out& out) const
 {
     for (const auto node : m_members) {
@@ -490,7 +499,8 @@ void Monitor::markGone(const Moment& moment, Out& out) const
     }
 }
 
-/// A node that leaves or returns gives the view the ground for which it lost its lease.
+/// Marks the reason for the next view: the reason why each leaving or returning node lost its
+/// lease.
 void Monitor::markDecision(const View& next, Out& out) const
 {
     if (!out.isMarking()) {

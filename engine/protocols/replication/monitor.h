@@ -4,8 +4,9 @@
 
 namespace lightcone::protocols::replication {
 
-/// Decides who serves, like the master of van Renesse and Schneider (2004, §3). It makes one change
-/// at a time, each with its own number, and removes no node before its lease has ended.
+/// Decides which nodes serve, like the master of van Renesse and Schneider (2004, §3). The monitor
+/// makes one view change at a time, gives each view a new epoch, and removes no node before the
+/// node's lease has ended.
 class Monitor : public RoleView
 {
 public:

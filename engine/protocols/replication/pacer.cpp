@@ -12,7 +12,8 @@ namespace {
 
 constexpr std::uint32_t maxProbeDoublings = 3;
 
-/// The same for a message and its answer; 0 if it gets none.
+/// Returns a tag that is equal for a message and its response, or 0 if the message gets no
+/// response.
 std::uint64_t answerTagOf(const Message& message)
 {
     return std::visit(
@@ -38,7 +39,8 @@ std::uint64_t Pacer::estimateBytes(const std::string& key, const Siblings& versi
     return aroundValues + bytesOfKey(key, versions);
 }
 
-/// A feed keeps its queue near one `heartbeat`. A write stands in it twice, and must end in time.
+/// Returns the limits for a peer's feed. A feed keeps its queueing delay near its `heartbeat`
+/// limit. A write passes through the queue twice, and must still end before its timeout.
 kv::FeedLimits Pacer::limits() const
 {
     const auto timeout = parameters().giveUpAfter;
@@ -76,7 +78,8 @@ void Pacer::recordTimeout(NodeId peer, const Coordination& operation)
     }
 }
 
-/// Only a late answer tells a full link from a peer that is down.
+/// Starts pacing if a response arrives late after much data has timed out. Only a late response
+/// distinguishes a congested link from a peer that is down.
 void Pacer::detectCongestion(const Moment& moment, NodeId from, std::uint64_t operation,
                              std::uint64_t bytes, Out& out)
 {
@@ -92,7 +95,8 @@ void Pacer::detectCongestion(const Moment& moment, NodeId from, std::uint64_t op
     }
 }
 
-/// A Fetch counts with the answer that this node would give, which bounds the way back too.
+/// Counts a message against the peer's window. A Fetch is counted with the size of the response
+/// that this node would give, which also bounds the traffic in the opposite direction.
 void Pacer::countSent(const Moment& moment, PacedPeer& peer, const Message& message) const
 {
     auto bytes = estimateBytes({}, {});
@@ -144,7 +148,8 @@ void Pacer::offerHints(NodeId owner)
     }
 }
 
-/// A link keeps its order, so all that was sent before an answered message has arrived or is lost.
+/// A link keeps messages in order, so a response shows that all earlier messages have arrived or
+/// are lost.
 bool Pacer::hear(const Moment& moment, NodeId from, const Message& message, Out& out)
 {
     const auto* stored = std::get_if<Stored>(&message);
@@ -163,7 +168,7 @@ bool Pacer::hear(const Moment& moment, NodeId from, const Message& message, Out&
     out.applies("notesRoom", from);
     peer.feed.hear(moment.now, limits(), 0);
     const auto tag = std::ranges::find(peer.tags, answerTagOf(message));
-    if (tag == peer.tags.end()) { // It answers what was sent before the pacing began.
+    if (tag == peer.tags.end()) { // The response is to a message that was sent before pacing began.
         peer.probes.repeats = std::min(peer.probes.repeats, maxProbeDoublings);
         return false;
     }
@@ -188,8 +193,8 @@ void Pacer::flush(const Moment& moment, NodeId to, Out& out)
     }
 }
 
-/// Clients come first, and the newest of them: in a long queue, the oldest would be given up before
-/// its answer is back.
+/// Sends one deferred message, and returns false if there is none. Client operations come first,
+/// newest first: in a long queue, the oldest would time out before its response arrives.
 bool Pacer::sendNext(const Moment& moment, NodeId to, PacedPeer& peer, Out& out)
 {
     while (!peer.asks.empty()) {
@@ -223,8 +228,8 @@ bool Pacer::sendNext(const Moment& moment, NodeId to, PacedPeer& peer, Out& out)
     return true;
 }
 
-/// Repeats nothing large. The answer to a probe stands in for that of the last message, which gets
-/// none or is overdue.
+/// Sends a small probe instead of repeating a large message. The probe's response substitutes for
+/// the response to the last message, which is overdue or does not exist.
 void Pacer::sendProbe(const Moment& moment, NodeId to, PacedPeer& peer, Out& out) const
 {
     if (peer.tags.empty()) {
@@ -248,7 +253,8 @@ void Pacer::sendProbe(const Moment& moment, NodeId to, PacedPeer& peer, Out& out
     out.send(to, probeOf(peer.sent));
 }
 
-/// An acknowledged write still goes to its other replicas; an answered read needs no more.
+/// Returns true if the deferred message must still be sent. An acknowledged write still goes to its
+/// other replicas, but a completed read needs no more responses.
 bool Pacer::isStillNeeded(const DeferredAsk& ask) const
 {
     const auto found = m_operations.find(ask.operation);
@@ -264,8 +270,9 @@ bool Pacer::hasWork(NodeId to, const PacedPeer& peer) const
                        [&](const auto& each) { return isStillNeeded(each); });
 }
 
-/// Pacing ends when the window has long been large enough, or when the peer answers nothing. A node
-/// of release 0.5 that fills a new disk answers no probe, and still needs its leaves.
+/// Pacing ends when the window has not been full for a long time, or when the peer responds to no
+/// probe. A node of release 0.5 that fills a new disk ignores probes, and still needs its Merkle
+/// leaves.
 void Pacer::reviewPacing(const Moment& moment, Out& out)
 {
     constexpr std::uint32_t maxProbes = 32;

@@ -4,28 +4,29 @@
 
 namespace lightcone::protocols::replication {
 
-/// Bounds the bytes that a node of a quorum store has under way to a slow peer. To the protocol, a
-/// message that waits here or is never sent is one that the network has delayed or lost.
+/// Limits the bytes that a node of a quorum store has in flight to a slow peer. To the rest of the
+/// protocol, a message that the pacer defers or drops looks like one that the network has delayed
+/// or lost.
 class Pacer : public RoleView
 {
 public:
     using RoleView::RoleView;
 
-    /// About the size of a message with these versions.
+    /// Estimates the size of a message with these versions.
     static std::uint64_t estimateBytes(const std::string& key, const Siblings& versions);
 
     [[nodiscard]] bool isPaced(NodeId peer) const { return m_paced.contains(peer); }
     [[nodiscard]] bool hasWindowSpace(NodeId peer) const;
     void beginPacing(const Moment&, NodeId peer, Out&);
 
-    /// On a sign of overload, here or at a peer. Clients that get no answer move on together, and
-    /// would flood one link after the other.
+    /// Paces all peers, after a sign of overload here or at a peer. Clients that get no response
+    /// move to another coordinator together, and would flood one link after the other.
     void beginPacingAll(const Moment&, Out&);
 
-    /// The peer has not answered an operation before it was given up.
+    /// Records that an operation timed out without a response from the peer.
     void recordTimeout(NodeId peer, const Coordination&);
 
-    /// Sends at once, and counts the message if the peer is paced.
+    /// Sends the message at once. If the peer is paced, the message counts against its window.
     template <class Body>
     void send(const Moment& moment, NodeId to, Body body, Out& out)
     {
@@ -35,20 +36,21 @@ public:
         out.send(to, std::move(body));
     }
 
-    /// For a peer without room.
+    /// Queues work for a peer whose window is full.
     void defer(const Moment&, NodeId to, const DeferredAsk&, Out&);
     void defer(const Moment&, NodeId to, const MerkleLeaf&, Out&);
 
-    /// Goes through a paced peer's hints once, unless it is still doing so.
+    /// Starts a pass over the hints for a paced peer, unless a pass is still in progress.
     void offerHints(NodeId owner);
 
-    /// Before another role handles the message. Returns whether it has made room.
+    /// Updates the sender's window, and returns true if the message has freed space in it. Call it
+    /// before another role handles the message.
     [[nodiscard]] bool hear(const Moment&, NodeId from, const Message&, Out&);
 
-    /// Sends what waits, as far as the window allows.
+    /// Sends deferred work to the peer, as far as its window allows.
     void flush(const Moment&, NodeId to, Out&);
 
-    /// Call it at intervals.
+    /// Flushes each paced peer, or ends its pacing. Call it periodically.
     void reviewPacing(const Moment&, Out&);
 
 private:

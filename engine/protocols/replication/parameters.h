@@ -14,24 +14,24 @@
 
 namespace lightcone::protocols::replication {
 
-/// How copies are kept alike.
+/// The replication scheme.
 enum class Strategy : std::uint8_t {
     PrimaryBackup, ///< one node orders the writes and ships them to the others
-    Chain, ///< writes go from the head to the tail, which answers reads
-    Quorum, ///< W of N nodes store a write, R of N answer a read, and versions show which value is
-            ///< newer
+    Chain, ///< writes go from the head to the tail, which serves reads
+    /// W of N nodes store a write, R of N serve a read, and versions show which value is newer.
+    Quorum,
 };
 BOOST_DESCRIBE_ENUM(Strategy, PrimaryBackup, Chain, Quorum)
 
 /// When a primary acknowledges a write.
 enum class Acknowledge : std::uint8_t {
-    Sync, ///< when all backups of its view have it on disk
-    SemiSync, ///< when k backups have it
-    Async, ///< when the primary has it; the backups get it later
+    Sync, ///< when all backups in the view have the write on disk
+    SemiSync, ///< when k backups have the write
+    Async, ///< when the primary has the write; the backups get it later
 };
 BOOST_DESCRIBE_ENUM(Acknowledge, Sync, SemiSync, Async)
 
-/// Who answers reads.
+/// Which nodes serve reads.
 enum class Reads : std::uint8_t {
     Single, ///< the primary, or the tail
     Any, ///< backups too, within the staleness bound and the session's guarantees; on a chain this
@@ -39,18 +39,18 @@ enum class Reads : std::uint8_t {
 };
 BOOST_DESCRIBE_ENUM(Reads, Single, Any)
 
-/// What a session may rely on when any node answers reads (Terry et al. 1994).
+/// The session guarantees that apply when any node serves reads (Terry et al. 1994).
 enum class Guarantees : std::uint8_t { None, ReadYourWrites, MonotonicReads, Both };
 BOOST_DESCRIBE_ENUM(Guarantees, None, ReadYourWrites, MonotonicReads, Both)
 
 /// How a quorum store decides which of two versions is newer.
 enum class Versioning : std::uint8_t {
-    VectorClock, ///< by the versions that the writers had seen; concurrent versions all stay
-    LastWriterWins, ///< by a timestamp; one stays
+    VectorClock, ///< by the versions that each writer had seen; concurrent versions are all kept
+    LastWriterWins, ///< by timestamp; only one version is kept
 };
 BOOST_DESCRIBE_ENUM(Versioning, VectorClock, LastWriterWins)
 
-/// Mistakes that people really make with replication.
+/// Injected bugs. Each is a mistake that occurs in real replication systems.
 enum class Mistake : std::uint8_t {
     None,
     NoFencing,
@@ -112,7 +112,7 @@ BOOST_DESCRIBE_STRUCT(Parameters, (),
                        catchUpWindow, catchUpLog, admitsUnderLoad, repeatsSeal,
                        countsUnacknowledged, dropsDeaf, avoidsDeadViews, retiresOldDisk, release))
 
-/// Returns one sentence about the first parameter that is out of range.
+/// Returns an error that describes the first parameter that is out of range.
 Result<void> validate(const Parameters&);
 
 inline NodeId monitorOf(const Parameters& parameters)
@@ -120,24 +120,24 @@ inline NodeId monitorOf(const Parameters& parameters)
     return NodeId(parameters.nodes + 1);
 }
 
-/// All nodes but the monitor.
+/// Returns all nodes except the monitor.
 std::vector<NodeId> replicasOf(const Parameters&);
 
-/// Whether a primary waits for k backups.
+/// Returns true if a primary waits for k backups.
 bool isSemiSync(const Parameters&);
 
-/// How long a lease can last on the monitor's clock.
+/// Returns the max time that a lease can last, measured on the monitor's clock.
 Duration longestLease(const Parameters&);
 
-/// How long a node waits for a member before it tells the monitor: dropAfter, but longer than the
-/// monitor needs to remove a node that has failed.
+/// Returns how long a node waits for a member before it reports a stall to the monitor. This is
+/// dropAfter, but always longer than the monitor needs to remove a failed node.
 Duration stallTime(const Parameters&);
 
-/// How many answers a read waits for: r, or fewer with a mistake.
+/// Returns how many responses a read waits for: r, or fewer with an injected bug.
 std::uint32_t readQuorum(const Parameters&);
 
-/// Whether a read must see every write acknowledged before it: R + W > N, and only the N nodes of a
-/// key answer.
+/// Returns true if a read must see every write that was acknowledged before it: R + W > N, and only
+/// the key's N replicas count towards a quorum.
 bool hasStrictQuorums(const Parameters&);
 
 } // namespace lightcone::protocols::replication

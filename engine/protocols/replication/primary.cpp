@@ -28,8 +28,9 @@ void Primary::handleWrite(const Moment& moment, RequestId id, Command command, O
     }
 }
 
-/// A client that has given up a write sends its next one. If each joined a long backlog, it would
-/// grow without bound.
+/// Returns true if the uncommitted entries exceed the min window. A client whose write has timed
+/// out sends its next write. If each such write joined a long backlog, the backlog would grow
+/// without bound.
 bool Primary::hasBacklog() const
 {
     return node::recoversFromOverload(parameters().release)
@@ -65,8 +66,8 @@ void Primary::appendWrite(const Moment& moment, RequestId id, Command command, O
     WaitMarks(m_node).markWait(moment, id, lastIndex(), out);
 }
 
-/// Everything that the previous primary may have acknowledged is in this log. It must be committed
-/// before this node answers reads.
+/// This log has every write that the previous primary may have acknowledged. Those writes must be
+/// committed before this node serves reads.
 void Primary::takeOver(const Moment&, Out& out)
 {
     m_readyAt = lastIndex();
@@ -76,7 +77,7 @@ void Primary::takeOver(const Moment&, Out& out)
              m_commit);
 }
 
-/// Their clients retry on another node.
+/// Drops the pending writes without a response. Their clients retry on another node.
 void Primary::forgetPendingWrites(Out& out)
 {
     for (const auto& write : m_writes) {
@@ -89,9 +90,9 @@ void Primary::forgetPendingWrites(Out& out)
     m_writes.clear();
 }
 
-/// This node first makes its acknowledgements wait for the joining node, and then asks the monitor
-/// to admit that node. The monitor may decide at once and make the joining node the next primary or
-/// tail before this node knows.
+/// This node first makes its commits wait for the joining node, and only then asks the monitor to
+/// admit that node. The order matters: the monitor may make the joining node the next primary or
+/// tail before this node learns of the decision.
 void Primary::admitCaughtUpNodes(const Moment& moment, Out& out)
 {
     const bool admits = isChain() ? back() == self() : front() == self();
@@ -106,10 +107,11 @@ void Primary::admitCaughtUpNodes(const Moment& moment, Out& out)
         const auto needed = async
             ? lastIndex() - std::min<Index>(lastIndex(), parameters().maxBatch)
             : std::max(m_commit, m_readyAt);
-        // Where members may lag, so may a new one. Elsewhere commits wait until it has them all.
+        // If members may lag, a new member may lag too. Otherwise, commits wait until the joining
+        // node has all committed writes.
         const bool isClose = follower.match >= needed
             || (!needsEachMember() && isAlmostCaughtUp(moment, node, follower));
-        // A primary with too few backups can commit nothing before it has admitted more.
+        // A primary with too few backups can commit nothing until it has admitted more backups.
         const bool isReady = m_commit >= m_readyAt || async || waitsForMembers();
         const bool caughtUp = isResponsive(moment, follower) && isClose && isReady;
         const bool alone = !isChain() || m_admitting.empty();

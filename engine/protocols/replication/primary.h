@@ -4,8 +4,8 @@
 
 namespace lightcone::protocols::replication {
 
-/// Orders writes, and admits nodes that have caught up. In a chain, the head orders and the tail
-/// admits.
+/// Orders writes, and admits nodes that have caught up. In a chain, the head orders writes and the
+/// tail admits nodes.
 class Primary : public LogRole
 {
 public:

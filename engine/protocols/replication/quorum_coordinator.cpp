@@ -11,7 +11,8 @@
 namespace lightcone::protocols::replication {
 namespace {
 
-/// A write replaces the versions that its client has read or, without a context, those of R nodes.
+/// Creates the operation for a request. A write replaces the versions that its client has read.
+/// Without a context, it replaces the versions that it finds on R nodes.
 template <class Held>
 Coordination coordinationOf(RequestId id, const Held& request)
 {
@@ -79,7 +80,8 @@ void QuorumCoordinator::coordinate(const Moment& moment, Coordination operation,
     }
 }
 
-/// Asks all N nodes, and a stand-in for each node that seems to have failed.
+/// Sends the phase's request to all N replicas, and to a fallback node for each replica that seems
+/// to have failed.
 void QuorumCoordinator::beginPhase(const Moment& moment, std::uint64_t number,
                                    Coordination& operation, Out& out)
 {
@@ -106,7 +108,7 @@ void QuorumCoordinator::ask(const Moment& moment, std::uint64_t number, Coordina
 {
     operation.asked.insert(node);
     if (node == self()) {
-        return; // no message: executeLocally()
+        return; // no message is needed: see executeLocally()
     }
     if (Pacer(m_node).hasWindowSpace(node)) {
         sendToReplica(moment, number, operation, node, owner, out);
@@ -146,8 +148,8 @@ void QuorumCoordinator::executeLocally(const Moment& moment, std::uint64_t numbe
     onWriteAck(number, self(), out);
 }
 
-/// §4.6: another node stands in for one that has not answered. It keeps the version with a hint
-/// that names the owner, and answers reads in the meantime.
+/// Asks a fallback node for each replica that has not responded (Dynamo §4.6). The fallback node
+/// keeps the version with a hint that names the owner, and serves reads in the meantime.
 void QuorumCoordinator::askFallbackNodes(const Moment& moment, std::uint64_t number, Out& out)
 {
     const auto found = m_operations.find(number);
@@ -277,8 +279,9 @@ void QuorumCoordinator::onReadResponse(const Moment& moment, std::uint64_t numbe
     }
 }
 
-/// All nodes have answered the read, or it has timed out. Nodes that lacked versions get them now.
-/// It is also known now whether the client got the newest version.
+/// Runs when all nodes have responded to a read, or the read has timed out. Counts the read as
+/// stale if the client missed a newer version, and sends the missing versions to the replicas that
+/// lacked them.
 void QuorumCoordinator::readRepair(const Moment& moment, const Coordination& operation, Out& out)
 {
     const auto versioning = parameters().versions;
@@ -315,9 +318,9 @@ void QuorumCoordinator::readRepair(const Moment& moment, const Coordination& ope
     }
 }
 
-/// A request that arrives twice is written once, because a second version would replace later
-/// writes of others. The first version is sent again, which changes nothing where it has been
-/// replaced.
+/// Starts the write phase. A duplicate request gets no second version, because that version would
+/// replace later writes of other clients. Its first version is sent again instead, which has no
+/// effect on replicas that have replaced it.
 void QuorumCoordinator::beginWriting(const Moment& moment, std::uint64_t number,
                                      Coordination& operation, Out& out)
 {
@@ -331,7 +334,7 @@ void QuorumCoordinator::beginWriting(const Moment& moment, std::uint64_t number,
     }
     if (moment.now - operation.begunAt >= parameters().giveUpAfter) {
         onOperationTimeout(moment, number,
-                           out); // This node was paused, so what it has read is old.
+                           out); // After a pause, the read is outdated.
         return;
     }
     const bool isRepeat = caller.written.request == operation.request;
@@ -339,19 +342,20 @@ void QuorumCoordinator::beginWriting(const Moment& moment, std::uint64_t number,
     operation.phase = Phase::Writing;
     operation.versions = {std::move(version)};
     operation.found.clear();
-    const auto request = operation.request; // with one replica, begin() ends the operation
+    const auto request = operation.request; // with one replica, beginPhase() ends the operation
     beginPhase(moment, number, operation, out);
     out.applies("writesVersion");
     out.infers({"effect", node::Subject(request).number}, "spread");
 }
 
-/// The timestamp is the start of the operation, or just after the newest version that was found.
-/// Writes of others since then are later.
+/// Creates the version for a write. Its timestamp is the start of the operation, or just after the
+/// newest version that was found. Writes that other clients have begun since then are later.
 Version QuorumCoordinator::newVersion(const Coordination& operation, Out& out)
 {
     const bool byTime = parameters().versions == Versioning::LastWriterWins;
     Version version;
-    // A node that has lost data and kept its name finds some of its numbers in the versions.
+    // A node that has lost data but kept its writer name finds some of its used numbers in the
+    // versions.
     auto known = contextOf(operation.versions);
     known.add(operation.context);
     if (const auto own = m_versions.find(operation.key); own != m_versions.end()) {
@@ -391,7 +395,7 @@ void QuorumCoordinator::recordWriters(const Siblings& versions)
     forgetCallers();
 }
 
-/// Keeps the clients that have written most recently.
+/// Limits the number of known clients, and keeps those that have written most recently.
 void QuorumCoordinator::forgetCallers()
 {
     constexpr std::size_t maxCallers = 1024;
@@ -439,6 +443,7 @@ void QuorumCoordinator::onWriteAck(std::uint64_t number, NodeId from, Out& out)
     }
 }
 
+/// Stops counting the peer's acknowledgements for pending writes, because its disk was replaced.
 /// The new disk may have copied the key from replicas that did not have the write yet.
 void QuorumCoordinator::forgetCopies(NodeId peer, Out& out)
 {
@@ -454,7 +459,8 @@ void QuorumCoordinator::forgetCopies(NodeId peer, Out& out)
     }
 }
 
-/// The coordinator's own answer needs no wait.
+/// Marks the peers that the operation waits for. The coordinator's own response counts without a
+/// wait.
 void QuorumCoordinator::markQuorum(std::uint64_t number, const Coordination& operation,
                                    Out& out) const
 {
@@ -475,8 +481,9 @@ void QuorumCoordinator::markQuorum(std::uint64_t number, const Coordination& ope
     }
 }
 
-/// One keeper that is overdue, or was so in an earlier operation, is enough for stand-ins. The
-/// other keepers are then suspected with it, before they can answer.
+/// Marks why the operation uses fallback nodes. One replica that is overdue, now or in an earlier
+/// operation, is reason enough. The other replicas then become suspects too, before they can
+/// respond.
 void QuorumCoordinator::markOverdue(const Moment& moment, std::uint64_t number,
                                     const Coordination& operation, Out& out) const
 {

@@ -4,8 +4,8 @@
 
 namespace lightcone::protocols::replication {
 
-/// Reads and writes of a quorum store. The node that receives a request coordinates it (Dynamo
-/// §4.5).
+/// Coordinates the reads and writes of a quorum store. The node that receives a request is its
+/// coordinator (Dynamo §4.5).
 class QuorumCoordinator : public RoleView
 {
 public:

@@ -7,8 +7,8 @@
 namespace lightcone::protocols::replication {
 namespace {
 
-/// With R + W > N, and answers only from the N nodes of a key, each read sees each acknowledged
-/// write or a version that replaced it.
+/// Checks that each read sees each acknowledged write, or a version that replaced it. This applies
+/// if R + W > N, and only the key's N replicas count towards a quorum.
 class LatestWriteIsSeen
 {
 public:
@@ -36,8 +36,8 @@ public:
                 return;
             }
             if (found->written) {
-                // It may be the client's second attempt, which returns the version of the first
-                // one.
+                // This may be the client's second attempt, which returns the version of the first
+                // attempt.
                 const auto& [sequence, at] = m_firsts[request.client];
                 m_unsentAcks.push_back(
                     {begun->second.key,
@@ -65,7 +65,7 @@ private:
     struct OpenOperations
     {
         bool looked = false;
-        std::map<RequestId, OperationStart> open{}; ///< its running operations
+        std::map<RequestId, OperationStart> open{}; ///< the coordinator's running operations
     };
     struct Write
     {
@@ -82,8 +82,8 @@ private:
         }
     }
 
-    /// A reply leaves when its writes are on the coordinator's own disk. A crash before that undoes
-    /// it.
+    /// Records the writes whose replies have left. A reply leaves when the coordinator's own writes
+    /// are on disk; a crash before then cancels the reply.
     void recordSentAcks(const Step& step)
     {
         if (step.restarted()) {
@@ -136,8 +136,8 @@ private:
         return std::nullopt;
     }
 
-    /// Whether the version that was found is the write, or at least as new: it was not completed
-    /// before the write began.
+    /// Returns true if the version that the read found is `write`, or at least as new: its own
+    /// write did not complete before `write` began.
     [[nodiscard]] bool isAsNew(const std::string& key, const Write& write, const Found& found) const
     {
         if (found.context.contains(write.dot) && found.context == clockOf(write.dot)) {
@@ -168,8 +168,8 @@ private:
     std::map<std::string, std::vector<Write>> m_writes;
 };
 
-/// A replica removes a version only for one that replaces it. It also drops a new version whose dot
-/// it knows already, so no dot may be issued twice.
+/// Checks that a replica removes a version only for a version that replaces it. A replica also
+/// drops a new version whose dot it already knows, so no dot may be issued twice.
 class NothingIsDropped
 {
 public:
@@ -212,7 +212,8 @@ private:
             return std::nullopt;
         }
         const auto& fresh = store.versions.front();
-        // Without a lost disk, a context has the dot only if a client has made it up.
+        // Unless a disk was lost, an old context contains the new dot only if a client has made the
+        // context up.
         const auto hides = [&](const Version& old) {
             return old.dot == fresh.dot
                 ? old.request != fresh.request
@@ -227,10 +228,10 @@ private:
     }
 
     PerPlace<Versions> m_known;
-    PerPlace<std::uint32_t> m_replacements; ///< boots on a disk that had not caught up
+    PerPlace<std::uint32_t> m_replacements; ///< counts the boots on a disk that had not caught up
 };
 
-/// A hint is removed only when its owner has the versions on disk.
+/// Checks that a hint is removed only when its owner has the versions on disk.
 class HintsReachTheirOwner
 {
 public:

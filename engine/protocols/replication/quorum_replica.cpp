@@ -21,7 +21,7 @@ void QuorumReplica::start(const Durable& disk, Out& out)
     for (const auto& [hint, versions] : m_hints) {
         QuorumCoordinator(m_node).recordWriters(versions);
     }
-    // Building large trees takes seconds, which should pass before the node serves.
+    // Build the Merkle trees now, before the node serves, because large trees take seconds.
     for (std::uint32_t range = 0; range < m_ring.ranges(); ++range) {
         static_cast<void>(m_trees.hashAt(m_versions, range, 1));
     }

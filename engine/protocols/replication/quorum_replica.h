@@ -4,7 +4,7 @@
 
 namespace lightcone::protocols::replication {
 
-/// Keeps the versions of a quorum store, and answers coordinators.
+/// Stores the versions of a quorum store, and responds to coordinators.
 class QuorumReplica : public RoleView
 {
 public:

@@ -8,10 +8,10 @@
 namespace lightcone::protocols::replication {
 namespace {
 
-/// Writes go through one log. So the store is linearizable if each read sees all writes
-/// acknowledged before it. Each key is judged alone, which is enough (Herlihy and Wing 1990,
-/// theorem 1): a link of a chain may answer for an up-to-date key although it lacks writes of other
-/// keys. A read does not have to see a write that left the key unchanged.
+/// Checks that each read sees all writes that were acknowledged before it began. All writes go
+/// through one log, so this makes the store linearizable. Each key is checked separately, which is
+/// enough (Herlihy and Wing 1990, theorem 1): a chain node may serve an up-to-date key although it
+/// lacks writes of other keys. A read does not have to see a write that left the key unchanged.
 class FreshReads
 {
 public:
@@ -26,8 +26,8 @@ public:
             return std::nullopt;
         }
         const auto news = m_acknowledgements.observe(step);
-        // If a read was already waiting at the first observation, nobody knows what was
-        // acknowledged when it arrived.
+        // If a read was already waiting at the first observation, it is unknown which writes were
+        // acknowledged when the read arrived.
         const bool isNew = !std::exchange(m_looked[step.place()], true);
         const auto& answered = step.machine().answeredRead();
         Verdict verdict;
@@ -69,12 +69,12 @@ private:
         std::optional<std::string> value{};
     };
 
-    /// A client's newest read that had to wait. It stays after an answer, because a retry of it can
-    /// wait at another node. The client ignores answers to its older reads.
+    /// A client's newest read that had to wait. The record stays after a response, because a retry
+    /// of the read can wait at another node. The client ignores responses to its older reads.
     struct WaitingRead
     {
         std::uint32_t sequence = 0;
-        NewestWrite newest{}; ///< of its key, when it first waited
+        NewestWrite newest{}; ///< the key's newest write when the read began to wait
         bool answered = false;
     };
 
@@ -117,12 +117,12 @@ private:
     static constexpr std::size_t maxPending = 4096;
 
     Acknowledgements m_acknowledgements;
-    std::map<std::size_t, bool> m_looked; ///< at the node in that place
+    std::map<std::size_t, bool> m_looked; ///< by node index: true once the node has been observed
     std::map<std::string, NewestWrite> m_newest; ///< by key
     std::map<NodeId, WaitingRead> m_began; ///< by client
 };
 
-/// A backup that answers a session has the writes that the session relies on.
+/// Checks that a backup serves a session only if it has the writes that the session relies on.
 class SessionGuarantees
 {
 public:
@@ -156,7 +156,8 @@ public:
     }
 };
 
-/// The bound on the backup's own clock can be slightly longer because of drift.
+/// Checks that a backup's reads are no staler than maxStaleness. The backup measures the bound on
+/// its own clock, so the check allows for drift.
 class BoundedStaleness
 {
 public:
@@ -171,8 +172,7 @@ public:
         const auto news = m_acknowledgements.observe(step);
         const auto view = machine.view();
         if (view.front() == step.node() && view.epoch > m_epoch) {
-            // Writes that the new primary does not have are lost, so no node can be behind because
-            // of them.
+            // Writes that the new primary does not have are lost, so they make no read stale.
             m_epoch = view.epoch;
             std::erase_if(m_writes,
                           [&](const auto& each) { return !machine.containsToken(each.position); });
@@ -184,7 +184,7 @@ public:
             const auto* primary = step.machineOf(view.front());
             for (const auto& write : m_writes) {
                 const auto age = static_cast<double>(Duration(step.at() - write.at).count());
-                // The answer of a deposed primary can leave after the new one has taken over.
+                // A deposed primary's reply can leave after the new primary has taken over.
                 const bool lost = write.position.epoch < view.epoch && primary != nullptr
                     && !primary->containsToken(write.position);
                 if (write.position.index > machine.appliedIndex() && age > bound && !lost

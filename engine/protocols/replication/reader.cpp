@@ -14,7 +14,7 @@ void Session::hear(const Request& request, const Reply& reply)
         return;
     }
     if (sight->sessionLost) {
-        *this = {}; // The session starts again, because no node will ever have what it had seen.
+        *this = {}; // Start a new session: the writes that it had seen are lost for good.
     }
     const bool isRead =
         std::holds_alternative<kv::Get>(request) || std::holds_alternative<GetAfter>(request);
@@ -83,9 +83,9 @@ void Reader::replyToRead(const Moment& moment, RequestId id, const std::string& 
     out.reply(id, std::move(sight));
 }
 
-/// A backup knows the maximum age of its copy: the primary returns the newest time that this node
-/// reported, together with the commit index of that moment. So the bound does not depend on
-/// synchronised clocks.
+/// Serves a read at a backup, or redirects it to the primary. The backup knows the max age of its
+/// copy: the primary echoes the newest time that the backup has reported, together with the commit
+/// index of that moment. So the bound does not depend on synchronised clocks.
 void Reader::readAtBackup(const Moment& moment, RequestId id, const std::string& key,
                           const GetAfter* session, Out& out)
 {
@@ -126,9 +126,9 @@ void Reader::readAtBackup(const Moment& moment, RequestId id, const std::string&
     replyToRead(moment, id, key, guarantees == Guarantees::None ? nullptr : session, out);
 }
 
-/// CRAQ §2.3: a link answers alone if the key's newest version is clean. Otherwise it asks the tail
-/// for the newest committed version. Every write passes every link before it is committed, so a
-/// clean key is up to date.
+/// CRAQ §2.3: a chain node responds alone if the key's newest version is clean (committed).
+/// Otherwise it asks the tail for the newest committed version. Every write passes through every
+/// node before it is committed, so a clean key is up to date.
 void Reader::readAtChainNode(const Moment& moment, RequestId id, const std::string& key, Out& out)
 {
     if (!holdsLease(moment)) {
@@ -194,7 +194,8 @@ void Reader::onMessage(const Moment& moment, NodeId, const TailSays& says, Out& 
     }
 }
 
-/// Counts reads that this node has answered without a write that had been accepted earlier.
+/// Counts the past reads of this node that missed `entry`, although the write had been accepted
+/// before them.
 void Reader::countStaleReads(Index index, const Entry& entry, Out& out)
 {
     const auto& key = keyOf(entry.command);

@@ -4,7 +4,7 @@
 
 namespace lightcone::protocols::replication {
 
-/// Decides whether this node may answer a read, and from which state.
+/// Serves reads: decides whether this node may respond, and from which state.
 class Reader : public LogRole
 {
 public:

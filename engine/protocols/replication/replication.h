@@ -19,13 +19,13 @@
 
 namespace lightcone::protocols::replication {
 
-/// Which of a node's timers.
+/// The timers of a node.
 enum class Timer : std::uint8_t {
     Heartbeat, ///< reports to the monitor, and sends followers the state of the log
-    Lease, ///< the lease may have run out
+    Lease, ///< the lease may have expired
     Watch, ///< the monitor checks which nodes are silent
-    Hint, ///< a quorum operation: a stand-in for each node that has not answered
-    GiveUp, ///< a quorum operation
+    Hint, ///< a quorum operation asks a fallback node for each replica that has not responded
+    GiveUp, ///< a quorum operation times out
     Handoff,
     AntiEntropy,
     PeerReplaced, ///< never armed: a driver fires it, see node::Rescue::forgetting()
@@ -33,9 +33,9 @@ enum class Timer : std::uint8_t {
 BOOST_DESCRIBE_ENUM(Timer, Heartbeat, Lease, Watch, Hint, GiveUp, Handoff, AntiEntropy,
                     PeerReplaced)
 
-/// A node of a replicated key-value store: a primary or backup, a link of a chain, a replica of a
-/// quorum store, or the monitor that decides who serves. It holds the state, and passes each input
-/// to a role: see RoleView.
+/// A node of a replicated key-value store: a primary or backup, a node of a chain, a replica of a
+/// quorum store, or the monitor that decides which nodes serve. This class holds the state, and
+/// passes each input to a role: see RoleView.
 class Replication
 {
 public:
@@ -96,34 +96,38 @@ public:
         return m_operations;
     }
 
-    /// Whether a write that is not acknowledged yet counts a copy on this peer's disk.
+    /// Returns true if a write that is not yet acknowledged counts a copy on the peer's disk
+    /// towards its quorum.
     [[nodiscard]] bool mustForget(NodeId peer) const;
 
     [[nodiscard]] std::uint64_t compared() const { return m_compared; }
 
-    /// Whether it has the same hash there. Call it after the message, when the hash is known.
+    /// Returns true if this node's Merkle tree has the same hash at the compared position. Call it
+    /// after the node has handled the message, when the hash is cached.
     [[nodiscard]] bool agreesWith(const Compare& compare) const
     {
         return MerkleTrees(m_trees).hashAt(m_versions, compare.range, compare.place)
             == compare.hash;
     }
 
-    /// The name in the dots that it issues.
+    /// Returns the name that this node uses in the dots that it issues.
     [[nodiscard]] NodeId writer() const { return m_writer ? m_writer : self(); }
 
-    /// The node's own versions, and those that it holds for others.
+    /// Returns the node's own versions of the key, merged with those that it holds as hints.
     [[nodiscard]] Siblings versionsOf(const std::string& key) const;
 
-    /// Whether it has lost data, and asks the monitor to go on with the members of view().
+    /// Returns true if this node has lost data, and asks the monitor to continue with the members
+    /// of view() instead.
     [[nodiscard]] bool handsOver() const { return m_admitting.contains(monitorOf(parameters())); }
 
-    /// nullptr if there is none, or it was discarded.
+    /// Returns nullptr if the log has no entry at `index`, or has discarded it.
     [[nodiscard]] const Entry* entryAt(Index index) const;
 
-    /// The view of the entry there, also if it was discarded; 0: no entry.
+    /// Returns the view of the entry at `index`, even if the entry was discarded; 0 if there is no
+    /// such entry.
     [[nodiscard]] Epoch epochAt(Index index) const;
 
-    /// Whether this log has the writes that a session has seen.
+    /// Returns true if this log includes the write that the token names.
     [[nodiscard]] bool containsToken(const Token& token) const;
 
 private:
@@ -157,30 +161,31 @@ private:
     Log m_log{};
     Index m_commit = 0; ///< writes up to here are committed
     Index m_applied = 0;
-    std::uint64_t m_lagEntries = 0; ///< known writes that are not applied here; or waiting hints
-    Duration m_lagTime{}; ///< the time since the oldest of them was accepted
+    /// Known writes not yet applied; in a quorum store, undelivered hints.
+    std::uint64_t m_lagEntries = 0;
+    Duration m_lagTime{}; ///< time since the oldest unapplied write was accepted
     kv::Store m_store{};
     Index m_logStart = 1;
     ViewStarts m_starts{}; ///< the index at which each view's writes begin
     SnapshotPtr m_snapshot{};
-    Epoch m_promised = 0; ///< rejects everything from earlier views
+    Epoch m_promised = 0; ///< the node rejects messages from views before this one
     std::optional<Instant> m_leaseUntil{};
     Index m_readyAt = 0; ///< a new primary serves reads when writes up to here are committed
-    bool m_confirmed = false; ///< a tail: its predecessor is in this view too
+    bool m_confirmed = false; ///< true once the chain predecessor, if any, has shipped in this view
     NodeSet m_admitting{}; ///< nodes that are being admitted
     PerNode<Follower> m_followers{};
     std::vector<PendingWrite> m_writes{};
     std::map<NodeId, PendingRead> m_reads{}; ///< by client
     std::optional<PartialSnapshot> m_receiving{};
     SnapshotImagePtr m_image{};
-    NodeId m_feeder{}; ///< the node that shipped last
-    Instant m_feederEcho{}; ///< the newest time of this node that it returned
-    /// All writes committed by then, on this clock, are applied. On the monitor: outages are
-    /// counted up to then.
+    NodeId m_feeder{}; ///< the sender of the last Ship
+    Instant m_feederEcho{}; ///< the newest Ship::at that this node has received
+    /// This node has applied all writes that were committed before this time on its own clock. The
+    /// monitor uses the field differently: it has counted outages up to this time.
     Instant m_freshAsOf{};
     std::vector<PastRead> m_pastReads{};
     std::uint64_t m_staleReads = 0; ///< reads that missed an acknowledged write
-    Duration m_worstStaleness{}; ///< the worst of them
+    Duration m_worstStaleness{}; ///< the max staleness among the stale reads
     LostRanges m_lost{}; ///< client writes that were discarded here
     std::optional<Watch> m_watch{}; ///< only on the monitor
 
@@ -189,25 +194,28 @@ private:
     Hints m_hints{};
     IssuedNumbers m_issued{};
     std::map<std::uint64_t, Coordination> m_operations{};
-    NodeSet m_suspects{}; ///< nodes that have not answered lately
-    std::uint64_t m_compared = 0; ///< the number of comparisons that it has begun
-    std::uint64_t m_repaired = 0; ///< versions that it has sent to others to repair them
+    NodeSet m_suspects{}; ///< nodes that have not responded lately
+    std::uint64_t m_compared = 0; ///< Merkle comparisons that this node has started
+    std::uint64_t m_repaired = 0; ///< versions that this node has sent to repair other nodes
 
-    Index m_agreed = 0; ///< the last entry that it has acknowledged in this view
-    Index m_partsAt = 0; ///< the index at which its snapshot differs from the sender's log; 0:
-                         ///< nowhere
-    std::optional<PendingRead> m_answered{}; ///< the newest read that it has answered
-    kv::SharedMap<NodeId, Caller> m_callers{}; ///< the clients of a quorum store that it knows
-    kv::Feeds m_feeds{}; ///< the followers that catch up
-    Unacknowledged m_unacknowledged{}; ///< as a former primary or the monitor knows
-    NodeId m_writer{}; ///< none: its own name
-    PerNode<Instant> m_idleSince{}; ///< the monitor: members that should serve, and do not
-    PerNode<Epoch> m_barredUntil{}; ///< the monitor: the first view that may admit a deaf node
-    std::uint32_t m_untoldViews = 0; ///< learned from replicas since it last heard the monitor
-    PerNode<std::uint64_t> m_overdue{}; ///< bytes that timed out since its last timely answer
+    Index m_agreed = 0; ///< the last index that this node has acknowledged in this view
+    /// The index at which this node's snapshot diverges from the sender's log; 0: none.
+    Index m_partsAt = 0;
+    std::optional<PendingRead> m_answered{}; ///< the last read that this node has served
+    kv::SharedMap<NodeId, Caller> m_callers{}; ///< quorum store: the known clients
+    kv::Feeds m_feeds{}; ///< flow control for followers that are catching up
+    Unacknowledged m_unacknowledged{}; ///< known only to a former primary or the monitor
+    NodeId m_writer{}; ///< the writer name in dots; empty: the node's own id
+    /// Monitor: since when each member that should serve has not served.
+    PerNode<Instant> m_idleSince{};
+    PerNode<Epoch> m_barredUntil{}; ///< monitor: the first view that may readmit each deaf node
+    /// Views learned from replicas since the last message from the monitor.
+    std::uint32_t m_untoldViews = 0;
+    /// For each peer, the bytes that have timed out since its last timely response.
+    PerNode<std::uint64_t> m_overdue{};
     PerNode<PacedPeer> m_paced{};
     std::optional<Instant>
-        m_congestedAt{}; ///< while it feeds all followers: when a write last waited
+        m_congestedAt{}; ///< set while all followers are paced: when a write last waited to be sent
 
     BOOST_DESCRIBE_CLASS(Replication, (), (), (),
                          (m_role, m_epoch, m_members, m_waitsFor, m_log, m_commit, m_applied,

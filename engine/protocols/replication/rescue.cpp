@@ -11,7 +11,7 @@
 #include <set>
 #include <tuple>
 
-// How a replica, the monitor and a node of a quorum store come back without all their data.
+// How a replica, the monitor or a node of a quorum store rejoins after it has lost data.
 namespace lightcone::protocols::replication {
 namespace {
 
@@ -40,8 +40,8 @@ const View* viewIn(const Message& message)
         message);
 }
 
-/// Dots of an earlier disk can be anywhere, even in a client's context, so nobody can tell the node
-/// which numbers it has used. It takes a new name instead.
+/// Returns the disk writes that give the node a new writer name. Dots from an earlier disk can be
+/// anywhere, even in a client's context, so the node cannot find out which numbers it has used.
 std::vector<node::PayloadPtr> renaming(const Replication& machine, std::uint64_t disk)
 {
     const auto writer = writerOf(machine.self(), disk);
@@ -51,18 +51,19 @@ std::vector<node::PayloadPtr> renaming(const Replication& machine, std::uint64_t
     return {node::makePayloadOf<Write>(TakeView{View{0, {writer}}})};
 }
 
-/// A simulation counts whole seconds, which gives short names. On a real node, the nanoseconds are
-/// as good as a random number, even if the clock was set back.
+/// Derives a disk number from a time. A simulation uses whole seconds, which gives short writer
+/// names. On a real node, the nanoseconds are as good as a random number, even if the clock was set
+/// back.
 std::uint64_t diskNumberAt(Duration declared)
 {
     constexpr std::chrono::seconds second(1);
     return static_cast<std::uint64_t>(declared / second % 1'000'000 + (declared % second).count());
 }
 
-/// A coordinator that gets no news of the new disk, such as one of release 0.5, counts what the old
-/// disk has confirmed until it gives up, and the write may reach the others only then. Their hashes
-/// get the same time to travel. The comparisons that the node has begun measure the time since its
-/// boot.
+/// Returns true if twice giveUpAfter has passed since the boot, measured by the comparisons that
+/// the node has started. A coordinator that does not learn of the new disk, such as one of release
+/// 0.5, counts the old disk's acknowledgement until the write times out. The write may reach the
+/// other replicas only then, and their hashes get the same time again to arrive.
 bool hasOutlastedOldWrites(const Replication& machine)
 {
     const auto& settings = machine.parameters();
@@ -71,7 +72,8 @@ bool hasOutlastedOldWrites(const Replication& machine)
         >= 2 * settings.giveUpAfter;
 }
 
-/// The node boots outside the view, and asks the monitor to admit these replicas.
+/// Returns an opening with which the node boots outside the view, and asks the monitor to admit
+/// `heirs`.
 node::Opening handingOver(const Replication& machine, const View& heirs)
 {
     const NodeId monitor(machine.parameters().nodes + 1);
@@ -79,7 +81,8 @@ node::Opening handingOver(const Replication& machine, const View& heirs)
                        node::makePayloadOf<Write>(Require{heirs.epoch, monitor})}};
 }
 
-/// The three roles share one class, because only open() learns which one the node has.
+/// Rejoins a replica, the monitor or a node of a quorum store. One class handles all three, because
+/// only open() learns which kind the node is.
 class NodeRejoin final : public node::Rejoin
 {
 public:
@@ -106,7 +109,8 @@ public:
         return machine.isMonitor() ? openMonitor(machine) : openReplica(machine);
     }
 
-    /// A view with this node would rely on the data that it had.
+    /// Until the node has caught up, blocks the messages that would rely on its lost data, such as
+    /// a view that contains the node.
     [[nodiscard]] bool receives(const node::Node& node, NodeId,
                                 const node::Payload& payload) const override
     {
@@ -119,7 +123,8 @@ public:
         return m_isDone || !relies;
     }
 
-    /// The monitor removes a node that it does not hear, and admits none.
+    /// Holds back reports, entries and write acknowledgements until the node has caught up. The
+    /// monitor removes a node that does not report, and does not admit it.
     [[nodiscard]] bool sends(const node::Payload& payload) const override
     {
         const auto& message = node::payloadAs<Message>(payload);
@@ -140,7 +145,7 @@ public:
                 markCopied(machine, from, compare->range, compare->place);
             }
         } else if (const auto* leaf = std::get_if<Exchange>(&message);
-                   leaf != nullptr && leaf->reply) { // Only a whole leaf asks for a reply.
+                   leaf != nullptr && leaf->reply) { // Only an unsplit leaf requests a reply.
             markCopied(machine, from, leaf->range, leaf->place);
         }
     }
@@ -162,7 +167,8 @@ private:
         return machine.parameters().strategy == Strategy::Quorum;
     }
 
-    /// Any replica may be the only one that knows the newest view, and the only member of it.
+    /// Rebuilds the monitor's view from the replicas. It waits for all replicas, because any one
+    /// may be the only node that knows the newest view, and that view's only member.
     node::Opening openMonitor(const Replication& machine)
     {
         node::Opening opening;
@@ -181,7 +187,8 @@ private:
                 newest = {replica->membersEpoch, replica->members};
             }
         }
-        // The lost monitor may have begun a change. After this promise it decides on a new view.
+        // The lost monitor may have begun a view change. This promise makes the new monitor decide
+        // on a new view when it starts.
         const auto next = std::max({peers().highestEpoch(), machine.promised(), newest.epoch}) + 1;
         opening.writes = {node::makePayloadOf<Write>(TakeView{newest}),
                           node::makePayloadOf<Write>(Promise{next})};
@@ -189,7 +196,8 @@ private:
         return opening;
     }
 
-    /// A replica waits until the monitor has removed it, and then joins like one that was away.
+    /// A replica waits until the monitor has removed it from the view, and then joins like a node
+    /// that was down.
     node::Opening openReplica(const Replication& machine)
     {
         const NodeId monitor(machine.parameters().nodes + 1);
@@ -201,7 +209,7 @@ private:
             const auto isWhole = [&](NodeId member) { return peers().isWhole(member); };
             if (m_arrival.restored && machine.parameters().avoidsDeadViews
                 && std::ranges::none_of(view.members, isWhole)) {
-                return {view.members}; // Its copy may be the latest, and then it is taken back.
+                return {view.members}; // This node's copy may be the latest; then it is readmitted.
             }
             node::Opening opening;
             if (view.epoch > machine.epoch() && !view.members.empty()) {
@@ -215,22 +223,23 @@ private:
         return openMember(machine, view);
     }
 
-    /// The monitor removes no member while none of them reports.
+    /// Handles a replica that is still in the view. The monitor removes no member while no member
+    /// reports.
     node::Opening openMember(const Replication& machine, const View& view)
     {
         const auto& settings = machine.parameters();
         if (view.members.size() > 1) {
             m_sharedView = view;
         } else if (settings.avoidsDeadViews && isSemiSync(settings) && !settings.fallBack) {
-            return openAtLatestLog(machine, view); // It has acknowledged nothing alone.
+            return openAtLatestLog(machine, view); // Alone, it has acknowledged nothing.
         } else if (settings.avoidsDeadViews && m_sharedView
                    && m_sharedView->epoch + 1 == view.epoch) {
-            // The view has shrunk after the old disk was gone, so nobody has served in it.
+            // The view shrank after the old disk was lost, so no node has served in this view.
             auto heirs = m_sharedView->members;
             std::erase(heirs, machine.self());
             return handingOver(machine, {view.epoch, std::move(heirs)});
         }
-        // If all members are older copies, the best one goes on.
+        // If all members were restored from backups, the one with the latest log continues.
         const auto own = positionOfNode(machine).end();
         const bool isBest =
             m_arrival.restored && std::ranges::all_of(view.members, [&](NodeId member) {
@@ -245,8 +254,9 @@ private:
         return m_isDone ? node::Opening{} : openAtLatestLog(machine, view);
     }
 
-    /// No member has all its data, but a replica outside the view may have. With an older copy, an
-    /// operator has accepted the loss of what none has.
+    /// Continues with the replica that has the latest log. No member has all its data, but a
+    /// replica outside the view may. An operator who restores a backup accepts the loss of writes
+    /// that no replica has.
     node::Opening openAtLatestLog(const Replication& machine, const View& view)
     {
         node::Opening opening;
@@ -292,7 +302,8 @@ private:
             && (m_arrival.restored ? position->hasData() : position->isWhole());
     }
 
-    /// W of a range's N nodes have each acknowledged write. So N - W + 1 others have them all.
+    /// Returns the replicas that this node must still copy from. Each acknowledged write is on W of
+    /// a range's N replicas, so any N - W + 1 other replicas together have all writes.
     template <class Has>
     [[nodiscard]] std::vector<NodeId> lackingKeepers(const Replication& machine, Has has) const
     {
@@ -312,7 +323,7 @@ private:
         return {lacking.begin(), lacking.end()};
     }
 
-    /// This node has all that the peer had below that place of a Merkle tree.
+    /// Records that this node has everything that the peer had in this subtree of a Merkle tree.
     void markCopied(const Replication& machine, NodeId peer, std::uint32_t range,
                     std::uint64_t place)
     {
@@ -328,7 +339,8 @@ private:
 
     node::Arrival m_arrival;
     bool m_isDone = false;
-    std::optional<View> m_sharedView; ///< the monitor's last view with this node and others
+    /// The monitor's last view that contained this node and others.
+    std::optional<View> m_sharedView;
     Epoch m_targetEpoch = 0;
     Index m_target = 0;
     std::set<std::tuple<NodeId, std::uint32_t, std::uint64_t>> m_copied;
@@ -417,7 +429,7 @@ public:
         const bool grows =
             std::pair(value.size(), value) > std::pair(before.value.size(), before.value);
         if (now != nullptr && before.name == (grows ? "r" : "k")) {
-            return {}; // A read or a failover asks more replicas than before.
+            return {}; // Safe: a read or a failover asks more replicas than before.
         }
         return {Kind::Loses,
                 before.name == "versions"
@@ -444,7 +456,8 @@ public:
         if (settings.n < settings.nodes) {
             return fail("when n is less than nodes, no replica has all keys");
         }
-        // Its data may be an older copy, and clients may still have contexts with later dots.
+        // The node's data may be an older copy, and clients may still have contexts with later
+        // dots.
         return renaming(machine, describe::hashOf(machine.versions()) + machine.writer().value);
     }
 
@@ -460,8 +473,8 @@ public:
         return whole + 1 >= std::max(settings.w, settings.n - settings.w + 1);
     }
 
-    /// Only where all members have a write before it is committed; elsewhere a failover may lose
-    /// it, and the monitor counts that.
+    /// Applies only if all members have a write before it is committed. In the other modes a
+    /// failover may lose a committed write, and the monitor counts the loss.
     [[nodiscard]] std::uint64_t contradicted(const node::Node& node,
                                              const node::Payload& payload) const override
     {
@@ -476,7 +489,7 @@ public:
             || (!isChain && machine.parameters().acknowledge != Acknowledge::Sync)) {
             return 0;
         }
-        // A primary's log gains no entry of an older view; a link's log does.
+        // A primary's log gains no entry of an older view; a chain node's log does.
         if (!isChain && ship->last < commit && machine.epochAt(commit) < ship->view.epoch) {
             return commit;
         }
@@ -489,7 +502,7 @@ public:
         return theirs != machine.epochAt(index) ? index : 0;
     }
 
-    /// Of concurrent versions, the one with the latest timestamp.
+    /// Returns the log entries that the record removes from the disk.
     [[nodiscard]] node::DiscardedWrites discardedBy(const node::Disk& stored,
                                                     const node::Payload& record) const override
     {
@@ -545,7 +558,7 @@ public:
         return {node::Replica::Kind::Ordered, machine.appliedIndex(), &machine.store()};
     }
 
-    /// A failover can revert applied writes, unless all members had them.
+    /// A failover can revert applied writes, unless commits wait for all members.
     [[nodiscard]] std::uint64_t historyAt(const node::Node& node,
                                           std::uint64_t index) const override
     {

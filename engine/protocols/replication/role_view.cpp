@@ -18,8 +18,8 @@ NodeId LogRole::successor() const
     return none ? NodeId{} : *(place + 1);
 }
 
-/// The nodes that receive this node's log: for a primary all others, in the view or not; for a link
-/// of the chain the next one; for the tail the nodes that want to join after it.
+/// Returns the nodes that receive this node's log. A primary ships to all other replicas, in the
+/// view or not. A chain node ships to its successor, and the tail to the nodes outside the view.
 NodeSet LogRole::currentFollowers() const
 {
     NodeSet followers;
@@ -56,13 +56,13 @@ bool LogRole::isServing(const Moment& moment) const
     return isChain() && !last ? true : m_node.confirmed() && m_node.commitIndex() >= readyAt();
 }
 
-/// Whether the view has fewer than the k backups of semiSync.
+/// Returns true if semiSync is on and the view has fewer than k backups.
 bool LogRole::lacksBackups() const
 {
     return isSemiSync(parameters()) && members().size() <= parameters().k;
 }
 
-/// Whether commits would wait for one more member.
+/// Returns true if commits would also wait for a newly admitted member.
 bool LogRole::needsEachMember() const
 {
     return isChain() || parameters().acknowledge == Acknowledge::Sync || lacksBackups();
@@ -73,8 +73,8 @@ bool LogRole::isResponsive(const Moment& moment, const Follower& follower) const
     return follower.heardAt && moment.now - *follower.heardAt < parameters().suspectAfter;
 }
 
-/// Whether all committed writes that the follower lacks are on their way to it. While clients
-/// write, a distant follower gets no closer by itself.
+/// Returns true if all committed writes that the follower lacks are in flight to it. While clients
+/// write, a distant follower cannot get any closer than that by itself.
 bool LogRole::isAlmostCaughtUp(const Moment& moment, NodeId node, const Follower& follower) const
 {
     const auto feed = feeds().to.find(node);
@@ -88,7 +88,7 @@ void LogRole::markNoLease(Out& out) const
     out.misses(subject::lease(self()), "noLease", monitor(), parameters().lease);
 }
 
-/// Why this node turns away a request that it should serve.
+/// Marks why this node refuses a request that its role should serve.
 void LogRole::markUnserved(const Moment& moment, RequestId id, Out& out) const
 {
     if (holdsLease(moment)) {
@@ -99,8 +99,9 @@ void LogRole::markUnserved(const Moment& moment, RequestId id, Out& out) const
     }
 }
 
-/// A member without a lease may name a node that should have been replaced. For a backup, that is
-/// so only if its primary no longer keeps it up to date.
+/// Marks a missing lease as the reason for a redirect: a member without a lease may name a node
+/// that should have been replaced. For a backup, this applies only if its primary no longer keeps
+/// it up to date.
 void LogRole::markRedirect(const Moment& moment, RequestId id, Out& out) const
 {
     if (out.isMarking() && isMember(self()) && !holdsLease(moment)

@@ -10,8 +10,8 @@
 
 namespace lightcone::protocols::replication {
 
-/// The base of the roles. A role is a view of a node that lasts for one call. Its header lists the
-/// fields that it changes or reads.
+/// The base class of the roles. A role is a temporary object that wraps a node for one call. Each
+/// role's header lists the node's fields that the role reads or changes.
 class RoleView
 {
 public:
@@ -30,8 +30,9 @@ protected:
         return {peers.data(), peers.size()};
     }
 
-    /// A node is deaf if it reaches the monitor but does not hear it, and so gets no lease. It
-    /// concludes that when it has learned so many views in a row from replicas alone.
+    /// A node is deaf if its reports reach the monitor but the responses are lost, so that it gets
+    /// no lease. A node considers itself deaf after it has learned this many consecutive views only
+    /// from replicas.
     static constexpr std::uint32_t viewsUntilDeaf = 3;
 
     [[nodiscard]] NodeId self() const { return m_node.self(); }
@@ -59,10 +60,10 @@ protected:
     [[nodiscard]] NodeId front() const { return members().empty() ? NodeId{} : members().front(); }
     [[nodiscard]] NodeId back() const { return members().empty() ? NodeId{} : members().back(); }
 
-    Replication& m_node; ///< to call other roles
+    Replication& m_node; ///< for calling other roles
 };
 
-/// What all roles of a primary, a backup or a link of a chain may ask. It changes nothing.
+/// Read-only queries that the roles of primary-backup and chain replication share.
 class LogRole : public RoleView
 {
 public:

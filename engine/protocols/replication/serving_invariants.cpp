@@ -8,8 +8,8 @@
 namespace lightcone::protocols::replication {
 namespace {
 
-/// Checks the answers of nodes, not the roles that they believe they have. Once a node has answered
-/// in a newer view, another node may answer only if its role in that view allows it.
+/// Checks the nodes' responses, not the roles that they believe they have. Once a node has
+/// responded in a newer view, another node may respond only if its role in that view allows it.
 class OneUnfencedPrimary
 {
 public:
@@ -56,8 +56,9 @@ public:
                                "which has removed it",
                                nameOf(step.node()), view.epoch, m_newest.epoch);
         }
-        // The head can answer in a longer chain before the old tail knows of it. Newer writes must
-        // pass the old tail, so its reads are fresh until the new tail takes over.
+        // The head can respond in a longer chain before the old tail learns of that view. Newer
+        // writes must pass through the old tail, so its reads are fresh until the new tail takes
+        // over.
         if (machine.parameters().reads != Reads::Any && m_newestRead.back() != step.node()) {
             return tooLate("read", m_newestRead, m_newestRead.back());
         }
@@ -71,8 +72,8 @@ public:
 
 private:
     Acknowledgements m_acknowledgements;
-    View m_newest; ///< the newest view in which a node has answered
-    View m_newestRead; ///< the same for reads
+    View m_newest; ///< the newest view in which a node has responded
+    View m_newestRead; ///< the newest view in which a node has served a read
 };
 
 /// With synchronous backups, and in a chain, no failover loses an acknowledged write.
@@ -100,7 +101,7 @@ public:
                                nameOf(step.node()), view.epoch, machine.lastIndex(), m_newest.epoch,
                                m_newest.index);
         }
-        // A step that is seen alone may be older than the acknowledgement.
+        // If only one node is observed, its step may be older than the acknowledgement.
         auto verdict =
             all && !node::seesOnlyOneNode(observation) ? checkDiscards(step) : std::nullopt;
         const auto news = m_acknowledgements.observe(step);
@@ -130,7 +131,8 @@ public:
     }
 
 private:
-    /// A member of the view that acknowledged a write, or of a later view, must keep the write.
+    /// Checks that no member discards an acknowledged write, in the acknowledging view or a later
+    /// one.
     [[nodiscard]] Verdict checkDiscards(const Step& step) const
     {
         Verdict verdict;
@@ -147,7 +149,8 @@ private:
         return verdict;
     }
 
-    /// The node's own disk has the write before the reply leaves.
+    /// Checks that enough other members have the write on disk. The node's own disk needs no check,
+    /// because the reply leaves only after the write is on it.
     static Verdict isSafe(const Step& step, const Acknowledgements::Write& write)
     {
         const auto& parameters = step.parameters();
@@ -164,7 +167,7 @@ private:
             const bool has = disk != nullptr
                 && (write.position.index < disk->logStart
                     || (entry != nullptr && entry->epoch == write.position.epoch));
-            have += has || step.isReplaced(node) ? 1 : 0; // The lost disk may have had it.
+            have += has || step.isReplaced(node) ? 1 : 0; // A lost disk may have had the write.
             lacking = has ? lacking : node;
         }
         auto needed = others;
@@ -190,12 +193,11 @@ private:
     PerPlace<Epoch> m_epochs;
     Token m_newest; ///< the newest acknowledged write
     Epoch m_view = 0; ///< the newest view in which a write was acknowledged
-    FailoverLosses m_losses; ///< of failovers that promise nothing
+    FailoverLosses m_losses; ///< only for async and semiSync, which may lose writes
     bool m_isQuorum = false;
 };
 
-/// The monitor promotes the backup that lacks the fewest writes, among those that it has heard
-/// from.
+/// Checks that the monitor promotes the most up-to-date backup among those that responded.
 class FreshestBackupIsPromoted
 {
 public:

@@ -42,7 +42,8 @@ void Shipper::shipUpdatesToAll(const Moment& moment, Out& out)
     }
 }
 
-/// A follower that is busy catching up gets no empty message for each write.
+/// Ships new entries. Skips a follower that is catching up and has a full window, so that it does
+/// not get an empty message for each write.
 void Shipper::shipUpdates(const Moment& moment, NodeId to, Follower& follower, Out& out)
 {
     const auto* feed = m_feeds.find(to);
@@ -51,7 +52,8 @@ void Shipper::shipUpdates(const Moment& moment, NodeId to, Follower& follower, O
     }
 }
 
-/// The entries from `follower.next` on for which the windows have room. Only a feed weighs them.
+/// Returns the entries from `follower.next` on that fit into the windows. Their bytes are counted
+/// only if the follower has a feed.
 kv::Portion Shipper::nextPortion(NodeId to, Follower& follower)
 {
     follower.next = std::clamp<Index>(follower.next, m_logStart, lastIndex() + 1);
@@ -67,13 +69,13 @@ kv::Portion Shipper::nextPortion(NodeId to, Follower& follower)
         return {};
     }
     if (ahead == 0) {
-        feed->turnTo(std::nullopt); // It may wait for entries that this log no longer has.
+        feed->turnTo(std::nullopt); // The feed may wait for entries that this log no longer has.
     }
     return feed->portion(m_log, after + 1 - m_logStart, maximum, feedLimits());
 }
 
-/// Sends the next entries without waiting for acknowledgements, up to the window. Without entries
-/// it is a heartbeat, from which the receiver learns what it has missed.
+/// Sends the next entries without waiting for acknowledgements, up to the window. A message without
+/// entries is a heartbeat, from which the receiver learns what it has missed.
 void Shipper::ship(const Moment& moment, NodeId to, Follower& follower, Out& out)
 {
     const auto [count, bytes] = nextPortion(to, follower);
@@ -87,7 +89,7 @@ void Shipper::ship(const Moment& moment, NodeId to, Follower& follower, Out& out
     message.commit = m_commit;
     message.at = moment.now;
     // A node that has just restarted does not know which writes are committed. So its message must
-    // not tell the receiver that its copy is up to date.
+    // not tell the receiver that the receiver's copy is up to date.
     message.echo = isServing(moment) ? follower.echo : Instant{};
     out.send(to, std::move(message));
     follower.next = after + count + 1;
@@ -122,16 +124,16 @@ void Shipper::onMessage(const Moment& moment, NodeId from, const Ack& ack, Out& 
     }
     Committer(m_node).advanceCommit(moment, out);
     WaitMarks(m_node).markStored(from, before, ack.match, out);
-    // A repeated acknowledgement gets no answer. Otherwise, where messages are duplicated, their
-    // number would keep growing.
+    // A duplicate acknowledgement triggers no message. Otherwise, on a network that duplicates
+    // messages, their number would keep growing.
     if (ack.match > before && follower.next <= lastIndex()) {
         shipUpdates(moment, from, follower, out);
     }
 }
 
-/// Where a node's links share one queue, its reports wait behind the log, and it loses its lease
-/// while followers still confirm. From then on it feeds all followers, until their windows have
-/// long been large enough.
+/// Detects that this node's own traffic costs it the lease. If its links share one queue, its
+/// reports wait behind the log, and it loses its lease while followers still acknowledge. The node
+/// then paces all followers with feeds, until no window has been full for a long time.
 void Shipper::watchCongestion(const Moment& moment, const Follower& follower, Out& out)
 {
     constexpr int calmHeartbeats = 100;
@@ -162,8 +164,8 @@ void Shipper::openFeeds()
     }
 }
 
-/// A follower is fed from a gap or a long silence on, until it acknowledges while nothing is left
-/// to send.
+/// Updates the follower's feed after an acknowledgement. A follower gets a feed after a gap or a
+/// long silence, and keeps it until it acknowledges while nothing is left to send.
 void Shipper::updateFeed(const Moment& moment, NodeId from, const Follower& follower)
 {
     const bool wasAway =
@@ -194,12 +196,13 @@ void Shipper::onMessage(const Moment& moment, NodeId from, const Missing& missin
     follower.heardAt = moment.now;
     follower.echo = std::max(follower.echo, missing.at);
     if (missing.from == 1) {
-        // An operator may have replaced its disk. Forgetting a match is always safe.
+        // An operator may have replaced the follower's disk. Forgetting a match is always safe.
         follower.match = 0;
     }
     auto index = std::min(missing.from, lastIndex() + 1);
     while (index > 1 && epochAt(index - 1) > missing.before) {
-        // This node has no entry of that view: continue where the view of its own entry begins.
+        // This node's entry is of a later view than the follower's: go back to the first entry of
+        // that later view.
         index = m_starts.find(epochAt(index - 1))->second;
     }
     const bool needsSnapshot = missing.from == 0 || index < m_logStart;
@@ -215,8 +218,9 @@ void Shipper::onMessage(const Moment& moment, NodeId from, const Missing& missin
     }
 }
 
-/// Several complaints about the same gap may be on their way. Each answer can cause the next
-/// complaint, so only one of them gets an answer. If this one does, that is recorded.
+/// Returns true if this Missing must be ignored; otherwise records the resend and returns false.
+/// Several Missing messages for the same gap may be in flight. Each response can cause another one,
+/// so only one of them gets a response.
 bool Shipper::admitResend(const Moment& moment, NodeId from, const Missing& missing, Index gap,
                           bool needsSnapshot)
 {
@@ -250,11 +254,12 @@ void Shipper::sendSnapshotPiece(const Moment& moment, NodeId to, const Missing& 
 {
     auto* feed = m_feeds.find(to);
     const bool isInUse = m_image && missing.offset > 0 && missing.snapshot == m_image->last;
-    // A node whose snapshot differs from this log cannot roll back entries that it has
+    // A follower whose snapshot has diverged from this log cannot roll back entries that it has
     // acknowledged. It has acknowledged at most the entries that this node had when it took over.
     const bool isTooOld =
         missing.from == 0 && m_snapshot && m_snapshot->last < std::min(m_applied, m_readyAt);
-    // A node that takes pieces can use this snapshot, and will need the entries after it.
+    // A follower that is already receiving pieces can use the current snapshot, and will need the
+    // entries after it.
     if (!m_snapshot || (isTooOld && !(isInUse && feed != nullptr))) {
         LogStorage(m_node).takeSnapshot(out);
     }

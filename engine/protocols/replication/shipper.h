@@ -4,7 +4,8 @@
 
 namespace lightcone::protocols::replication {
 
-/// Sends the log, or a snapshot, from a primary to its backups or from a link to the next one.
+/// Sends the log or a snapshot from a primary to its backups, or from a chain node to its
+/// successor.
 class Shipper : public LogRole
 {
 public:

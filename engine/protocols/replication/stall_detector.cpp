@@ -4,12 +4,12 @@
 
 namespace lightcone::protocols::replication {
 
-/// The members that this node waits for, and that have not answered it for too long.
+/// Returns the members that this node waits for, and that have not responded within stallTime().
 NodeSet StallDetector::silentMembers(const Moment& moment) const
 {
     NodeSet silent;
     for (const auto& [node, follower] : m_followers) {
-        // A new tail answers no read before it has heard the previous link.
+        // A new tail serves no read until it has heard from its predecessor.
         const bool isNewTail = isChain() && node == back() && !follower.heardAt;
         const bool isNeeded = isNewTail || (m_waitsFor.contains(node) && hasWaitedLong(moment));
         const auto silence = moment.now - follower.heardAt.value_or(follower.resentAt);
@@ -20,8 +20,9 @@ NodeSet StallDetector::silentMembers(const Moment& moment) const
     return silent;
 }
 
-/// Whether the oldest write that is not committed has waited for too long. Its time can be that of
-/// another clock; a time in the future must not hide a stall.
+/// Returns true if the oldest uncommitted write has waited longer than stallTime(). Its timestamp
+/// may come from another node's clock, so a time in the future also counts; it must not hide a
+/// stall.
 bool StallDetector::hasWaitedLong(const Moment& moment) const
 {
     const auto* oldest = entryAt(m_commit + 1);
@@ -29,9 +30,10 @@ bool StallDetector::hasWaitedLong(const Moment& moment) const
         && (oldest->at > moment.now || moment.now - oldest->at > stallTime(parameters()));
 }
 
-/// Whether a primary that reaches too few backups may leave its role to one of them. They may still
-/// reach each other. One of them must have every acknowledged write. A primary that has not served
-/// yet stays, or the role would go round for as long as a backup is cut off from all.
+/// Returns true if a primary that reaches too few backups may step down for one of them. The
+/// backups may still reach each other, and one of them must have every acknowledged write. A
+/// primary that has not served yet stays; otherwise the role would rotate for as long as one backup
+/// is cut off from all others.
 bool StallDetector::mayStepDown() const
 {
     const auto hasAll = [&](const auto& each) {
@@ -42,7 +44,8 @@ bool StallDetector::mayStepDown() const
             || std::ranges::any_of(m_followers, hasAll));
 }
 
-/// The view that this node asks for if it is stalled. It is the present one if no other would help.
+/// Returns the view to request from the monitor, or nullopt if this node is not stalled. Returns
+/// the current view if no other view would help.
 std::optional<View> StallDetector::viewAfterStall(const Moment& moment) const
 {
     if (parameters().dropAfter == Duration::zero() || !holdsLease(moment) || !isMember(self())) {
@@ -63,8 +66,9 @@ std::optional<View> StallDetector::viewAfterStall(const Moment& moment) const
     bool dropsSilent = !needsK;
     if (!isChain() && (reached == 0 || needsK) && mayStepDown()) {
         std::erase(requested.members, self());
-        // A silent backup would meet the same cut as the next primary. It leaves too if the others
-        // have every write that is acknowledged by now, or will be before the lease ends.
+        // As the next primary, a silent backup would face the same cut. So it leaves too, if the
+        // other backups have every write that is acknowledged by now, or will be before the lease
+        // ends.
         dropsSilent = silent.size() < parameters().k
             && std::ranges::any_of(m_followers, [&](const auto& each) {
                           return isMember(each.first) && !silent.contains(each.first)

@@ -4,9 +4,9 @@
 
 namespace lightcone::protocols::replication {
 
-/// Finds writes that wait although the monitor hears every member: a link between two members is
-/// cut, or the view has too few backups. Only the node that ships the log can see that. It sends
-/// the monitor a Lease with the members that should go on.
+/// Detects writes that are stalled although every member reaches the monitor: either a link between
+/// two members is cut, or the view has too few backups. Only the node that ships the log can detect
+/// this. That node sends the monitor a Lease with the members that should continue.
 class StallDetector : public LogRole
 {
 public:

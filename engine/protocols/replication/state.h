@@ -15,17 +15,17 @@
 #include <string>
 #include <vector>
 
-/// The parts that a node's state is made of.
+/// The types that make up a node's state.
 namespace lightcone::protocols::replication {
 
-/// What a node is doing.
+/// A node's current role.
 enum class Role : std::uint8_t {
     Monitor, ///< decides which nodes serve together, and keeps no data
     Primary, ///< orders the writes
     Backup, ///< is in the view and can take over
     Head, ///< writes enter the chain here
     Middle,
-    Tail, ///< writes are committed and reads are answered here
+    Tail, ///< commits writes and serves reads
     Joining, ///< is not in the view: catches up until it is admitted
     Fenced, ///< is in the view, but its lease has ended: must not serve
     Replica, ///< a node of a quorum store
@@ -44,7 +44,7 @@ constexpr auto tones(describe::Tag<Role>)
         EnumeratorTone{"Replica", Tone::Calm}};
 }
 
-/// The store after the writes up to one index, and the index at which each view's writes began.
+/// The store after applying the writes up to `last`, and the first index of each view.
 struct Snapshot
 {
     Index last = 0;
@@ -63,13 +63,13 @@ struct PartialSnapshot
 };
 BOOST_DESCRIBE_STRUCT(PartialSnapshot, (), (last, starts, data))
 
-/// A snapshot in encoded form, kept while nodes ask for it.
+/// A snapshot prepared for transfer, which is kept while followers request its pieces.
 struct SnapshotImage
 {
     Index last = 0;
     ViewStarts starts{};
     std::string data{}; ///< see kv::smallImageOf
-    kv::Store store{}; ///< only if it is too large for `data`
+    kv::Store store{}; ///< set only if the store is too large for `data`
 };
 BOOST_DESCRIBE_STRUCT(SnapshotImage, (), (last, starts, data, store))
 using SnapshotImagePtr = std::shared_ptr<const SnapshotImage>;
@@ -77,16 +77,16 @@ using SnapshotImagePtr = std::shared_ptr<const SnapshotImage>;
 /// What a node knows about a follower.
 struct Follower
 {
-    Index next = 1; ///< what is sent next
+    Index next = 1; ///< the next index to send
     Index match = 0; ///< the follower has the log up to here on disk
-    std::optional<Instant> heardAt{}; ///< when it last answered in this view
-    Instant echo{}; ///< the newest time that it has reported
-    Index resentFrom = 0; ///< the entry that was last sent again
-    Instant resentAt{}; ///< when; at first, when shipping to it began
+    std::optional<Instant> heardAt{}; ///< when the follower last responded in this view
+    Instant echo{}; ///< the newest time that the follower has reported, on its own clock
+    Index resentFrom = 0; ///< the index at which the last resend began
+    Instant resentAt{}; ///< time of the last resend; initially, when shipping began
 };
 BOOST_DESCRIBE_STRUCT(Follower, (), (next, match, heardAt, echo, resentFrom, resentAt))
 
-/// A client's write that is in the log and has no answer yet.
+/// A client's write that is in the log and awaits its response.
 struct PendingWrite
 {
     RequestId request{};
@@ -94,7 +94,7 @@ struct PendingWrite
 };
 BOOST_DESCRIBE_STRUCT(PendingWrite, (), (request, index))
 
-/// A read that waits for the tail's answer (CRAQ).
+/// A read that waits for the tail's response (CRAQ).
 struct PendingRead
 {
     RequestId request{};
@@ -102,33 +102,34 @@ struct PendingRead
 };
 BOOST_DESCRIBE_STRUCT(PendingRead, (), (request, key))
 
-/// A read that a node answered from its own state, judged when the node knows more.
+/// A read that a backup served from its own state. Writes that arrive later show whether the read
+/// was stale.
 struct PastRead
 {
     NodeId client{};
     std::string key{};
-    Index applied = 0; ///< the writes that the answer was based on
+    Index applied = 0; ///< the applied index at the time of the read
     Instant at{};
-    Token written{}; ///< the writes that its session relied on
+    Token written{}; ///< the session's tokens that the read had to respect
     Token seen{};
 };
 BOOST_DESCRIBE_STRUCT(PastRead, (), (client, key, applied, at, written, seen))
 
-/// The monitor: the last report of a node.
+/// The last report that the monitor has received from a node.
 struct Report
 {
     Epoch epoch = 0;
     Index last = 0;
     Epoch lastEpoch = 0;
     Instant heardAt{};
-    std::optional<Instant> servedAt{}; ///< when it last reported that it serves
+    std::optional<Instant> servedAt{}; ///< when the node last reported that it serves
 };
 BOOST_DESCRIBE_STRUCT(Report, (), (epoch, last, lastEpoch, heardAt, servedAt))
 
-/// The monitor: a change of the view that is in progress. Only the nodes in `asked` get leases.
+/// A view change that the monitor has begun. Meanwhile, only the nodes in `asked` get leases.
 struct Sealing
 {
-    Epoch epoch = 0; ///< the epoch of the next view; 0: it waits for the leases of the others
+    Epoch epoch = 0; ///< the next view's epoch; 0: waiting for the other members' leases to expire
     NodeSet asked{};
     PerNode<Token> answers{}; ///< the ends of the sealed logs
     Instant deadline{};
@@ -141,51 +142,52 @@ struct Watch
     PerNode<Report> reports{};
     PerNode<Instant> leasedAt{}; ///< when a node may last have been granted a lease
     std::optional<Sealing> sealing{};
-    PerNode<Token> candidates{}; ///< the candidates for the newest primary
+    PerNode<Token> candidates{}; ///< the log ends of the candidates in the last failover
     Instant upAt{}; ///< when the service was last known to be available
     std::uint32_t failovers = 0;
-    Duration unavailable{}; ///< the time without service, over all outages and the present one
+    Duration unavailable{}; ///< total outage time, including the current outage
     Duration recovery{}; ///< the duration of the newest outage: the RTO
     LostRanges lost{}; ///< discarded writes that may have been acknowledged
-    std::uint64_t lostEntries = 0; ///< their number: an upper bound of the RPO
+    std::uint64_t lostEntries = 0; ///< the number of writes in `lost`: an upper bound of the RPO
 };
 BOOST_DESCRIBE_STRUCT(Watch, (),
                       (reports, leasedAt, sealing, candidates, upAt, failovers, unavailable,
                        recovery, lost, lostEntries))
 
 enum class Phase : std::uint8_t {
-    Reading, ///< collects versions, for a read or before it chooses a timestamp
+    Reading, ///< collects versions, for a read or in preparation for a write
     Writing, ///< collects acknowledgements
 };
 BOOST_DESCRIBE_ENUM(Phase, Reading, Writing)
 
-/// A read or write that this node coordinates. It stays until all nodes have answered or it times
-/// out.
+/// A read or write that this node coordinates. The record is kept until all nodes that were asked
+/// have responded, or the operation times out.
 struct Coordination
 {
     RequestId request{};
     std::string key{};
     bool isRead = true;
     Phase phase = Phase::Reading;
-    std::optional<std::string> value{}; ///< a write: the value; none: deletes
-    Clock context{}; ///< a write: the versions that it replaces
-    bool looksFirst = false; ///< a write that replaces the versions that it finds
+    std::optional<std::string> value{}; ///< the value to write; nullopt: a delete
+    Clock context{}; ///< the versions that a write replaces
+    /// True if a write first reads, and replaces the versions that it finds.
+    bool looksFirst = false;
     Siblings versions{}; ///< the versions that a read has collected, or the version being written
-    PerNode<Siblings> found{}; ///< each node's answer to a read
+    PerNode<Siblings> found{}; ///< each node's response to the read phase
     NodeSet asked{};
     NodeSet acks{};
-    std::optional<Siblings> answered{}; ///< the reply to the client
+    std::optional<Siblings> answered{}; ///< the versions in the reply, once it has been sent
     Instant begunAt{};
 };
 BOOST_DESCRIBE_STRUCT(Coordination, (),
                       (request, key, isRead, phase, value, context, looksFirst, versions, found,
                        asked, acks, answered, begunAt))
 
-/// What a node of a quorum store knows about a client. Its requests may arrive twice or late.
+/// What a node of a quorum store remembers about a client, to detect duplicate and late requests.
 struct Caller
 {
-    std::uint32_t sequence = 0; ///< its newest operation
-    Version written{}; ///< its newest write
+    std::uint32_t sequence = 0; ///< the sequence number of the client's newest request
+    Version written{}; ///< the client's newest write
 };
 BOOST_DESCRIBE_STRUCT(Caller, (), (sequence, written))
 
@@ -199,12 +201,12 @@ struct HintKey
 BOOST_DESCRIBE_STRUCT(HintKey, (), (owner, key))
 using Hints = kv::SharedMap<HintKey, Siblings>;
 
-/// A coordinator's message that waits for room.
+/// A coordinator's message that waits for space in a peer's window.
 struct DeferredAsk
 {
     std::uint64_t operation = 0;
     Phase phase = Phase::Reading;
-    NodeId owner{}; ///< the replica for which the peer stands in
+    NodeId owner{}; ///< the replica for which the peer is a fallback
 };
 BOOST_DESCRIBE_STRUCT(DeferredAsk, (), (operation, phase, owner))
 
@@ -216,18 +218,21 @@ struct MerkleLeaf
 };
 BOOST_DESCRIBE_STRUCT(MerkleLeaf, (), (range, place))
 
-/// What is under way to a slow replica of a quorum store, and what waits.
+/// Flow control for one slow replica of a quorum store: the messages in flight, and the deferred
+/// work.
 struct PacedPeer
 {
-    kv::Feed feed{}; ///< its positions number the messages
-    std::uint64_t sent = 0; ///< the position of the last one
-    std::vector<std::uint64_t> tags{}; ///< by which the answer to each unanswered one is known
+    kv::Feed feed{}; ///< its positions are the sequence numbers of messages
+    std::uint64_t sent = 0; ///< the position of the last message sent
+    /// For each message in flight, the tag that identifies its response.
+    std::vector<std::uint64_t> tags{};
     kv::Backoff probes{};
     std::vector<DeferredAsk> asks{}; ///< oldest first
-    std::vector<MerkleLeaf> leaves{}; ///< that differ
-    std::optional<std::string> nextHint{}; ///< a key; none: no hints are being offered
-    std::uint64_t lastHint = 0; ///< a position
-    Instant fullAt{}; ///< when the pacing began, or a message last found no room
+    std::vector<MerkleLeaf> leaves{}; ///< differing leaves that wait to be sent
+    /// Key of the next hint to send; nullopt: no pass in progress.
+    std::optional<std::string> nextHint{};
+    std::uint64_t lastHint = 0; ///< the position of the last hint sent
+    Instant fullAt{}; ///< when pacing began, or the window was last found full
 };
 BOOST_DESCRIBE_STRUCT(PacedPeer, (),
                       (feed, sent, tags, probes, asks, leaves, nextHint, lastHint, fullAt))

@@ -6,9 +6,9 @@
 namespace lightcone::protocols::replication {
 namespace {
 
-constexpr std::uint32_t namesPerDisk = 100; ///< more than a store can have nodes
+constexpr std::uint32_t namesPerDisk = 100; ///< exceeds the max number of nodes
 
-/// Last writer wins: the later timestamp; if they are equal, the higher dot.
+/// Compares for last writer wins: by timestamp, and then by dot.
 bool isNewer(const Version& a, const Version& b)
 {
     return std::pair(a.at, a.dot) > std::pair(b.at, b.dot);

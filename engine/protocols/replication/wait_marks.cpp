@@ -4,13 +4,14 @@
 
 namespace lightcone::protocols::replication {
 
-/// Whether any k backups will do. A node outside the view could become one of them.
+/// Returns true if a commit needs any k backups rather than particular ones. A node outside the
+/// view could become one of the k.
 bool WaitMarks::needsAnyBackups() const
 {
     return isSemiSync(parameters()) && (!lacksBackups() || waitsForMembers());
 }
 
-/// What keeps this node from committing the log up to there, or from answering.
+/// Marks what keeps this node from committing the log up to `index`, or from responding.
 void WaitMarks::markWait(const Moment& moment, node::Subject waiter, Index index, Out& out) const
 {
     if (!out.isMarking()) {
@@ -49,7 +50,7 @@ void WaitMarks::markFollowers(const Moment& moment, node::Subject waiter, Index 
     }
 }
 
-/// The writes after that one, on a link behind the head.
+/// Marks the waits of the writes after index `after`, on a chain node behind the head.
 void WaitMarks::markForwardedWrites(const Moment& moment, Index after, Out& out) const
 {
     if (!out.isMarking() || !predecessor()) {
@@ -85,7 +86,7 @@ void WaitMarks::markWaits(const Moment& moment, Out& out) const
     markForwardedWrites(moment, 0, out);
 }
 
-/// The follower has stored the writes after `before`, up to `match`.
+/// Marks that the follower has stored the writes in (before, match].
 void WaitMarks::markStored(NodeId follower, Index before, Index match, Out& out) const
 {
     if (!out.isMarking() || isChain() || (needsAnyBackups() && !isMember(follower))) {

@@ -4,7 +4,8 @@
 
 namespace lightcone::protocols::replication {
 
-/// Marks what writes wait for. Nothing here changes a run.
+/// Records marks that say what each write waits for. Marks only explain a run; they do not affect
+/// it.
 class WaitMarks : public LogRole
 {
 public:

@@ -7,7 +7,7 @@
 #include <set>
 #include <utility>
 
-// Invariants of client data: fresh reads, complete scans, and writes that count once.
+// Invariants of client data: fresh reads, complete scans, and writes that take effect only once.
 namespace lightcone::protocols::partitioning {
 namespace {
 
@@ -46,10 +46,11 @@ public:
 
 private:
     ClientHistory m_history;
-    EventId m_lastChecked{}; ///< a step counts once
+    EventId m_lastChecked{}; ///< so that each step is checked only once
 };
 
-/// A scan returns each key once, with a value that it had at some moment since the scan began.
+/// Checks that a scan returns each key once, with a value that the key had at some moment since the
+/// scan began.
 class WholeScans
 {
 public:
@@ -102,7 +103,7 @@ private:
     ClientHistory m_history;
 };
 
-/// A write counts once, even if its shard moves away and comes back.
+/// Checks that a write takes effect only once, even if its shard moves away and comes back.
 class OnceOnly
 {
 public:
@@ -155,7 +156,7 @@ private:
         std::string key{};
     };
 
-    static constexpr std::uint32_t maxKept = 64; ///< of each client's operations
+    static constexpr std::uint32_t maxKept = 64; ///< operations remembered for each client
 
     void forgetOld(RequestId newest)
     {
@@ -165,7 +166,7 @@ private:
         }
     }
 
-    /// Anything that was not on disk before a crash never happened.
+    /// Forgets the executions that had not reached the disk before the node crashed.
     void forgetUnsynced(const Step& step)
     {
         const auto& shards = step.disk().holdings.shards;
@@ -190,7 +191,7 @@ private:
     std::map<RequestId, Execution> m_executed;
 };
 
-/// The new owner has everything that the old one had when it handed over the shard.
+/// Checks that the new owner has everything that the old owner had when it handed the shard over.
 class NothingLost
 {
 public:
@@ -244,7 +245,8 @@ private:
         kv::Entries entries{};
     };
 
-    /// Operations that waited for the shard may have changed it in the same step.
+    /// Compares the adopted shard with the one that was handed over. Skips the keys that held
+    /// requests have written in the same step.
     static Verdict compare(const Step& step, const Copy& piece, const kv::Entries& before)
     {
         std::set<std::string> written;

@@ -147,7 +147,7 @@ void perform(Holdings& store, const JoinShards& write)
     mergeSessions(left.sessions, right.sessions);
     left.end = right.end;
     left.epoch = write.number;
-    // A record of the shard stays, so that late pieces can be told from new ones.
+    // A record of the merged shard stays, so that late pieces can be distinguished from new ones.
     right.standing = Standing::Gone;
     right.epoch = write.number;
     right.handed = write.number;
@@ -259,7 +259,7 @@ void perform(Directory& map, const EndChange& write)
         place->end = write.at;
         map.places.insert(map.places.begin() + (place - map.places.data()) + 1, right);
         if (const auto wish = map.wishes.find(change.shard); wish != map.wishes.end()) {
-            // Both halves go where the whole shard was to go.
+            // Both halves inherit the planned move of the whole shard.
             map.wishes[change.other] = wish->second;
         }
     } else {

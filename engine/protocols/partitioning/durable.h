@@ -9,8 +9,8 @@
 #include <set>
 #include <vector>
 
-/// What survives a crash. A node's memory changes by the same writes as its disk, so a restart
-/// needs no special code.
+/// The state that survives a crash. A node applies the same writes to its memory and to its disk,
+/// so a restart needs no special code.
 namespace lightcone::protocols::partitioning {
 
 enum class ChangeKind : std::uint8_t {
@@ -23,11 +23,11 @@ BOOST_DESCRIBE_ENUM(ChangeKind, Move, Grant, Split, Merge)
 
 enum class ChangeStep : std::uint8_t {
     Working,
-    Releasing, ///< a move: the new owner has the shard, the old one has yet to be told
+    Releasing, ///< in a move: the new owner has the shard; the old owner has yet to confirm
 };
 BOOST_DESCRIBE_ENUM(ChangeStep, Working, Releasing)
 
-/// A change of the map that is in progress.
+/// A change of the shard map that is in progress.
 struct Change
 {
     Epoch number = 0;
@@ -35,31 +35,32 @@ struct Change
     ChangeStep step = ChangeStep::Working;
     ShardId shard = 0;
     ShardId other = 0; ///< Split: the new right half; Merge: the shard that disappears
-    NodeId from{}; ///< who owns it
-    NodeId to{}; ///< for Move and Grant
-    Point at{}; ///< for Split; empty: the owner chooses
+    NodeId from{}; ///< the shard's current owner
+    NodeId to{}; ///< the new owner, for Move and Grant
+    Point at{}; ///< the split point; empty: the owner chooses
 };
 BOOST_DESCRIBE_STRUCT(Change, (), (number, kind, step, shard, other, from, to, at))
 
-/// A shard that will move when there is capacity.
+/// A planned move, which begins when fewer than concurrentMoves are in progress.
 struct Wish
 {
     ShardId shard = 0;
-    NodeId was{}; ///< its previous location or destination
+    NodeId was{}; ///< the shard's previous owner or planned destination
     NodeId to{};
 };
 BOOST_DESCRIBE_STRUCT(Wish, (), (shard, was, to))
 
-/// The newest change of the set of nodes, and its cost.
+/// The last change of the set of storage nodes, and how much data it moves.
 struct Resize
 {
     NodeId node{};
     bool joins = false;
-    std::uint64_t shards = 0; ///< shards that move because of it
-    double share = 0; ///< their share of the key space
-    double least = 0; ///< the share that any strategy would have to move
-    std::uint64_t keys = 0; ///< keys moved since then, for any reason
-    bool monotone = false; ///< keys move only to a joining node and only from a leaving one
+    std::uint64_t shards = 0; ///< the number of shards that move
+    double share = 0; ///< the moved shards' share of the key space
+    double least = 0; ///< the min share that any strategy would have to move
+    std::uint64_t keys = 0; ///< keys moved since the resize, for any reason
+    /// True if keys move only to a joining node, or only from a leaving node.
+    bool monotone = false;
 };
 BOOST_DESCRIBE_STRUCT(Resize, (), (node, joins, shards, share, least, keys, monotone))
 
@@ -71,7 +72,7 @@ constexpr auto facets(describe::Tag<Resize>)
                       FieldFacet{"keys", Facet::Level}};
 }
 
-/// The answer to an operator. A retry gets the same one.
+/// The last response to an operator, which is stored so that a retry gets the same response.
 struct Answered
 {
     std::uint32_t sequence = 0;
@@ -79,16 +80,17 @@ struct Answered
 };
 BOOST_DESCRIBE_STRUCT(Answered, (), (sequence, answer))
 
-/// The map service's disk.
+/// The map service's durable state: the shard map, the storage nodes, and all pending changes.
 struct Directory
 {
     Epoch version = 0;
     Places places{};
     Stores stores{};
-    ShardId newest = 0; ///< shard
+    ShardId newest = 0; ///< the highest shard id in use
     std::map<Epoch, Change> changes{};
     std::map<ShardId, NodeId> wishes{};
-    std::set<ShardId> joins{}; ///< shards to merge with the next one when both are on one node
+    /// Shards to merge with their right neighbour, once both are on one node.
+    std::set<ShardId> joins{};
     Resize resize{};
     std::map<NodeId, Answered> answered{}; ///< by client
 
@@ -98,19 +100,19 @@ struct Directory
 BOOST_DESCRIBE_STRUCT(Directory, (),
                       (version, places, stores, newest, changes, wishes, joins, resize, answered))
 
-/// A storage node's disk.
+/// A storage node's durable state.
 struct Holdings
 {
-    bool founded = false; ///< this is not its first boot
+    bool founded = false; ///< true after the first boot
     std::map<ShardId, Shard> shards{};
     std::map<ShardId, Incoming> incoming{};
-    std::uint64_t attempts = 0; ///< attempts at copying a shard, over all shards
+    std::uint64_t attempts = 0; ///< counts the attempts at copying, over all shards
 };
 BOOST_DESCRIBE_STRUCT(Holdings, (), (founded, shards, incoming, attempts))
 
-// What a storage node writes.
+// The disk writes of a storage node.
 
-/// First boot: the node's initial shards.
+/// Stores the node's initial shards, at its first boot.
 struct FoundStore
 {
     Places places{};
@@ -131,8 +133,8 @@ struct BeginAttempt
 };
 BOOST_DESCRIBE_STRUCT(BeginAttempt, (), (attempt))
 
-/// A piece of a shard that moves here. The first piece of an attempt replaces earlier ones.
-/// Attempt 0 discards them.
+/// Stores a piece of an incoming shard. The first piece of an attempt replaces the pieces of
+/// earlier attempts. A piece with attempt 0 discards all stored pieces.
 struct KeepPiece
 {
     NodeId from{};
@@ -140,7 +142,7 @@ struct KeepPiece
 };
 BOOST_DESCRIBE_STRUCT(KeepPiece, (), (from, piece))
 
-/// The last piece has arrived; the shard belongs to this node.
+/// Stores the last piece of a shard, and makes this node the owner.
 struct Adopt
 {
     Copy piece{};
@@ -175,7 +177,8 @@ struct TakeOver
 };
 BOOST_DESCRIBE_STRUCT(TakeOver, (), (grant))
 
-/// An empty `at` leaves the shard as it is: it cannot be split, or its move is cancelled.
+/// Splits a shard. If `at` is empty, only the change's number is recorded: the shard cannot be
+/// split, or its move is cancelled.
 struct CutShard
 {
     ShardId shard = 0;
@@ -196,7 +199,7 @@ struct JoinShards
 };
 BOOST_DESCRIBE_STRUCT(JoinShards, (), (left, right, number, done, self))
 
-// What the map service writes.
+// The disk writes of the map service.
 
 struct FoundMap
 {
@@ -232,7 +235,7 @@ struct BeginChange
 };
 BOOST_DESCRIBE_STRUCT(BeginChange, (), (change))
 
-/// The new owner has the shard.
+/// Records in the map that the new owner has the shard.
 struct HandOver
 {
     Epoch number = 0;
@@ -240,7 +243,8 @@ struct HandOver
 };
 BOOST_DESCRIBE_STRUCT(HandOver, (), (number, keys))
 
-/// The change is complete. For Split and Merge: whether and where it was done.
+/// Ends a change. For Split and Merge, `done` says whether the change took place; `at` is the split
+/// point.
 struct EndChange
 {
     Epoch number = 0;
@@ -260,7 +264,7 @@ using Write = std::variant<FoundStore, Execute, BeginAttempt, KeepPiece, Adopt, 
                            Discard, TakeOver, CutShard, JoinShards, FoundMap, SetStore, SetWishes,
                            WishJoin, BeginChange, HandOver, EndChange, Answer>;
 
-/// The effect of a write on a node's memory and on its disk.
+/// Applies a write. The same function updates a node's memory and its disk.
 void applyWrite(const Write& write, Directory& directory, Holdings& holdings);
 
 struct Durable

@@ -70,14 +70,14 @@ void KeyHistory::acknowledge(RequestId request, Tick now)
     }
 }
 
-/// The versions that an operation may have seen if it began at `begun`.
+/// Returns the versions that an operation may have seen if it began at `begun`.
 KeyHistory::Indexes KeyHistory::candidates(const ObservedValue& value, Tick begun) const
 {
     Indexes found;
     for (std::size_t i = 0; i < m_versions.size(); ++i) {
         const auto& version = m_versions[i];
         const auto newest = std::max(version.begun, begun);
-        // A later version usually hides this one, so the newest are tried first.
+        // If any version supersedes this one, it is usually a later one, so search from the end.
         const bool fits =
             value.matches(version.value)
             && std::none_of(m_versions.rbegin(), m_versions.rend(), [&](const Version& other) {
@@ -94,7 +94,7 @@ bool KeyHistory::allows(const ObservedValue& value, Tick begun) const
 {
     const bool isKnown = std::ranges::any_of(
         m_versions, [&](const Version& version) { return value.matches(version.value); });
-    // Removed versions cannot be judged.
+    // An unknown value is allowed if old versions were removed, because it cannot be checked.
     return isKnown ? !candidates(value, begun).empty() : m_forgets;
 }
 
@@ -102,7 +102,7 @@ void KeyHistory::read(const ObservedValue& value, Tick begun, Tick now)
 {
     const auto found = candidates(value, begun);
     if (found.size() != 1) {
-        return; // The same value was written several times, so nobody can tell which write it was.
+        return; // The response does not identify one write, for example if a value was repeated.
     }
     auto& version = m_versions[found.front()];
     version.ended = std::min(version.ended, now);
@@ -121,7 +121,7 @@ std::string KeyHistory::valueBefore(Tick begun) const
 
 std::vector<RequestId> KeyHistory::missingWrites(const Value& value) const
 {
-    std::optional<Tick> latest; // at which this value may have been written
+    std::optional<Tick> latest; // the latest time at which this value may have been written
     for (const auto& version : m_versions) {
         if (version.value == value) {
             latest = std::max(latest.value_or(0), version.ended);
@@ -139,7 +139,7 @@ std::vector<RequestId> KeyHistory::missingWrites(const Value& value) const
 void KeyHistory::resetAfterLoss(Value value, Tick now)
 {
     for (auto& version : m_versions) {
-        version.request = {}; // The clients' sessions are lost too, so a retry counts again.
+        version.request = {}; // The sessions are lost too, so a retry is executed again.
     }
     m_versions.push_back({{}, std::move(value), now, now});
 }
@@ -201,9 +201,9 @@ void ClientHistory::recordExecutions(const Step& step)
         }
     });
     step.forEachWritten<Execute>([&](const Execute& write) {
-        // Other operations found nothing, or another value.
+        // Skip the writes without effect: they found no key, or another value than expected.
         if (std::ranges::find(changed, write.request) != changed.end()) {
-            // If a client has given up an operation, its start is unknown.
+            // If the client has abandoned the operation, its start is unknown.
             const auto* asked = find(write.request);
             m_keys[kv::keyOf(write.operation)].write(write.request, valueAfter(write.operation),
                                                      asked == nullptr ? 0 : asked->begun);
@@ -238,13 +238,14 @@ void ClientHistory::recordResponses(const Step& step)
     });
 }
 
-/// The data of a lost node is void, and clients are told.
+/// Records the writes that were lost with a node, when another node takes over its shard, and
+/// resets the histories of the shard's keys.
 void ClientHistory::forgetLost(const Step& step, EventId event)
 {
     step.forEachWritten<TakeOver>([&](const TakeOver& write) {
         auto& newest = m_granted[write.grant.shard];
         if (write.grant.number < newest) {
-            return; // A lost node received an old order late. Without a lease it does not serve.
+            return; // A lost node got an old Grant late. It has no lease, so it does not serve.
         }
         newest = write.grant.number;
         const auto& machine = step.machine();

@@ -11,17 +11,17 @@
 #include <string>
 #include <vector>
 
-/// The answers that clients got, and whether they are possible.
+/// Records the responses that clients got, and checks whether they are consistent.
 namespace lightcone::protocols::partitioning {
 
-/// The time of an observation: the number of the step.
+/// The logical time of an observation: the number of the step.
 using Tick = std::uint64_t;
 
-/// The value of a key according to an answer.
+/// The value of a key according to a response.
 struct ObservedValue
 {
-    bool anything = false; ///< some value, which is not known
-    std::optional<std::string> value{}; ///< none: the key was absent
+    bool anything = false; ///< true if the key had a value, but which one is unknown
+    std::optional<std::string> value{}; ///< nullopt: the key was absent
 
     [[nodiscard]] bool matches(const std::optional<std::string>& held) const
     {
@@ -33,37 +33,40 @@ struct ObservedValue
     }
 };
 
-/// What the answer says about the key's value before the operation; none for a Put.
+/// Returns what the result reveals about the key's value before the operation. Returns nullopt if
+/// it reveals nothing, as for a Put.
 std::optional<ObservedValue> observedValueOf(const kv::Operation&, const kv::Result&);
 
-/// The values of one key, and when operations wrote and read them. Answers are correct if some
-/// order of the values explains them. One value certainly precedes another if an operation on it
-/// ended before an operation on the other began. So an order exists unless two values precede each
-/// other.
+/// The values of one key, and when operations wrote and read them. The responses are correct if
+/// some order of the values explains them. One value certainly precedes another if an operation on
+/// the first ended before an operation on the second began. So an order exists unless two values
+/// precede each other.
 class KeyHistory
 {
 public:
     using Value = std::optional<std::string>;
 
-    /// A write was executed. The same write again is a retry.
+    /// Records that a write was executed. A second call with the same request is a retry, and is
+    /// ignored.
     void write(RequestId request, Value value, Tick begun);
 
-    /// The client of a write was answered.
+    /// Records that the write's client got its response.
     void acknowledge(RequestId request, Tick now);
 
-    /// Whether an operation that began at `begun` may have seen this value.
+    /// Returns true if an operation that began at `begun` may have seen this value.
     [[nodiscard]] bool allows(const ObservedValue& value, Tick begun) const;
 
-    /// An operation that saw this value was answered.
+    /// Records the response to an operation that saw this value.
     void read(const ObservedValue& value, Tick begun, Tick now);
 
-    /// The value that the key is known to have had before `begun`, for messages.
+    /// Returns the value that the key is known to have had before `begun`, for a violation's text.
     [[nodiscard]] std::string valueBefore(Tick begun) const;
 
-    /// The executed writes that the key certainly lacks if it has this value now.
+    /// Returns the executed writes that are certainly missing if the key has this value now.
     [[nodiscard]] std::vector<RequestId> missingWrites(const Value& value) const;
 
-    /// A node was lost together with its writes: from now on the key has this value.
+    /// Records that a node was lost together with its writes, and that the key has this value from
+    /// now on.
     void resetAfterLoss(Value value, Tick now);
 
     [[nodiscard]] auto remembered() const { return std::tie(m_versions, m_forgets); }
@@ -73,20 +76,20 @@ private:
 
     struct Version
     {
-        RequestId request{}; ///< its writer; none: nobody who may retry
+        RequestId request{}; ///< the write that made it; empty if no client can retry that write
         Value value{};
-        Tick ended = never; ///< when the first operation on it was answered
-        Tick begun = 0; ///< when the newest operation on it began
+        Tick ended = never; ///< when the first operation on this version completed
+        Tick begun = 0; ///< when the newest operation on this version began
     };
 
     using Indexes = boost::container::small_vector<std::size_t, 4>;
     [[nodiscard]] Indexes candidates(const ObservedValue& value, Tick begun) const;
 
     std::vector<Version> m_versions{{{}, {}, 0, 0}};
-    bool m_forgets = false; ///< the oldest versions were removed
+    bool m_forgets = false; ///< true if the oldest versions were removed
 };
 
-/// The operations of a run's clients, as routers and storage nodes show them.
+/// The history of the clients' operations, as observed at routers and storage nodes.
 class ClientHistory
 {
 public:
@@ -100,12 +103,12 @@ public:
 
     void observe(const Step& step, EventId event = {});
 
-    /// A client's newest operation; nullptr for an older one.
+    /// Returns the request's invocation, or nullptr unless it is the client's newest request.
     [[nodiscard]] const Invocation* find(RequestId id) const;
     [[nodiscard]] const KeyHistory& history(const std::string& key) const;
     [[nodiscard]] const std::map<std::string, KeyHistory>& keys() const { return m_keys; }
 
-    /// The writes that went with lost nodes.
+    /// Returns the writes that were lost with their nodes.
     [[nodiscard]] const std::vector<node::Loss>& losses() const { return m_losses.list; }
 
     [[nodiscard]] auto remembered() const
@@ -120,16 +123,16 @@ private:
     void forgetLost(const Step& step, EventId event);
 
     Tick m_now = 0;
-    std::map<NodeId, Invocation> m_invocations; ///< by client, the newest
+    std::map<NodeId, Invocation> m_invocations; ///< each client's newest operation
     std::map<std::string, KeyHistory> m_keys;
     std::map<ShardId, Epoch> m_granted; ///< the newest change that replaced a lost owner
     node::Losses m_losses;
 };
 
-/// What a scan says about a key. The cells must be sorted by key.
+/// Returns the key's value according to a scan. The cells must be sorted by key.
 ObservedValue observedValueOf(const Found& found, const std::string& key);
 
-/// Whether a scan or a projection includes that key.
+/// Returns true if a scan or projection includes the key.
 bool queryIncludes(const Query& query, const std::string& key);
 
 } // namespace lightcone::protocols::partitioning

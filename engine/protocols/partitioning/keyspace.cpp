@@ -74,7 +74,7 @@ bool mergeIntoMap(Places& places, const Place& fresh)
     const bool follows =
         places.empty() || (same == places.end() && !places.back().view().overlaps(fresh.view()));
     if (follows) {
-        places.push_back(fresh); // A whole map arrives in order.
+        places.push_back(fresh); // Fast path: a whole map arrives in order.
         return true;
     }
     Places next;

@@ -17,11 +17,11 @@ namespace lightcone::protocols::partitioning {
 using ShardId = std::uint64_t; ///< from 1
 using Epoch = std::uint64_t; ///< the number of a change of the map, from 1; higher is newer
 
-/// The position of a key in the key space: a text whose order is the order of the space. For ranges
-/// it is the row, for hashes eight hexadecimal digits, for columns "group/row".
+/// The position of a key in the key space, as a string whose sort order is the order of the space.
+/// For ranges it is the row, for hashes eight hexadecimal digits, for columns "group/row".
 using Point = std::string;
 
-/// Compares like strings do. It checks the first byte itself, because most points differ there.
+/// Returns a < b. The first byte is compared inline, because most points differ there.
 inline bool precedes(std::string_view a, std::string_view b)
 {
     if (a.empty() || b.empty() || a.front() == b.front()) {
@@ -45,11 +45,10 @@ struct SpanView
         return (end.empty() || precedes(other.begin, end))
             && (other.end.empty() || precedes(begin, other.end));
     }
-    /// The intersection of the two spans.
     [[nodiscard]] SpanView intersection(SpanView other) const;
 };
 
-/// An interval of points without its end; an empty end means no end.
+/// The half-open interval of points [begin, end). An empty `end` means unbounded.
 struct Span
 {
     Point begin{};
@@ -65,10 +64,10 @@ BOOST_DESCRIBE_STRUCT(Span, (), (begin, end))
 
 using Spans = std::vector<Span>;
 
-/// Removes one span from others.
+/// Returns `spans` without the points in `taken`.
 Spans without(Spans spans, SpanView taken);
 
-/// A shard as maps know it: its points, its owner, and the change that made it so.
+/// An entry of the shard map: a shard's span, its owner, and the epoch of its last change.
 struct Place
 {
     Point begin{};
@@ -76,8 +75,8 @@ struct Place
     ShardId shard = 0;
     Epoch epoch = 0;
     NodeId owner{};
-    NodeId movesTo{}; ///< none: it does not move
-    double share = 0; ///< of the ring, from 0 to 1; 0 if points have no measure
+    NodeId movesTo{}; ///< the target of a move in progress; otherwise empty
+    double share = 0; ///< of the hash ring, from 0 to 1; 0 if keys are not hashed
 
     [[nodiscard]] Span span() const { return {begin, end}; }
     [[nodiscard]] SpanView view() const { return {begin, end}; }
@@ -85,29 +84,32 @@ struct Place
 };
 BOOST_DESCRIBE_STRUCT(Place, (), (begin, end, shard, epoch, owner, movesTo, share))
 
-/// sorted by begin, without overlaps
+/// A shard map: entries sorted by `begin`, without overlaps.
 using Places = std::vector<Place>;
 
-/// The place that contains the point; nullptr if there is none.
+/// Returns the entry that contains the point, or nullptr if there is none.
 const Place* find(const Places& places, std::string_view point);
 
-/// Applies `fresh` to the spans where it is newer than `places`. Returns whether there were any.
+/// Updates the map with `fresh`, wherever `fresh` is newer than the map's entries. Returns true if
+/// it was newer anywhere.
 bool mergeIntoMap(Places& places, const Place& fresh);
 
-/// The part of a key before its first dot; the column follows.
+/// Returns the part of a key before its first dot. The rest is the column.
 std::string_view rowOf(std::string_view key);
 std::string_view columnOf(std::string_view key);
 
-/// Where a scan up to `row` can stop: all keys of earlier rows are less than the result. The row
-/// itself is not enough. For example, row "a" is before row "a-", but its key "a.x" is after it.
+/// Returns the key at which a scan up to `row` can stop: all keys of earlier rows are less than the
+/// result. The row itself is not such a bound. For example, row "a" sorts before row "a-", but its
+/// key "a.x" sorts after "a-".
 std::string keyBoundOf(std::string_view row);
 
-/// A hash as a point, and the share of the ring between two such points.
+/// Helpers for hashed keys: a text's hash, a hash as a point, and the share of the ring that a span
+/// covers.
 std::uint32_t hashOf(std::string_view text);
 Point hashPoint(std::uint32_t hash);
 double shareOf(const Span& span);
 
-/// "[g, n)", "[, g)" for messages.
+/// Formats a span as "[g, n)" or "[, g)".
 std::string textOf(const Span& span);
 
 constexpr auto facets(describe::Tag<Place>)

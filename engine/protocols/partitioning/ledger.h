@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-/// Shared by the invariants: access to a step.
+/// Helpers that the invariants share.
 namespace lightcone::protocols::partitioning {
 
 using node::Verdict;
@@ -19,7 +19,7 @@ class Step : public node::Step<Partitioning>
 public:
     using node::Step<Partitioning>::Step;
 
-    /// "s1", for messages.
+    /// Returns a node's name for a violation's text, such as "s1".
     [[nodiscard]] std::string name(NodeId node) const;
     [[nodiscard]] std::string name() const { return name(node()); }
 };

@@ -16,14 +16,14 @@ void MapService::start(const Moment& moment, Out& out)
     m_version = m_directory.version;
     m_load = m_directory.changes.size() + m_directory.wishes.size();
     for (const auto& each : m_directory.stores) {
-        // It may have granted each node a lease just before it crashed.
+        // The map service may have granted each node a lease just before it crashed.
         m_leases[each.first] = leaseEnd(moment);
     }
     out.applies("startsMap", m_version, m_directory.changes.size());
     resendOrders(moment, out);
 }
 
-/// The latest time, on this node's clock, at which a lease ends if it is renewed now.
+/// Returns the latest time, on this node's clock, at which a lease ends if it is renewed now.
 Instant MapService::leaseEnd(const Moment& moment) const
 {
     const auto longest =
@@ -48,14 +48,14 @@ void MapService::onMessage(const Moment& moment, NodeId from, const Report& news
     }
     if (store->second.membership == Membership::Lost) {
         out.ignoresBecause("the node was declared lost");
-        return; // Without an answer the node has no lease.
+        return; // Without a response, the node gets no lease.
     }
     m_leases[from] = leaseEnd(moment);
     out.applies("hearsReport");
     out.send(from, Heard{news.round, m_directory.version});
     const auto over = std::max<std::int64_t>(news.over.count(), 1);
-    // A report may be older than a move or merge. Its sizes only count for shards that the map
-    // assigns to that node.
+    // A report may be older than a move or merge. Use its sizes only for the shards that the map
+    // assigns to the sender.
     for (const auto& place : m_directory.places) {
         const auto load = std::ranges::lower_bound(news.loads, place.shard, {}, &ShardLoad::shard);
         if (place.owner != from || load == news.loads.end() || load->shard != place.shard) {
@@ -81,7 +81,7 @@ std::size_t MapService::movesInProgress() const
         }));
 }
 
-/// Begins planned moves while there is capacity.
+/// Begins planned merges, and planned moves up to the limit of concurrentMoves.
 void MapService::startPlannedMoves(Out& out)
 {
     startPlannedMerges(out);
@@ -129,7 +129,7 @@ void MapService::startPlannedMerges(Out& out)
             continue;
         }
         if (left->owner != right->owner) {
-            // A shard that must leave its node does not wait for a silent one.
+            // A shard that must leave its node does not wait for a silent target.
             if (!planner().isSilent(left->owner) || isActive(m_directory.stores, right->owner)) {
                 out.ends(subjects::plan(right->shard));
                 out.infers(subjects::plan(right->shard), "", subjects::plan(shard));
@@ -174,7 +174,7 @@ void MapService::beginChange(Change change, Out& out)
     out.arm(Timer::Drive, parameters().retry);
 }
 
-/// Tells the responsible node what to do.
+/// Sends the order for the change's current step to the node that must execute it.
 void MapService::sendOrder(const Change& change, Out& out)
 {
     const auto number = change.number;
@@ -182,7 +182,7 @@ void MapService::sendOrder(const Change& change, Out& out)
     case ChangeKind::Move:
         if (change.step == ChangeStep::Working) {
             if (shouldCancel(change)) {
-                // The move must go on if the owner cannot cancel it, so it gets both orders.
+                // If the owner cannot cancel the move, the move must continue. So send both orders.
                 out.send(change.from, Released{number, change.shard});
             }
             out.send(change.from, Migrate{number, change.shard, change.to});
@@ -218,10 +218,10 @@ void MapService::resendOrders(const Moment& moment, Out& out)
     if (!m_directory.changes.empty() || waitsForLeases) {
         out.arm(Timer::Drive, parameters().retry);
     }
-    startPlannedMoves(out); // Planned changes may have waited for those of a lost node.
+    startPlannedMoves(out); // Planned changes may have waited for a lost node's changes.
 }
 
-/// The new owner has the shard.
+/// Records the new owner in the map, once that node has the shard.
 void MapService::commitHandOver(Epoch number, std::uint64_t keys, Out& out)
 {
     const auto found = m_directory.changes.find(number);
@@ -275,7 +275,7 @@ void MapService::onMessage(const Moment& moment, NodeId, const Reshaped& news, O
         m_averages.erase(change.shard);
         m_averages.erase(change.other);
     }
-    // Wait before the next change: the known load belongs to the old shape.
+    // Wait before the next change, because the known load predates the split or merge.
     Rebalancer(m_node).startCooldown(moment, change.shard);
     Rebalancer(m_node).startCooldown(moment, change.other);
     if (!news.done) {
@@ -290,7 +290,7 @@ void MapService::onMessage(const Moment& moment, NodeId, const Reshaped& news, O
     startPlannedMoves(out);
 }
 
-/// Lost nodes whose leases have ended no longer serve: their shards go to other nodes.
+/// Gives the shards of lost nodes to other nodes, once the lost nodes' leases have ended.
 void MapService::reassignLostShards(const Moment& moment, Out& out)
 {
     const auto stores = m_directory.stores;
@@ -315,7 +315,7 @@ void MapService::reassignLostShards(NodeId lost, Out& out)
         out.applies("closesLost", change.shard, lost);
         commit(EndChange{number, false, {}}, out);
         if (change.kind == ChangeKind::Move && change.step == ChangeStep::Working) {
-            // The shard goes to the remaining one of the two nodes.
+            // The shard goes to whichever end of the move survives.
             const auto* place = m_directory.findShard(change.shard);
             grantShard(*place, lost, takes ? change.from : change.to, out);
         }
@@ -367,7 +367,8 @@ void MapService::endCancelledMove(const Moment& moment, const Change& move, Out&
     startPlannedMoves(out);
 }
 
-/// A merge with the shard to the left would begin the same move again.
+/// Cancels a planned merge of `right` with its left neighbour, which would begin the same move
+/// again.
 void MapService::cancelMerge(ShardId right, Out& out)
 {
     const auto& places = m_directory.places;
@@ -377,8 +378,8 @@ void MapService::cancelMerge(ShardId right, Out& out)
     }
 }
 
-/// Time counts only while reports arrive: a map service that was paused or cut off suspects nobody.
-/// Returns whether a node has become silent, or is back.
+/// Updates each node's silence, and returns true if a node has become silent or is back. Time
+/// counts only while reports arrive, so a map service that was paused or cut off suspects nobody.
 bool MapService::updateSuspicion(const Moment& moment, NodeId reporter)
 {
     if (parameters().silentAfter == 0) {
@@ -396,7 +397,8 @@ bool MapService::updateSuspicion(const Moment& moment, NodeId reporter)
     return isNews;
 }
 
-/// Shards of drained and lost nodes do not wait for a silent target, if there is another.
+/// Redirects the shards of drained and lost nodes from a silent target to a node that reports, if
+/// there is one.
 void MapService::retargetMoves(Out& out)
 {
     for (const auto& place : m_directory.places) {

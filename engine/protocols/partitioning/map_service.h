@@ -5,7 +5,8 @@
 
 namespace lightcone::protocols::partitioning {
 
-/// The only node that decides which node owns which shard. It completes each change.
+/// The role of the one node that decides who owns each shard. It drives each change of the map to
+/// completion.
 class MapService : public RoleView
 {
 public:

@@ -6,7 +6,7 @@
 /// The subjects of this protocol's marks.
 namespace lightcone::protocols::partitioning::subjects {
 
-/// Why the map service wants to move or merge the shard.
+/// Subject for why the map service plans to move or merge the shard.
 inline node::Subject plan(ShardId shard)
 {
     return {"plan", shard};
@@ -17,13 +17,13 @@ inline node::Subject change(Epoch number)
     return {"change", number};
 }
 
-/// The pieces of a move.
+/// Subject for the transfer of a move's pieces.
 inline node::Subject copy(Epoch number)
 {
     return {"copy", number};
 }
 
-/// Why the storage node has no lease; on the map service, why it gets none.
+/// Subject for why the storage node has no lease or, on the map service, why it is granted none.
 inline node::Subject lease(NodeId store)
 {
     return {"lease", store.value};

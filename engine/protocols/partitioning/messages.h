@@ -23,7 +23,7 @@ using NodeSet = FlatSet<NodeId>;
 /// A router asks for the map.
 struct AskMap
 {
-    Epoch version = 0; ///< the version that it has
+    Epoch version = 0; ///< the version that the sender already has
 };
 BOOST_DESCRIBE_STRUCT(AskMap, (), (version))
 
@@ -34,11 +34,12 @@ struct NewMap
 };
 BOOST_DESCRIBE_STRUCT(NewMap, (), (version, places))
 
-/// A router asks the owner of a key, as far as it knows. The old owner of a shard forwards it.
+/// A client's operation, which a router sends to the key's owner according to its copy of the map.
+/// During a handover, the old owner forwards it to the new owner.
 struct Do
 {
     RequestId request{};
-    NodeId router{}; ///< the router that gets the answer
+    NodeId router{}; ///< the router that gets the response
     ShardId shard = 0;
     Epoch epoch = 0; ///< the epoch of the shard, as the sender knows it
     kv::Operation operation{};
@@ -49,40 +50,42 @@ struct Done
 {
     RequestId request{};
     ShardId shard = 0;
-    Epoch epoch = 0; ///< of the shard that answered
+    Epoch epoch = 0; ///< the epoch of the shard that served the operation
     kv::Result result{};
 };
 BOOST_DESCRIBE_STRUCT(Done, (), (request, shard, epoch, result))
 
-/// Asks for all keys in some spans, each with the shard and epoch that the router knows.
+/// Requests the cells in the given spans, for a scan or projection. Each span names the shard and
+/// epoch that the router knows.
 struct Gather
 {
     RequestId request{};
     Places spans{};
-    std::string from{}; ///< rows from here
-    std::optional<std::string> to{}; ///< up to this row, excluded; none: only the first row
-    std::set<std::string> columns{}; ///< none: all of them
+    std::string from{}; ///< the first row
+    std::optional<std::string> to{}; ///< the end row, exclusive; nullopt: only the row `from`
+    std::set<std::string> columns{}; ///< empty: all columns
 };
 BOOST_DESCRIBE_STRUCT(Gather, (), (request, spans, from, to, columns))
 
 struct Gathered
 {
     RequestId request{};
-    Spans covered{}; ///< none: the cells exceed maxScanBytes
+    Spans covered{}; ///< the spans that were read; empty if the cells exceed maxScanBytes
     Cells cells{};
 };
 BOOST_DESCRIBE_STRUCT(Gathered, (), (request, covered, cells))
 
-/// The result of a scan must fit into one message of real nodes.
+/// Limits a scan's result, which must fit into one message between real nodes.
 constexpr std::size_t maxScanBytes = std::size_t{30} << 20;
 
-/// The size of a cell in a scan: its key, its value, and 4 bytes for their encoded lengths.
+/// Returns the size of a cell in a scan: its key, its value, and 4 bytes for their encoded lengths.
 inline std::size_t scanBytesOf(const std::string& key, const std::string& value)
 {
     return key.size() + value.size() + 4;
 }
 
-/// Wrong node: the sender used another version of the map. Contains what this node knows.
+/// Rejects a request that this node may not serve, usually because the router has another version
+/// of the map. Contains the map entries that this node knows for the requested keys.
 struct Moved
 {
     RequestId request{};
@@ -99,10 +102,10 @@ struct Migrate
 };
 BOOST_DESCRIBE_STRUCT(Migrate, (), (number, shard, to))
 
-/// One piece of a moving shard. The last one hands it over.
+/// One piece of a moving shard. The last piece hands the shard over.
 ///
-/// With attempt 0 it is a probe, which has no content, and whose number from 1 is in `piece`. The
-/// target only confirms it. Nodes before release 0.6 ignore it.
+/// With attempt 0 the message is a probe: it has no content, and `piece` numbers the probes from 1.
+/// The target only acknowledges a probe. Nodes before release 0.6 ignore probes.
 struct Copy
 {
     Epoch number = 0;
@@ -113,7 +116,7 @@ struct Copy
     std::uint64_t piece = 0;
     Cells cells{};
     bool last = false;
-    Sessions sessions{}; ///< in the last piece
+    Sessions sessions{}; ///< only in the last piece
 };
 BOOST_DESCRIBE_STRUCT(Copy, (), (number, shard, begin, end, attempt, piece, cells, last, sessions))
 
@@ -126,7 +129,7 @@ struct Copied
 };
 BOOST_DESCRIBE_STRUCT(Copied, (), (number, shard, attempt, piece))
 
-/// The new owner serves the shard now. Sent to the old owner and to the map service.
+/// The new owner tells the old owner and the map service that it now serves the shard.
 struct Adopted
 {
     Epoch number = 0;
@@ -135,7 +138,7 @@ struct Adopted
 };
 BOOST_DESCRIBE_STRUCT(Adopted, (), (number, shard, keys))
 
-/// The old owner confirms Adopted.
+/// The old owner tells the map service that it has received Adopted.
 struct Handed
 {
     Epoch number = 0;
@@ -152,8 +155,8 @@ struct Release
 };
 BOOST_DESCRIBE_STRUCT(Release, (), (number, shard))
 
-/// The old owner confirms Release. From the map service, it asks the owner to cancel that move.
-/// Nodes that cannot cancel ignore it.
+/// The old owner confirms Release. In the other direction, from the map service, the message asks
+/// the owner to cancel the move. Nodes that cannot cancel moves ignore it.
 struct Released
 {
     Epoch number = 0;
@@ -161,7 +164,8 @@ struct Released
 };
 BOOST_DESCRIBE_STRUCT(Released, (), (number, shard))
 
-/// A shard of a lost node now belongs to this node, with the data that it has, or empty.
+/// The map service gives the receiver a shard of a lost node. The receiver starts with the data
+/// that it has of the shard, if any.
 struct Grant
 {
     Epoch number = 0;
@@ -176,7 +180,7 @@ struct SplitShard
     Epoch number = 0;
     ShardId shard = 0;
     ShardId into = 0; ///< the id of the right half
-    Point at{}; ///< where; empty: the owner chooses
+    Point at{}; ///< the split point; empty: the owner chooses
 };
 BOOST_DESCRIBE_STRUCT(SplitShard, (), (number, shard, into, at))
 
@@ -188,7 +192,8 @@ struct MergeShards
 };
 BOOST_DESCRIBE_STRUCT(MergeShards, (), (number, left, right))
 
-/// The result of a split (with its place) or a merge. A cancelled move is not done.
+/// The result of a split, with its split point, or of a merge. With `done` false, it also reports a
+/// cancelled move.
 struct Reshaped
 {
     Epoch number = 0;
@@ -207,16 +212,16 @@ struct ShardLoad
 };
 BOOST_DESCRIBE_STRUCT(ShardLoad, (), (shard, keys, requests))
 
-/// Shows that a storage node is alive.
+/// A storage node's heartbeat to the map service, with the load of its shards.
 struct Report
 {
     std::uint64_t round = 0;
-    Duration over{}; ///< since the last one
+    Duration over{}; ///< the time since the previous report
     std::vector<ShardLoad> loads{};
 };
 BOOST_DESCRIBE_STRUCT(Report, (), (round, over, loads))
 
-/// The report has arrived. The node may serve for one lease from the moment when it sent the
+/// Acknowledges a Report. The storage node may serve for one lease, counted from when it sent the
 /// report.
 struct Heard
 {
@@ -229,7 +234,7 @@ using Message = std::variant<AskMap, NewMap, Do, Done, Gather, Gathered, Moved, 
                              Copied, Adopted, Handed, Release, Released, Grant, SplitShard,
                              MergeShards, Reshaped, Report, Heard>;
 
-/// All rows from one up to another (excluded), with some columns or all.
+/// Reads the rows in [from, to). If `columns` is empty, all columns are read.
 struct Scan
 {
     std::string from{};
@@ -238,7 +243,7 @@ struct Scan
 };
 BOOST_DESCRIBE_STRUCT(Scan, (), (from, to, columns))
 
-/// Some columns of one row, or all.
+/// Reads the given columns of one row. If `columns` is empty, all columns are read.
 struct Project
 {
     std::string row{};
@@ -253,14 +258,15 @@ struct Add
 };
 BOOST_DESCRIBE_STRUCT(Add, (), (node))
 
-/// Moves everything from a storage node to others.
+/// Moves all shards from a storage node to the other nodes.
 struct Drain
 {
     NodeId node{};
 };
 BOOST_DESCRIBE_STRUCT(Drain, (), (node))
 
-/// A storage node has failed and will not come back. Data that only it had is lost.
+/// Declares that a storage node has failed and will not come back. Data that only this node had is
+/// lost.
 struct Lose
 {
     NodeId node{};
@@ -282,14 +288,15 @@ struct Split
 };
 BOOST_DESCRIBE_STRUCT(Split, (), (shard, at))
 
-/// Merges a shard with the one to its right.
+/// Merges a shard with its right neighbour.
 struct Merge
 {
     ShardId shard = 0;
 };
 BOOST_DESCRIBE_STRUCT(Merge, (), (shard))
 
-/// Distributes shards evenly, or as the hash says.
+/// Distributes the shards evenly or, with a hash strategy, moves them to the nodes that the hash
+/// assigns.
 struct Rebalance
 {
 };
@@ -298,7 +305,7 @@ BOOST_DESCRIBE_STRUCT(Rebalance, (), ())
 using Request = std::variant<kv::Put, kv::Get, kv::Delete, kv::Cas, Scan, Project, Add, Drain, Lose,
                              Move, Split, Merge, Rebalance>;
 
-/// The result of a scan or a projection, and the nodes that were involved.
+/// The result of a scan or projection, and the storage nodes that contributed to it.
 struct Found
 {
     Cells cells{};
@@ -306,8 +313,9 @@ struct Found
 };
 BOOST_DESCRIBE_STRUCT(Found, (), (cells, nodes))
 
-/// The operator's request is recorded. How many shards will move, their share of the key space, and
-/// the minimum share that would have to move (0 if points have no measure).
+/// Confirms that an operator's request is recorded. `moves` is the number of shards that will move,
+/// `share` their share of the key space, and `least` the min share that any strategy would have to
+/// move (0 unless the request changes the set of nodes).
 struct Planned
 {
     Epoch version = 0;

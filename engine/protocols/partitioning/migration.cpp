@@ -15,11 +15,11 @@ namespace {
 /// rounds.
 constexpr std::uint32_t maxCatchUpRounds = 4;
 
-/// A target of an earlier release answers no probe. It gets the piece again after so many, and
-/// again whenever their number has doubled.
+/// A target of an earlier release ignores probes. It gets the piece again after this many probes,
+/// and again whenever their number has doubled.
 constexpr std::uint64_t probesBeforeRepeat = 32;
 
-/// About the size of the current piece.
+/// Estimates the size of the current piece.
 std::size_t pieceBytes(const Outgoing& going, const Shard& shard)
 {
     constexpr std::size_t sessionBytes = 8;
@@ -107,7 +107,8 @@ void Migration::nextPiece(ShardId id, Out& out)
     going.cells.clear();
     if (going.phase == Phase::Copying) {
         going.cells = takeCells(going.rest, entries, parameters().chunk);
-        // A handover cannot be cancelled, so even an empty shard waits for one answer before it.
+        // A handover cannot be cancelled. So even an empty shard first sends one piece, and waits
+        // for the target's response.
         if (going.cells.empty() && (going.piece > 0 || !parameters().cancelsMoves)) {
             going.phase = Phase::CatchingUp;
         }
@@ -151,8 +152,8 @@ void Migration::sendPiece(ShardId id, Out& out)
     out.arm(Timer::Resend, parameters().retry, id);
 }
 
-/// A large piece may still be on its way, and a second copy would hold up all that follow. So a
-/// probe goes after it instead.
+/// Repeats an unacknowledged piece. A large piece may still be in flight, and a second copy would
+/// delay all later messages, so a probe is sent instead.
 void Migration::resendPiece(ShardId id, Out& out)
 {
     const auto going = m_outgoing.find(id);
@@ -174,7 +175,8 @@ void Migration::resendPiece(ShardId id, Out& out)
     sendPiece(id, out);
 }
 
-/// Links keep their order: if the probe was sent after the piece, that or its answer is lost.
+/// Links keep messages in order. So if the probe was sent after the piece, either the piece or its
+/// acknowledgement is lost, and the piece is sent again.
 void Migration::onProbeResponse(const Copied& answer, Out& out)
 {
     auto& probes = m_probes[answer.shard];
@@ -194,7 +196,7 @@ void Migration::stopSending(ShardId id, Out& out)
     out.disarm(Timer::Resend, id);
 }
 
-/// A key was written while its shard is being copied.
+/// Records that a key was written while its shard is being copied, so that the key is sent again.
 void Migration::recordDirtyKey(ShardId id, const std::string& key)
 {
     const auto going = m_outgoing.find(id);
@@ -356,8 +358,8 @@ void Migration::onMessage(const Moment& moment, NodeId from, const Grant& grant,
     StorageNode(m_node).serveHeldRequests(moment, grant.shard, out);
 }
 
-/// Only the owner can cancel a move, because only it knows whether the handover has begun. It
-/// answers the Migrate that follows this order.
+/// Only the owner can cancel a move, because only the owner knows whether the handover has begun.
+/// The owner reports the result in its response to the Migrate that follows this order.
 void Migration::cancelMove(const Released& order, Out& out)
 {
     const auto found = m_holdings.shards.find(order.shard);
@@ -384,7 +386,8 @@ void Migration::cancelMove(const Released& order, Out& out)
     out.note("keeps shard {}: its move is cancelled", order.shard);
 }
 
-/// The target discards the pieces of moves that the map has begun, and no longer shows.
+/// On the target, discards the pieces of cancelled moves: the map is new enough to contain the
+/// move, but no longer shows it.
 void Migration::discardCancelled(const NewMap& map, Out& out)
 {
     std::vector<Copy> ended;

@@ -4,8 +4,8 @@
 
 namespace lightcone::protocols::partitioning {
 
-/// On a storage node: both ends of a move. It copies a shard, catches up and hands it over, or
-/// receives and adopts one.
+/// Both ends of a move, on storage nodes. The source copies a shard, catches up with new writes,
+/// and hands the shard over. The target receives and adopts the shard.
 class Migration : public RoleView
 {
 public:

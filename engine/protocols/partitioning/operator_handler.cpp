@@ -8,7 +8,8 @@
 
 namespace lightcone::protocols::partitioning {
 
-/// Whether this request of the operator was already decided.
+/// Returns true if the request was already decided or is outdated. A retry of the client's last
+/// request gets the stored response.
 bool OperatorHandler::repeatResponse(RequestId id, Out& out) const
 {
     const auto known = m_directory.answered.find(id.client);
@@ -162,7 +163,7 @@ void OperatorHandler::handleRequest(const Moment&, RequestId id, const Lose& ord
     out.arm(Timer::Drive, parameters().retry);
 }
 
-/// Moves that the operator requested explicitly.
+/// Plans moves that an operator has requested explicitly, and responds.
 void OperatorHandler::planMoves(RequestId id, const std::vector<Wish>& wishes, Out& out)
 {
     double share = 0;

@@ -5,8 +5,8 @@
 
 namespace lightcone::protocols::partitioning {
 
-/// On the map service: the requests of operators. The answer contains the decision; the moves
-/// follow.
+/// Handles operators' requests on the map service. The response contains the decision; the moves
+/// happen afterwards.
 class OperatorHandler : public RoleView
 {
 public:

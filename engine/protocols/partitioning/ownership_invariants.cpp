@@ -11,7 +11,7 @@
 namespace lightcone::protocols::partitioning {
 namespace {
 
-/// Only the newest owner of a shard serves it, until it hands the shard over.
+/// Checks that only the newest owner of a shard serves it, and only until it hands the shard over.
 class OneOwner
 {
 public:
@@ -31,7 +31,7 @@ public:
         const auto claim = [&](ShardId shard, Epoch epoch) {
             auto& known = m_claims[shard];
             if (known.epoch > epoch && isLost(step)) {
-                return; // It received an old order late. Without a lease it does not serve.
+                return; // A lost node got an old order late. It has no lease, so it does not serve.
             }
             if (known.epoch >= epoch && known.node != step.node() && !verdict) {
                 verdict =
@@ -83,7 +83,7 @@ private:
     {
         Epoch epoch = 0;
         NodeId node{};
-        NodeId handedTo{}; ///< none until it was handed over
+        NodeId handedTo{}; ///< empty until the shard is handed over
     };
 
     Verdict checkOwner(const Step& step, const Done& done) const
@@ -107,7 +107,8 @@ private:
         return std::nullopt;
     }
 
-    /// Whether the map service considers the node lost, so that its shards belong to others.
+    /// Returns true if the map service considers the node lost, so that its shards belong to
+    /// others.
     static bool isLost(const Step& step)
     {
         const auto* map = step.machineOf(mapId(step.machine().parameters()));
@@ -119,7 +120,8 @@ private:
         return store != stores.end() && store->second.membership == Membership::Lost;
     }
 
-    /// Anything that was not on disk when the node crashed was never visible.
+    /// Resets a restarted node's claims to what its disk has. Changes that had not reached the disk
+    /// before the crash were never visible.
     void rollBackToDisk(const Step& step)
     {
         const auto& shards = step.machine().holdings().shards;
@@ -134,7 +136,7 @@ private:
         }
     }
 
-    /// At the first observation of a node, its current shards tell what it took over earlier.
+    /// At the first observation of a node, derives its earlier claims from its current shards.
     void initFromState(const Step& step)
     {
         for (const auto& [id, shard] : step.machine().holdings().shards) {
@@ -202,7 +204,7 @@ private:
     std::map<NodeId, NodeVersions> m_known;
 };
 
-/// The map gives each key to one storage node.
+/// Checks that the map gives each key to exactly one storage node.
 class WholeMap
 {
 public:
@@ -254,7 +256,7 @@ public:
         if (!step.there() || step.machine().role() != Role::MapService) {
             return std::nullopt;
         }
-        // Stalled moves go on when their node is back, so the limit holds when a move begins.
+        // Stalled moves resume when their node is back, so check the limit only when a move begins.
         const auto& directory = step.machine().directory();
         const auto before = std::exchange(m_version, directory.version);
         const bool begins = std::ranges::any_of(directory.changes, [&](const auto& each) {

@@ -9,7 +9,7 @@
 namespace lightcone::protocols::partitioning {
 namespace {
 
-/// The words of a text, separated by blanks and commas.
+/// Splits the text at spaces and commas.
 std::vector<std::string> splitAtBlanks(std::string_view text)
 {
     std::vector<std::string> words;

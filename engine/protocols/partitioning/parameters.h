@@ -26,7 +26,7 @@ enum class Strategy : std::uint8_t {
 };
 BOOST_DESCRIBE_ENUM(Strategy, Range, Modulo, Consistent, Rendezvous, Column)
 
-/// Mistakes that people really make with partitioning.
+/// Injected bugs. Each is a mistake that occurs in real partitioned systems.
 enum class Mistake : std::uint8_t {
     None,
     NoVersionCheck,
@@ -69,27 +69,29 @@ BOOST_DESCRIBE_STRUCT(Parameters, (),
                        report, retention, lease, leaseDriftBound, mistake, cancelsMoves,
                        silentAfter, loadMemory, release))
 
-/// Whether keys are placed by their hash, so that the set of nodes determines the owners.
+/// Returns true if keys are placed by their hash, so that the set of nodes determines the owners.
 constexpr bool isHashed(Strategy strategy)
 {
     return strategy == Strategy::Modulo || strategy == Strategy::Consistent
         || strategy == Strategy::Rendezvous;
 }
 
-/// The relative share of keys of each storage node.
+/// Each storage node's relative share of the keys.
 using Weights = boost::container::flat_map<NodeId, std::uint32_t>;
 
-/// "s1=2 s4=3"; other nodes have weight 1. The error names the wrong word.
+/// Parses `weights`, such as "s1=2 s4=3". Unlisted nodes have weight 1. An error names the invalid
+/// entry.
 Result<Weights> parseWeights(const Parameters&);
 
-/// The first keys of the second, third, … range in ascending order: "g n t".
+/// Parses `bounds`, such as "g n t": the first key of each range after the first, in ascending
+/// order.
 Result<std::vector<std::string>> parseBounds(const Parameters&);
 
-/// Columns that belong together: "name price | text | stock". The first group also takes keys
-/// without a column.
+/// Parses `groups`, such as "name price | text | stock": the columns that are stored together. The
+/// first group also gets the keys without a column.
 Result<std::vector<std::vector<std::string>>> parseGroups(const Parameters&);
 
-/// Returns one sentence about the first parameter that is out of range.
+/// Returns an error that describes the first parameter that is out of range.
 Result<void> validate(const Parameters&);
 
 // Node ids: routers come first, then the map service, then storage nodes including spare ones.
@@ -97,7 +99,7 @@ Result<void> validate(const Parameters&);
 [[nodiscard]] NodeId mapId(const Parameters&);
 [[nodiscard]] NodeId storeId(const Parameters&, std::uint32_t number);
 
-/// All storage nodes, including spare ones.
+/// Returns all storage nodes, including the spares.
 [[nodiscard]] std::vector<NodeId> storeIds(const Parameters&);
 
 } // namespace lightcone::protocols::partitioning

@@ -70,7 +70,7 @@ void Partitioning::deliver(const Moment& moment, NodeId from, const Held& messag
 
 void Partitioning::onMessage(const Moment& moment, NodeId from, const Message& message, Out& out)
 {
-    // These three have a second meaning for another role.
+    // These three messages have a second meaning, which depends on the receiver's role.
     const auto* map = std::get_if<NewMap>(&message);
     const auto* released = std::get_if<Released>(&message);
     const auto* adopted = std::get_if<Adopted>(&message);

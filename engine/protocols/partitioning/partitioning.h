@@ -17,16 +17,16 @@
 namespace lightcone::protocols::partitioning {
 
 enum class Timer : std::uint8_t {
-    Again, ///< router: an operation has no answer yet
+    Again, ///< router: an operation has no response yet
     Drive, ///< map service: a change is not complete yet
     Report, ///< storage node: reports to the map service
-    Resend, ///< storage node: a piece of a shard has no answer yet
+    Resend, ///< storage node: a piece of a shard is not acknowledged yet
     Discard, ///< storage node: discards an old copy
 };
 BOOST_DESCRIBE_ENUM(Timer, Again, Drive, Report, Resend, Discard)
 
-/// A router, the map service or a storage node of a partitioned store. It holds the state, and
-/// passes each input to the class of its role.
+/// A router, the map service or a storage node of a partitioned store. This class holds the state,
+/// and passes each input to the class of the node's role.
 class Partitioning
 {
 public:
@@ -56,7 +56,7 @@ public:
     [[nodiscard]] const Placement& placement() const { return *m_placement; }
     [[nodiscard]] Role role() const { return m_role; }
 
-    /// The newest known version of the map.
+    /// Returns the newest version of the map that this node knows of.
     [[nodiscard]] Epoch version() const { return m_version; }
     [[nodiscard]] const Places& shardMap() const { return m_places; }
     [[nodiscard]] const std::map<RequestId, Ask>& pendingRequests() const { return m_asks; }
@@ -83,7 +83,7 @@ private:
     [[nodiscard]] NodeId mapService() const { return mapId(parameters()); }
     [[nodiscard]] std::string nameOf(NodeId node) const;
 
-    /// Changes the state in memory in the same way as on disk.
+    /// Applies the write to the state in memory, and writes it to disk.
     void commit(Write write, Out& out);
 
     node::Seat<Partitioning> m_seat;
@@ -91,7 +91,9 @@ private:
 
     Role m_role = Role::Router;
     Epoch m_version = 0;
-    std::uint64_t m_load = 0; ///< its load: operations, requests since the last report
+    /// Router: pending requests. Map service: pending changes. Storage node: requests since the
+    /// last report.
+    std::uint64_t m_load = 0;
     Directory m_directory{};
     Holdings m_holdings{};
     Places m_places{}; ///< a router's copy of the map
@@ -101,18 +103,17 @@ private:
     PerNode<StoreLoad> m_loads{};
     double m_skew = 0; ///< the highest load of a storage node divided by the mean
     std::map<ShardId, KnownLoad> m_known{};
-    std::map<ShardId, Instant> m_quiet{}; ///< was split or merged recently; stays unchanged until
-                                          ///< then
+    std::map<ShardId, Instant> m_quiet{}; ///< when each recently changed shard's cooldown ends
     Instant m_balancedAt{}; ///< when shards were last moved because of their load
     PerNode<Instant> m_leases{}; ///< when the lease of each storage node ends at the latest
     std::map<ShardId, Outgoing> m_outgoing{};
-    std::vector<Do> m_held{}; ///< for shards that are about to arrive
+    std::vector<Do> m_held{}; ///< requests that wait for an incoming shard
     std::map<ShardId, Asked> m_asked{};
-    std::uint64_t m_round = 0; ///< the number of reports
-    std::map<std::uint64_t, Instant> m_reports{}; ///< when unanswered reports were sent
+    std::uint64_t m_round = 0; ///< the number of the last report
+    std::map<std::uint64_t, Instant> m_reports{}; ///< when each unacknowledged report was sent
     Instant m_reportedAt{};
     Instant m_leaseUntil{};
-    PerNode<Duration> m_silences{}; ///< for how long only other nodes have reported
+    PerNode<Duration> m_silences{}; ///< how long each node has been silent while others reported
     Instant m_heardAt{}; ///< when the newest report arrived
     std::map<ShardId, AverageLoad> m_averages{};
     Deadlines m_deadlines{};
@@ -147,7 +148,7 @@ constexpr auto facets(Tag<Partitioning>)
 
 } // namespace lightcone::protocols::partitioning
 
-// Instantiated once, in protocol.cpp, because the code that follows from the field lists is large.
+// Instantiated once, in protocol.cpp, because the field lists generate much code.
 namespace lightcone::node {
 extern template class TypedPayload<protocols::partitioning::Message>;
 extern template class TypedPayload<protocols::partitioning::Request>;

@@ -11,7 +11,7 @@
 namespace lightcone::protocols::partitioning {
 namespace {
 
-/// "price/": the prefix of rows in a group of columns.
+/// Returns the prefix of the points in a group of columns, such as "price/".
 std::string prefixOf(const std::vector<std::string>& group)
 {
     return group.front() + "/";

@@ -33,32 +33,34 @@ BOOST_DESCRIBE_STRUCT(Store, (), (weight, membership))
 
 using Stores = boost::container::flat_map<NodeId, Store>;
 
-/// What a strategy says about keys, shards and nodes: a pure function of the parameters.
+/// Maps keys to points, and shards to nodes, according to the strategy. Its results depend only on
+/// the parameters and the arguments.
 class Placement
 {
 public:
     /// The parameters must be valid.
     explicit Placement(const Parameters&);
 
-    /// Nothing if the key's column belongs to no group.
+    /// Returns the key's position in the key space, or nullopt if its column belongs to no group.
     [[nodiscard]] std::optional<Point> pointOf(std::string_view key) const;
 
-    /// The points of a row's columns; all columns if none are given. Columns without a group are
-    /// ignored.
+    /// Returns the points of a row's columns, or of all its columns if `columns` is empty. Columns
+    /// without a group are ignored.
     [[nodiscard]] Spans pointsOfRow(const std::string& row,
                                     const std::set<std::string>& columns) const;
 
-    /// The points of the rows from `from` up to `to` (excluded); an empty `to` is the end.
+    /// Returns the spans that contain the rows in [from, to). An empty `to` means unbounded.
     [[nodiscard]] Spans spansOfRows(const std::string& from, const std::string& to,
                                     const std::set<std::string>& columns) const;
 
-    /// The initial stores, without spare ones.
+    /// Returns the initial storage nodes, without the spares.
     [[nodiscard]] Stores initialStores() const;
 
-    /// The initial map, epoch 1.
+    /// Returns the initial map, which has epoch 1.
     [[nodiscard]] Places initialShardMap() const;
 
-    /// The owner of the place for these stores. Only for hashes; none if there is no active store.
+    /// Returns the node among `stores` that a hash strategy assigns to the shard. The result is
+    /// empty for other strategies, and if no node is active.
     [[nodiscard]] NodeId ownerOf(const Place& place, const Stores& stores) const;
 
     [[nodiscard]] const Weights& weights() const { return m_weights; }
@@ -79,12 +81,12 @@ private:
     Parameters m_parameters;
     Weights m_weights;
     std::vector<std::vector<std::string>> m_groups;
-    std::map<std::string, std::size_t, std::less<>> m_groupOf; ///< by column
-    std::vector<Token> m_tokens; ///< of all possible nodes, clockwise
+    std::map<std::string, std::size_t, std::less<>> m_groupOf; ///< the group index of each column
+    std::vector<Token> m_tokens; ///< the ring tokens of all possible nodes, clockwise
 };
 
-/// The score of a node for a slot: the highest one owns it. Weights follow Schindelhauer and
-/// Schomaker 2005.
+/// Returns a node's score for a slot; the node with the highest score owns the slot. Weights follow
+/// Schindelhauer and Schomaker 2005.
 double rendezvousScore(NodeId node, ShardId slot, std::uint32_t weight);
 
 constexpr auto tones(describe::Tag<Membership>)
@@ -95,7 +97,7 @@ constexpr auto tones(describe::Tag<Membership>)
                       EnumeratorTone{"Lost", Tone::Bad}};
 }
 
-/// Whether the node takes shards.
+/// Returns true if the node accepts shards: it is in `stores`, and neither draining nor lost.
 bool isActive(const Stores& stores, NodeId node);
 
 } // namespace lightcone::protocols::partitioning

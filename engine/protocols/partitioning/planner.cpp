@@ -5,11 +5,11 @@
 namespace lightcone::protocols::partitioning {
 namespace {
 
-/// An automatic move leaves its target at least this share below the load that its source had.
-/// It is also the least gain of a whole plan.
+/// After an automatic move, the target's load must be at least this fraction below the source's
+/// load before the move. This is also the min gain of a whole plan.
 constexpr double minGain = 0.1;
 
-/// Whether a difference is more than three standard deviations.
+/// Returns true if the difference is more than three standard deviations.
 bool exceedsNoise(double difference, double variance)
 {
     return difference > 0 && difference * difference > 9 * variance;
@@ -17,8 +17,8 @@ bool exceedsNoise(double difference, double variance)
 
 } // namespace
 
-/// Silence decides only where shards go and when, never who owns them, so a wrong suspicion loses
-/// nothing.
+/// Returns true if the node has missed more than silentAfter reports. Silence affects only where
+/// and when shards move, never who owns them, so a wrong suspicion loses no data.
 bool Planner::isSilent(NodeId node) const
 {
     const auto silence = m_silences.find(node);
@@ -26,13 +26,13 @@ bool Planner::isSilent(NodeId node) const
         && silence->second > parameters().silentAfter * parameters().report;
 }
 
-/// Whether the change waits for a node that does not report.
+/// Returns true if the change waits for a node that does not report.
 bool Planner::isStalled(const Change& change) const
 {
     return isSilent(change.to) || (change.kind != ChangeKind::Grant && isSilent(change.from));
 }
 
-/// Whether the shard cannot go to its destination before a silent node is back.
+/// Returns true if the shard cannot reach its destination until a silent node is back.
 bool Planner::isPostponed(ShardId shard) const
 {
     const auto* place = m_directory.findShard(shard);
@@ -41,7 +41,7 @@ bool Planner::isPostponed(ShardId shard) const
         || (place != nullptr && (isSilent(place->owner) || isSilent(destinationOf(*place))));
 }
 
-/// The active stores that report. If none does, all active ones.
+/// Returns the active storage nodes that report, or all active nodes if none reports.
 Stores Planner::eligibleStores(const Stores& stores) const
 {
     Stores active;
@@ -57,7 +57,7 @@ Stores Planner::eligibleStores(const Stores& stores) const
     return heard.empty() ? active : heard;
 }
 
-/// The node for a shard that cannot stay with its owner.
+/// Returns the node that should get a shard that cannot stay with its owner.
 NodeId Planner::fallbackOwnerOf(const Place& place) const
 {
     const auto stores = eligibleStores(m_directory.stores);
@@ -73,7 +73,7 @@ NodeId Planner::destinationOf(const Place& place) const
                                             : place.owner;
 }
 
-/// The shards that move if these are the nodes.
+/// Returns the moves that are needed when the set of storage nodes becomes `after`.
 std::vector<Wish> Planner::movesForResize(const Stores& after, NodeId changed) const
 {
     const auto member = after.find(changed);
@@ -95,7 +95,7 @@ std::vector<Wish> Planner::movesForResize(const Stores& after, NodeId changed) c
     return wishes;
 }
 
-/// The share of the key space that must move so that every node has its weight's share.
+/// Returns the share of the key space that must move so that each node's share matches its weight.
 double Planner::minShareToMove(const Stores& after, NodeId changed) const
 {
     const auto member = after.find(changed);
@@ -119,8 +119,8 @@ AverageLoad Planner::averageOf(ShardId shard) const
     return found == m_averages.end() ? AverageLoad{} : found->second;
 }
 
-/// Where a merge can undo the split, the average must agree unless the report is far above the
-/// limit.
+/// Returns true if the shard's request rate calls for a split. If a merge could undo the split, the
+/// average must exceed splitLoad too, unless the reported rate is far above it.
 bool Planner::isHot(ShardId shard, std::uint64_t rate) const
 {
     const auto& given = parameters();
@@ -133,7 +133,8 @@ bool Planner::isHot(ShardId shard, std::uint64_t rate) const
                         given.splitLoad / inSeconds(given.report));
 }
 
-/// Whether a node is overloaded on average. That is unknown while a shard has no report.
+/// Returns true if a node's average load is too high. Returns false while a shard has no report
+/// yet.
 bool Planner::isSkewLasting() const
 {
     std::map<NodeId, double> loads;
@@ -154,7 +155,7 @@ bool Planner::isSkewLasting() const
         >= maxSkew * all;
 }
 
-/// A shard's share of the whole: of the ring, or of the keys if points have no measure.
+/// Returns the shard's share of the hash ring or, if keys are not hashed, its share of all keys.
 double Planner::keySpaceShareOf(const Place& place) const
 {
     if (isHashed(parameters().strategy)) {
@@ -172,7 +173,8 @@ double Planner::keySpaceShareOf(const Place& place) const
     return static_cast<double>(keys) / static_cast<double>(all);
 }
 
-/// Weighs shards by requests; without requests by keys. An empty shard has a small weight.
+/// Weighs the shards by their requests or, if there are no requests, by their keys. An empty shard
+/// has a small weight.
 std::vector<Planner::WeightedShard> Planner::weightedShards(BalanceMode spread) const
 {
     const bool busy =
@@ -196,7 +198,8 @@ std::vector<Planner::WeightedShard> Planner::weightedShards(BalanceMode spread) 
     return shards;
 }
 
-/// The heaviest shard of `from` that surely weighs less than the gap; nullptr if there is none.
+/// Returns the heaviest shard of `from` that weighs less than `gap` by more than the noise, or
+/// nullptr if there is none.
 Planner::WeightedShard* Planner::bestToMove(std::vector<WeightedShard>& shards, NodeId from,
                                             NodeId to, double gap)
 {
@@ -214,10 +217,10 @@ Planner::WeightedShard* Planner::bestToMove(std::vector<WeightedShard>& shards, 
     return best;
 }
 
-/// First, shards without an active store go to the store with the least weight. Then, if `spread`
-/// asks for it, the heaviest useful shards move from the fullest store to the emptiest or the
-/// joining one. This repeats until no move improves the balance. Silent stores neither give nor
-/// take.
+/// Plans moves that balance the load. First, shards without an active owner go to the least loaded
+/// node. Then, if `spread` asks for it, the heaviest shard that helps moves from the most loaded
+/// node to the least loaded or the joining node. This repeats until no move improves the balance.
+/// Silent nodes neither give nor receive shards.
 std::vector<Wish> Planner::balancingMoves(const Stores& stores, BalanceMode spread,
                                           NodeId joins) const
 {
@@ -293,8 +296,8 @@ NodeId Planner::emptiestStore(const Stores& stores) const
     return minimum == shards.end() ? NodeId{} : minimum->first;
 }
 
-/// By how much the moves lower the sum of the squares of the nodes' average loads. The unit is the
-/// square of the mean.
+/// Returns by how much the moves lower the sum of the squares of the nodes' average loads, relative
+/// to the square of the mean load.
 double Planner::gainOf(const std::vector<Wish>& wishes) const
 {
     std::map<NodeId, double> loads;
@@ -314,8 +317,8 @@ double Planner::gainOf(const std::vector<Wish>& wishes) const
     return all > 0 ? gain / (mean * mean) : 0;
 }
 
-/// The averages decide whether shards move. The newest reports choose them, if that is about as
-/// good.
+/// The average loads decide whether any shards move. The plan from the newest reports is then
+/// preferred, if its gain is about as high.
 std::vector<Wish> Planner::movesForLastingSkew() const
 {
     const auto lasting = balancingMoves(m_directory.stores, BalanceMode::Lasting);
@@ -324,7 +327,7 @@ std::vector<Wish> Planner::movesForLastingSkew() const
         return {};
     }
     const auto newest = balancingMoves(m_directory.stores, BalanceMode::All);
-    // More moves must gain more.
+    // A plan with more moves must gain more.
     const auto needed = newest.size() > lasting.size() ? 1 + minGain : 1 - minGain;
     return gainOf(newest) >= needed * gain ? newest : lasting;
 }

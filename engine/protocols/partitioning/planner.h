@@ -9,15 +9,15 @@ inline double inSeconds(Duration duration)
     return static_cast<double>(duration.count()) / 1e9;
 }
 
-/// On the map service: computes where shards should go, and avoids nodes that have stopped
-/// reporting. It changes nothing.
+/// Computes where shards should go, for the map service, and avoids nodes that have stopped
+/// reporting. The planner only reads the node's state.
 class Planner
 {
 public:
     /// A node is overloaded if it gets this many times the mean load.
     static constexpr double maxSkew = 1.5;
 
-    /// The weight of a shard, and its owner.
+    /// A shard with its owner and its weight for balancing.
     struct WeightedShard
     {
         ShardId shard;
@@ -26,10 +26,10 @@ public:
         double variance; ///< of the weight
     };
     enum class BalanceMode : std::uint8_t {
-        Displaced, ///< only shards that must leave their node
+        Displaced, ///< moves only the shards that must leave their node
         ToOne,
         All,
-        Lasting, ///< like All, by the average load, and only for a gain that is no noise
+        Lasting, ///< like All, but by average load, and only if the gain exceeds the noise
     };
 
     explicit Planner(const Partitioning& node)

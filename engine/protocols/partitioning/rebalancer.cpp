@@ -16,7 +16,7 @@ constexpr int balanceReports = 5;
 
 } // namespace
 
-/// Adds up the load of each node and how uneven the loads are.
+/// Recomputes each node's load and the skew.
 void Rebalancer::sumLoads()
 {
     auto loads = std::move(m_loads);

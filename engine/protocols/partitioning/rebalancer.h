@@ -5,7 +5,8 @@
 
 namespace lightcone::protocols::partitioning {
 
-/// On the map service: begins the splits, merges and moves that depend on size and load.
+/// Starts automatic splits, merges and moves, based on the shards' size and load. Runs on the map
+/// service.
 class Rebalancer : public RoleView
 {
 public:

@@ -19,7 +19,7 @@ void addWrite(node::Opening& opening, Write write)
     opening.writes.push_back(node::makePayload(std::move(write)));
 }
 
-/// The copy's map, corrected by all that the peers know.
+/// Returns the restored map, updated with everything that the peers know.
 Ownership mergeOwnership(const Partitioning& map, const node::Positions& peers)
 {
     auto all = ownershipKnownTo(map);
@@ -48,7 +48,7 @@ Ownership mergeOwnership(const Partitioning& map, const node::Positions& peers)
     for (auto& place : all.places) {
         place.movesTo = {};
         place.share = isHashed(map.parameters().strategy) ? shareOf(place.span()) : 0;
-        // Where older copies have forgotten a split, two parts can be left of one shard.
+        // If restored disks have forgotten a split, two entries can have the same shard id.
         if (!used.insert(place.shard).second) {
             place.shard = ++all.maxShard;
             place.epoch = ++all.maxEpoch;
@@ -91,7 +91,8 @@ node::Opening rebuildMap(const Partitioning& map, const node::Positions& peers)
         }
     }
     auto version = all.maxEpoch + 1;
-    // The last known owner may have passed a shard on to a node whose copy is older than that.
+    // The last known owner may have passed a shard on to a node whose restored disk predates that
+    // move.
     for (const auto& place : all.places) {
         const auto theirs = node::detailOf<Ownership>(peers, place.owner);
         if (theirs && peers.isWhole(place.owner)
@@ -106,14 +107,14 @@ node::Opening rebuildMap(const Partitioning& map, const node::Positions& peers)
                                   .to = place.owner}});
         }
     }
-    // A split that is given up at once uses up the numbers of changes and shards.
+    // Begin a split and abandon it at once, to skip the change numbers and shard ids already used.
     addWrite(opening,
              BeginChange{{.number = version, .kind = ChangeKind::Split, .other = all.maxShard}});
     addWrite(opening, EndChange{version, false, {}});
     return opening;
 }
 
-/// The shard of this place, with the keys that the copy has of it.
+/// Builds the shard for a map entry from the keys that the restored disk has in its span.
 Copy gatherShard(const Partitioning& store, const Place& place)
 {
     Copy piece{.number = place.epoch, .shard = place.shard, .begin = place.begin, .end = place.end};
@@ -176,7 +177,7 @@ Ownership ownershipKnownTo(const Partitioning& member)
         known.maxShard = std::max(known.maxShard, id);
         if (isLatestCopy(shard)) {
             known.places.push_back({shard.begin, shard.end, id, shard.epoch, self});
-        } else if (shard.to != self) { // otherwise it was merged into its neighbour
+        } else if (shard.to != self) { // otherwise the shard was merged into its neighbour
             known.places.push_back({shard.begin, shard.end, id, shard.handed, shard.to});
         }
     }

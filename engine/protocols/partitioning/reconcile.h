@@ -5,18 +5,18 @@
 
 #include <vector>
 
-/// After an operator has accepted an older copy of a disk, the map and the storage nodes may
-/// disagree about who owns what. An older map learns from the storage nodes, and an older storage
-/// node follows the map.
+/// After an operator has restored a disk from a backup, the map and the storage nodes may disagree
+/// about who owns each shard. A restored map service learns from the storage nodes, and a restored
+/// storage node follows the map.
 namespace lightcone::protocols::partitioning {
 
-/// What one member knows of the owners of shards.
+/// What one node knows about the owners of shards.
 struct Ownership
 {
     Epoch maxEpoch = 0;
     ShardId maxShard = 0;
-    Places places{}; ///< those of a storage node may overlap; the higher epoch counts
-    std::vector<Change> moves{}; ///< that a storage node has begun, and not finished
+    Places places{}; ///< a storage node's entries may overlap; the higher epoch wins
+    std::vector<Change> moves{}; ///< the moves that a storage node has begun and not finished
 };
 BOOST_DESCRIBE_STRUCT(Ownership, (), (maxEpoch, maxShard, places, moves))
 

@@ -4,7 +4,7 @@
 #include "engine/protocols/partitioning/partitioning.h"
 #include "engine/protocols/partitioning/reconcile.h"
 
-// Each shard and the map have one copy.
+// Nothing is replicated: each shard and the map have only one copy.
 namespace lightcone::protocols::partitioning {
 namespace {
 
@@ -38,7 +38,7 @@ public:
         return node::Reconciling::ifRestored(arrival, reconcileShards);
     }
 
-    /// The map keeps the shards, so their first number and bounds may change.
+    /// The map stores the shards, so the parameters for their initial number and bounds may change.
     [[nodiscard]] std::vector<node::FixedParameter>
     fixedParameters(const node::Setup& setup) const override
     {
@@ -68,7 +68,7 @@ public:
                 "stored keys would be looked up in the wrong shards"};
     }
 
-    /// The shards that it owns, or has begun to hand over.
+    /// Returns the keys of the shards that the node owns, or has begun to hand over.
     [[nodiscard]] std::optional<Contents> contents(const node::Disk& disk) const override
     {
         Contents all;

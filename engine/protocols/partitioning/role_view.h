@@ -5,7 +5,8 @@
 
 namespace lightcone::protocols::partitioning {
 
-/// The base of the roles. A role lives for one call, and names the fields of the node that it uses.
+/// The base class of the roles. A role is a temporary object that wraps a node for one call. Each
+/// role's header lists the node's fields that the role uses.
 class RoleView
 {
 public:
@@ -28,7 +29,8 @@ protected:
     [[nodiscard]] NodeId mapService() const { return m_node.mapService(); }
     [[nodiscard]] std::string nameOf(NodeId node) const { return m_node.nameOf(node); }
 
-    /// The only way to change the directory and the holdings.
+    /// Applies a write in memory and on disk. This is the only way to change the directory and the
+    /// holdings.
     void commit(Write&& write, Out& out) { m_node.commit(std::move(write), out); }
 
     Partitioning& m_node;

@@ -12,18 +12,20 @@ namespace {
 /// After this many attempts the router gives up, and the client times out.
 constexpr std::uint32_t maxTries = 40;
 
-/// A large scan can take longer than `retry`, and each attempt makes the stores read it again. So
-/// a scan gets fewer attempts than other operations, and the wait between them doubles.
+/// A large scan can take longer than `retry`, and each attempt makes the storage nodes read all its
+/// data again. So a scan gets fewer attempts than other operations, and the wait between attempts
+/// doubles.
 constexpr std::uint32_t maxScanTries = 8;
 constexpr std::uint32_t maxDoublings = 4;
 
 /// Other operations back off less, so that they soon find an owner that is back.
 constexpr std::uint32_t maxOverloadDoublings = 2;
 
-/// What a try costs at least besides its key and values: the answer, and a fetch of the map.
+/// The min cost of an attempt in bytes, besides its key and values: the response, and a fetch of
+/// the map.
 constexpr std::uint64_t tryBytes = 64;
 
-constexpr std::size_t usualShards = 8; ///< of one node in a scan
+constexpr std::size_t usualShards = 8; ///< typical shards per node in a scan
 
 } // namespace
 
@@ -33,7 +35,8 @@ void Router::start(const Moment& moment, Out& out)
     requestMap(moment, out);
 }
 
-/// The retries of a few requests overload nothing.
+/// Returns true if this router has so many or such large requests that their retries could overload
+/// a link.
 bool Router::isOverloaded() const
 {
     return (!m_repeats.to.empty() || m_asks.size() * tryBytes > kv::Feed::little)
@@ -90,7 +93,7 @@ void Router::route(const Moment& moment, RequestId id, kv::Operation operation, 
         return;
     }
     if (m_asks.contains(id)) {
-        return; // A retry waits for the same answer.
+        return; // A retry waits for the response to the first attempt.
     }
     auto& ask = addPendingRequest(moment, id);
     ask.operation = std::move(operation);
@@ -200,7 +203,8 @@ void Router::armRetry(const Ask& ask, Out& out) const
             ask.number);
 }
 
-/// An owner that is only slow must not get all its work twice.
+/// Returns true if the request may be sent again now. An owner that is only slow must not get all
+/// its work twice.
 bool Router::admitRetry(const Moment& moment, const Ask& ask)
 {
     const auto* place =
@@ -208,7 +212,7 @@ bool Router::admitRetry(const Moment& moment, const Ask& ask)
     if (place != nullptr) {
         const auto sent = m_repeats.to.find(place->owner);
         if (sent == m_repeats.to.end() || !sent->second.open.contains(ask.number)) {
-            m_repeats.forget(ask.number); // It need not wait for a former owner.
+            m_repeats.forget(ask.number); // The request need not wait for a former owner.
         }
     }
     return m_repeats.admit(ask.number, moment.now, parameters().retry);
@@ -363,7 +367,7 @@ void Router::onMessage(const Moment& moment, NodeId from, const Moved& moved, Ou
     if (learned) {
         dispatch(moment, found->first, found->second, out);
     } else {
-        // That node knows no more than this router. The map service may know more.
+        // The storage node knows no more than this router, so ask the map service.
         found->second.waits = true;
         out.learns(moved.request, "");
         out.backsOff(moved.request, "again");

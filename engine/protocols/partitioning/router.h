@@ -4,7 +4,7 @@
 
 namespace lightcone::protocols::partitioning {
 
-/// Clients ask it, and it asks the owners of the keys according to its copy of the map.
+/// Receives clients' requests, and sends them to the keys' owners according to its copy of the map.
 class Router : public RoleView
 {
 public:

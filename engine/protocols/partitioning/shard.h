@@ -19,17 +19,17 @@ namespace lightcone::protocols::partitioning {
 /// The state of a node's copy of a shard.
 enum class Standing : std::uint8_t {
     Owned,
-    Frozen, ///< handed over: the new owner may have it already, or may not know about it yet
-    Retired, ///< the new owner has it; an old copy is still here
+    Frozen, ///< being handed over: the new owner may or may not have the shard yet
+    Retired, ///< the new owner has the shard; an old copy is still here
     Gone, ///< the old copy was discarded; only the new owner's name is kept
 };
 BOOST_DESCRIBE_ENUM(Standing, Owned, Frozen, Retired, Gone)
 
-/// Each client's newest write and its result, so that a retry counts once. They move with the
-/// shard.
+/// Each client's newest write and its result, so that a retried write takes effect only once. The
+/// sessions move with the shard.
 using Sessions = boost::container::flat_map<NodeId, kv::Session>;
 
-/// A key and its value; none: deleted.
+/// A key and its value. A value of nullopt means that the key was deleted.
 struct Cell
 {
     std::string key;
@@ -40,7 +40,7 @@ BOOST_DESCRIBE_STRUCT(Cell, (), (key, value))
 
 using Cells = std::vector<Cell>;
 
-/// The lengths of their keys and values.
+/// Returns the total length of the cells' keys and values.
 std::size_t bytesOf(const Cells&);
 
 /// A part of the key space and its data.
@@ -50,9 +50,9 @@ struct Shard
     Point end{};
     Epoch epoch = 0;
     Standing standing = Standing::Owned;
-    NodeId to{}; ///< the current owner; for Frozen the next one
-    Epoch handed = 0; ///< the move that hands it over, or has done so
-    Epoch asked = 0; ///< the newest split or merge, completed or not, or cancelled move
+    NodeId to{}; ///< the node that the shard has moved to, or is being handed to
+    Epoch handed = 0; ///< the number of the move that hands the shard over
+    Epoch asked = 0; ///< the last split or merge (completed or not), or cancelled move
     kv::Entries entries{};
     Sessions sessions{};
 
@@ -60,7 +60,8 @@ struct Shard
     [[nodiscard]] SpanView view() const { return {begin, end}; }
     [[nodiscard]] bool hasData() const { return standing != Standing::Gone; }
 
-    /// The result of a write that this client has already received; nothing for a new write.
+    /// Returns the stored result if the request is a retry or outdated, and nullopt for a new
+    /// write.
     [[nodiscard]] std::optional<kv::Result> cachedResult(RequestId id) const;
 
     /// Executes a new write of a client.
@@ -77,16 +78,16 @@ struct Incoming
     Point begin{};
     Point end{};
     NodeId from{};
-    Epoch number = 0; ///< of the move
-    std::uint64_t attempt = 0; ///< the sender's attempt; a newer one starts again
-    std::uint64_t pieces = 0; ///< pieces that have arrived
+    Epoch number = 0; ///< the move's number
+    std::uint64_t attempt = 0; ///< the sender's attempt; a newer attempt restarts the copy
+    std::uint64_t pieces = 0; ///< the number of pieces received
     kv::Entries entries{};
 
     void put(const Cells& cells);
 };
 BOOST_DESCRIBE_STRUCT(Incoming, (), (begin, end, from, number, attempt, pieces, entries))
 
-/// Keeps the newest session of each client.
+/// Merges `other` into `into`, keeping the newest session of each client.
 void mergeSessions(Sessions& into, const Sessions& other);
 
 constexpr auto tones(describe::Tag<Standing>)

@@ -14,7 +14,7 @@
 #include <string>
 #include <vector>
 
-/// State that a crash deletes.
+/// Volatile state, which a crash deletes.
 namespace lightcone::protocols::partitioning {
 
 template <class T>
@@ -27,11 +27,11 @@ enum class Role : std::uint8_t {
 };
 BOOST_DESCRIBE_ENUM(Role, Router, MapService, Storage)
 
-/// The keys of a scan or a projection.
+/// Selects the keys of a scan or a projection.
 struct Query
 {
     std::string from{};
-    std::optional<std::string> to{}; ///< none: only the row `from`
+    std::optional<std::string> to{}; ///< nullopt: only the row `from`
     std::set<std::string> columns{};
 };
 BOOST_DESCRIBE_STRUCT(Query, (), (from, to, columns))
@@ -39,29 +39,30 @@ BOOST_DESCRIBE_STRUCT(Query, (), (from, to, columns))
 /// A client's operation that a router is executing.
 struct Ask
 {
-    std::uint64_t number = 0; ///< the number of its timer
+    std::uint64_t number = 0; ///< identifies the request's retry timer
     Instant begun{};
     std::uint32_t tries = 0;
-    bool waits = false; ///< for a newer map
+    bool waits = false; ///< true if the request waits for a newer map
     std::optional<kv::Operation> operation{};
     std::optional<Query> query{};
-    Spans missing{}; ///< for a query: spans without an answer
+    Spans missing{}; ///< for a query: the spans without a response
     std::map<std::string, std::string> found{};
-    NodeSet nodes{}; ///< nodes that have answered
+    NodeSet nodes{}; ///< the nodes that have responded
 };
 BOOST_DESCRIBE_STRUCT(Ask, (),
                       (number, begun, tries, waits, operation, query, missing, found, nodes))
 
-/// By the number of the Ask.
+/// The clients' deadlines, keyed by Ask::number.
 using Deadlines = boost::container::flat_map<std::uint64_t, node::Deadline>;
 
-/// How many nodes a router's operations involve.
+/// A router's fan-out: how many of its operations involved one storage node, and how many involved
+/// several.
 struct Touching
 {
     std::uint64_t one = 0;
     std::uint64_t several = 0;
-    std::uint64_t nodes = 0; ///< for the newest operation
-    NodeId last{}; ///< the node that answered last
+    std::uint64_t nodes = 0; ///< the number of nodes in the last operation
+    NodeId last{}; ///< the node that responded last
     Duration took{};
 };
 BOOST_DESCRIBE_STRUCT(Touching, (), (one, several, nodes, last, took))
@@ -74,12 +75,12 @@ constexpr auto facets(describe::Tag<Touching>)
                       FieldFacet{"nodes", Facet::Level}, FieldFacet{"took", Facet::Level}};
 }
 
-/// The last report of a storage node.
+/// A storage node's load, summed from the last reports of its shards.
 struct StoreLoad
 {
     std::uint64_t shards = 0;
     std::uint64_t keys = 0;
-    std::uint64_t rate = 0; ///< requests a second
+    std::uint64_t rate = 0; ///< requests per second
 };
 BOOST_DESCRIBE_STRUCT(StoreLoad, (), (shards, keys, rate))
 
@@ -90,7 +91,7 @@ struct KnownLoad
 };
 BOOST_DESCRIBE_STRUCT(KnownLoad, (), (keys, rate))
 
-/// The reports about a shard, added up. Older ones count less.
+/// An exponentially weighted average of a shard's reported load.
 struct AverageLoad
 {
     double requests = 0;
@@ -98,15 +99,15 @@ struct AverageLoad
 
     [[nodiscard]] double rate() const { return seconds > 0 ? requests / seconds : 0; }
 
-    /// Of the rate, at most, if requests come independently of each other.
+    /// Returns an upper bound of the rate's variance, assuming that requests arrive independently.
     [[nodiscard]] double variance() const { return seconds > 0 ? rate() / seconds : 0; }
 };
 BOOST_DESCRIBE_STRUCT(AverageLoad, (), (requests, seconds))
 
 enum class Phase : std::uint8_t {
-    Copying, ///< all keys that existed when the move began
-    CatchingUp, ///< keys that were written in the meantime
-    HandingOver, ///< the rest; writes wait now
+    Copying, ///< sends all keys that existed when the move began
+    CatchingUp, ///< sends the keys that were written in the meantime
+    HandingOver, ///< sends the rest; writes wait now
 };
 BOOST_DESCRIBE_ENUM(Phase, Copying, CatchingUp, HandingOver)
 
@@ -117,8 +118,8 @@ struct Outgoing
     NodeId to{};
     std::uint64_t attempt = 0;
     Phase phase = Phase::Copying;
-    std::uint64_t piece = 0; ///< the current piece
-    Cells cells{}; ///< its cells
+    std::uint64_t piece = 0; ///< the number of the current piece
+    Cells cells{}; ///< the current piece's cells
     std::deque<std::string> rest{}; ///< keys that were not sent yet, ascending
     std::set<std::string> dirty{}; ///< keys that were written after they were sent
     std::uint32_t rounds = 0; ///< rounds of catching up
@@ -129,8 +130,10 @@ BOOST_DESCRIBE_STRUCT(Outgoing, (), (number, to, attempt, phase, piece, cells, r
 struct Probes
 {
     std::uint64_t sent = 0;
-    std::uint64_t beforePiece = 0; ///< how many were sent before the newest piece
-    std::uint64_t beforeAnswer = 0; ///< the same for the target's newest confirmation
+    /// The value of `sent` when the piece was last sent or acknowledged.
+    std::uint64_t beforePiece = 0;
+    /// The value of `sent` at the target's last acknowledgement of a piece.
+    std::uint64_t beforeAnswer = 0;
     bool areAnswered = false;
 };
 BOOST_DESCRIBE_STRUCT(Probes, (), (sent, beforePiece, beforeAnswer, areAnswered))
@@ -138,7 +141,7 @@ BOOST_DESCRIBE_STRUCT(Probes, (), (sent, beforePiece, beforeAnswer, areAnswered)
 /// The recent requests for one shard.
 struct Asked
 {
-    std::uint64_t requests = 0; ///< since the last report
+    std::uint64_t requests = 0; ///< the count since the last report
     std::vector<Point> recent{}; ///< the newest points, to split the shard where the load is
 };
 BOOST_DESCRIBE_STRUCT(Asked, (), (requests, recent))

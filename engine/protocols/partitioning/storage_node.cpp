@@ -10,10 +10,11 @@ namespace lightcone::protocols::partitioning {
 namespace {
 
 constexpr std::size_t maxRecentPoints = 32; ///< remembered points for each shard
-constexpr std::size_t fewestRecent = 8; ///< a split by load needs at least this many of them
+constexpr std::size_t fewestRecent = 8; ///< min points for a split by load
 constexpr std::size_t maxHeldRequests = 256; ///< operations that wait for shards
 
-/// Each boot uses higher round numbers than all earlier ones.
+/// The high bits of a report's round number grow with each boot, so that a boot never reuses a
+/// number.
 constexpr unsigned roundBits = 32;
 
 } // namespace
@@ -39,8 +40,8 @@ void StorageNode::initStore(Out& out)
         return;
     }
     if (parameters().lease != Duration(0)) {
-        // The map service's answer to a report from before the crash may arrive now, long after the
-        // lease that it granted. It must not count as the answer to a new report.
+        // The map service's response to a report from before the crash may arrive now, long after
+        // the lease that it granted has ended. It must not count as the response to a new report.
         commit(BeginAttempt{m_holdings.attempts + 1}, out);
         m_round = m_holdings.attempts << roundBits;
         out.learns(subjects::lease(self()), "newLease");
@@ -58,7 +59,7 @@ void StorageNode::initStore(Out& out)
         }
     }
     for (const auto id : frozen) {
-        // The new owner may have everything or nothing: the handover begins again.
+        // The new owner may have everything or nothing, so restart the handover.
         const auto& shard = m_holdings.shards.at(id);
         Migration(m_node).beginAttempt(id, shard.handed, shard.to, out);
     }
@@ -116,7 +117,7 @@ void StorageNode::onMessage(const Moment& moment, NodeId from, const Do& ask, Ou
     sendMoved(moment, ask.router, ask.request, {{*point, *point + '\0'}}, out);
     if (from != ask.router && from != self() && arriving == m_holdings.incoming.end()
         && mayServe(moment)) {
-        // The old owner has passed it on, but no piece of the shard has come.
+        // The old owner has forwarded the request, but no piece of the shard has arrived.
         out.misses(ask.request, "handover", from, parameters().retry);
     }
 }
@@ -162,7 +163,8 @@ void StorageNode::serveHeldRequests(const Moment& moment, ShardId id, Out& out)
     }
 }
 
-/// Appends the wanted cells of a span and adds up their bytes. Stops above maxScanBytes.
+/// Appends the requested cells of a span, and adds their size to `bytes`. Stops when `bytes`
+/// exceeds maxScanBytes.
 void StorageNode::collectCells(const Shard& shard, const Span& span, const Gather& requested,
                                Cells& cells, std::size_t& bytes) const
 {
@@ -228,7 +230,7 @@ std::optional<Place> StorageNode::knownLocationOf(std::string_view point) const
         }
         const bool owned = shard.standing == Standing::Owned;
         if (!owned && shard.to == self()) {
-            continue; // It was merged into another shard, which is or was here.
+            continue; // This shard was merged into another shard, which is or was here.
         }
         const auto epoch = owned ? shard.epoch : shard.handed;
         if (!best || epoch > best->epoch) {
@@ -267,7 +269,8 @@ void StorageNode::sendMoved(const Moment& moment, NodeId router, RequestId reque
     out.send(router, std::move(moved));
 }
 
-/// The shard has not arrived yet, the lease has ended, or the router's map is old.
+/// Marks why a request is rejected: the shard has not arrived yet, the lease has ended, or the
+/// router's map is outdated.
 void StorageNode::markRejection(const Moment& moment, RequestId request, std::string_view point,
                                 Out& out) const
 {
@@ -325,7 +328,7 @@ void StorageNode::sendReport(const Moment& moment, Out& out)
     m_reportedAt = moment.now;
     if (parameters().lease != Duration(0)) {
         std::erase_if(m_reports, [&](const auto& each) {
-            return each.second + parameters().lease <= moment.now; // Its lease would have ended.
+            return each.second + parameters().lease <= moment.now; // its lease would have ended
         });
         m_reports[m_round] = moment.now;
     }

@@ -4,7 +4,8 @@
 
 namespace lightcone::protocols::partitioning {
 
-/// Serves its shards, rejects requests for others, reports its load, and splits and merges shards.
+/// Serves the node's shards, rejects requests for other shards, reports its load, and splits and
+/// merges shards.
 class StorageNode : public RoleView
 {
 public:

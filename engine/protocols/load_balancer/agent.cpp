@@ -10,10 +10,10 @@ namespace {
 constexpr std::size_t endedKept = 128;
 constexpr std::uint64_t attemptBits = 8;
 
-/// So few open requests are no overload.
+/// Up to this many open requests never count as overload.
 constexpr std::uint64_t fewOpenRequests = 16;
 
-/// In thousandths of an attempt.
+/// Returns what each request adds to the retry budget, in thousandths of a retry.
 std::uint64_t paidInBy(const Parameters& parameters)
 {
     return static_cast<std::uint64_t>(1000 * parameters.retryBudget);
@@ -49,11 +49,12 @@ void Agent::handleRequest(const Moment& moment, RequestId id, const Fetch& fetch
                                       [&](const auto& each) { return each.second.request == id; });
     if (underWay || repeatResponse(id, out) || redirectToHomeAgent(id, out)
         || redirectIfFailing(id, out) || shedIfOverloaded(id, out)) {
-        return; // A retry of a running request waits for the same answer.
+        return; // A retry of a running request waits for that request's response.
     }
     const auto serial = ++m_serial;
     m_open[serial] = {id, fetch.key, moment.now, 0, 0, {}, {}};
-    // Finagle's retry budget: each request adds a fraction, each retry costs a whole one.
+    // Finagle's retry budget: each request adds a fraction of a token, and each retry costs a whole
+    // token.
     m_tokens = std::min<std::uint64_t>(m_tokens + paidInBy(parameters()), fullBudget(parameters()));
     auto timeLeft = parameters().deadline;
     if (moment.deadline.at && handlesOverload()) {
@@ -63,8 +64,8 @@ void Agent::handleRequest(const Moment& moment, RequestId id, const Fetch& fetch
     startAttempt(moment, serial, out);
 }
 
-/// Each client has one home agent. If a client returns after a redirect, its home agent did not
-/// answer.
+/// Redirects a client to its home agent, but only once, and returns true if it did. A client that
+/// comes back after the redirect got no response from its home agent.
 bool Agent::redirectToHomeAgent(RequestId id, Out& out)
 {
     const auto home = m_topology.homeAgentOf(id.client);
@@ -76,9 +77,10 @@ bool Agent::redirectToHomeAgent(RequestId id, Out& out)
     return true;
 }
 
-/// A client stays with an agent that refuses, although another one may reach the backends. So an
-/// agent whose requests keep failing passes each new one on. It takes those that come back, and so
-/// finds out when it works again.
+/// Redirects a new request to another agent if this agent's requests keep failing, and returns true
+/// if it did. Otherwise the client would stay with an agent that refuses, although another agent
+/// may reach the backends. The agent accepts a request that comes back, and so finds out when it
+/// works again.
 bool Agent::redirectIfFailing(RequestId id, Out& out)
 {
     const auto& agents = m_topology.agents;
@@ -97,7 +99,7 @@ bool Agent::redirectIfFailing(RequestId id, Out& out)
     if (failures < parameters().passOnAfter) {
         return false;
     }
-    // Each request of a client goes to another one, because some may be down.
+    // Each of a client's requests goes to a different agent, because some agents may be down.
     const auto own = static_cast<std::size_t>(std::ranges::find(agents, self()) - agents.begin());
     const auto other = agents[(own + 1 + id.sequence % (agents.size() - 1)) % agents.size()];
     out.note("has failed {} requests in a row: passes this one on to {}", failures,
@@ -129,7 +131,8 @@ void Agent::lowerLimit()
     }
 }
 
-/// The limit ends when it is far above the demand.
+/// Raises the limit of open requests after a quick response, and removes the limit once it is far
+/// above the demand.
 void Agent::raiseLimit(Duration latency)
 {
     if (m_openLimit > 0 && (latency < parameters().timeout / 2 || m_openLimit < fewOpenRequests)
@@ -186,7 +189,8 @@ void Agent::startAttempt(const Moment& moment, std::uint64_t serial, Out& out)
     }
 }
 
-/// The next balancer in turn that answers; near ones first if distance matters.
+/// Returns the next balancer in round-robin order. Prefers balancers that respond, that do not have
+/// the request yet and, with strategy=geography, that are near.
 NodeId Agent::pickBalancer(const Moment& moment, const Open& open)
 {
     const auto isSilent = [&](NodeId balancer) {
@@ -222,7 +226,7 @@ NodeId Agent::pickBalancer(const Moment& moment, const Open& open)
 
 void Agent::onMessage(const Moment& moment, NodeId from, const Relay& relay, Out& out)
 {
-    // Only a late answer tells a long queue from balancers that are down.
+    // Only a late response distinguishes a long queue from balancers that are down.
     const bool allTimedOut = m_silent.size() == m_topology.balancers.size();
     const auto dropLateAnswer = [&] {
         out.applies("dropsLateAnswer");
@@ -338,8 +342,8 @@ void Agent::onDeadline(std::uint64_t serial, Out& out)
     failRequest(serial, "its deadline has passed", out);
 }
 
-/// Dean and Barroso, The Tail at Scale (2013): a second attempt starts when the first takes longer
-/// than most requests. The first answer counts.
+/// Starts a second attempt when the first takes longer than most requests. The first response
+/// counts (Dean and Barroso, The Tail at Scale, 2013).
 void Agent::hedge(const Moment& moment, std::uint64_t serial, Out& out)
 {
     const auto& open = m_open.at(serial);
@@ -404,7 +408,7 @@ void Agent::failRequest(std::uint64_t serial, std::string_view why, Out& out)
     finishRequest(serial, NodeId{}, out);
 }
 
-/// A request fails only if all of its attempts do.
+/// Marks all attempts as the joint reason, because a request fails only if all its attempts fail.
 void Agent::markFailure(const Open& open, Out& out) const
 {
     for (const auto& each : open.underWay) {

@@ -120,7 +120,8 @@ void Backend::respond(const Job& job, Outcome outcome, Out& out)
     out.send(job.balancer, Response{job.ticket, outcome, loadReport()});
 }
 
-/// The factor by which cold caches slow a request down: from coldTimes down to 1.
+/// Returns the factor by which cold caches slow a request down. It falls from coldTimes to 1 during
+/// the warm-up.
 double Backend::coldStartFactor(Instant now) const
 {
     const auto whole = static_cast<double>(parameters().warmUp.count());
@@ -211,8 +212,8 @@ void Backend::markService(Instant now, const Job& job, Out& out) const
     }
 }
 
-/// The job finds the backend busy. A queue grows because the backend is slow, or because it gets
-/// the share of others. One job in it is usual, and is no sign of that.
+/// Marks why a job finds the backend busy. A queue grows because the backend is slow, or because it
+/// gets the share of other backends. A single queued job is normal, and indicates neither.
 void Backend::markBusy(const Job& job, Out& out) const
 {
     if (!out.isMarking()) {
@@ -224,7 +225,7 @@ void Backend::markBusy(const Job& job, Out& out) const
         out.works(subjects::backlog, "service");
         out.infers(subjects::backlog, "", subjects::job(m_running.begin()->second));
     }
-    // A node that was paused passes on all at once what has waited for it.
+    // A sender that was paused sends all its waiting requests in one burst.
     constexpr std::size_t burst = 8;
     constexpr Duration moment = std::chrono::milliseconds(10);
     if (m_waiting.size() == burst && job.arrived - m_waiting.front().arrived < moment) {

@@ -4,7 +4,8 @@
 
 namespace lightcone::protocols::load_balancer {
 
-/// Serves requests, with a queue, a limit of parallel requests, and service times.
+/// Serves requests. A backend runs a limited number of requests in parallel, each for a random
+/// service time, and queues the rest.
 class Backend : public RoleView
 {
 public:

@@ -8,7 +8,8 @@
 namespace lightcone::protocols::load_balancer {
 namespace {
 
-/// Tickets begin with the number of the balancer's boot, to recognise answers to earlier ones.
+/// A ticket's high bits hold the balancer's boot number, so that responses to an earlier boot match
+/// no ticket.
 constexpr std::uint64_t bootBits = 32;
 
 void explainFailure(Outcome outcome, NodeId backend, const Topology& plan, LoadBalancer::Out& out)
@@ -141,8 +142,8 @@ void Balancer::finishAttempt(const Moment& moment, LoadBalancer::Jobs::const_ite
     Health(m_node).recordOutcome(moment, job, outcome, out);
 }
 
-/// A failure counts as an open request for as long as a timeout would take. Otherwise a backend
-/// that fails at once looks idle and gets all requests.
+/// Counts a failure as an open request for as long as a timeout would have taken. Otherwise a
+/// backend that fails immediately looks idle and gets all requests.
 void Balancer::penalise(const Moment& moment, const Errand& job, Ticket ticket, Out& out)
 {
     const auto rest = job.sentAt + parameters().upstreamTimeout - moment.now;
@@ -162,7 +163,7 @@ void Balancer::endPenalty(std::uint64_t about, Out& out)
     --m_backends[backend].penalties;
 }
 
-/// The result is unknown, but it has taken at least this long.
+/// A cancelled attempt has no result, but its duration so far is a lower bound of the latency.
 void Balancer::onMessage(const Moment& moment, NodeId from, const Cancel& cancel, Out& out)
 {
     const auto place = std::find_if(m_forwarded.begin(), m_forwarded.end(), [&](const auto& each) {
@@ -187,13 +188,13 @@ void Balancer::onMessage(const Moment& moment, NodeId from, const Cancel& cancel
     out.send(task.backend, Withdraw{ticket});
 }
 
-/// Each backend is out, or has as many open requests as it may.
+/// Marks why no backend is available: each one is out of service, or at its limit of open requests.
 void Balancer::markNoBackend(node::Subject attempt, Out& out) const
 {
     if (!out.isMarking()) {
         return;
     }
-    constexpr std::size_t maxRead = 8; // of the oldest open requests
+    constexpr std::size_t maxRead = 8; // only the oldest open requests are examined
     out.infers(attempt, "noBackend", subjects::shortage);
     NodeSet seen;
     for (std::size_t i = 0; i < std::min(m_forwarded.size(), maxRead); ++i) {

@@ -133,7 +133,7 @@ std::vector<node::ParameterCard> backendCards()
     return {
         {.name = "service",
          .text = "The distribution of service times: constant, exponential, logNormal or bimodal."},
-        // The live value keeps it from growing with the round trip.
+        // `live` keeps the service time from being scaled with the round-trip time.
         {.name = "serviceTime",
          .text = "The mean service time.",
          .live = "10ms",

@@ -24,7 +24,8 @@ void describeNodes(node::Pictures& pictures)
         {"Fail requests", "member=backend and !failing", "fail 1"},
         {"Stop failing", "member=backend and failing", "fail 0"},
     };
-    // With a shorter tail, backends can be busy enough for queues, and no healthy request is slow.
+    // With a shorter tail of service times, backends can be busy enough to have queues while no
+    // healthy request is slow.
     pictures.fields.insert(pictures.fields.end(),
                            {{"newRun.service", "", "logNormal"},
                             {"newRun.spread", "", "0.5"},

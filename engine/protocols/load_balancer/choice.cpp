@@ -44,7 +44,8 @@ NodeId byWeight(CandidateView candidates, Dice& dice)
     checkFailed("a point within the weights", BOOST_CURRENT_LOCATION);
 }
 
-/// Ties are broken at random. Otherwise the first backend would get more than its share.
+/// Returns the candidate with the lowest cost per weight. Ties are broken at random, because
+/// otherwise the first backend would get more than its share.
 NodeId chooseCheapest(CandidateView candidates, Dice& dice)
 {
     std::uint64_t ties = 1;

@@ -15,8 +15,8 @@ namespace lightcone::protocols::load_balancer {
 struct Candidate
 {
     NodeId backend{};
-    std::uint32_t weight = 1; ///< above 0
-    std::uint32_t load = 0; ///< this balancer's open requests
+    std::uint32_t weight = 1; ///< greater than 0
+    std::uint32_t load = 0; ///< this balancer's open requests to the backend
     double cost = 1; ///< the cost of one more request, which the strategy computes from load and
                      ///< latency
 };
@@ -24,29 +24,32 @@ struct Candidate
 /// The tables of the hashing algorithms.
 struct HashingTables
 {
-    const Ring* ring = nullptr; ///< of all backends
-    const MaglevTable* maglev = nullptr; ///< of the backends that are up
+    const Ring* ring = nullptr; ///< contains all backends
+    const MaglevTable* maglev = nullptr; ///< contains the backends that are up
 };
 
 /// Chooses one of the candidates; there must be at least one.
 NodeId choose(Algorithm, std::span<const Candidate>, std::string_view key, Turn&,
               const HashingTables&, double boundFactor, Dice&, node::Marker* = nullptr);
 
-/// What a backend's credit is counted in.
+/// The unit of a backend's credit in smooth weighted round robin.
 enum class CreditUnit : std::uint8_t {
     Weights, ///< as in nginx: a request costs the total weight of the candidates
-    Requests, ///< a request always costs the same, so credit keeps its worth when candidates change
+    /// A request always costs the same, so credit keeps its value when the candidates change.
+    Requests,
 };
 
-/// nginx's smooth weighted round robin: weights 5, 1, 1 give a a b a c a a. Both kinds of credit
-/// give the same choices while the candidates stay the same.
+/// Chooses by nginx's smooth weighted round robin: weights 5, 1, 1 give a a b a c a a. Both credit
+/// units give the same choices while the candidates stay the same.
 NodeId chooseSmoothWeighted(std::span<const Candidate>, Turn&, CreditUnit = CreditUnit::Requests);
 
-/// The maximum number of open requests of a backend, including one more: its weight's share of all
-/// requests times the factor, rounded up (Mirrokni, Thorup, Zadimoghaddam 2018).
+/// Returns the max open requests that the candidate may have. The bound is the candidate's weighted
+/// share of all open requests, including the new one, times boundFactor, rounded up (Mirrokni,
+/// Thorup, Zadimoghaddam 2018).
 std::uint64_t loadBoundOf(const Candidate&, std::span<const Candidate>, double boundFactor);
 
-/// Whether the algorithm uses the cost, so that a strategy need not reduce its candidates.
+/// Returns true if the algorithm compares costs itself, so that costly candidates need not be
+/// filtered out first.
 constexpr bool usesCost(Algorithm algorithm)
 {
     return algorithm == Algorithm::LeastConnections || algorithm == Algorithm::TwoChoices;

@@ -10,7 +10,7 @@
 namespace lightcone::protocols::load_balancer {
 namespace {
 
-/// With the mistake, the time between the changes of two weights.
+/// The delay between two weight changes with Mistake::WeightsOneByOne.
 constexpr Duration betweenWeights = std::chrono::milliseconds(50);
 
 } // namespace
@@ -93,7 +93,7 @@ void Configurator::handleRequest(const Moment& moment, RequestId id, const Undra
     OperatorHandler(m_node).confirmChange(id, out);
 }
 
-/// The change applies at once, and is on disk before anyone else sees it.
+/// The change takes effect at once, and is on disk before any other node sees it.
 void Configurator::applyConfiguration(const Moment& moment, Configuration configuration, Out& out)
 {
     markChange(configuration, out);
@@ -108,7 +108,8 @@ void Configurator::applyConfiguration(const Moment& moment, Configuration config
     sendConfiguration(out);
 }
 
-/// No two balancers ever use the same number.
+/// Returns the next version number. Each balancer has its own residue class, so no two balancers
+/// ever use the same number.
 std::uint64_t Configurator::nextVersion() const
 {
     const auto count = m_topology.balancers.size();
@@ -118,7 +119,8 @@ std::uint64_t Configurator::nextVersion() const
     return rounds * count + own;
 }
 
-/// Repeated with each round of probes, until the others confirm it.
+/// Sends the configuration to the balancers that have not confirmed it. This is repeated with each
+/// round of probes.
 void Configurator::sendConfiguration(Out& out)
 {
     if (m_configuration.version == 0) {
@@ -156,7 +158,8 @@ void Configurator::onMessage(const Moment&, NodeId from, const Configured& known
     m_known[from] = std::max(m_known[from], known.version);
 }
 
-/// An operator has asked for the change, here or at the balancer that passes it on.
+/// Marks the operator's request as the reason for the change. The request arrived either here or at
+/// the balancer that passes the change on.
 void Configurator::markChange(const Configuration& next, Out& out) const
 {
     for (const auto backend : next.drained) {

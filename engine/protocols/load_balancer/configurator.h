@@ -4,7 +4,8 @@
 
 namespace lightcone::protocols::load_balancer {
 
-/// On a balancer: changes of weights and draining, and how they reach all other balancers.
+/// Applies operators' changes (weights and draining) on a balancer, and propagates them to all
+/// other balancers.
 class Configurator : public RoleView
 {
 public:

@@ -6,12 +6,12 @@
 
 namespace lightcone::protocols::load_balancer {
 
-/// What survives a crash: the number of boots and, on a balancer, the operators' changes. Running
-/// requests do not survive.
+/// The state that survives a crash: the boot count and, on a balancer, the operators' changes.
+/// Requests in progress do not survive.
 struct Durable
 {
     std::uint64_t boot = 0;
-    Configuration configuration{}; ///< version 0: the parameters' values
+    Configuration configuration{}; ///< version 0: the parameters' values apply
 
     void apply(const Write& write)
     {

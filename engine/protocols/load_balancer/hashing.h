@@ -7,7 +7,8 @@
 #include <utility>
 #include <vector>
 
-/// Chooses by key, so that a key stays with its backend as long as possible.
+/// Hashes a key for the algorithms that choose by key, which keep a key on the same backend as long
+/// as possible.
 namespace lightcone::protocols::load_balancer {
 
 std::uint64_t hashOfKey(std::string_view key);
@@ -19,7 +20,8 @@ public:
     Ring() = default;
     Ring(const std::vector<NodeId>& backends, std::uint32_t virtualNodes);
 
-    /// The first accepting backend clockwise from the hash; none if no backend accepts.
+    /// Returns the first backend clockwise from the hash for which accepts(backend) is true, or an
+    /// empty NodeId if there is none.
     template <class Accepts>
     [[nodiscard]] NodeId find(std::uint64_t hash, Accepts accepts) const
     {
@@ -47,13 +49,13 @@ class MaglevTable
 public:
     MaglevTable() = default;
 
-    /// The size is a prime number that is not below the number of backends.
+    /// `size` must be a prime number, and at least the number of backends.
     MaglevTable(const std::vector<NodeId>& backends, std::uint32_t size);
 
     [[nodiscard]] const std::vector<NodeId>& entries() const { return m_entries; }
 
-    /// The backend at the hash's entry, or the first accepting one after it; none if no backend
-    /// accepts.
+    /// Returns the first backend at or after the hash's entry for which accepts(backend) is true,
+    /// or an empty NodeId if there is none.
     template <class Accepts>
     [[nodiscard]] NodeId find(std::uint64_t hash, Accepts accepts) const
     {

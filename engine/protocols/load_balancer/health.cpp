@@ -7,7 +7,7 @@
 namespace lightcone::protocols::load_balancer {
 namespace {
 
-/// Each ejection lasts longer, up to this many times the first.
+/// Each ejection lasts longer than the previous one, up to this multiple of ejectFor.
 constexpr std::uint32_t maxEjections = 5;
 
 bool isFailure(Outcome outcome)
@@ -79,14 +79,14 @@ void Health::recordProbeResult(const Moment& moment, NodeId backend, bool passed
     updateStatus(moment, backend, out);
 }
 
-/// Handles a backend's report. A backend that has booted again is cold, even if nobody noticed the
-/// restart.
+/// Stores a backend's load report. A higher boot number begins slow start, because a restarted
+/// backend is cold even if no health check noticed the restart.
 void Health::handleReport(const Moment& moment, NodeId backend, const Report& report, Out& out)
 {
     auto& upstream = m_backends[backend];
     const auto before = upstream.report.boot;
     if (report.boot < before) {
-        return; // From an earlier boot.
+        return; // The report is from an earlier boot.
     }
     upstream.report = report;
     upstream.report.utilisation =
@@ -119,7 +119,8 @@ void Health::recordOutcome(const Moment& moment, const Errand& job, Outcome outc
     auto& upstream = m_backends[backend];
     updateLatency(moment, upstream, outcome, std::max(moment.now - job.sentAt, Duration::zero()));
     if (upstream.ejected || job.turn != upstream.turn) {
-        // It was sent before the backend was ejected, so it says nothing about the current state.
+        // The request was sent before the backend was ejected, so its outcome says nothing about
+        // the backend's current state.
         return;
     }
     decayEjectionCount(moment, backend);
@@ -184,8 +185,8 @@ void Health::readmit(const Moment& moment, NodeId backend, Out& out)
     updateStatus(moment, backend, out);
 }
 
-/// As in Envoy, each interval in which a backend is healthy takes one ejection off its count. A
-/// backend whose newest request failed has to serve one first.
+/// As in Envoy, each interval in which a backend is healthy lowers its ejection count by one. If
+/// the backend's last request failed, it must first serve a request.
 void Health::decayEjectionCount(const Moment& moment, NodeId backend)
 {
     const auto found = m_healthySince.find(backend);
@@ -207,7 +208,7 @@ void Health::decayEjectionCount(const Moment& moment, NodeId backend)
     }
 }
 
-/// Called after every change that affects a backend's standing.
+/// Recomputes the backend's status. Call it after every change that affects the status.
 void Health::updateStatus(const Moment& moment, NodeId backend, Out& out)
 {
     auto& upstream = m_backends[backend];
@@ -280,7 +281,7 @@ void Health::endSlowStarts(const Moment& moment, Out& out)
     }
 }
 
-/// The remaining weight of old measurements, from 1 to 0.
+/// Returns the remaining weight of old latency measurements, which decays from 1 to 0.
 double Health::decayFactor(const Upstream& upstream, Instant now) const
 {
     const auto gone =
@@ -294,7 +295,8 @@ Duration Health::decayedLatency(const Upstream& upstream, Instant now) const
                                               * decayFactor(upstream, now)));
 }
 
-/// Joins the grounds of all backends that are out, so that a request needs only one mark for them.
+/// Combines the reasons of all backends that are not fully up into one subject, so that a request
+/// needs only one mark for them.
 void Health::markShortage(Out& out) const
 {
     if (!out.isMarking()) {
@@ -317,7 +319,8 @@ void Health::markShortage(Out& out) const
     }
 }
 
-/// Each failed check renews the ground: another fault may keep a backend down than brought it down.
+/// Marks why the backend is down. Each failed check renews the reason, because the fault that keeps
+/// a backend down may differ from the fault that brought it down.
 void Health::markDown(NodeId backend, Out& out) const
 {
     const auto& upstream = m_backends.at(backend);

@@ -4,7 +4,7 @@
 
 namespace lightcone::protocols::load_balancer {
 
-/// On a balancer: which backends it trusts. Health checks, ejection, slow start and latency.
+/// Tracks the health of a balancer's backends: health checks, ejection, slow start and latency.
 class Health : public RoleView
 {
 public:
@@ -22,8 +22,8 @@ public:
     [[nodiscard]] Duration decayedLatency(const Upstream&, Instant now) const;
     void markShortage(Out&) const;
 
-    /// Probe rounds start here, so that an answer to a probe from before a crash does not count for
-    /// a newer one.
+    /// Returns the number at which this boot's probe rounds start. Each boot has its own range, so
+    /// a response to a probe from before a crash cannot count for a newer probe.
     [[nodiscard]] std::uint64_t firstProbeRound() const { return (m_boot - 1) << 32; }
 
 private:

@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-/// Shared by the invariants: access to a step.
+/// Helpers that the invariants share.
 namespace lightcone::protocols::load_balancer {
 
 using node::Verdict;

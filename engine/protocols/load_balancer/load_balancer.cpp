@@ -138,7 +138,7 @@ void LoadBalancer::onTimer(const Moment& moment, Timer timer, std::uint64_t abou
         break;
     case Timer::Warm:
         out.applies("warmsUp");
-        break; // Its role changes below.
+        break; // updateQueueLength() below updates the backend's role.
     }
     updateQueueLength();
 }

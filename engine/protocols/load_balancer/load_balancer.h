@@ -18,26 +18,26 @@
 
 namespace lightcone::protocols::load_balancer {
 
-/// Which of a node's timers.
+/// The timers of a node.
 enum class Timer : std::uint8_t {
-    Attempt, ///< agent: an attempt has no answer
-    Retry, ///< agent: the pause before the next attempt is over
+    Attempt, ///< agent: an attempt times out
+    Retry, ///< agent: the back-off before the next attempt is over
     Hedge, ///< agent: an attempt takes so long that a second one starts
-    Deadline, ///< agent: a request has taken too long in total
-    Upstream, ///< balancer: a backend has not answered
+    Deadline, ///< agent: a request's overall deadline has passed
+    Upstream, ///< balancer: a request to a backend times out
     Penalty, ///< balancer: a failure no longer counts as an open request
     Probe, ///< balancer: time for health checks
     Readmit, ///< balancer: an ejection has ended
-    Weigh, ///< balancer: the next of several weights that change one by one
+    Weigh, ///< balancer: changes the next weight, with Mistake::WeightsOneByOne
     Service, ///< backend: a request is complete
-    Warm, ///< backend: it has warmed up
+    Warm, ///< backend: the warm-up is over
 };
 BOOST_DESCRIBE_ENUM(Timer, Attempt, Retry, Hedge, Deadline, Upstream, Penalty, Probe, Readmit,
                     Weigh, Service, Warm)
 
-/// A node of a service behind load balancers: an agent that sends the clients' requests, a balancer
-/// or a backend, as its plan says. It holds the state, and passes each input to the class of its
-/// role.
+/// A node of a load-balanced service: an agent that sends the clients' requests, a balancer or a
+/// backend, according to the Topology. This class holds the state, and passes each input to the
+/// class of the node's role.
 class LoadBalancer
 {
 public:
@@ -68,7 +68,7 @@ public:
     [[nodiscard]] Role role() const { return m_role; }
     [[nodiscard]] Tier tier() const { return m_topology->tierOf(self()); }
 
-    /// The time of its last step, on its own clock.
+    /// Returns the time of the node's last step, on its own clock.
     [[nodiscard]] Instant asOf() const { return m_asOf; }
     [[nodiscard]] std::uint64_t queue() const { return m_queue; }
     [[nodiscard]] std::uint64_t served() const { return m_served; }
@@ -76,13 +76,13 @@ public:
     [[nodiscard]] std::uint64_t retries() const { return m_retries; }
     [[nodiscard]] std::uint64_t hedges() const { return m_hedges; }
 
-    // Of an agent.
+    // An agent's state.
     using OpenRequests = boost::container::flat_map<std::uint64_t, Open>;
     [[nodiscard]] const OpenRequests& openRequests() const { return m_open; }
     [[nodiscard]] const std::deque<Ended>& endedRequests() const { return m_ended; }
     [[nodiscard]] std::uint64_t tokens() const { return m_tokens; }
 
-    // Of a balancer.
+    // A balancer's state.
     using Jobs = boost::container::flat_map<Ticket, Errand>;
     [[nodiscard]] const PerNode<Upstream>& backends() const { return m_backends; }
     [[nodiscard]] const Jobs& forwardedRequests() const { return m_errands; }
@@ -92,24 +92,25 @@ public:
         return m_configuration.weights[m_topology->indexInTier(backend)];
     }
 
-    /// Whether the balancer may use the backend at all, full or not.
+    /// Returns true if the backend is not ejected, down or drained. It may still be full.
     [[nodiscard]] bool isUsable(NodeId backend) const;
 
-    /// The limit of open requests to that backend at this moment: maxInFlight, or less during slow
+    /// Returns the current limit of open requests to the backend: maxInFlight, or less during slow
     /// start.
     [[nodiscard]] std::uint32_t inFlightLimit(const Upstream& upstream, Instant now) const;
 
-    /// From 0 to 1 during slow start.
+    /// Returns the progress of the backend's slow start, from 0 to 1. Outside slow start it is 1.
     [[nodiscard]] double slowStartRamp(const Upstream&, Instant now) const;
 
-    /// Whether the backend works off a queue, and the others have queues too or serve at most twice
-    /// as much. Its time-outs then show overload, which an ejection would make worse.
+    /// Returns true if the backend is working through a queue, and the other backends either have
+    /// queues too or serve at most twice as much on average. The backend's timeouts then indicate
+    /// overload, which an ejection would make worse.
     [[nodiscard]] bool isOnlyBusy(NodeId backend) const;
 
-    /// The maximum number of ejected backends.
+    /// Returns the max number of backends that may be ejected at once.
     [[nodiscard]] std::size_t maxEjected() const;
 
-    // Of a backend.
+    // A backend's state.
     using Running = boost::container::flat_map<std::uint64_t, Job>;
     [[nodiscard]] const std::deque<Job>& waiting() const { return m_waiting; }
     [[nodiscard]] const Running& running() const { return m_running; }
@@ -133,23 +134,23 @@ private:
     std::shared_ptr<const Topology> m_topology;
 
     Role m_role = Role::Agent;
-    std::uint64_t m_queue = 0; ///< unanswered requests at this node
-    double m_utilisation = 0; ///< of a backend, from 0 to 1
+    std::uint64_t m_queue = 0; ///< the number of pending requests at this node
+    double m_utilisation = 0; ///< backend: from 0 to 1
     std::uint64_t m_served = 0;
     std::uint64_t m_failed = 0;
-    std::uint64_t m_retries = 0; ///< of an agent
-    std::uint64_t m_hedges = 0; ///< of an agent
-    std::uint64_t m_ejections = 0; ///< by a balancer
+    std::uint64_t m_retries = 0; ///< only on an agent
+    std::uint64_t m_hedges = 0; ///< only on an agent
+    std::uint64_t m_ejections = 0; ///< only on a balancer
     Instant m_asOf{};
     std::uint64_t m_boot = 0;
     std::uint64_t m_serial = 0; ///< the last number used for open requests, tickets and jobs
 
     OpenRequests m_open{};
     std::deque<Ended> m_ended{};
-    std::uint64_t m_tokens = 0; ///< thousandths of a retry
+    std::uint64_t m_tokens = 0; ///< the retry budget, in thousandths of a retry
     NodeSet m_strays{}; ///< clients of other agents that were redirected once
-    /// Balancers that did not answer, and since when. On a balancer: backends that were ejected,
-    /// and since when their healthy time counts.
+    /// On an agent: the balancers that did not respond, and since when. On a balancer: the backends
+    /// that were ejected earlier, and since when they have been healthy.
     PerNode<Instant> m_silent{};
     NodeId m_lastBalancer{};
 
@@ -157,21 +158,23 @@ private:
     PerNode<Upstream> m_backends{};
     Jobs m_errands{};
     Turn m_turn{};
-    std::uint64_t m_round = 0; ///< the number of probe rounds
-    PerNode<std::uint64_t> m_known{}; ///< the version of each other balancer
-    std::vector<std::uint32_t> m_weightsToCome{}; ///< only with the mistake
+    std::uint64_t m_round = 0; ///< the current probe round
+    /// The configuration version that each other balancer has confirmed.
+    PerNode<std::uint64_t> m_known{};
+    std::vector<std::uint32_t> m_weightsToCome{}; ///< only with Mistake::WeightsOneByOne
 
     std::deque<Job> m_waiting{};
     Running m_running{};
-    double m_slow = 1; ///< factor of a request's duration
+    double m_slow = 1; ///< multiplies each service time
     double m_failing = 0; ///< the share of requests that fail
     Instant m_startedAt{};
-    Instant m_meteredAt{}; ///< utilisation is computed up to here
-    std::deque<Operated> m_operated{}; ///< each client's newest change here
-    PerNode<Throughput> m_throughputs{}; ///< of a balancer's backends
-    std::uint64_t m_openLimit = 0; ///< of an overloaded agent's open requests; 0: none
+    Instant m_meteredAt{}; ///< utilisation is computed up to this time
+    std::deque<Operated> m_operated{}; ///< each client's last change on this node
+    PerNode<Throughput> m_throughputs{}; ///< only on a balancer
+    std::uint64_t m_openLimit = 0; ///< an overloaded agent's max open requests; 0: no limit
 
-    // Computed from the backends that are up; cached because it is expensive.
+    // The Maglev table and the backends that it was built from; cached because building it is
+    // expensive.
     std::shared_ptr<const std::pair<std::vector<NodeId>, MaglevTable>> m_maglev;
 
     BOOST_DESCRIBE_CLASS(LoadBalancer, (), (), (),
@@ -203,7 +206,7 @@ constexpr auto facets(Tag<LoadBalancer>)
 
 } // namespace lightcone::protocols::load_balancer
 
-// Instantiated once, in protocol.cpp, because the code that follows from the field lists is large.
+// Instantiated once, in protocol.cpp, because the field lists generate much code.
 namespace lightcone::node {
 extern template class TypedPayload<protocols::load_balancer::Message>;
 extern template class TypedPayload<protocols::load_balancer::Request>;

@@ -8,7 +8,8 @@
 /// The subjects of this protocol's marks.
 namespace lightcone::protocols::load_balancer::subjects {
 
-/// On an agent and a balancer. There are fewer than 128 agents, and attempts at a request.
+/// Subject for one attempt at a request, on an agent and on a balancer. The encoding assumes fewer
+/// than 128 agents, and fewer than 128 attempts for each request.
 inline node::Subject attempt(NodeId agent, RequestId request, std::uint32_t number)
 {
     return {"attempt", std::rotl(node::Subject(request).number, 14) ^ (agent.value << 7 | number)};
@@ -19,9 +20,9 @@ inline node::Subject attempt(const Errand& job)
     return attempt(job.agent, job.request, job.attempt);
 }
 
-// On a balancer.
+// Subjects on a balancer.
 
-/// Why the backend has that standing.
+/// Subject for why the backend has the status `which`.
 inline node::Subject backendStatus(Standing which, NodeId backend)
 {
     constexpr std::array<std::string_view, 5> names{"up", "slowStart", "ejected", "down",
@@ -32,7 +33,7 @@ inline node::Subject backendStatus(Standing which, NodeId backend)
 constexpr node::Subject weights{"weights", 0};
 constexpr node::Subject shortage{"shortage", 0}; ///< some backends get less than their share
 
-// On a backend.
+// Subjects on a backend.
 
 inline node::Subject job(const Job& job)
 {
@@ -42,7 +43,8 @@ inline node::Subject job(const Job& job)
 constexpr node::Subject slow{"slow", 0};
 constexpr node::Subject failing{"failing", 0};
 constexpr node::Subject boot{"boot", 0};
-constexpr node::Subject backlog{"backlog", 0}; ///< its work since the queue was last empty
+/// The backend's work since its queue was last empty.
+constexpr node::Subject backlog{"backlog", 0};
 constexpr node::Subject full{"full", 0};
 
 } // namespace lightcone::protocols::load_balancer::subjects

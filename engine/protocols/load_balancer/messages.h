@@ -22,30 +22,30 @@ using Ticket = std::uint64_t;
 /// The result of one attempt.
 enum class Outcome : std::uint8_t {
     Served,
-    Failed, ///< the backend could not execute it
+    Failed, ///< the backend could not execute the request
     Overloaded, ///< the backend's queue is full
-    TimedOut, ///< the backend did not answer in time
+    TimedOut, ///< the backend did not respond in time
     Unavailable, ///< the balancer has no backend to use
 };
 BOOST_DESCRIBE_ENUM(Outcome, Served, Failed, Overloaded, TimedOut, Unavailable)
 
-/// The settings that operators change at runtime on all balancers. A version consists of the
-/// weights and the drained backends; the highest version counts.
+/// The settings that operators change at runtime, on all balancers. Each change creates a new
+/// version, and the highest version wins.
 struct Configuration
 {
     std::uint64_t version = 0;
-    std::vector<std::uint32_t> weights{}; ///< of the backends, in order
-    NodeSet drained{}; ///< get no new requests
+    std::vector<std::uint32_t> weights{}; ///< one for each backend, in order
+    NodeSet drained{}; ///< backends that get no new requests
 };
 BOOST_DESCRIBE_STRUCT(Configuration, (), (version, weights, drained))
 
-/// A backend's load, as it reports it.
+/// The load that a backend reports.
 struct Report
 {
     std::uint32_t waiting = 0;
     std::uint32_t running = 0;
     double utilisation = 0; ///< from 0 to 1, over about the last second
-    std::uint64_t boot = 0; ///< the number of its boots
+    std::uint64_t boot = 0; ///< the backend's boot count
 };
 BOOST_DESCRIBE_STRUCT(Report, (), (waiting, running, utilisation, boot))
 
@@ -68,7 +68,7 @@ struct Forward
 };
 BOOST_DESCRIBE_STRUCT(Forward, (), (ticket, key, attempt))
 
-/// A backend answers.
+/// A backend's response to Forward.
 struct Response
 {
     Ticket ticket = 0;
@@ -83,11 +83,11 @@ struct Relay
     RequestId request{};
     std::uint32_t attempt = 1;
     Outcome outcome = Outcome::Served;
-    NodeId backend{}; ///< none: no backend was used
+    NodeId backend{}; ///< empty if no backend was used
 };
 BOOST_DESCRIBE_STRUCT(Relay, (), (request, attempt, outcome, backend))
 
-/// An agent no longer needs this attempt.
+/// An agent tells a balancer that it no longer needs this attempt.
 struct Cancel
 {
     RequestId request{};
@@ -95,7 +95,7 @@ struct Cancel
 };
 BOOST_DESCRIBE_STRUCT(Cancel, (), (request, attempt))
 
-/// A balancer no longer needs it: it leaves the queue if it still waits there.
+/// A balancer withdraws a request. The backend drops the request if it is still in the queue.
 struct Withdraw
 {
     Ticket ticket = 0;
@@ -117,14 +117,14 @@ struct ProbeAnswer
 };
 BOOST_DESCRIBE_STRUCT(ProbeAnswer, (), (round, passed, report))
 
-/// A balancer tells another one about the operators' changes.
+/// A balancer sends its configuration to another balancer.
 struct Configure
 {
     Configuration configuration{};
 };
 BOOST_DESCRIBE_STRUCT(Configure, (), (configuration))
 
-/// The change is on the sender's disk.
+/// Confirms that the change with this version is on the sender's disk.
 struct Configured
 {
     std::uint64_t version = 0;
@@ -134,42 +134,42 @@ BOOST_DESCRIBE_STRUCT(Configured, (), (version))
 using Message = std::variant<Ask, Forward, Response, Relay, Cancel, Withdraw, Probe, ProbeAnswer,
                              Configure, Configured>;
 
-/// A client's request to the service. Executing it twice does no harm.
+/// A client's request to the service. It is idempotent.
 struct Fetch
 {
     std::string key{};
 };
 BOOST_DESCRIBE_STRUCT(Fetch, (), (key))
 
-/// Changes all weights of the backends at once. Sent to a balancer.
+/// Sets the weights of all backends at once. Sent to a balancer.
 struct Weigh
 {
     std::vector<std::uint32_t> weights{};
 };
 BOOST_DESCRIBE_STRUCT(Weigh, (), (weights))
 
-/// The backend gets no new requests. Sent to a balancer.
+/// Stops sending new requests to the backend. Sent to a balancer.
 struct Drain
 {
     NodeId backend{};
 };
 BOOST_DESCRIBE_STRUCT(Drain, (), (backend))
 
-/// The backend gets requests again. Sent to a balancer.
+/// Resumes sending requests to the backend. Sent to a balancer.
 struct Undrain
 {
     NodeId backend{};
 };
 BOOST_DESCRIBE_STRUCT(Undrain, (), (backend))
 
-/// The receiving backend becomes this many times slower.
+/// Makes the receiving backend this many times slower.
 struct Slow
 {
     double times = 1;
 };
 BOOST_DESCRIBE_STRUCT(Slow, (), (times))
 
-/// The receiving backend fails this share of its requests at once.
+/// Makes the receiving backend fail this share of its requests immediately.
 struct Fail
 {
     double share = 0;
@@ -185,7 +185,7 @@ struct Fetched
 };
 BOOST_DESCRIBE_STRUCT(Fetched, (), (backend, attempts))
 
-/// The backend's condition from now on.
+/// A backend's reply to Slow or Fail, with its condition from now on.
 struct Condition
 {
     double times = 1;
@@ -195,7 +195,7 @@ BOOST_DESCRIBE_STRUCT(Condition, (), (times, failing))
 
 using Reply = std::variant<Fetched, Configured, Condition>;
 
-/// A node has booted. Tickets and reports contain the number of the boot.
+/// Records a boot. Tickets and reports contain the boot's number.
 struct Booted
 {
     std::uint64_t boot = 0;

@@ -9,7 +9,8 @@ constexpr std::size_t maxOperators = 128; ///< clients whose newest change is re
 
 } // namespace
 
-/// Whether the change is new and for this tier. Otherwise it has been dealt with.
+/// Returns true if the change is new and meant for this tier. Otherwise this function has refused
+/// the request, or handled it as a duplicate.
 bool OperatorHandler::admitChange(Tier requested, RequestId id, Out& out) const
 {
     if (tier() == requested) {
@@ -22,8 +23,8 @@ bool OperatorHandler::admitChange(Tier requested, RequestId id, Out& out) const
     return false;
 }
 
-/// Whether this change was already made, or a newer one of the same client: then the request is an
-/// old copy.
+/// Returns true if this change, or a newer change of the same client, was already made. A
+/// repetition of the client's last change gets the same response.
 bool OperatorHandler::handleDuplicate(RequestId id, Out& out) const
 {
     const auto known = std::find_if(m_operated.begin(), m_operated.end(), [&](const auto& each) {
@@ -39,7 +40,7 @@ bool OperatorHandler::handleDuplicate(RequestId id, Out& out) const
     return true;
 }
 
-/// Answers the client and closes its request.
+/// Remembers the change as the client's last one, and responds.
 void OperatorHandler::confirmChange(RequestId id, Out& out)
 {
     std::erase_if(m_operated,

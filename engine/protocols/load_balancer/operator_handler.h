@@ -4,7 +4,8 @@
 
 namespace lightcone::protocols::load_balancer {
 
-/// On a balancer or a backend: answers operators, and lets a repeated request change nothing.
+/// Responds to operators on a balancer or backend, and ensures that a repeated request changes
+/// nothing.
 class OperatorHandler : public RoleView
 {
 public:

@@ -23,12 +23,12 @@ using PerNode = boost::container::flat_map<NodeId, T>;
 
 /// How a balancer chooses a backend.
 enum class Algorithm : std::uint8_t {
-    Random, ///< all with the same probability
+    Random, ///< each backend with the same probability
     RoundRobin, ///< one after the other
-    WeightedRandom, ///< with a probability that follows the weights
+    WeightedRandom, ///< with a probability proportional to the weight
     SmoothWeighted, ///< by weight, spread evenly (nginx, 2012)
     LeastConnections, ///< the backend with the lowest load
-    TwoChoices, ///< the less loaded of two at random (Mitzenmacher 2001)
+    TwoChoices, ///< the less loaded of two random backends (Mitzenmacher 2001)
     BoundedHash, ///< by key on a ring, skipping full backends (Mirrokni et al. 2018)
     Maglev, ///< by key in a lookup table (Eisenbud et al. 2016)
 };
@@ -46,8 +46,9 @@ BOOST_DESCRIBE_ENUM(Strategy, None, Performance, Load, Geography)
 
 /// When backends report their load.
 enum class Reports : std::uint8_t {
-    Responses, ///< with each response and probe; requests sent since then count too
-    Probes, ///< only when probed, and nothing else counts (Mitzenmacher 2000)
+    /// With each response and probe; the balancer adds the requests that it has sent since.
+    Responses,
+    Probes, ///< only when probed; later requests are not counted (Mitzenmacher 2000)
 };
 BOOST_DESCRIBE_ENUM(Reports, Responses, Probes)
 
@@ -55,7 +56,7 @@ BOOST_DESCRIBE_ENUM(Reports, Responses, Probes)
 enum class Service : std::uint8_t { Constant, Exponential, LogNormal, Bimodal };
 BOOST_DESCRIBE_ENUM(Service, Constant, Exponential, LogNormal, Bimodal)
 
-/// Mistakes that people really make with load balancers.
+/// Injected bugs. Each is a mistake that occurs in real load balancers.
 enum class Mistake : std::uint8_t {
     None,
     UnlimitedRetries,
@@ -68,7 +69,7 @@ enum class Mistake : std::uint8_t {
 BOOST_DESCRIBE_ENUM(Mistake, None, UnlimitedRetries, FailuresLookIdle, NoSlowStart, WeightsOneByOne,
                     ShallowHealthChecks, ForgetsDraining)
 
-/// Sorted by size in memory; the card has the order for users.
+/// The members are sorted by size, to save memory. The card lists them in the order that users see.
 struct Parameters
 {
     std::string weights{};
@@ -129,11 +130,11 @@ BOOST_DESCRIBE_STRUCT(Parameters, (),
                        queueLimit, warmUp, coldTimes, mistake, keepsTurns, forgiveEvery,
                        passOnAfter, release))
 
-/// The weights of that many backends from "5 1 1"; all 1 if the text is empty. The error says what
-/// was expected.
+/// Parses one weight for each backend from a text such as "5 1 1". An empty text gives every
+/// backend weight 1. An error says what was expected.
 Result<std::vector<std::uint32_t>> parseWeights(std::string_view text, std::uint32_t backends);
 
-/// Returns one sentence if no balancer can use these weights.
+/// Returns an error if a balancer cannot use these weights.
 Result<void> validateWeights(const std::vector<std::uint32_t>& weights, std::size_t backends);
 
 /// The distance between two regions.
@@ -144,13 +145,13 @@ struct RegionDistance
     Duration delay{};
 };
 
-/// Reads "eu us 40ms, us ap 60ms".
+/// Parses a list such as "eu us 40ms, us ap 60ms".
 Result<std::vector<RegionDistance>> parseDistances(std::string_view text);
 
-/// The words of a text, separated by blanks.
+/// Splits the text into words at blanks.
 std::vector<std::string> splitAtBlanks(std::string_view text);
 
-/// Returns one sentence about the first parameter that is out of range.
+/// Returns an error that describes the first parameter that is out of range.
 Result<void> validate(const Parameters&);
 
 } // namespace lightcone::protocols::load_balancer

@@ -18,7 +18,8 @@ bool isUp(Standing status)
     return status == Standing::Up || status == Standing::SlowStart;
 }
 
-/// Judged by what the balancer knew before the step, and by the operators' settings on its disk.
+/// Checks that no request goes to a backend that is out of service, according to what the balancer
+/// knew before the step and the operators' settings on its disk.
 class OnlyBackendsThatAreUp
 {
 public:
@@ -64,11 +65,11 @@ private:
     PerNode<PerNode<Standing>> m_statuses;
 };
 
-/// The backends that a balancer chooses from, as its last step left them.
+/// The backends that a balancer can choose from, as of its last step.
 struct CandidateSet
 {
     boost::container::small_vector<std::pair<NodeId, std::uint32_t>, 8> weights{};
-    bool steady = false; ///< no backend is in slow start
+    bool steady = false; ///< true if no backend is in slow start
 
     static CandidateSet of(const LoadBalancer& machine)
     {
@@ -97,7 +98,8 @@ struct CandidateSet
     friend bool operator==(const CandidateSet&, const CandidateSet&) = default;
 };
 
-/// Counts first attempts while the set of candidates stays the same.
+/// Checks that each backend gets its share of first attempts, while the set of candidates stays the
+/// same.
 class SharesFollowWeights
 {
 public:
@@ -171,12 +173,13 @@ private:
         return std::nullopt;
     }
 
-    /// Six standard deviations for random choices, and a few more at the beginning.
+    /// Returns the allowed deviation from a backend's expected number of picks. For random choices
+    /// it is six standard deviations, plus a constant for small samples.
     static double allowance(Algorithm algorithm, double picks, double share, double count)
     {
         switch (algorithm) {
         case Algorithm::RoundRobin:
-            return 0.999; // complete rounds and one that has begun
+            return 0.999; // only the current, incomplete round can deviate
         case Algorithm::SmoothWeighted:
             return 2 + count;
         default:
@@ -187,8 +190,8 @@ private:
     PerNode<PickCounts> m_balancers;
 };
 
-/// With least connections: a backend that only fails must not get most of any `window` requests
-/// while two others are available.
+/// Checks that, with least connections, a backend that only fails does not get most of any `window`
+/// requests while two other backends are available.
 class FailuresAttractNoLoad
 {
 public:
@@ -231,7 +234,7 @@ private:
     {
         CandidateSet choices{};
         std::deque<NodeId> picked{};
-        PerNode<std::uint64_t> failures{}; ///< consecutive
+        PerNode<std::uint64_t> failures{}; ///< consecutive failures
     };
 
     static bool applies(const Parameters& parameters)
@@ -261,7 +264,8 @@ private:
     PerNode<RecentPicks> m_balancers;
 };
 
-/// Keeps its own record of when each backend came back, on the balancer's clock.
+/// Checks the limit of open requests during slow start. The checker keeps its own record of when
+/// each backend came back, on the balancer's clock.
 class SlowStart
 {
 public:
@@ -338,8 +342,9 @@ private:
     PerNode<PerNode<BackendUptime>> m_balancers;
 };
 
-/// Counts consecutive failures by the results that the balancer returns to agents. A request from
-/// before the backend came back says nothing about its current state.
+/// Checks that a backend is ejected after too many consecutive failures, counted from the results
+/// that the balancer returns to agents. A request from before the backend came back says nothing
+/// about the backend's current state.
 class FailingBackendsAreEjected
 {
 public:
@@ -398,7 +403,7 @@ private:
         bool ejected = false;
         std::uint64_t boot = 0;
         std::uint32_t failures = 0;
-        std::uint32_t turn = 0; ///< how often it has come back
+        std::uint32_t turn = 0; ///< how often the backend has come back
     };
 
     struct BalancerRecord
@@ -408,7 +413,8 @@ private:
         std::map<std::tuple<NodeId, RequestId, std::uint32_t>, std::uint32_t> sent{};
     };
 
-    /// At the first observation, the balancer's state tells which requests are old.
+    /// At the first observation, derives from the balancer's state which requests predate their
+    /// backend's return.
     static void initFromState(const LoadBalancer& machine, BalancerRecord& seen)
     {
         for (const auto& [ticket, job] : machine.forwardedRequests()) {
@@ -431,7 +437,7 @@ private:
         if (seen.sent.size() <= 2 * jobs.size() + 64) {
             return;
         }
-        auto sent = std::exchange(seen.sent, {}); // Many attempts were cancelled.
+        auto sent = std::exchange(seen.sent, {}); // Prune the entries of cancelled attempts.
         for (const auto& [ticket, task] : jobs) {
             const auto known = sent.extract({task.agent, task.request, task.attempt});
             if (!known.empty()) {

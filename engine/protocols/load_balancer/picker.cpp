@@ -9,13 +9,13 @@
 namespace lightcone::protocols::load_balancer {
 namespace {
 
-/// Shares are computed over this many of the newest choices.
+/// A backend's share is averaged over about this many recent picks.
 constexpr std::uint64_t sharesOf = 64;
 
 /// A backend in slow start takes part in at least this share of the choices.
 constexpr double minSlowStartShare = 0.1;
 
-/// Round robin makes at least this many whole rounds between two that are cut short.
+/// Round robin completes at least this many rounds between two restarts.
 constexpr std::uint64_t wholeRounds = 10;
 
 using Candidates = std::vector<Candidate>;
@@ -69,8 +69,8 @@ NodeId Picker::pick(const Moment& moment, NodeId agent, const Ask& ask, Out& out
                   &out);
 }
 
-/// Each region has a round of its own. With one round for all, requests for two regions that
-/// alternate would always get the first backend of each.
+/// Keeps a separate round-robin position for each region. With one shared position, requests that
+/// alternate between two regions would always get the first backend of each.
 NodeId Picker::pickInRegion(const Candidates& list, Dice& dice, Out& out)
 {
     const auto region = m_topology.regionOf(list.front().backend);
@@ -82,8 +82,8 @@ NodeId Picker::pickInRegion(const Candidates& list, Dice& dice, Out& out)
     return m_turn.last;
 }
 
-/// A new configuration begins a new round of round robin. Changes in quick succession do not, or
-/// the last backends would never have their turn.
+/// Restarts round robin for a new configuration. Changes in quick succession do not restart it, or
+/// the last backends would never get their turn.
 void Picker::restartRoundRobin()
 {
     if (!parameters().keepsTurns) {
@@ -101,7 +101,7 @@ void Picker::restartRoundRobin()
     }
 }
 
-/// The backends that are up, have a weight, and have room for one more request.
+/// Returns the backends that are up, have a positive weight, and can take one more request.
 std::vector<Candidate> Picker::candidates(const Moment& moment, NodeId agent) const
 {
     Candidates list;
@@ -118,8 +118,8 @@ std::vector<Candidate> Picker::candidates(const Moment& moment, NodeId agent) co
         : list;
 }
 
-/// The backends of the agent's own region. If that region is down or nearly full, those of the next
-/// nearest.
+/// Returns the candidates in the agent's own region. If that region is down or nearly full, returns
+/// those in the next nearest region.
 std::vector<Candidate> Picker::filterByRegion(const Moment& moment, NodeId agent,
                                               Candidates list) const
 {
@@ -150,7 +150,7 @@ std::vector<Candidate> Picker::filterByRegion(const Moment& moment, NodeId agent
     return nearestAtAll;
 }
 
-/// Leaves out backends where the request has failed or is being tried, as long as there are others.
+/// Removes the backends on which the request has failed or is running, unless no others remain.
 void Picker::removeAvoided(const Ask& ask, Candidates& list) const
 {
     auto avoid = ask.avoid;
@@ -178,8 +178,8 @@ void Picker::thinOutSlowStarters(const Moment& moment, Candidates& list) const
     });
 }
 
-/// Algorithms that ignore the cost choose among backends that cost at most this many times the
-/// median.
+/// For algorithms that ignore the cost: removes the backends that cost more than `tolerance` times
+/// the median.
 void Picker::removeCostly(Candidates& list) const
 {
     const auto strategy = parameters().strategy;
@@ -211,8 +211,9 @@ double Picker::costOf(const Upstream& upstream, Instant now) const
         return static_cast<double>(latency) * open;
     }
     case Strategy::Load: {
-        // Requests that others have sent since the report are unknown. With Probes, no requests
-        // count until the next report: the bulletin board of Mitzenmacher 2000.
+        // Requests that other balancers have sent since the report are unknown. With
+        // Reports::Probes, no requests count until the next report, as in the bulletin board model
+        // of Mitzenmacher 2000.
         const auto& report = upstream.report;
         const auto own = parameters().reports == Reports::Probes ? 0 : upstream.sinceReport;
         return 1.0 + report.waiting + report.running + own + upstream.penalties

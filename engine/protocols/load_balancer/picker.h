@@ -4,7 +4,7 @@
 
 namespace lightcone::protocols::load_balancer {
 
-/// On a balancer: which backends can be used for a request, and which one is chosen.
+/// Determines which backends a balancer can use for a request, and picks one of them.
 class Picker : public RoleView
 {
 public:

@@ -4,16 +4,16 @@
 
 namespace lightcone::protocols::load_balancer {
 
-/// The rules of the algorithm, and what messages mean.
+/// Adds the rules of the algorithm, and the explanations of messages.
 void describeAlgorithm(node::Pictures&);
 
-/// The boards, and the words of messages.
+/// Adds the boards, and the labels of messages.
 void describeData(node::Pictures&);
 
-/// The kinds of episodes that only this protocol has.
+/// Adds the kinds of episodes that are specific to this protocol.
 void describeEpisodes(node::Pictures&);
 
-/// The roles, fields and facts on the nodes' cards, and the lines between them.
+/// Adds the roles, fields and facts that the nodes' cards show, and the lines between nodes.
 void describeNodes(node::Pictures&);
 
 } // namespace lightcone::protocols::load_balancer

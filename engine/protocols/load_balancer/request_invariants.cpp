@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <fmt/ranges.h>
 
-// Invariants of requests: one answer, limits and budgets, and the same settings for a version on
-// all balancers.
+// Invariants of requests: one response for each request, limits and budgets, and the same settings
+// for a version on all balancers.
 namespace lightcone::protocols::load_balancer {
 namespace {
 
@@ -17,8 +17,8 @@ std::string textOf(RequestId request)
     return fmt::format("request {} of c{}", request.sequence, request.client.value - firstClient);
 }
 
-/// One answer closes an open request, and nothing else does. An answer closes a request or repeats
-/// an earlier answer.
+/// Checks that an open request ends with exactly one response, and that every response either ends
+/// a request or repeats an earlier response.
 class AnsweredOnce
 {
 public:
@@ -29,7 +29,7 @@ public:
             return std::nullopt;
         }
         if (!m_agents.contains(step.node()) || step.restarted()) {
-            // At the first observation, the agent's state tells what happened before.
+            // At the first observation, take what happened before from the agent's state.
             m_agents[step.node()] = AgentRequests{openAt(step), endedAt(step)};
             return std::nullopt;
         }
@@ -96,7 +96,7 @@ private:
         const auto before = known.ended.find(request);
         const bool meantForOthers = before == known.ended.end() && !done;
         if (meantForOthers || (before != known.ended.end() && before->second == done)) {
-            return std::nullopt; // The wrong node also refuses an operator's request.
+            return std::nullopt; // An agent also refuses operators' requests, which are never open.
         }
         return before == known.ended.end()
             ? fmt::format("{} answers {}, which is not open", step.name(), textOf(request))
@@ -115,7 +115,7 @@ private:
     PerNode<AgentRequests> m_agents;
 };
 
-/// Counts the attempts of an agent after the first ones.
+/// Checks that an agent's retries and hedges stay within its budget.
 class RetriesWithinBudget
 {
 public:
@@ -204,7 +204,8 @@ private:
     }
 };
 
-/// A version that a crash would undo does not count yet: no message that depends on it has left.
+/// Checks that a version has the same weights on all balancers. A version counts only once it is on
+/// disk: until then a crash can undo it, and no message that depends on it has left.
 class OneVersionOneSetOfWeights
 {
 public:

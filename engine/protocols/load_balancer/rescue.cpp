@@ -29,7 +29,8 @@ public:
     {
         const auto& machine = node::machineOf<LoadBalancer>(stored);
         node::Opening opening;
-        // Balancers ignore a report with a lower number of boots. No node boots once a second.
+        // Use the time in seconds as the boot number, because balancers ignore reports with a lower
+        // number than before. No node boots more than once a second.
         const auto seconds = std::chrono::duration_cast<std::chrono::seconds>(m_arrival.declared);
         const auto boot = std::max(machine.boot(), static_cast<std::uint64_t>(seconds.count()));
         opening.writes.push_back(node::makePayloadOf<Write>(Booted{boot}));
@@ -40,7 +41,8 @@ public:
     }
 
 private:
-    /// The others do not repeat a version that this node has confirmed.
+    /// Takes the newest configuration from the other balancers, because they do not resend a
+    /// version that this node has confirmed.
     void takeConfiguration(const LoadBalancer& machine, node::Opening& opening) const
     {
         const auto& backends = machine.topology().backends;

@@ -4,7 +4,7 @@
 
 namespace lightcone::protocols::load_balancer {
 
-/// The rules for a real node whose disk was lost or put back from a copy.
+/// Returns the recovery rules for a real node whose disk was lost or restored from a backup.
 const node::Rescue& rescue();
 
 } // namespace lightcone::protocols::load_balancer

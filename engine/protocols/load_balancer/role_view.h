@@ -5,7 +5,8 @@
 
 namespace lightcone::protocols::load_balancer {
 
-/// The base of the roles. A role lives for one call, and names the fields of the node that it uses.
+/// The base class of the roles. A role is a temporary object that wraps a node for one call. Each
+/// role's header lists the node's fields that the role uses.
 class RoleView
 {
 public:

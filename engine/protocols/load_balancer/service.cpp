@@ -22,7 +22,7 @@ Duration drawServiceTime(const Parameters& parameters, Dice& dice)
     case Service::Exponential:
         return std::min(dice.exponential(mean), longest);
     case Service::LogNormal: {
-        // A log-normal variable's mean is its median times e to sigma²/2.
+        // A log-normal variable's mean is its median times exp(sigma²/2).
         const auto sigma = parameters.spread;
         const auto median = times(mean, portableExp(-sigma * sigma / 2));
         return std::min(dice.logNormal(median, sigma), longest);

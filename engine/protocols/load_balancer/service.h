@@ -5,7 +5,7 @@
 
 namespace lightcone::protocols::load_balancer {
 
-/// The service time of the next request on a warm, healthy backend. The mean is serviceTime for
+/// Draws the service time of a request on a warm, healthy backend. The mean is serviceTime for
 /// every distribution.
 Duration drawServiceTime(const Parameters&, Dice&);
 

@@ -14,7 +14,7 @@
 #include <string>
 #include <vector>
 
-/// The parts that a node's state is made of.
+/// The types that make up a node's state.
 namespace lightcone::protocols::load_balancer {
 
 /// The role of a node; for a backend also its condition.
@@ -36,9 +36,9 @@ constexpr auto tones(Tag<Role>)
         EnumeratorTone{"Degraded", Tone::Bad},  EnumeratorTone{"Full", Tone::Bad}};
 }
 
-// --- of an agent
+// --- An agent's state
 
-/// An attempt that has no answer yet.
+/// An attempt that awaits its response.
 struct Attempt
 {
     std::uint32_t number = 0;
@@ -46,21 +46,21 @@ struct Attempt
 };
 BOOST_DESCRIBE_STRUCT(Attempt, (), (number, balancer))
 
-/// A request that has no answer yet.
+/// A client's request that an agent has not completed yet.
 struct Open
 {
     RequestId request{};
     std::string key{};
     Instant since{};
-    std::uint32_t attempts = 0; ///< so far, including hedges
-    std::uint32_t failures = 0; ///< how many of them failed
+    std::uint32_t attempts = 0; ///< attempts so far, including hedges
+    std::uint32_t failures = 0; ///< failed attempts
     std::vector<Attempt> underWay{};
-    NodeSet avoid{}; ///< backends where it failed
+    NodeSet avoid{}; ///< backends on which the request has failed
 };
 BOOST_DESCRIBE_STRUCT(Open, (), (request, key, since, attempts, failures, underWay, avoid))
 
-/// The result of a request, kept in case the client did not receive it. No backend: it failed.
-/// No attempts: it was passed on to another agent.
+/// The result of a request, kept in case the client did not receive it. If `backend` is empty, the
+/// request failed. If `attempts` is 0, the request was redirected to another agent.
 struct Ended
 {
     RequestId request{};
@@ -69,15 +69,15 @@ struct Ended
 };
 BOOST_DESCRIBE_STRUCT(Ended, (), (request, backend, attempts))
 
-// --- of a balancer
+// --- A balancer's state
 
-/// A balancer's view of a backend.
+/// A backend's status, as a balancer sees it.
 enum class Standing : std::uint8_t {
     Up,
     SlowStart, ///< is back, and gradually gets its share
     Ejected, ///< has failed too many requests
     Down, ///< fails its health checks
-    Drained, ///< operators want it to get no new requests
+    Drained, ///< gets no new requests, by an operator's order
 };
 BOOST_DESCRIBE_ENUM(Standing, Up, SlowStart, Ejected, Down, Drained)
 
@@ -95,20 +95,20 @@ struct Upstream
     std::uint32_t inFlight = 0;
     std::uint32_t penalties = 0; ///< failures that count as open requests for a while
     std::uint64_t chosen = 0;
-    double share = 0; ///< its share of the newest choices, from 0 to 1
+    double share = 0; ///< the backend's share of recent picks, from 0 to 1
     Duration latency{}; ///< peak-EWMA; 0: unknown
     Instant latencyAt{};
-    Report report{}; ///< the newest
-    std::uint32_t sinceReport = 0; ///< requests sent there since the report
+    Report report{}; ///< the newest report
+    std::uint32_t sinceReport = 0; ///< requests sent to the backend since the report
     std::uint32_t failuresInRow = 0;
-    std::uint32_t ejections = 0; ///< the factor of the newest ejection, less what was forgiven
+    std::uint32_t ejections = 0; ///< multiplies ejectFor; decreases while the backend is healthy
     bool ejected = false;
     bool down = false;
-    std::uint32_t probesFailed = 0; ///< consecutive
-    std::uint32_t probesPassed = 0; ///< consecutive
-    std::uint64_t probe = 0; ///< the last answered round
-    std::optional<Instant> startedSlowlyAt{}; ///< during slow start
-    std::uint32_t turn = 0; ///< how often it has come back
+    std::uint32_t probesFailed = 0; ///< consecutive failed probes
+    std::uint32_t probesPassed = 0; ///< consecutive passed probes
+    std::uint64_t probe = 0; ///< the last probe round with a response
+    std::optional<Instant> startedSlowlyAt{}; ///< set only during slow start
+    std::uint32_t turn = 0; ///< how often the backend has come back into service
 };
 BOOST_DESCRIBE_STRUCT(Upstream, (),
                       (standing, inFlight, penalties, chosen, share, latency, latencyAt, report,
@@ -120,12 +120,12 @@ constexpr auto facets(Tag<Upstream>)
                       FieldFacet{"latencyAt", Facet::Detail}, FieldFacet{"probe", Facet::Detail}};
 }
 
-/// How much a backend has served lately, in time or too late.
+/// How many requests a backend has served recently, whether in time or too late.
 struct Throughput
 {
-    double served = 0; ///< a request counts 1/e after upstreamTimeout
-    Instant at{}; ///< of the newest one
-    bool hadQueue = false; ///< at that time
+    double served = 0; ///< a decaying count: after upstreamTimeout, a request counts 1/e
+    Instant at{}; ///< when the last request was served
+    bool hadQueue = false; ///< true if the backend had a queue at that time
 
     [[nodiscard]] double servedAt(Instant now, const Parameters& parameters) const
     {
@@ -136,7 +136,7 @@ struct Throughput
 };
 BOOST_DESCRIBE_STRUCT(Throughput, (), (served, at, hadQueue))
 
-/// A request that a backend has not answered yet.
+/// A request that a balancer has forwarded, and that awaits the backend's response.
 struct Errand
 {
     NodeId agent{};
@@ -144,23 +144,23 @@ struct Errand
     std::uint32_t attempt = 0;
     NodeId backend{};
     Instant sentAt{};
-    std::uint32_t turn = 0; ///< the backend's turn when it was sent
+    std::uint32_t turn = 0; ///< Upstream::turn when the request was sent
 };
 BOOST_DESCRIBE_STRUCT(Errand, (), (agent, request, attempt, backend, sentAt, turn))
 
-/// The position of a round-robin algorithm.
+/// The state of a round-robin algorithm.
 struct Turn
 {
-    NodeId last{}; ///< RoundRobin
-    /// SmoothWeighted: the credit of each backend. RoundRobin: `last` of each region, under its
-    /// first backend; and under the balancer, the number of choices before which no round is cut
-    /// short.
+    NodeId last{}; ///< for RoundRobin: the backend that was chosen last
+    /// For SmoothWeighted: each backend's credit. For RoundRobin: each region's `last`, keyed by
+    /// the region's first backend; and, keyed by the balancer itself, the total number of picks
+    /// before which the round must not restart.
     PerNode<std::int64_t> current{};
 };
 BOOST_DESCRIBE_STRUCT(Turn, (), (last, current))
 
-/// A client's newest change on a balancer or backend. A repeated request gets the same answer
-/// without a second change, because others may have changed the settings since.
+/// A client's last change on a balancer or backend. A repeated request gets the same response and
+/// is not applied again, because other clients may have changed the settings since.
 struct Operated
 {
     RequestId request{};
@@ -168,7 +168,7 @@ struct Operated
 };
 BOOST_DESCRIBE_STRUCT(Operated, (), (request, version))
 
-// --- of a backend
+// --- A backend's state
 
 /// A request at a backend.
 struct Job

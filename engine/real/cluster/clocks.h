@@ -9,8 +9,8 @@
 /// The only place where a live node reads a clock.
 namespace lightcone::real::cluster {
 
-/// A monotonic clock that also runs while the machine is suspended, because leases expire during
-/// that time too.
+/// Reads a monotonic clock that keeps running while the machine is suspended, because leases expire
+/// during that time too.
 inline Duration sinceMachineBooted()
 {
 #if defined(CLOCK_BOOTTIME)
@@ -23,14 +23,15 @@ inline Duration sinceMachineBooted()
 #endif
 }
 
-/// Time since the process started, for timers and Moment::now.
+/// Returns the time since the process started, for timers and Moment::now.
 inline Instant steadyNow()
 {
     static const auto begin = sinceMachineBooted();
     return Instant(sinceMachineBooted() - begin);
 }
 
-/// Nanoseconds since the Unix epoch. Only hybrid time uses it.
+/// Returns the wall clock in nanoseconds since the Unix epoch. Only hybrid time uses the wall
+/// clock.
 inline std::int64_t wallNow()
 {
     return std::chrono::duration_cast<Duration>(std::chrono::system_clock::now().time_since_epoch())

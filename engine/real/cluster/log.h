@@ -19,7 +19,7 @@ struct LogField
 using LogSink =
     std::function<void(LogLevel, std::string_view what, std::span<const LogField> fields)>;
 
-/// Passes entries to a sink, if there is one.
+/// Passes log entries to a sink, or drops them if there is no sink.
 class Log
 {
 public:

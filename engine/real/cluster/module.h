@@ -6,7 +6,7 @@
 
 namespace lightcone::real::cluster {
 
-/// The functions for real nodes, for a program that loads them with modules::load().
+/// The entry points for real nodes, for a program that loads this module with modules::load().
 struct Module
 {
     static constexpr const char* name = "cluster";

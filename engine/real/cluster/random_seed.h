@@ -10,14 +10,14 @@
 
 namespace lightcone::real::cluster {
 
-/// A seed from the machine's random device, for real nodes and their clients.
+/// Returns a seed from the machine's random device, for real nodes and their clients.
 inline std::uint64_t randomSeed()
 {
     std::random_device device;
     return (std::uint64_t{device()} << 32) | device();
 }
 
-/// A random client id, so that clients of different programs do not share one.
+/// Returns a random client id, so that the clients of different programs do not share an id.
 inline NodeId randomClient(Dice& dice)
 {
     constexpr auto minimum = firstClient + trace::maxPlannedClients + 1;

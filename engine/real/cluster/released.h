@@ -10,57 +10,61 @@
 #include <string>
 #include <vector>
 
-/// How this build takes the steps of earlier releases, whose nodes give only their inputs.
-/// node/releases.cpp lists how their steps differ.
+/// Lets this build replay the steps of nodes from earlier releases, since a node sends only its
+/// inputs. node/releases.cpp lists how the steps of each release differ.
 namespace lightcone::real::cluster {
 
-/// Whether a node that announces `shapes` to explorers has this build's types of state and writes,
-/// or those of an earlier release.
+/// Returns true if a node that announces `shapes` to explorers has the state and write types of
+/// this build or of an earlier release.
 bool hasCompatibleTypes(const node::Card&, std::uint64_t shapes);
 
-/// The state of such a node. That of an earlier release lacks the fields that were added since.
+/// Decodes the state of a node with compatible types. The state from an earlier release lacks the
+/// fields that were added since.
 Result<describe::Value> decodeState(const node::Card&, BytesView);
 
-/// The node that has this state.
+/// Creates a protocol node from an encoded state.
 Result<std::unique_ptr<node::Node>> decodeNode(const node::Protocol&, NodeId, const node::SetupPtr&,
                                                BytesView state);
 
-/// The settings that turn our parameters into theirs, apart from the number of spares. Nothing if
-/// they differ in more than releases do.
+/// Returns the settings that turn the parameters `ours` into `theirs`, ignoring the number of
+/// spares. Returns nullopt if the parameters differ in more than the differences between releases.
 std::optional<std::string> settingsOfRelease(const node::Card&, const describe::Value& ours,
                                              const describe::Value& theirs);
 
-/// As a node tells them to explorers.
+/// Encodes the parameters in the form that a node sends to explorers.
 Bytes encodeParameters(const node::Card&, const describe::Value& parameters);
 
-/// The parameters of such a node. Those that its release lacks get their defaults.
+/// Decodes the parameters of a node that announces `shapes`. Parameters that the node's release
+/// lacks get their defaults.
 Result<describe::Value> decodeParameters(const node::Protocol&, std::uint64_t shapes, BytesView);
 
-/// What a node announces to explorers: the number of an earlier release if it has the parameters of
-/// that release and takes its steps, otherwise watchedShapes().
+/// Returns the fingerprint that a node announces to explorers. That is an earlier release's
+/// fingerprint if the node has the parameters and takes the steps of that release, and otherwise
+/// watchedShapes().
 std::uint64_t announcedShapes(const node::Card&, const describe::Value& parameters);
 
-/// A node as a node of an earlier release would show itself to explorers.
+/// The form in which a node presents itself to explorers as a node of an earlier release.
 struct LegacyNodeFormat
 {
     std::uint64_t shapes = 0;
     Bytes parameters{};
-    std::vector<std::string> addedFields{}; ///< of the state, which that release lacks
+    std::vector<std::string> addedFields{}; ///< the state fields that the earlier release lacks
 };
 
-/// Nothing unless the parameter `release` makes it take exactly the steps of such a node.
+/// Returns the format of an earlier release if the parameter `release` makes the node take exactly
+/// the steps of that release. Otherwise returns nullopt.
 std::optional<LegacyNodeFormat> legacyFormatOf(const node::Card&,
                                                const describe::Value& parameters);
 
-/// The parameters with which this build repeats a node.
+/// The parameters with which this build replays a node's steps.
 struct ReplayParameters
 {
     describe::Value parameters;
-    bool exact = true; ///< if not, some steps may differ from the node's
+    bool exact = true; ///< false if some replayed steps may differ from the node's
 };
 
-/// From what the node announces, for which hasCompatibleTypes() must hold, and its encoded
-/// parameters.
+/// Derives the replay parameters from a node's announced `shapes` and encoded parameters.
+/// hasCompatibleTypes() must hold for `shapes`.
 Result<ReplayParameters> replayParametersOf(const node::Protocol&, std::uint64_t shapes,
                                             BytesView parameters);
 

@@ -16,24 +16,24 @@ namespace lightcone::real::cluster {
 
 struct AdminPlan
 {
-    std::vector<std::string> addresses{}; ///< control ports of some members
+    std::vector<std::string> addresses{}; ///< the control addresses of some members
     TlsPtr tls{};
     Hello hello{};
-    Duration timeout = std::chrono::seconds(2); ///< for a node's status
-    std::vector<Address> peers{}; ///< the peer ports that were given too
+    Duration timeout = std::chrono::seconds(2); ///< for a node's response to a status query
+    std::vector<Address> peers{}; ///< peer addresses, if the user has also given any
 };
 
-/// What a node answered on its control port.
+/// A node's response on its control port.
 struct AdminResponse
 {
-    std::string whyNot{}; ///< empty if the request succeeded
+    std::string whyNot{}; ///< the error; empty if the request succeeded
     Welcome welcome{};
     Terms terms{};
     Bytes body{}; ///< the text of a TextReply, or a whole checkpoint
 };
 
-/// An operator's connections to the control ports of a cluster. It repeats no steps, so it works
-/// with every build. Calls block; use it from one thread at a time.
+/// An operator's connections to the control ports of a cluster. The client replays no steps, so it
+/// works with nodes of every build. Calls block; use the client from one thread at a time.
 class AdminClient
 {
 public:
@@ -42,29 +42,32 @@ public:
     AdminClient& operator=(const AdminClient&) = delete;
     ~AdminClient();
 
-    /// Sends a message to several nodes at once. The answers have the order of the addresses.
+    /// Sends a message to several nodes at once. Returns the responses in the order of the
+    /// addresses.
     std::vector<AdminResponse> sendToAll(const std::vector<std::string>& addresses,
                                          const ExplorerMessage&, Duration timeout);
 
-    /// Asks all members. Fails if none answers.
+    /// Polls all members for their status. Fails if no member responds.
     Result<ClusterHealth> health();
 
-    /// The same, but if none answers, it has the members that were known before.
+    /// Like health(), but if no member responds, returns the previously known members instead of
+    /// failing.
     ClusterHealth healthOrLastKnown();
 
-    /// After health(): where a member is reached. A given address at which it has ever answered
-    /// wins over the one that it names.
+    /// Returns the control address of a member; call health() first. A user-supplied address at
+    /// which the member has ever responded takes precedence over the address that the member
+    /// advertises.
     [[nodiscard]] std::string controlAddressOf(const std::string& member) const;
 
     void setTimeout(Duration timeout) { m_plan.timeout = timeout; }
 
-    /// No call waits any longer. Safe on any thread.
+    /// Makes all blocking calls stop waiting. Thread-safe.
     void interrupt();
 
-    /// After health(): the answer of the node that knows the most members.
+    /// Returns the response of the node that knows the most members. Call health() first.
     [[nodiscard]] const AdminResponse& fullestResponse() const { return m_known; }
 
-    /// After health(): where clients reach the members.
+    /// Returns the addresses at which clients reach the members. Call health() first.
     [[nodiscard]] std::vector<Address> peerAddresses() const;
 
     [[nodiscard]] const AdminPlan& plan() const { return m_plan; }
@@ -78,8 +81,8 @@ private:
     boost::asio::io_context m_io{1};
     std::map<std::string, std::shared_ptr<NodeChannel>> m_channels;
     AdminResponse m_known;
-    std::map<NodeId, std::string> m_respondingAddresses; ///< where members have answered
-    std::string m_whyNone; ///< of the last survey; empty if a member has answered
+    std::map<NodeId, std::string> m_respondingAddresses; ///< where each member has responded
+    std::string m_whyNone; ///< the error of the last poll; empty if a member responded
     std::atomic<bool> m_interrupted{false};
 };
 

@@ -15,16 +15,16 @@ namespace lightcone::real::cluster {
 struct ClusterFile
 {
     std::string cluster{};
-    std::string clusterId{}; ///< empty: the cluster has none
+    std::string clusterId{}; ///< empty if the cluster has no id
     std::string protocol{};
     std::vector<MemberAddress> members{}; ///< members without an id are numbered from 1
-    TlsFiles tls{}; ///< paths resolved from the file's folder
+    TlsFiles tls{}; ///< relative paths are resolved against the file's folder
     std::string token{}; ///< the content of the token file
 };
 
 Result<ClusterFile> readClusterFile(const std::string& path);
 
-// Parts that node files and cluster files share.
+// These read the sections that node files and cluster files have in common.
 Result<std::vector<MemberAddress>> readMembers(TomlTable& root);
 Result<TlsFiles> readTlsFiles(TomlTable& root, const TomlFile& file);
 Result<std::string> readTokenFile(const std::string& path);

@@ -11,7 +11,7 @@
 
 namespace lightcone::real::cluster {
 
-/// The usual distance between a node's peer port and its control port.
+/// The usual offset from a node's peer port to its control port.
 constexpr std::uint16_t controlOffset = 100;
 
 /// The directory that `lightcone-node init` writes: a folder for each node and each kind of user.
@@ -25,7 +25,7 @@ struct ClusterFolders
     std::vector<std::pair<std::string, std::string>> parameters{};
     bool allowFaults = false;
     std::vector<MemberAddress> members{};
-    Credentials authority{}; ///< empty: no TLS
+    Credentials authority{}; ///< empty if the cluster does not use TLS
     std::string token{};
 
     [[nodiscard]] Result<void> writeAuthority() const;
@@ -38,11 +38,11 @@ Result<void> makePrivateFolder(const std::filesystem::path&);
 
 Result<Credentials> readAuthority(const std::filesystem::path& root);
 
-/// Adds a member to each user's cluster.toml that does not name it yet.
+/// Adds the member to each user's cluster.toml that does not list it yet.
 Result<void> addMemberToUserFiles(const std::filesystem::path& root, const MemberAddress&);
 
-/// Renews the authority's certificate and that of each folder. Returns the files that it replaced.
-/// It changes nothing unless all of them can be renewed.
+/// Renews the CA certificate and the certificate in each folder, and returns the replaced files.
+/// Changes nothing unless all certificates can be renewed.
 Result<std::vector<std::string>> renewCertificates(const std::filesystem::path& root,
                                                    const Validity&);
 

@@ -24,38 +24,40 @@ public:
     NodeObserver& operator=(const NodeObserver&) = delete;
     virtual ~NodeObserver() = default;
 
-    /// A connection is open. Returns the first message to send; an error closes the connection.
+    /// Called when a connection has opened. Returns the first message to send; an error closes the
+    /// connection.
     virtual Result<ExplorerMessage> onOpened(const Welcome&) = 0;
 
-    /// An error closes the connection.
+    /// Handles a message from the node. Returning an error closes the connection.
     virtual Result<void> onNodeMessage(NodeMessage&) = 0;
 
-    /// The connection is closed. Another attempt follows.
+    /// Called when the connection has closed. The client then reconnects.
     virtual void onClosed(const std::string& why) = 0;
 
-    /// An attempt to connect failed. absent: no process listens there. rejected: the other side
-    /// gave the reason. Another attempt follows.
+    /// Called when an attempt to connect has failed; the client then retries. `absent` is true if
+    /// no process listens on the port. `rejected` is true if the other side supplied the reason.
     virtual void onFailed(const std::string& why, bool absent, bool rejected) = 0;
 };
 
-/// The explorer's side of a control port. It connects, and reconnects whenever the connection ends,
-/// with growing pauses. Runs on the executor.
+/// The explorer's side of a control port. The client connects, and reconnects with growing delays
+/// whenever the connection ends. Runs on the executor.
 class ControlClient
 {
 public:
     struct Plan
     {
         Address address{};
-        TlsPtr tls{}; ///< nullptr: plain text, on loopback only
-        std::string nodeName{}; ///< the name that the node's certificate must have; empty: any node
-                                ///< of the cluster
+        TlsPtr tls{}; ///< nullptr for plain text, which is allowed on loopback only
+        /// The name that the node's certificate must have. If empty, any node of the cluster is
+        /// accepted.
+        std::string nodeName{};
         Hello hello{}; ///< includes the token, where one is required
         TransportSettings transport{};
         RedialBackoff::Settings redial{};
-        std::uint64_t seed = 0; ///< of the jitter
+        std::uint64_t seed = 0; ///< for the random jitter of redial delays
     };
 
-    /// The observer must outlive the explorer.
+    /// The observer must outlive the client.
     ControlClient(const boost::asio::any_io_executor&, Plan, NodeObserver&);
     ControlClient(const ControlClient&) = delete;
     ControlClient& operator=(const ControlClient&) = delete;
@@ -72,12 +74,12 @@ public:
     /// Closes the connection and opens a new one.
     void reconnect(const std::string& why);
 
-    /// Returns false when there is no connection or its queue is full.
+    /// Sends the message. Returns false if there is no connection or the send queue is full.
     bool send(const ExplorerMessage&);
 
     [[nodiscard]] bool isOpen() const;
 
-    /// 0 without a connection.
+    /// Returns the measured round trip to the node, or 0 if there is no connection.
     [[nodiscard]] Duration roundTrip() const;
 
 private:
@@ -85,7 +87,7 @@ private:
     std::shared_ptr<Impl> m_impl;
 };
 
-/// The Hello of an explorer. An empty cluster or protocol accepts any.
+/// Returns the Hello that an explorer sends. An empty cluster or protocol name matches any.
 Hello explorersHello(std::string software, std::string cluster, std::string token);
 
 } // namespace lightcone::real::cluster

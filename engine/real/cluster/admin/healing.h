@@ -7,11 +7,11 @@
 
 namespace lightcone::real::cluster {
 
-/// The injected faults that the members report, each once.
+/// Returns the injected faults that the members report, without duplicates.
 std::vector<FaultInForce> faultsIn(const ClusterHealth&);
 
-/// Ends the faults that have these lines, on the members that reported them in the admin's last
-/// health, and asks again. The error names one that is left, and why.
+/// Ends the faults with these scenario lines on the members that reported them in the client's last
+/// health poll, and then polls again. The error names a fault that is still active, and the reason.
 Result<void> endFaults(AdminClient&, const ClusterHealth&, const std::vector<std::string>& lines);
 
 } // namespace lightcone::real::cluster

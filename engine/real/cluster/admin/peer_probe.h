@@ -7,17 +7,18 @@
 
 namespace lightcone::real::cluster {
 
-/// A member that has answered on its peer port.
+/// A member that has responded on its peer port.
 struct RunningPeer
 {
     MemberAddress member{};
-    PeerStatus presence{}; ///< the default if it does not say, as earlier releases
+    PeerStatus presence{}; ///< the default for earlier releases, which send no status
     bool hasRemovedAsker = false;
 };
 
-/// Greets these members as the stopped member `hello.from`, and then the members that they name. A
-/// node's certificate allows no other question. The peers record nothing about such a greeting.
-/// Blocks until each has answered or timed out.
+/// Finds the running members on behalf of the stopped member `hello.from`. Sends a Hello to the
+/// given members, and then to the members that they list. A node's certificate allows no other kind
+/// of query. The peers record nothing about such a Hello. Blocks until each member has responded or
+/// timed out.
 std::vector<RunningPeer> probePeers(Hello hello, const TlsPtr&, const std::vector<MemberAddress>&);
 
 } // namespace lightcone::real::cluster

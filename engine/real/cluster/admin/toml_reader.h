@@ -34,7 +34,8 @@ public:
 
     [[nodiscard]] TomlTable root() const;
 
-    /// Resolves a path in the file, relative to the file's folder. `~/` is the user's home folder.
+    /// Resolves a path that appears in the file against the file's folder. `~/` is the user's home
+    /// folder.
     [[nodiscard]] std::string pathOf(const std::string& relative) const;
 
 private:
@@ -43,29 +44,29 @@ private:
     std::shared_ptr<const Impl> m_impl;
 };
 
-/// One table of a file. Call finish() at the end: it reports keys that were never asked for.
+/// One table of a TOML file. Call rejectUnknownKeys() after reading all known keys.
 class TomlTable
 {
 public:
     Result<std::optional<Located<std::string>>> text(std::string_view key);
     Result<std::optional<Located<bool>>> flag(std::string_view key);
 
-    /// Any single value, as the text that a person would write: 3, 0.5, true or a string.
+    /// Returns any scalar value as the text that a user would write: 3, 0.5, true or a string.
     Result<std::optional<Located<std::string>>> scalarText(std::string_view key);
 
-    /// [key]; an empty table if it is missing.
+    /// Returns the table `[key]`, or an empty table if it is missing.
     Result<TomlTable> table(std::string_view key);
 
-    /// [[key]]
+    /// Returns the array of tables `[[key]]`.
     Result<std::vector<TomlTable>> tables(std::string_view key);
 
-    /// All keys, for tables whose keys are data.
+    /// Returns all keys. Use this for tables whose keys are data.
     [[nodiscard]] std::vector<std::string> keys() const;
 
     /// Fails on the first key that was never asked for.
     [[nodiscard]] Result<void> rejectUnknownKeys() const;
 
-    /// An error at a value, or at the table when there is none.
+    /// Returns an error located at the value, or at the table if no value is given.
     template <class T>
     [[nodiscard]] Error error(const Located<T>& at, std::string message) const
     {

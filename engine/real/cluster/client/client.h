@@ -29,11 +29,12 @@ namespace lightcone::real::cluster {
 
 struct ClientPlan
 {
-    std::vector<Address> addresses{}; ///< peer ports of some nodes; they tell us the others
+    /// The peer addresses of some nodes. The client discovers the other nodes through them.
+    std::vector<Address> addresses{};
     TlsPtr tls{};
-    std::string cluster{}; ///< empty: any
-    std::string protocol{}; ///< empty: any
-    std::string clusterId{}; ///< empty: any
+    std::string cluster{}; ///< the expected cluster; empty for any
+    std::string protocol{}; ///< the expected protocol; empty for any
+    std::string clusterId{}; ///< the expected cluster id; empty for any
     std::string software = "lightcone";
     node::ClientSettings settings{};
     TransportSettings transport{};
@@ -43,30 +44,32 @@ struct ClientPlan
     /// Looks up a protocol by id; returns nullptr when this build does not include it.
     std::function<const node::Protocol*(std::string_view)> findProtocol{};
 
-    // Whether these times of `settings` give way to those that fit the cluster and its distance.
+    // True to replace the timeout or the deadline in `settings` by a value that fits the cluster
+    // and the round trip to it.
     bool adaptsTimeout = false;
     bool adaptsDeadline = false;
 };
 
-/// How an operation ended. It is Unknown also if a node has refused it, but an earlier attempt may
-/// have been executed.
+/// The outcome of an operation. The outcome is also Unknown if a node has refused the operation but
+/// an earlier attempt may have been executed.
 struct OperationResult
 {
     RequestId request{};
     node::Answer answer = node::Answer::Unknown;
-    NodeId by{}; ///< the node that answered; none if no node did
-    node::PayloadPtr body{}; ///< the protocol's Reply, a node::Redirect or a node::Refusal; nullptr
-                             ///< if no node answered
+    NodeId by{}; ///< the node that responded; unset if no node did
+    /// The protocol's Reply, a node::Redirect or a node::Refusal; nullptr if no node responded.
+    node::PayloadPtr body{};
     std::uint32_t tries = 0;
-    Instant triedAt{}; ///< when the last try began
+    Instant triedAt{}; ///< when the last attempt began
 };
 
-/// The reason of a node, or that none has answered.
+/// Returns why the operation did not succeed: the node's reason, or that no node responded.
 std::string whyNotDone(const OperationResult&);
 
-/// Clients of a cluster of real nodes. Each one is a node::Client: it follows redirects, tries the
-/// next node when one does not answer, retries with the same RequestId, and renews its session. All
-/// clients share one connection to each node. Runs on the executor's single thread.
+/// Runs any number of clients against a cluster of real nodes. Each client is a node::Client: it
+/// follows redirects, tries the next node when a node does not respond, retries with the same
+/// RequestId, and renews its session. All clients share one connection to each node. Runs on the
+/// executor's single thread.
 class ClusterClient
 {
 public:
@@ -78,27 +81,28 @@ public:
     ClusterClient& operator=(const ClusterClient&) = delete;
     ~ClusterClient(); ///< no callback follows
 
-    /// Dials the addresses with a short head start for each, and takes the first node that accepts
-    /// (RFC 8305). Tries again until the client's patience ends or all nodes have rejected it. The
-    /// error gives the reason for each address.
+    /// Dials the addresses, each with a short head start over the next, and uses the first node
+    /// that accepts (RFC 8305). Retries until the client's deadline passes or all nodes have
+    /// rejected the connection. The error gives the reason for each address.
     void open(OnOpen onOpen);
 
     // Valid once open() has succeeded.
     [[nodiscard]] const Welcome& welcome() const;
     [[nodiscard]] const node::Protocol& protocol() const;
 
-    /// The members that take requests, in the order in which they are tried.
+    /// Returns the members that accept requests, in the order in which they are tried.
     [[nodiscard]] const std::vector<NodeId>& servers() const;
 
-    /// Adds a client with a random id. Returns its index, from 0.
+    /// Adds a client with a random id, and returns the client's zero-based index.
     std::size_t addClient();
     [[nodiscard]] std::size_t clients() const;
 
-    /// Queues an operation of that client. `only`: ask this node and no other.
+    /// Queues an operation for the client with this index. If `only` is set, no other node is
+    /// asked.
     RequestId submit(std::size_t client, node::PayloadPtr body, OnResult onAnswered,
                      NodeId only = {});
 
-    /// How many attempts were repeated because a node did not answer.
+    /// Returns how many attempts were retried because a node did not respond.
     [[nodiscard]] std::uint64_t timedOutAttempts() const;
 
 private:

@@ -23,7 +23,7 @@ using node::LoadPlan;
 /// One operation as the client saw it.
 struct LoadOperation
 {
-    std::uint32_t client = 0; ///< from 0
+    std::uint32_t client = 0; ///< the client's zero-based index
     std::uint64_t number = 0; ///< counted over all clients, from 1
     node::PayloadPtr body{};
     Instant begun{};
@@ -35,32 +35,36 @@ struct LoadResult
 {
     struct RequestTypeStats
     {
-        std::string name{}; ///< as the card names the request: "put"
+        std::string name{}; ///< the request's name on the protocol card: "put"
         Histogram latency{}; ///< of operations that were Done
         std::uint64_t submitted = 0; ///< including the warm-up
         std::uint64_t done = 0;
     };
-    std::vector<RequestTypeStats> kinds{}; ///< by the request's tag
+    std::vector<RequestTypeStats> kinds{}; ///< indexed by the request's tag
     Histogram latency{}; ///< of all operations that were Done
     std::uint64_t done = 0;
-    std::uint64_t failed = 0; ///< of those: answered with a failure
-    std::map<std::string, std::uint64_t> failures{}; ///< the same by the card's word: "aborted"
+    std::uint64_t failed = 0; ///< the operations in `done` whose reply reports a failure
+    /// `failed`, split by the card's name for each failure, such as "aborted".
+    std::map<std::string, std::uint64_t> failures{};
     std::uint64_t refused = 0;
-    std::uint64_t unknown = 0; ///< operations without an answer
-    std::uint64_t timedOutAttempts = 0; ///< attempts that a node did not answer
-    Duration elapsed{}; ///< the measured time
-    Duration longestGap{}; ///< the longest time in which none was Done
-    Duration unavailable{}; ///< the outages of analysis::requests::Availability; known at the end
+    std::uint64_t unknown = 0; ///< operations without a response
+    std::uint64_t timedOutAttempts = 0; ///< attempts to which a node did not respond
+    Duration elapsed{}; ///< the duration of the measurement
+    Duration longestGap{}; ///< the longest interval in which no operation was Done
+    /// The total duration of the outages (see analysis::requests::Availability). Set when the load
+    /// ends.
+    Duration unavailable{};
     std::string firstRefusal{};
 
     [[nodiscard]] double perSecond() const;
 };
 
-/// Generates load through a ClusterClient and measures it. Runs on the executor.
+/// Generates load through a ClusterClient and measures the results. Runs on the executor.
 class LoadGenerator
 {
 public:
-    /// The error: the plan is contradictory. The workload must be one of the cluster's protocol.
+    /// Creates a generator. Fails if the plan is contradictory. The workload must belong to the
+    /// cluster's protocol.
     static Result<std::unique_ptr<LoadGenerator>> prepare(boost::asio::any_io_executor,
                                                           ClusterClient&, const LoadPlan&);
 
@@ -68,16 +72,16 @@ public:
     LoadGenerator& operator=(const LoadGenerator&) = delete;
     ~LoadGenerator();
 
-    // Called before and after each operation, the warm-up included.
+    // Called before and after each operation, including those of the warm-up.
     std::function<void(const LoadOperation&)> onBegun;
     std::function<void(const LoadOperation&)> onEnded;
 
-    /// Ends when the time is over, all operations are done or stop() was called, and no operation
-    /// is under way.
+    /// Starts the load. The load ends when its time is over, all operations are done or stop() is
+    /// called. `onOver` is called as soon as no operation is in progress after that.
     void start(std::function<void(const LoadResult&)> onOver);
     void stop();
 
-    /// The result so far.
+    /// Returns the result so far.
     [[nodiscard]] const LoadResult& result() const;
 
 private:

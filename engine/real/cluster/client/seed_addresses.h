@@ -10,26 +10,28 @@
 
 namespace lightcone::real::cluster {
 
-/// Finds out who answers at the addresses that a person gave and no member names, as those of a
-/// tunnel. Destroying it cancels all attempts.
+/// Finds out which member responds at each address that the user supplied but no member advertises,
+/// such as the end of a tunnel. The destructor cancels all attempts.
 class SeedAddresses
 {
 public:
     SeedAddresses(const boost::asio::any_io_executor&, const std::vector<Dial::Plan>& given,
                   const std::vector<MemberAddress>&);
 
-    /// Greets the addresses whose member is not known yet.
+    /// Sends a Hello to each address whose member is not known yet.
     void probe();
 
-    /// Also calls `done` from the executor, when all have answered or after `patience`, and even
-    /// if this object is gone.
+    /// Like probe(), and calls `done` from the executor when all addresses have responded or
+    /// `timeout` has elapsed. `done` is called even if this object has been destroyed.
     void probe(Duration timeout, std::function<void()> done);
 
-    /// Where that member has answered; otherwise the address that it names.
+    /// Returns the address at which the member has responded, or otherwise `named`, the address
+    /// that the member advertises.
     [[nodiscard]] Address addressOf(NodeId, const Address& named) const;
 
-    /// An attempt at of() has failed. A given address may lead to several members, so it takes
-    /// turns with the named one. Returns whether the named one is next.
+    /// Call this when connecting to addressOf() has failed. A user-supplied address may lead to
+    /// several members, so attempts alternate between that address and the advertised one. Returns
+    /// true if the advertised address is next.
     bool switchAddress(NodeId);
 
 private:

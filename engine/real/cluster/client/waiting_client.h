@@ -9,13 +9,15 @@
 
 namespace lightcone::real::cluster {
 
-/// The cluster's names of its members. Refers to the Welcome.
+/// Returns the names of the cluster's members. The result refers to the Welcome, which must outlive
+/// it.
 describe::NodeNames namesOf(const Welcome&);
 
-/// Runs the context until a node has accepted the connection.
+/// Connects to a cluster, running the io_context until a node has accepted the connection.
 Result<std::unique_ptr<ClusterClient>> openCluster(boost::asio::io_context&, const ClientPlan&);
 
-/// Runs the context until the request has ended. `only`: ask this node and no other.
+/// Submits a request and runs the io_context until the request has ended. If `only` is set, no
+/// other node is asked.
 OperationResult submitAndWait(boost::asio::io_context&, ClusterClient&,
                               const node::PayloadPtr& request, NodeId only = {});
 

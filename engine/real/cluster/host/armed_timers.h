@@ -13,7 +13,7 @@
 
 namespace lightcone::real::cluster {
 
-/// A node's own clock. An operator can set it and change its rate.
+/// A node's local clock. An operator can inject clock skew and change the clock's rate.
 class SkewedClock
 {
 public:
@@ -22,13 +22,13 @@ public:
         return now + m_skew + (m_rate == 1 ? Duration{} : scaled(now - m_since, m_rate - 1));
     }
 
-    /// How much time passes on this machine while this clock advances by `local`.
+    /// Returns how much real time passes while this clock advances by `local`.
     [[nodiscard]] Duration toRealDuration(Duration local) const
     {
         return m_rate == 1 ? local : scaled(local, 1 / m_rate);
     }
 
-    /// How far this clock advances in that much time.
+    /// Returns how far this clock advances during the real duration `real`.
     [[nodiscard]] Duration toLocalDuration(Duration real) const
     {
         return m_rate == 1 ? real : scaled(real, m_rate);
@@ -84,7 +84,8 @@ public:
         return m_order.empty() ? std::nullopt : std::optional(m_order.begin()->first);
     }
 
-    /// Disarms the timer that is overdue the longest and returns it; nothing when none is due.
+    /// Disarms and returns the timer that has been due the longest. Returns nullopt if no timer is
+    /// due.
     std::optional<node::TimerId> popDue(Instant now)
     {
         if (m_order.empty() || m_order.begin()->first > now) {
@@ -105,7 +106,7 @@ public:
         }
     }
 
-    /// The remaining time of each timer, on this machine's clock.
+    /// Returns the remaining time of each timer, on this machine's clock.
     [[nodiscard]] std::vector<ArmedTimer> remaining(Instant now) const
     {
         std::vector<ArmedTimer> out;

@@ -17,7 +17,8 @@
 
 namespace lightcone::real::cluster {
 
-/// What the control port needs of the node. Called on the host's thread, between two steps.
+/// The interface through which the control port accesses the node. All functions are called on the
+/// host's thread, between two steps.
 class ObservedNode
 {
 public:
@@ -28,32 +29,34 @@ public:
 
     [[nodiscard]] virtual const InputLog& inputLog() const = 0;
 
-    /// A hybrid time that is not earlier than any existing entry and not later than any future one.
+    /// Returns a hybrid time that is not earlier than any existing input log entry, and not later
+    /// than any future entry.
     virtual HybridTime tick() = 0;
 
-    /// The machine's wall clock: nanoseconds since the Unix epoch.
+    /// Returns the machine's wall clock in nanoseconds since the Unix epoch.
     [[nodiscard]] virtual std::int64_t wallTime() const = 0;
 
-    /// describe::encode() of the setup's parameters.
+    /// Returns the setup's parameters, encoded with describe::encode().
     [[nodiscard]] virtual Bytes parameters() const = 0;
 
-    /// For explorers of earlier releases.
+    /// Returns the format in which explorers of earlier releases see this node, if there is one.
     [[nodiscard]] virtual std::optional<LegacyNodeFormat> legacyFormat() const
     {
         return std::nullopt;
     }
 
-    /// The configuration as JSON, without secrets.
+    /// Returns the configuration as JSON, without secrets.
     [[nodiscard]] virtual std::string configuration() const = 0;
 
-    /// Whether the node's configuration allows fault injection.
+    /// Returns whether the node's configuration allows fault injection.
     [[nodiscard]] virtual bool allowsFaults() const = 0;
 
-    /// Injects a fault. On an error nothing has changed. A crash does not return.
+    /// Injects a fault. On an error, nothing has changed. The call does not return if the fault is
+    /// a crash.
     virtual Result<void> injectFault(const Fault&, const std::string& by,
                                      const std::string& line) = 0;
 
-    /// Merges the roster into the node's own, durably.
+    /// Merges the given roster into the node's roster, and stores the result durably.
     virtual Result<void> changeRoster(const Roster&)
     {
         return fail("this node cannot change its members");
@@ -62,16 +65,16 @@ public:
     using OnResponse = std::function<void(node::Answer, Bytes body)>;
 
     /// Sends a request to the node, as a client would. `done` is called at most once, on the same
-    /// thread; never, if the protocol does not answer. The error: the body is not a request of the
-    /// protocol.
+    /// thread, and never if the protocol does not respond. Fails if the body is not a request of
+    /// the protocol.
     virtual Result<void> submit(RequestId request, BytesView body, OnResponse done) = 0;
 };
 
 struct ControlLimits
 {
-    std::size_t perFrame = std::size_t{256} << 10; ///< bytes of entries
+    std::size_t perFrame = std::size_t{256} << 10; ///< the max bytes of entries in one frame
 
-    /// When this many bytes wait for an explorer, it gets no new entries for a while.
+    /// While this many bytes are queued for an explorer, no new entries are sent to that explorer.
     std::size_t window = std::size_t{4} << 20;
 
     /// An explorer that reads nothing for this long is disconnected.
@@ -81,9 +84,9 @@ struct ControlLimits
     std::chrono::milliseconds watermarkInterval{50};
 };
 
-/// The control port of a node, for any number of explorers. It has no socket and no clock: the host
-/// passes connections in and calls flush() every few milliseconds. The node never waits for an
-/// explorer; one that is too slow is disconnected with the reason.
+/// The control port of a node, which serves any number of explorers. The class has no socket and no
+/// clock: the host passes connections in and calls flush() every few milliseconds. The node never
+/// waits for an explorer; a slow explorer is disconnected and told the reason.
 class ControlPort
 {
 public:
@@ -98,13 +101,14 @@ public:
     /// also send requests and inject faults; other roles may do nothing.
     ReceiverPtr addConnection(const ConnectionPtr&, std::uint32_t wire = newestWire);
 
-    /// Nothing if an explorer with this wire gets the node as it is.
+    /// Returns the legacy format for an explorer with this wire version, or nullopt if the explorer
+    /// sees the node unchanged.
     [[nodiscard]] std::optional<LegacyNodeFormat> legacyFormatFor(std::uint32_t wire) const
     {
         return wire < deadlineWire ? m_watched.legacyFormat() : std::nullopt;
     }
 
-    /// Why a role may not use the control port; empty when it may.
+    /// Returns why this role may not use the control port, or an empty string if it may.
     [[nodiscard]] static std::string whyRoleIsRejected(Role);
 
     /// Sends new entries to all explorers.

@@ -15,43 +15,48 @@
 
 namespace lightcone::real::cluster {
 
-/// Runs an faults::disk_guard::Guard on a real node: with its files, and the bytes of greetings and
-/// reports. A peer of a release up to 0.5 sends no ancestry, and is judged by its counts alone.
+/// Runs a faults::disk_guard::AncestryGuard on a real node: stores the guard's knowledge in files,
+/// and exchanges it in greetings and reports. A peer of a release up to 0.5 sends no ancestry, so
+/// only its counts are checked.
 class DiskGuard
 {
 public:
-    /// Makes this boot durable.
+    /// Opens the guard and records this boot durably.
     static Result<std::unique_ptr<DiskGuard>> open(Filesystem&, const Storage&, const node::Setup&,
                                                    const FolderFooting&, NodeId self,
                                                    std::uint64_t boot, Log);
 
-    /// The peers that the directory has met.
+    /// Returns the peers of which the data directory has a record.
     [[nodiscard]] std::vector<NodeId> peers() const { return m_records->peers(); }
 
-    /// For Hello::ancestry.
+    /// Returns this disk's newest boots, encoded for Hello::ancestry.
     [[nodiscard]] Bytes newestBoots() const;
 
-    /// For the peers' hear(). This node has so many durable records.
+    /// Returns the known boots of all disks, encoded for the peers' mergeKnownDisks(). `durable` is
+    /// this node's count of durable records.
     [[nodiscard]] Bytes knownDisks(std::uint64_t durable);
 
-    /// Why the sender must not take part; empty if it may.
+    /// Returns why the sender of the Hello must not participate, or an empty string if it may.
     std::string checkPeer(const std::string& name, const Hello&);
     void onPeerConnected(const std::string& name, const Hello&);
 
-    /// A peer has so many durable records. Returns whether forkOf() has changed.
+    /// Records a peer's count of durable records. Returns true if forkOf() has changed.
     bool setPeerDurable(NodeId peer, std::uint64_t durable);
 
-    /// Takes a peer's knownDisks(), and returns whether they had new boots. An error ends the
-    /// connection. `hasLog`: the peer's protocol has one, and it has entries.
+    /// Merges the result of a peer's knownDisks(), and returns true if it contained new boots. An
+    /// error closes the connection. `hasLog` is true if the peer's protocol has a log and that log
+    /// has entries.
     Result<bool> mergeKnownDisks(const std::string& name, NodeId peer, BytesView, bool hasLog);
 
-    /// The cluster was started again from one survivor, so what is known of other disks is void.
+    /// Discards what is known about other disks, because the cluster was recovered from a single
+    /// surviving node.
     void joinLineage(std::int64_t);
 
-    /// The member of whose disk the peer knows another history; none if it may be heard.
+    /// Returns the member for whose disk the peer knows a conflicting history. Returns no id if
+    /// there is no conflict, so that the peer's messages may be processed.
     [[nodiscard]] NodeId forkOf(NodeId peer) const;
 
-    /// Why the peer was refused, unless it has been accepted since.
+    /// Returns why the peer was rejected, unless the peer has been accepted since.
     [[nodiscard]] std::string refusalOf(NodeId peer) const;
 
     [[nodiscard]] bool isStored() const { return m_isStored; }
@@ -60,7 +65,7 @@ public:
 private:
     struct Peer
     {
-        std::uint64_t boot = 0; ///< that was met last
+        std::uint64_t boot = 0; ///< the peer's last boot that this node has seen
         NodeId fork{};
         std::uint64_t refusedBoot = 0;
         std::string refusal{};

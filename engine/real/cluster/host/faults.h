@@ -10,32 +10,34 @@
 
 namespace lightcone::real::cluster {
 
-/// Checks the faults on links that come over the wire, and applies them to a node's own copy of the
-/// network. That network adds its latency to the real one.
+/// Validates the link faults that arrive over the wire, and applies them to the node's own model of
+/// the network. The model's latency is added to the real latency.
 class LinkFaults
 {
 public:
     LinkFaults(NodeId self, const std::vector<NodeId>& members, std::uint64_t seed);
 
-    // These return the ids of removed rules, so that their held messages can be released. On an
-    // error (an unknown node, a number out of range) nothing has changed.
+    // These apply a fault and return the ids of the rules that it removed, so that the messages
+    // which those rules hold can be released. On an error (an unknown node, a number out of range),
+    // nothing has changed.
     Result<std::vector<std::uint32_t>> apply(faults::network::NetworkFault);
     Result<std::vector<std::uint32_t>> apply(const ChangeLink&);
     Result<std::vector<std::uint32_t>> apply(const AdjustLink&);
 
-    /// What happens to a message of that type. `due` counts from the moment of sending.
+    /// Decides what happens to an outgoing message of this type. The result's `due` is relative to
+    /// the time of sending.
     faults::network::DeliveryOutcome deliveryOutcomeOf(NodeId to, std::string_view type);
 
-    /// Whether messages from this node are discarded on arrival.
+    /// Returns true if messages from `from` are discarded on arrival.
     [[nodiscard]] bool dropsMessagesFrom(NodeId from) const
     {
         return m_network.isCut(from, m_self);
     }
 
-    /// The mean latency that the links to that node and back add.
+    /// Returns the mean latency that injected faults add to a round trip to the peer.
     [[nodiscard]] Duration addedRoundTrip(NodeId peer) const;
 
-    /// Whether no fault is active.
+    /// Returns true if no fault is active.
     [[nodiscard]] bool isEmpty() const
     {
         return !m_network.hasCuts() && !m_network.isChanged() && m_network.rules().empty();

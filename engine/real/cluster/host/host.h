@@ -42,14 +42,15 @@ public:
     MessageSender& operator=(const MessageSender&) = delete;
     virtual ~MessageSender() = default;
 
-    /// Returns false when the peer is not connected or its queue is full. The message is then lost.
+    /// Sends a message. Returns false if the peer is not connected or its queue is full; the
+    /// message is then lost.
     virtual bool send(NodeId to, const MessageHeader&, const node::PayloadPtr&) = 0;
 
-    /// Writes have become durable of which that peer has heard in advance.
+    /// Called when writes have become durable that an earlier message to this peer had overtaken.
     virtual void confirmWrites(NodeId /*to*/) { }
 };
 
-/// Receives the answer to a request.
+/// Receives the response to a request.
 class Requester
 {
 public:
@@ -60,12 +61,12 @@ public:
 
     virtual void onAnswer(RequestId, node::Answer, const node::PayloadPtr& body) = 0;
 
-    /// Whether it may send the requests that the card keeps for operators.
+    /// Returns true if the requester may send the requests that the card reserves for operators.
     [[nodiscard]] virtual bool isOperator() const { return false; }
 };
 
-/// Encodes an answer into the empty `out`. An answer that is too large for a frame becomes a
-/// refusal. Returns Refused in that case, and otherwise the given kind.
+/// Encodes a response into `out`, which must be empty. A response that is too large for a frame is
+/// replaced by a refusal. Returns Refused in that case, and otherwise the given node::Answer.
 node::Answer encodeAnswer(node::Answer, const node::Payload& body, Bytes& out);
 
 struct HostPlan
@@ -73,16 +74,17 @@ struct HostPlan
     const node::Protocol* protocol = nullptr;
     node::SetupPtr setup{};
     NodeId self{};
-    std::uint64_t seed = 0; ///< the seed of the node's dice for this boot
+    std::uint64_t seed = 0; ///< seeds the node's random number generator for this boot
     InputLogLimits inputLogLimits{};
     Duration quickCommit = cluster::quickCommit; ///< see Committer
-    const node::Rescue* rescue = nullptr; ///< to notice a leader that lacks committed entries
-    Duration minStandstill{}; ///< the shortest one that it records; zero: none
+    const node::Rescue* rescue = nullptr; ///< detects a leader that lacks committed entries
+    Duration minStandstill{}; ///< the shortest process stall that is recorded; zero records none
 };
 
-/// Runs one node of a protocol on this machine: timers, messages of peers, requests of clients,
-/// writes to a disk. It keeps the durability rule, records all inputs in the input log and injects
-/// faults. Runs on the executor's single thread.
+/// Runs one protocol node on this machine, and handles its timers, messages from peers, requests
+/// from clients and disk writes. The host enforces the durability rule (a step's messages wait for
+/// its forced writes), records all inputs in the input log, and injects faults. Runs on the
+/// executor's single thread.
 class Host
 {
 public:
@@ -92,7 +94,7 @@ public:
     Host& operator=(const Host&) = delete;
     ~Host();
 
-    /// Called at most once, when the disk has failed. No message leaves afterwards.
+    /// Called at most once, when the disk has failed. No message is sent afterwards.
     std::function<void(const Error&)> onFailed;
 
     /// Called when an operator crashes the node. The process ends.
@@ -104,11 +106,11 @@ public:
     /// Called when alarm() has changed.
     std::function<void()> onAlarm;
 
-    /// Called when a rejoining node has caught up, and that is durable.
+    /// Called when a rejoining node has caught up and its writes up to that point are durable.
     std::function<void()> onCaughtUp;
 
     /// Called at most once, when a leader contradicts an entry that this node has committed. The
-    /// node makes no more steps, so that it keeps its data.
+    /// node then makes no more steps, so that its data is preserved.
     std::function<void(NodeId leader, std::uint64_t index)> onCommitConflict;
 
     /// Called after each step.
@@ -117,8 +119,8 @@ public:
     /// Boots the node from its disk.
     void start();
 
-    /// Instead of start(): the node waits for startAfter(). These rules then guard its steps until
-    /// endRejoin().
+    /// Call this instead of start() for a rejoining node. The node boots only at startAfter(). The
+    /// given rules then restrict the node's steps until endRejoin().
     void beginRejoin(node::Rejoin&);
     void startAfter(const std::vector<node::PayloadPtr>& writes);
     void endRejoin() { m_rejoin = nullptr; }
@@ -126,100 +128,108 @@ public:
 
     [[nodiscard]] bool hasUnfinishedRestore() const { return m_node && m_fence.isClosed(*m_node); }
 
-    /// The peer has another disk. The node forgets the votes of the old one before its next
-    /// message, and votes for the old one no longer leave.
+    /// Call this when a peer's disk has been replaced. The node forgets the old disk's votes before
+    /// it handles its next message, and queued votes for the old disk are dropped.
     void peerReplaced(NodeId peer);
 
-    /// What the node must not receive from a peer.
+    /// What the host withholds from the node when a peer is distrusted: only the peer's votes, or
+    /// all its messages.
     enum class Distrust : std::uint8_t { Votes, Messages };
     void setDistrustedPeers(std::map<NodeId, Distrust> peers) { m_distrusted = std::move(peers); }
 
-    /// The node makes no more steps, and sends clients to the others. Its state stays readable.
+    /// Stops the node from making steps, and redirects clients to the other members. The node's
+    /// state stays readable.
     void withdraw() { m_isWithdrawn = true; }
     [[nodiscard]] bool isWithdrawn() const { return m_isWithdrawn; }
 
-    /// Steps aside if the data directory has lost a file that the next boot needs. Returns whether
-    /// all files are in place.
+    /// Returns true if the data directory still has all files that the next boot needs. Otherwise
+    /// withdraws the node.
     bool checkFiles();
 
-    /// Empty until checkFiles() has failed.
+    /// Returns the error of checkFiles(), or an empty string if that has not failed.
     [[nodiscard]] const std::string& whyFilesAreLost() const { return m_whyFilesAreLost; }
 
     /// Records the last entry of the input log and stops the node.
     void stop(const std::string& why);
 
-    /// Whether the node is paused. Then deliver() and ask() must not be called.
+    /// Returns true while the node is paused. deliver() and handleRequest() must not be called
+    /// then.
     [[nodiscard]] bool paused() const { return m_paused; }
 
-    /// A message arrived. The error: it is not a message of this protocol.
+    /// Delivers a peer's message to the node. Fails if the body is not a message of this protocol.
     Result<void> deliver(NodeId from, std::uint64_t incarnation, const MessageHeader&,
                          BytesView body);
 
-    /// A client sent a request. The error: it is not a request of this protocol.
+    /// Passes a client's request to the node. Fails if the body is not a request of this protocol.
     Result<void> handleRequest(RequestId, BytesView body, const std::shared_ptr<Requester>&,
                                Duration timeLeft = {}, Duration age = {});
 
-    /// The same, but also allowed while the node is paused: the request then waits.
+    /// Like handleRequest(), but also allowed while the node is paused, in which case the request
+    /// is queued.
     Result<void> submitOrQueue(RequestId, BytesView body,
                                std::function<void(node::Answer, Bytes body)> answered);
 
-    /// The connection to a peer opened or closed.
+    /// Call this when the connection to a peer has opened or closed.
     void onContactChanged(NodeId peer, bool up, const std::string& why);
 
-    /// A RemoveRule that names the line of another fault ends that one.
+    /// Injects a fault. A RemoveRule that names the scenario line of another kind of fault ends
+    /// that fault.
     Result<void> injectFault(const Fault&, const std::string& by, const std::string& line);
 
     [[nodiscard]] NodeId self() const { return m_plan.self; }
     [[nodiscard]] const InputLog& inputLog() const { return m_inputLog; }
 
-    /// After start(). While a rejoining node waits, the node as it would boot.
+    /// Returns the protocol node; valid after start(). While a rejoining node waits to boot,
+    /// returns the node as it would boot from its disk.
     [[nodiscard]] const node::Node& node() const { return m_node ? *m_node : *m_stored; }
     [[nodiscard]] std::uint64_t incarnation() const { return m_inputLog.incarnation(); }
     HybridTime tick();
 
-    /// Returns steadyNow(). If the previous reading is too long ago, it first records a standstill.
-    /// Each entry and watermark takes its time from here, so none lies within a standstill.
+    /// Returns steadyNow(). If the previous reading was too long ago, first records a process stall
+    /// in the input log. Every entry and watermark takes its time from this function, so none is
+    /// dated within a stall.
     Instant readClock();
     [[nodiscard]] const Interruption& lastInterruption() const { return m_interruption; }
 
-    /// What the peers must know about this node's disk.
+    /// Returns the state of this node's disk, for the peers.
     [[nodiscard]] PeerReport report() const;
 
-    /// Requests are refused while any member's disk is full, because that member would have to
-    /// store them too.
+    /// Stores a peer's report. Requests are refused while any member's disk is full, because that
+    /// member would have to store them too.
     void setPeerReport(NodeId peer, const PeerReport&);
 
-    /// Continues with the same state in a cluster that has more members.
+    /// Switches the node to a setup with more members. The node keeps its state.
     Result<void> addMembers(node::SetupPtr);
 
     struct Counters
     {
         std::int64_t requests = 0;
-        std::int64_t refused = 0; ///< because of a full disk
-        std::int64_t messages = 0; ///< received
+        std::int64_t refused = 0; ///< requests that the host refused, e.g. for a full disk
+        std::int64_t messages = 0; ///< messages received
         std::int64_t commits = 0;
     };
     [[nodiscard]] const Counters& counters() const { return m_counters; }
     [[nodiscard]] const RoleChangeLogger& roles() const { return m_roles; }
 
-    /// Why the disk needs an operator; empty if it does not.
+    /// Returns why the disk needs an operator's attention, or an empty string if it does not.
     [[nodiscard]] const std::string& alarm() const { return m_alarm; }
 
     [[nodiscard]] const LinkFaults& linkFaults() const { return m_faults; }
 
-    /// Adds what an observer must know first: sizes and injected faults.
+    /// Adds what an observer needs to know before subscribing: the state's size and the injected
+    /// faults.
     void addTo(NodeStatus&) const;
 
 private:
     struct OutgoingMessage
     {
-        std::uint64_t barrier = 0; ///< this write must be durable first
+        std::uint64_t barrier = 0; ///< the write that must be durable before sending
         MessageHeader header{};
-        NodeId to{}; ///< the receiver of a message; none: this is a reply
+        NodeId to{}; ///< the receiver of a message; unset for a reply
         node::PayloadPtr payload{};
         RequestId request{};
         node::Answer answer = node::Answer::Done;
-        bool isForOldDisk = false; ///< it is dropped when it leaves
+        bool isForOldDisk = false; ///< true for a vote for a replaced disk, which is dropped
     };
 
     /// A message that a fault delays or holds.
@@ -309,10 +319,12 @@ private:
     std::unique_ptr<node::Node> m_node;
     std::unique_ptr<node::Node> m_stored;
     node::Rejoin* m_rejoin = nullptr;
-    std::uint64_t m_writtenBeforeBoot = 0; ///< explorers count writes from the boot on
-    std::optional<std::uint64_t> m_caughtUpAt; ///< the write that must be durable
+    /// Writes made before the boot, which explorers do not count.
+    std::uint64_t m_writtenBeforeBoot = 0;
+    /// The write that must be durable before the node counts as caught up.
+    std::optional<std::uint64_t> m_caughtUpAt;
     std::map<NodeId, bool> m_contactsBeforeBoot;
-    std::vector<NodeId> m_replacedPeers; ///< the node may still count their votes
+    std::vector<NodeId> m_replacedPeers; ///< peers whose old votes the node may still count
     std::map<NodeId, Distrust> m_distrusted;
     bool m_isWithdrawn = false;
     std::string m_whyFilesAreLost;
@@ -328,27 +340,29 @@ private:
     std::deque<NodeSnapshot::UnsyncedWrite> m_unsynced;
     std::deque<OutgoingMessage> m_outbox;
     std::map<NodeId, std::uint64_t>
-        m_sentAhead; ///< the write that a peer's newest message overtook
+        m_sentAhead; ///< the write that the last message to each peer overtook
     std::multimap<Instant, OutgoingMessage> m_delayed;
-    std::map<NodeId, Instant> m_lastArrival; ///< of delayed messages: a link keeps their order
+    /// The arrival time of the last delayed message to each peer, so that a link keeps the order.
+    std::map<NodeId, Instant> m_lastArrival;
     std::vector<HeldMessage> m_held;
     std::unordered_map<NodeId, std::weak_ptr<Requester>> m_requesters;
     std::size_t m_requestersChecked = 0;
     std::map<RequestId, std::function<void(node::Answer, Bytes)>> m_responseHandlers;
-    std::deque<RequestId> m_handlerOrder; ///< the keys of m_answered, oldest first; some may be
-                                          ///< gone already
+    /// The keys of m_responseHandlers, oldest first. Some may already have been removed.
+    std::deque<RequestId> m_handlerOrder;
     std::deque<QueuedRequest> m_parked;
-    std::deque<SelfMessage> m_toSelf; ///< messages to itself that wait while it is paused
+    std::deque<SelfMessage> m_toSelf; ///< the node's messages to itself, queued during a pause
     boost::asio::steady_timer m_timer;
     std::optional<Instant> m_timerAt;
     boost::asio::steady_timer m_clockTimer;
-    Instant m_now{}; ///< of the last readClock()
-    std::int64_t m_wall = 0; ///< the same moment on the wall clock
+    Instant m_now{}; ///< the result of the last readClock()
+    std::int64_t m_wall = 0; ///< m_now on the wall clock
     Interruption m_interruption;
     std::uint64_t m_syncedWhilePaused = 0;
     bool m_paused = false;
     bool m_over = false;
-    std::shared_ptr<Host*> m_self; ///< for late callbacks: empty when the host is gone
+    /// For callbacks that may outlive the host; empty once the host is destroyed.
+    std::shared_ptr<Host*> m_self;
 };
 
 } // namespace lightcone::real::cluster

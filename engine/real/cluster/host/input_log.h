@@ -19,8 +19,8 @@
 
 namespace lightcone::real::cluster {
 
-/// A node's state between two steps, from which a checkpoint is made. It is encoded only on demand,
-/// so the host only pays for a clone.
+/// A node's state between two steps, from which a checkpoint is made. A snapshot is encoded only on
+/// demand, so taking one costs the host only a clone.
 struct NodeSnapshot
 {
     struct UnsyncedWrite
@@ -29,16 +29,16 @@ struct NodeSnapshot
         node::PayloadPtr record;
     };
 
-    std::shared_ptr<const node::Node> node; ///< nullptr: the node has not booted
+    std::shared_ptr<const node::Node> node; ///< nullptr if the node has not booted
     std::shared_ptr<const node::Disk> disk; ///< the durable content
     Dice dice{};
     std::vector<ArmedTimer> timers{};
-    std::uint64_t synced = 0; ///< durable writes of this incarnation
-    std::vector<UnsyncedWrite> unsynced{}; ///< later writes, in order
+    std::uint64_t synced = 0; ///< the number of durable writes in this incarnation
+    std::vector<UnsyncedWrite> unsynced{}; ///< the writes that are not yet durable, in order
     bool paused = false;
 };
 
-/// A checkpoint before it is encoded. Any thread may encode it, while the node goes on.
+/// A checkpoint before it is encoded. Any thread may encode it while the node keeps running.
 struct UnencodedCheckpoint
 {
     std::uint64_t incarnation = 0;
@@ -46,20 +46,23 @@ struct UnencodedCheckpoint
     HybridTime time{};
     NodeSnapshot snapshot;
 
-    /// `withoutFields` must be the last ones of the state, in order.
+    /// Encodes the checkpoint, omitting the state fields in `withoutFields`. Those must be the last
+    /// fields of the state, in order.
     [[nodiscard]] Checkpoint encode(std::span<const std::string> withoutFields = {}) const;
 };
 
 /// How much history a node keeps for explorers that connect later or reconnect.
 struct InputLogLimits
 {
-    std::size_t bytes = std::size_t{64} << 20; ///< of encoded entries
+    std::size_t bytes = std::size_t{64} << 20; ///< the max total size of encoded entries
     std::size_t block = std::size_t{256} << 10; ///< entries are dropped in blocks of this size
 
-    /// Bytes of entries between two checkpoints. Each can come to hold a whole copy of the state.
+    /// The bytes of entries between two checkpoints. Each checkpoint can end up holding a full copy
+    /// of the state.
     std::size_t checkpointInterval = std::size_t{32} << 20;
 
-    /// A node whose disk has more bytes keeps no old states: new explorers begin at the present.
+    /// A node whose disk is larger than this keeps no old states, so new explorers start from the
+    /// current state.
     std::size_t largeState = largeStateBytes;
 };
 
@@ -67,20 +70,21 @@ struct InputLogLimits
 struct EncodedEntries
 {
     std::uint64_t first = 0; ///< the number of the first entry
-    std::uint64_t count = 0; ///< 0: there are no new entries
+    std::uint64_t count = 0; ///< 0 if there are no new entries
     Bytes entries{};
 };
 BOOST_DESCRIBE_STRUCT(EncodedEntries, (), (first, count, entries))
 
-/// Decodes entries. The error says what is wrong with them; their numbers are consecutive.
+/// Decodes the entries, whose numbers are consecutive. The error describes what is wrong with the
+/// encoding.
 Result<std::vector<Entry>> entriesOf(const EncodedEntries&);
 
-/// Rewrites entries of this build for an explorer of wire 3 or earlier.
+/// Rewrites this build's entries for an explorer with wire version 3 or earlier.
 void rewriteForWire3(EncodedEntries&);
 
-/// The input log of one incarnation of a node. The host appends entries; any number of subscribers
-/// read at their own positions. Its size is limited, and the oldest entries are dropped first. For
-/// one thread.
+/// The input log of one incarnation of a node. The host appends entries, and any number of
+/// subscribers read at their own positions. The log's size is limited, and the oldest entries are
+/// dropped first. Not thread-safe.
 class InputLog
 {
 public:
@@ -88,7 +92,7 @@ public:
     /// state(), never during a step: the host appends an input before the node makes the step.
     using TakeSnapshot = std::function<NodeSnapshot()>;
 
-    /// Returns roughly how many bytes that state has.
+    /// Returns the approximate size of the node's state in bytes.
     using StateBytes = std::function<std::size_t()>;
 
     InputLog(std::uint64_t incarnation, TakeSnapshot stand, InputLogLimits limits = {},
@@ -100,37 +104,38 @@ public:
 
     [[nodiscard]] std::uint64_t incarnation() const { return m_incarnation; }
 
-    /// The newest entry's number; 0 before the first.
+    /// Returns the number of the newest entry, or 0 before the first entry.
     [[nodiscard]] std::uint64_t last() const { return m_last; }
     [[nodiscard]] HybridTime lastTime() const { return m_lastTime; }
 
-    /// The number of the oldest available entry; last() + 1 when there is none.
+    /// Returns the number of the oldest available entry, or last() + 1 if there is none.
     [[nodiscard]] std::uint64_t oldest() const;
 
-    /// The oldest state from which all later entries are available; the present one if it is large.
+    /// Returns the oldest state from which all later entries are available. If the node's state is
+    /// large, returns the current state.
     [[nodiscard]] UnencodedCheckpoint oldestState() const;
 
-    /// The node's state right after the newest entry. Not to be called during a step.
+    /// Returns the node's state right after the newest entry. Must not be called during a step.
     [[nodiscard]] UnencodedCheckpoint state() const
     {
         return {m_incarnation, m_last, m_lastTime, m_takeSnapshot()};
     }
 
-    /// Whether encoding it takes no longer than a few steps.
+    /// Returns true if encoding the checkpoint takes no longer than a few steps.
     [[nodiscard]] bool isSmall(const UnencodedCheckpoint&) const;
 
-    /// Entries starting with number `from`, as many as fit into `mostBytes`, but at least one if
-    /// there is any. `from` must not be below oldest().
+    /// Returns the entries from number `from` on, as many as fit into `maxBytes`, but at least one
+    /// if any exists. `from` must not be below oldest().
     [[nodiscard]] EncodedEntries read(std::uint64_t from, std::size_t maxBytes) const;
 
-    /// Bytes of entries that are kept.
+    /// Returns the total size of the retained entries in bytes.
     [[nodiscard]] std::size_t size() const { return m_size; }
 
 private:
     struct Block
     {
         std::uint64_t first = 0;
-        std::vector<std::uint32_t> ends; ///< the end of each entry, in bytes
+        std::vector<std::uint32_t> ends; ///< the end offset of each entry in `bytes`
         Bytes bytes;
     };
 

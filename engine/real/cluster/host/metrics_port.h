@@ -11,11 +11,12 @@
 
 namespace lightcone::real::cluster {
 
-/// Answers `GET /metrics` over plain HTTP, one request for each connection.
+/// Serves `GET /metrics` over plain HTTP, with one request per connection.
 class MetricsPort
 {
 public:
-    /// `page` is not called after the port is destroyed.
+    /// Opens the port. `page` produces the response body, and is not called after the port is
+    /// destroyed.
     static Result<std::unique_ptr<MetricsPort>>
     open(const boost::asio::any_io_executor&, const Address&, std::function<std::string()> page);
 

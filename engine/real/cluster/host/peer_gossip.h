@@ -14,38 +14,41 @@
 
 namespace lightcone::real::cluster {
 
-/// Follows the Digests. Releases up to 0.4 neither send nor read it. A newer build may append
-/// members.
+/// A node's report of replaced disks and fixed parameters. On the wire it follows the Digests.
+/// Releases up to 0.4 neither send nor read it. A newer build may append members.
 struct News
 {
     FolderNews disks{};
-    bool isStored = false; ///< the sender still knows `disks` after a crash
+    bool isStored = false; ///< true if the sender has stored `disks` durably
 
-    /// The shared node::FixedParameter values: a hash of name and part, and a hash of the value.
+    /// The node::FixedParameter values that all members share. Maps a hash of the name and part to
+    /// a hash of the value.
     std::map<std::uint64_t, std::uint64_t> parameters{};
 };
 BOOST_DESCRIBE_STRUCT(News, (), (disks, isStored, parameters))
 
-/// What a node and its peers tell each other about replaced disks and fixed parameters, and what
-/// follows from that. It does no input or output.
+/// Tracks what a node and its peers report to each other about replaced disks and fixed parameters,
+/// and derives which peers to distrust. The class does no I/O.
 class PeerGossip
 {
 public:
     /// `replaced` is this node's FolderIdentity::replaced.
     PeerGossip(NodeId self, std::int64_t replaced, FolderNews stored, FolderParameters);
 
-    /// The encoded Digests, which may be empty, and then the News.
+    /// Returns the encoded `digests`, which may be empty, followed by this node's encoded News.
     [[nodiscard]] Bytes appendTo(Bytes digests) const;
 
-    /// Both return the members whose replacement this node did not know. `hear` takes what a peer's
-    /// after() gave, or the Digests of an earlier release.
+    /// Both functions return the members whose disk replacement is new to this node. handleUpdate()
+    /// takes the result of a peer's appendTo(), or the bare Digests of an earlier release.
     std::vector<NodeId> onPeerConnected(const Hello&);
     Result<std::vector<NodeId>> handleUpdate(NodeId peer, BytesView);
 
-    /// The bytes that follow what a peer's after() gave; none if that is invalid.
+    /// Returns the bytes that follow the result of a peer's appendTo(). Returns no bytes if that
+    /// result is invalid.
     [[nodiscard]] static BytesView remainderOf(BytesView);
 
-    /// What must be written to the data directory; nullptr if nothing.
+    /// Returns the news that must be written to the data directory, or nullptr if it is already
+    /// stored.
     [[nodiscard]] const FolderNews* unstored() const
     {
         return m_own.isStored ? nullptr : &m_own.disks;
@@ -57,13 +60,14 @@ public:
 
     [[nodiscard]] std::map<NodeId, Host::Distrust> distrusted() const;
 
-    /// Why no message of this peer counts; follows its name. Empty if they do.
+    /// Returns why all messages from this peer are ignored, as a phrase to follow the peer's name.
+    /// Returns an empty string if they are not ignored.
     [[nodiscard]] std::string whyIgnored(NodeId peer) const;
 
 private:
     struct Peer
     {
-        std::int64_t replaced = 0; ///< of the disk that it has connected with
+        std::int64_t replaced = 0; ///< FolderIdentity::replaced from the peer's Hello
         std::optional<News> update{};
     };
 

@@ -20,7 +20,8 @@
 
 namespace lightcone::real::cluster {
 
-/// Follows a PeerReport several times a second. A newer build may append members.
+/// The lineage and log position of a node's data. Sent after a PeerReport, several times a second.
+/// A newer build may append members.
 struct DataReport
 {
     std::int64_t lineage = 0;
@@ -28,62 +29,70 @@ struct DataReport
 };
 BOOST_DESCRIBE_STRUCT(DataReport, (), (lineage, position))
 
-/// For HostPlan::rescue. nullptr with a deliberate mistake, whose damage people want to watch.
+/// Returns the value for HostPlan::rescue. Returns nullptr if the setup has an injected bug,
+/// because users then want to watch the bug's damage.
 const node::Rescue* rescueUnlessBugInjected(const node::Protocol&, const node::Setup&);
 
-/// Brings a node back whose data an operator has replaced, restored or declared the only one, by
-/// the rules of its protocol. It also tells the peers what they need for that, and keeps data of
-/// different lineages and histories apart.
+/// Rejoins a node to its cluster, by the rules of its protocol, after an operator has replaced or
+/// restored the node's data or declared it the only surviving copy. The coordinator also sends the
+/// peers what they need for their own rejoin, and keeps data of different lineages and histories
+/// apart.
 class RejoinCoordinator
 {
 public:
     static Result<std::unique_ptr<RejoinCoordinator>>
     open(Filesystem&, const Storage&, const node::Setup&, NodeId self, std::uint64_t boot, Log);
 
-    /// Called when dataReport() has news that must reach each peer before the next message.
+    /// Called when dataReport() has changed in a way that each peer must learn before the next
+    /// message.
     std::function<void()> onReportChanged;
 
-    /// Called when a blank node has joined a later lineage. It has accepted peers of any until now.
+    /// Called when a node without data has joined a later lineage. Until then, the node has
+    /// accepted peers of any lineage.
     std::function<void()> onLineage;
 
-    /// Boots the node, now or when its peers have told enough. Both arguments outlive all calls.
+    /// Boots the node, either now or once its peers have reported enough. Both arguments must
+    /// outlive all later calls.
     void begin(Host&, const Membership&);
 
     [[nodiscard]] Origin origin() const;
 
-    /// The DataReport, these encoded Digests, and the News.
+    /// Returns the encoded DataReport, followed by `digests` and the News.
     [[nodiscard]] Bytes dataReport(Bytes digests) const;
 
     [[nodiscard]] const DiskGuard& guard() const { return *m_guard; }
     [[nodiscard]] Bytes knownDisks() { return m_guard->knownDisks(m_host->report().durable); }
 
-    /// Why a peer must not take part, because of its data.
+    /// Returns a rejection if the peer must not participate because of its data.
     std::optional<Rejected> checkPeerData(const std::string& name, const Hello&);
     void onPeerConnected(const Hello&);
 
-    /// A peer has so many durable records; 0 also when its connection has ended.
+    /// Records a peer's count of durable records. `durable` is also 0 when the peer's connection
+    /// has ended.
     void setPeerDurable(NodeId peer, std::uint64_t durable);
 
-    /// A peer has accepted this node's data.
+    /// Call this when a peer has accepted this node's data.
     void acceptedBy(NodeId peer);
 
-    /// For a peer's refusal of the data: what this node has done without that peer. Empty if its
-    /// log is as it was.
+    /// Describes how this node's log has advanced without the peer, for the error message when that
+    /// peer rejects the data. Returns an empty string if the log is unchanged.
     [[nodiscard]] std::string progressWithoutPeer(NodeId peer) const;
 
-    /// Returns the bytes after the DataReport. The error: they begin with none, or with one of
-    /// another lineage. None are returned of a peer that knows another history of a disk.
+    /// Handles a peer's DataReport and returns the bytes that follow it. Fails if the DataReport is
+    /// invalid or belongs to another lineage. Returns no bytes if the peer knows a conflicting
+    /// history of some disk.
     Result<BytesView> handleDataReport(NodeId peer, BytesView dataReport);
 
-    /// The node's history is not that of the others. It keeps its data, and takes no more part.
+    /// Withdraws the node because its history has diverged from that of the other members. The node
+    /// keeps its data but no longer participates.
     void withdraw(const std::string& why);
 
     [[nodiscard]] PeerStatus peerStatus() const;
 
-    /// Repeats what has failed on a full disk.
+    /// Retries the writes that failed because the disk was full.
     void retry();
 
-    /// Adds its alarms.
+    /// Adds the coordinator's alarms to the status.
     void addTo(NodeStatus&) const;
 
 private:
@@ -108,19 +117,21 @@ private:
     Log m_log;
     PeerGossip m_gossip;
     std::unique_ptr<DiskGuard> m_guard;
-    std::set<NodeId> m_heardPeers; ///< whose connection has reported records
+    std::set<NodeId> m_heardPeers; ///< peers whose connection has reported durable records
     FolderFooting m_footing;
     Host* m_host = nullptr;
     const Membership* m_membership = nullptr;
-    node::Positions m_peers; ///< of this node's lineage
+    node::Positions m_peers; ///< the positions of the peers in this node's lineage
     std::unique_ptr<node::Rejoin> m_rejoin;
-    node::Opening m_opening; ///< the newest answer of m_rejoin
+    node::Opening m_opening; ///< the latest result from m_rejoin
     bool m_mayBoot = false;
-    bool m_wasAccepted = false; ///< by any peer, in this boot
+    bool m_wasAccepted = false; ///< true once any peer has accepted the data in this boot
     bool m_hasCaughtUp = false;
     std::string m_whyWithdrawn;
-    std::string m_withdrawalCause; ///< perhaps an alarm too, which m_whyWithdrawn replaces
-    std::string m_storeError; ///< the last error of keep()
+    /// The argument of withdraw(). If an alarm has the same text, m_whyWithdrawn replaces that
+    /// alarm.
+    std::string m_withdrawalCause;
+    std::string m_storeError; ///< the last error from writing to the data directory
 };
 
 } // namespace lightcone::real::cluster

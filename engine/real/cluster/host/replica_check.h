@@ -15,7 +15,7 @@
 
 namespace lightcone::real::cluster {
 
-/// A hash of all keys and values after the entries up to an index.
+/// A hash of all keys and values after applying the log entries up to `index`.
 struct Digest
 {
     std::uint64_t index = 0;
@@ -25,7 +25,8 @@ struct Digest
 };
 BOOST_DESCRIBE_STRUCT(Digest, (), (index, history, hash))
 
-/// Follows a DataReport. Earlier releases neither send nor read it.
+/// A node's newest digests. On the wire they follow a DataReport. Earlier releases neither send nor
+/// read them.
 struct Digests
 {
     std::uint32_t method = 1; ///< how the hashes are computed; a node ignores other methods
@@ -33,8 +34,8 @@ struct Digests
 };
 BOOST_DESCRIBE_STRUCT(Digests, (), (method, newest))
 
-/// Compares a node's store with those of its peers, by hashes at the same index of the log. The
-/// README of this room says how the nodes choose the same indexes.
+/// Compares a node's store with the stores of its peers, using hashes taken at the same log index.
+/// The README of this module explains how the nodes choose the same indexes.
 class ReplicaCheck
 {
 public:
@@ -45,25 +46,27 @@ public:
     /// Called at regular intervals, once the node has booted.
     void tick(const node::Node&, Duration interval);
 
-    /// The encoded Digests for the peers.
+    /// Returns the encoded Digests to send to the peers.
     [[nodiscard]] Bytes digests() const;
 
-    /// A peer has connected. What it told before may be of other data.
+    /// Call this when a peer has connected. The peer's earlier digests may describe different data.
     void onPeerConnected(NodeId peer, const node::Node&);
 
-    /// Empty bytes come from an earlier release. The error: they are no Digests.
+    /// Compares a peer's encoded Digests with this node's. A peer of an earlier release sends empty
+    /// bytes. Fails if the bytes are not valid Digests.
     Result<void> compareDigests(const node::Member& peer, BytesView digests);
 
-    /// Says how the store differs from the one that a majority of the voters has. Empty if no
-    /// such majority is known.
+    /// Describes how this node's store differs from the store of a majority of the voters. Returns
+    /// an empty string if no such majority is known.
     [[nodiscard]] std::string whyOutvoted(const node::Node&) const;
 
-    /// Adds the results for the peers that the status does not list as unreached or removed.
+    /// Adds the comparison results to the status, except for peers that the status lists as
+    /// unreached or removed.
     void addTo(NodeStatus&, const node::Node&) const;
 
 private:
-    /// A copy of the store that follows the log as far as `m_target`, because one step can apply
-    /// many entries.
+    /// A copy of the store to which log entries are applied up to `m_target`. The copy is needed
+    /// because one step can apply many entries and skip past that index.
     struct StoreCopy
     {
         std::uint64_t index = 0;
@@ -81,9 +84,9 @@ private:
     struct Peer
     {
         std::string name{};
-        std::uint64_t from = 0; ///< this node's last entry when they met
-        std::optional<std::uint64_t> equalAt{}; ///< not before `from`
-        std::vector<Digest> differing{}; ///< the peer's, oldest first
+        std::uint64_t from = 0; ///< this node's last log index when the peer connected
+        std::optional<std::uint64_t> equalAt{}; ///< an index with equal hashes, not before `from`
+        std::vector<Digest> differing{}; ///< the peer's digests that differ, oldest first
     };
 
     [[nodiscard]] StoreCopy copyOf(const node::Node&, const node::Replica&) const;
@@ -97,15 +100,15 @@ private:
     const node::Protocol* m_protocol;
     const node::Replicated* m_replicated;
     Log m_log;
-    std::uint64_t m_applied = 0; ///< after the last step
+    std::uint64_t m_applied = 0; ///< the applied index after the last step
     std::uint64_t m_appliedAtTick = 0;
-    std::uint64_t m_perTick = 0; ///< the most entries of a recent interval
-    std::uint64_t m_perStep = 1; ///< the most entries of a recent step
-    std::uint64_t m_stride = 1; ///< a power of two
-    std::uint64_t m_target = 1; ///< the next multiple of it
+    std::uint64_t m_perTick = 0; ///< the max entries applied in a recent tick interval
+    std::uint64_t m_perStep = 1; ///< the max entries applied in a recent step
+    std::uint64_t m_stride = 1; ///< the distance between hashed indexes; a power of two
+    std::uint64_t m_target = 1; ///< the next multiple of m_stride
     std::optional<StoreCopy> m_copy;
     std::future<HashResult> m_hashing;
-    Duration m_cost{}; ///< of the last digest
+    Duration m_cost{}; ///< the time that the last digest took
     Instant m_restsUntil{};
     Digests m_digests;
     std::map<NodeId, Peer> m_peers;

@@ -10,15 +10,16 @@
 
 namespace lightcone::real::cluster {
 
-/// The field of a node's state that has this facet. The result does not exist() if there is none.
+/// Returns the field of the node's state that has this facet. If there is no such field, the
+/// result's exists() is false.
 describe::Value fieldWith(const node::Card&, const node::Node&, describe::Facet);
 
-/// Logs elections and changes of the leader with their reasons. It applies to protocols with a
-/// replicated log: in others, roles are fixed or change with each request.
+/// Logs elections and leader changes, with their reasons. Applies only to protocols with a
+/// replicated log, because in other protocols roles are fixed or change with each request.
 class RoleChangeLogger
 {
 public:
-    /// What began a step. Neither member is set for a request.
+    /// The input that triggered a step. For a request, neither member is set.
     struct StepCause
     {
         NodeId sender{};
@@ -30,11 +31,12 @@ public:
 
     void begin(const node::Node&);
 
-    /// Protocols explain each change of role in a note, so steps without notes cost nothing here.
+    /// Logs the role change that the step made, if any. Protocols explain each role change in a
+    /// note, so steps without notes are skipped at no cost.
     void afterStep(const node::Node&, const node::Setup&, const StepCause&, const node::Effects&);
 
     [[nodiscard]] bool leads(const node::Node&) const;
-    [[nodiscard]] Instant since() const { return m_since; } ///< when it got its role
+    [[nodiscard]] Instant since() const { return m_since; } ///< when the node took its current role
     [[nodiscard]] std::int64_t leaderChanges() const { return m_leaderChanges; }
 
 private:

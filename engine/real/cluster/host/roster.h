@@ -9,25 +9,26 @@
 
 namespace lightcone::real::cluster {
 
-/// Whether members can join and leave a running cluster. The protocol needs the requests
-/// `addServer` and `removeServer`, and the parameter `spares`.
+/// Returns true if members can join and leave a running cluster. For that, the protocol needs the
+/// requests `addServer` and `removeServer`, and the parameter `spares`.
 bool supportsMembershipChanges(const node::Card&);
 
-/// For a protocol that supportsMembershipChanges().
+/// Returns the setup for these parameters with one more spare. Requires
+/// supportsMembershipChanges().
 Result<node::SetupPtr> withOneMoreSpare(const node::Protocol&, const describe::Value& parameters);
 
-/// The members that a node knows: those of its configuration, changed by a roster.
+/// The members that a node knows: the configured members, with the roster's changes applied.
 struct Membership
 {
     node::SetupPtr setup{};
-    std::vector<MemberAddress> members{}; ///< removed ones stay, but take no requests
+    std::vector<MemberAddress> members{}; ///< removed members stay listed, but take no requests
     Roster roster{};
 };
 
 /// Merges a roster into a membership. To the protocol, an added member is one more spare.
 Result<Membership> mergeRoster(const node::Protocol&, Membership, const Roster&);
 
-/// The roster in a data directory; an empty one if there is none.
+/// Reads the roster from a data directory. Returns an empty roster if the directory has none.
 Result<Roster> loadRoster(Filesystem&, const std::string& directory);
 Result<void> storeRoster(Filesystem&, const std::string& directory, const Roster&);
 

@@ -11,24 +11,25 @@
 
 namespace lightcone::real::cluster {
 
-/// The health reports a member that is behind and commits nothing for this long.
+/// The health check reports a member that lags behind and has committed nothing for this many
+/// seconds.
 constexpr std::int64_t stallSeconds = 5;
 
 constexpr const char* pausedCondition = "paused";
 
-/// The values of NodeStatus::comparison. It is empty for releases up to 0.3.
+/// The values of NodeStatus::comparison. Releases up to 0.3 leave that field empty.
 constexpr const char* comparesByHash = "hash";
 constexpr const char* cannotCompare = "impossible";
 constexpr const char* nothingToCompare = "noReplica";
 
-/// An injected fault that still acts on a node.
+/// An injected fault that is still active on a node.
 struct FaultInForce
 {
-    std::string line{}; ///< as a scenario writes it
-    std::string ending{}; ///< the line that ends it
+    std::string line{}; ///< the fault as a scenario line
+    std::string ending{}; ///< the scenario line that ends the fault
     std::string by{}; ///< the name on the operator's certificate, or "token"
-    std::string rule{}; ///< of a message rule: its name on the wire
-    std::int64_t entry = -1; ///< of the input log
+    std::string rule{}; ///< for a message rule, the rule's name on the wire
+    std::int64_t entry = -1; ///< the number of the fault's input log entry
     friend bool operator==(const FaultInForce&, const FaultInForce&) = default;
 };
 BOOST_DESCRIBE_STRUCT(FaultInForce, (), (line, ending, by, rule, entry))
@@ -39,43 +40,46 @@ struct NodeStatus
 {
     std::string role{};
     bool leads = false;
-    std::int64_t roleSeconds = -1; ///< how long it has had that role
+    std::int64_t roleSeconds = -1; ///< how long the node has had `role`
     std::string term{}; ///< or ballot, or epoch
     std::int64_t termNumber = -1;
-    std::int64_t committed = -1; ///< an index of the replicated log
-    std::int64_t committedBefore = -1; ///< that index `stallSeconds` ago
+    std::int64_t committed = -1; ///< the commit index of the replicated log
+    std::int64_t committedBefore = -1; ///< the commit index `stallSeconds` ago
     std::int64_t applied = -1;
     std::vector<std::string> voters{}; ///< empty if the protocol has fixed members
     std::vector<std::string> removed{};
-    std::vector<std::string> unreached{}; ///< the peers that it has no connection to
+    std::vector<std::string> unreached{}; ///< the peers to which the node has no connection
     std::int64_t dataBytes = -1;
     std::int64_t freeBytes = -1;
     bool diskFull = false;
     std::int64_t certificateExpires = -1; ///< seconds since the Unix epoch
     std::vector<std::string> alarms{}; ///< one sentence each
-    std::vector<trace::Symptom> conditions{}; ///< those with their names, and warnings
-    bool hasConditions = true; ///< whether its release reports them; not in JSON
+    std::vector<trace::Symptom> conditions{}; ///< the alarms with their names, and the warnings
+    bool hasConditions = true; ///< false if the node's release reports no conditions; not in JSON
     std::int64_t upSeconds = -1;
-    // Since the node's start:
+    // Counted since the node started:
     std::int64_t leaderChanges = -1;
     std::int64_t requests = -1;
-    std::int64_t refused = -1; ///< because of a full disk, or their size
+    /// Requests that the host refused, e.g. for a full disk or their size.
+    std::int64_t refused = -1;
     std::int64_t messages = -1;
     std::int64_t commits = -1;
 
-    std::int64_t roundTripMicroseconds = -1; ///< to the farthest peer, with injected latency
-    std::string roundTripWarning{}; ///< one sentence, if the time-outs are too short for that
+    std::int64_t roundTripMicroseconds = -1; ///< to the farthest peer, including injected latency
+    /// One sentence if the timeouts are too short for that round trip.
+    std::string roundTripWarning{};
 
-    std::string comparison{}; ///< how it compares its data with that of its peers
-    std::vector<std::string> equalTo{}; ///< the peers with the same data, since they last connected
-    std::int64_t equalAt = -1; ///< the newest index at which one of them had the same data
+    std::string comparison{}; ///< how the node compares its data with its peers' data
+    /// The peers that were found to have the same data since they last connected.
+    std::vector<std::string> equalTo{};
+    std::int64_t equalAt = -1; ///< the newest index at which a peer in `equalTo` had the same data
 
-    std::int64_t stateBytes = -1; ///< an estimate of the data that the protocol holds
-    std::vector<FaultInForce> faults{}; ///< the oldest first
-    std::vector<std::string> cutFrom{}; ///< the peers to or from which those cut its link
-    std::vector<std::string> cutTo{}; ///< those of them to which it sends nothing
-    std::int64_t inputs = -1; ///< the newest entry of its input log
-    std::int64_t copiedBytes = -1; ///< what its thread would have to copy for an observer
+    std::int64_t stateBytes = -1; ///< the estimated size of the data that the protocol holds
+    std::vector<FaultInForce> faults{}; ///< oldest first
+    std::vector<std::string> cutFrom{}; ///< the peers whose link `faults` cut in either direction
+    std::vector<std::string> cutTo{}; ///< the peers in `cutFrom` to which the node cannot send
+    std::int64_t inputs = -1; ///< the number of the newest entry in the node's input log
+    std::int64_t copiedBytes = -1; ///< the bytes that the node's thread would copy for an observer
 };
 BOOST_DESCRIBE_STRUCT(NodeStatus, (),
                       (role, leads, roleSeconds, term, termNumber, committed, committedBefore,
@@ -85,22 +89,24 @@ BOOST_DESCRIBE_STRUCT(NodeStatus, (),
                        comparison, equalTo, equalAt, stateBytes, faults, cutFrom, cutTo, inputs,
                        copiedBytes))
 
-/// Adds a condition, and an alarm's sentence also where earlier releases look for it.
+/// Adds a condition to the status. An alarm's text is also added to NodeStatus::alarms, where
+/// earlier releases look for it.
 void addCondition(NodeStatus&, trace::Symptom);
 
 boost::json::object statusJson(const NodeStatus&);
 boost::json::array conditionsJson(const std::vector<trace::Symptom>&);
 
-/// Accepts any input, so that builds can differ. Unknown keys and wrong types are ignored.
+/// Parses a status. Unknown keys and values of the wrong type are ignored, so that different builds
+/// work together.
 NodeStatus statusFrom(const boost::json::object&);
 
-/// The status in Prometheus' text format, version 0.0.4.
+/// Formats the status in Prometheus' text format, version 0.0.4.
 std::string metricsText(const NodeStatus&, const std::string& software);
 
-/// "n1", "n1 and n2", "n1, n2 and n3".
+/// Joins names as "n1", "n1 and n2" or "n1, n2 and n3".
 std::string namesText(const std::vector<std::string>&);
 
-/// Replaces control characters, so that a text from another machine is safe on a terminal.
+/// Replaces control characters, so that text from another machine is safe to print on a terminal.
 std::string printable(std::string text);
 
 } // namespace lightcone::real::cluster

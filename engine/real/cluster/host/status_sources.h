@@ -10,7 +10,7 @@
 /// The parts of a node's status that come from its protocol and its disk.
 namespace lightcone::real::cluster {
 
-/// The number in a field of the state, or -1.
+/// Returns the number in a state field, or -1 if the field has none.
 std::int64_t numberIn(const describe::Value&);
 
 /// Fills in the status from the facets of the protocol's state.

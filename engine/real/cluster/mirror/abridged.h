@@ -5,8 +5,8 @@
 
 namespace lightcone::real::cluster::mirror {
 
-/// A state whose cost does not grow with its data. A map keeps its first entries. A log keeps its
-/// last ones, and begins that much later.
+/// Returns a shortened copy of a state, at a cost that does not grow with the state's data. A map
+/// keeps its first entries. A log keeps its last entries, and its start index moves up accordingly.
 describe::Value abridged(describe::Object);
 
 } // namespace lightcone::real::cluster::mirror

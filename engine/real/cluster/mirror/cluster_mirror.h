@@ -35,23 +35,25 @@
 
 namespace lightcone::real::cluster::mirror {
 
-/// A live cluster, repeated in the explorer: every node's state machine makes the steps of its
-/// input log again, and the effects become the run's events. A copy serves as a keyframe. The same
-/// inputs give the same events, whether they are recorded or not.
+/// Replays a live cluster in the explorer. Each node's state machine executes the steps of its
+/// input log again, and the effects become the run's events. A copy of the mirror serves as a
+/// keyframe. The same inputs always give the same events, whether or not the events are recorded.
 class ClusterMirror
 {
 public:
     explicit ClusterMirror(scenario::parser::PlanPtr);
 
-    /// Applies the next input, which is not before inputTime(). What cannot be repeated becomes a
-    /// Gap event.
+    /// Applies the next input, whose time must not be before inputTime(). An input that cannot be
+    /// replayed becomes a Gap event.
     void applyInput(const Input&, trace::EventSink*);
 
-    /// The input with placeholders for the states and disks that it brings, which this world has at
-    /// present. Nothing if the world has not been able to take them.
+    /// Returns the input with its states and disks replaced by placeholders. This mirror must
+    /// currently hold those states and disks. Returns nullopt if the mirror was unable to load
+    /// them.
     [[nodiscard]] std::optional<Input> withoutStates(const Input&) const;
 
-    /// Applies a result of the lender's withoutStates(). Both worlds then share those states.
+    /// Applies an input that `lender->withoutStates()` has returned. Both mirrors then share the
+    /// states.
     void applyInput(const Input&, trace::EventSink*, const ClusterMirror* lender);
 
     [[nodiscard]] const scenario::parser::Plan& plan() const { return *m_plan; }
@@ -59,77 +61,83 @@ public:
     [[nodiscard]] EventId last() const { return m_last; }
     [[nodiscard]] Instant now() const { return m_now; }
 
-    /// All members in the plan's order. Valid until the next change.
+    /// Returns a view of each member, in the plan's order. Valid until the mirror next changes.
     [[nodiscard]] std::span<const node::Sight> sights() const { return m_sights; }
     [[nodiscard]] const analysis::checkers::InvariantMonitor& monitor() const { return m_monitor; }
 
-    /// The lost writes that the invariants have seen, also before a gap.
+    /// Returns the lost writes that the invariants have detected, including those before a gap.
     [[nodiscard]] std::vector<node::Loss> losses() const;
 
-    /// The request as events name it: the explorer stays one client when it renews its session.
+    /// Returns the request's id as events show it. In events, the explorer keeps its first client
+    /// id when it renews its session.
     [[nodiscard]] RequestId displayedRequestId(RequestId) const;
 
-    /// What the newest step did.
+    /// Returns the effects of the newest step.
     [[nodiscard]] const node::Effects& effects() const { return m_effects; }
 
-    /// Whether the known states of all nodes existed at one moment. If a node's input log is behind
-    /// its messages, only gap-tolerant invariants are judged.
+    /// Returns true if the known states of all nodes existed at the same moment. While a node's
+    /// input log lags behind its messages, only gap-tolerant invariants are checked.
     [[nodiscard]] bool isConsistentCut() const;
 
-    /// Whether an operator has removed the member. Its later inputs are ignored.
+    /// Returns true if an operator has removed the member. The member's later inputs are ignored.
     [[nodiscard]] bool isRemoved(NodeId) const;
 
-    /// Whether the node's input log can be followed from the last entry on.
+    /// Returns true if the node's input log can be replayed from the last applied entry on.
     [[nodiscard]] bool isFollowing(NodeId) const;
     [[nodiscard]] std::uint64_t incarnation(NodeId) const;
-    [[nodiscard]] std::uint64_t entry(NodeId) const; ///< the last applied entry
+    [[nodiscard]] std::uint64_t entry(NodeId) const; ///< the number of the last applied entry
     [[nodiscard]] trace::Life life(NodeId) const;
-    [[nodiscard]] bool isReachable(NodeId) const; ///< it is neither silent nor down
+    [[nodiscard]] bool isReachable(NodeId) const; ///< true if the node is neither silent nor down
 
-    /// Whether this message can be delivered now: its Send is already in the run, or will never
-    /// appear.
+    /// Returns true if this message can be delivered now, because its Send event is already in the
+    /// run or will never appear.
     [[nodiscard]] bool isDeliverable(const cluster::MessageName&) const;
 
-    /// How much of a node's state is described.
+    /// How much of each node's state the result of state() includes.
     enum class Detail : std::uint8_t { Whole, AbridgedIfLarge, None };
     [[nodiscard]] trace::ClusterState state(Detail = Detail::Whole) const;
 
-    /// About the encoded size of the largest state.
+    /// Returns the approximate encoded size of the largest node state.
     [[nodiscard]] std::size_t largestState() const;
 
-    /// Whether this act on links, clocks or disks is none that the world has seen.
+    /// Returns true if the mirror has not yet seen this action on links, clocks or disks.
     [[nodiscard]] bool isNewFault(const std::string& line) const;
 
     [[nodiscard]] trace::NodeState conditionOf(NodeId) const;
 
-    /// A node's state and durable disk, to continue as a simulation; nullptr if unknown.
+    /// Return a node's state and durable disk, from which a simulation can continue. Both return
+    /// nullptr if unknown.
     [[nodiscard]] const node::Node* nodeOf(NodeId) const;
     [[nodiscard]] const node::Disk* diskOf(NodeId) const;
 
-    /// Writes that were handed to the disk and are not yet durable, in order.
+    /// Returns the writes that were handed to the disk and are not yet durable, in order.
     [[nodiscard]] std::vector<node::PayloadPtr> unsyncedWrites(NodeId) const;
 
-    /// Its timers and their remaining times on its own clock.
+    /// Returns the node's timers, with their remaining times on the node's own clock.
     [[nodiscard]] std::vector<std::pair<node::TimerId, Duration>> timersOf(NodeId) const;
 
-    /// A fingerprint of a node's state, to compare it with the real one.
+    /// Returns a fingerprint of the node's replayed state, for comparison with the real node's
+    /// state.
     [[nodiscard]] std::uint64_t fingerprint(NodeId) const;
 
     [[nodiscard]] const faults::network::Network& network() const { return m_network; }
     [[nodiscard]] sim::DiskCondition diskConditionOf(NodeId) const; ///< injected disk faults
 
-    /// The time of the newest input. Unlike now(), it goes on from one part to the next.
+    /// Returns the time of the newest input. Unlike now(), this time does not restart with each
+    /// part of a long run.
     [[nodiscard]] Instant inputTime() const { return m_now + m_origin; }
 
-    /// A copy without events, for a part that begins now. Its first input must be partStartInput().
-    /// The invariants keep their memory.
+    /// Returns a copy without events, for a new part of the run that begins now. The copy's first
+    /// input must be partStartInput(). The invariants keep their memory.
     [[nodiscard]] ClusterMirror withoutPast() const;
     [[nodiscard]] Input partStartInput() const;
 
-    /// The same input with the nodes' states, for a new world.
+    /// Like partStartInput(), but includes the nodes' states, so that a new mirror can start from
+    /// the input.
     [[nodiscard]] Input partStartWithStates() const;
 
-    /// The inputs that follow either of them, for silent nodes and lasting symptoms.
+    /// Returns the inputs that must follow the first input of a part. They carry over silent and
+    /// removed nodes, node settings, and ongoing symptoms.
     [[nodiscard]] std::vector<Input> carriedOverInputs() const;
 
 private:
@@ -151,7 +159,7 @@ private:
     struct OutgoingMessage
     {
         std::uint64_t barrier = 0;
-        cluster::MessageName name{}; ///< for a reply, `from` is none
+        cluster::MessageName name{}; ///< for a reply, `from` is unset
         NodeId to{};
         node::PayloadPtr payload{};
         node::Answer answer = node::Answer::Done;
@@ -163,38 +171,42 @@ private:
     {
         NodeId id{};
         trace::Life life = trace::Life::NotStarted;
-        bool known = false; ///< its input log is being followed
+        bool known = false; ///< true while the node's input log is being followed
         bool isRemoved = false;
         sim::CopyOnWrite<node::Node> node{};
         sim::CopyOnWrite<node::Disk> disk{};
         Dice dice{};
         std::uint64_t incarnation = 0;
         std::uint64_t entry = 0;
-        // Messages prove that the node is further than its input log: its incarnation and entry.
-        std::pair<std::uint64_t, std::uint64_t> ahead{}; ///< its incarnation and entry at that time
+        // A message can prove that the node has advanced beyond the input log received so far.
+        /// The incarnation and entry that it has reached.
+        std::pair<std::uint64_t, std::uint64_t> ahead{};
         std::uint64_t aheadSynced = 0;
-        cluster::HybridTime doubted{}; ///< its state is uncertain until it reports a later time
-        bool reveals = false; ///< its next entry boots from a disk whose content is unknown here
-        EventId anchor{}; ///< the cause of effects from before its input log began
+        /// The node's state is uncertain until the node reports a hybrid time later than this.
+        cluster::HybridTime doubted{};
+        /// True if the node's next entry boots from a disk whose content the mirror did not know.
+        bool reveals = false;
+        EventId anchor{}; ///< the cause given to effects from before the input log began
         EventId lastStep{};
-        EventId act{}; ///< the last act on this node
+        EventId act{}; ///< the last action on this node
         std::vector<TimerState> timers{}; ///< sorted
-        std::deque<UnsyncedWrite> writing{}; ///< not yet durable
+        std::deque<UnsyncedWrite> writing{}; ///< the writes that are not yet durable
         std::uint64_t written = 0;
         std::uint64_t forced = 0; ///< the newest forced write, which messages wait for
         std::uint64_t synced = 0;
         std::deque<OutgoingMessage> outbox{};
         bool stopping = false;
-        bool stopped = false; ///< it stopped cleanly: its input log is complete
-        Duration offset{}; ///< of its machine's clock
-        Duration reportedOffset{}; ///< the offset in the newest note about it
+        bool stopped = false; ///< true after a clean stop, so the input log is complete
+        Duration offset{}; ///< the clock offset of the node's machine
+        Duration reportedOffset{}; ///< the offset in the newest note about the clock
         sim::ClockCondition clock{}; ///< injected clock faults
         sim::DiskCondition diskCondition{};
         std::optional<std::string> whyUnreachable{};
         node::SetupPtr setup{};
-        std::string settings{}; ///< in which that differs from the plan
-        bool isNewProcess = false; ///< until it boots or joins
-        std::vector<std::string> ownActs{}; ///< sent by the explorer, and not reported yet
+        std::string settings{}; ///< the settings in which `setup` differs from the plan
+        bool isNewProcess = false; ///< true until the new process boots or joins
+        /// Actions that the explorer has sent and the node has not reported yet.
+        std::vector<std::string> ownActs{};
     };
 
     struct InFlightMessage
@@ -207,13 +219,13 @@ private:
 
     struct AwaitedReply
     {
-        EventId request{}; ///< none: only the act is known
+        EventId request{}; ///< unset if only the action is known
         EventId act{};
         NodeId at{};
         node::PayloadPtr body{};
-        NodeId knownAs{}; ///< the explorer's newest id, if it has renewed its session
-        std::optional<Instant> heard{}; ///< when a node last received it, in this part
-        Instant begun{}; ///< as far as the events tell
+        NodeId knownAs{}; ///< the explorer's newest client id, if it has renewed its session
+        std::optional<Instant> heard{}; ///< when a node last received the request, in this part
+        Instant begun{}; ///< when the operation began, as far as the events show
     };
 
     struct RecentAct
@@ -221,7 +233,7 @@ private:
         std::string line;
         EventId act{};
         Instant at{};
-        std::vector<NodeId> reporters{}; ///< none stands for the explorer
+        std::vector<NodeId> reporters{}; ///< an unset id stands for the explorer
     };
 
     template <class Make>
@@ -234,7 +246,7 @@ private:
         return m_last;
     }
 
-    // Inputs: world.cpp
+    // Inputs: cluster_mirror.cpp
     void applyInput(Member&, const NodeJoined&, trace::EventSink*);
     void applyInput(Member&, const InputRecorded&, trace::EventSink*);
     void applyInput(Member&, const InputsLost&, trace::EventSink*);
@@ -247,15 +259,15 @@ private:
 
     void recordClockOffset(Member&, trace::EventSink*);
 
-    // What the explorer knows besides: hints.cpp
+    // What the explorer knows beyond the input logs: hints.cpp
     void applyInput(Member&, const NodeHint&, trace::EventSink*);
     Result<void> applySettings(Member&, const std::string& settings);
 
-    // Members that are not seen or removed: membership.cpp
+    // Members that are not seen or were removed: membership.cpp
     enum class Visibility : std::uint8_t {
         Seen,
-        NotSeen, ///< it may have taken steps that are not known
-        Absent, ///< removed, or a spare without a sign of life; its disk is not known
+        NotSeen, ///< the node may have taken steps that the mirror does not know
+        Absent, ///< removed, or a spare without a sign of life; the disk's content is unknown
     };
     [[nodiscard]] Visibility visibilityOf(const Member&) const;
     void remove(Member&, trace::EventSink*);
@@ -286,7 +298,8 @@ private:
     void recordSend(Member&, const OutgoingMessage&, trace::EventSink*);
     void flushOutbox(Member&, trace::EventSink*);
 
-    /// Lets a message leave although its node has not reported that it may.
+    /// Records a message as sent, although the sender's input log does not yet show that the
+    /// message could leave.
     void forceSend(const cluster::MessageName&, trace::EventSink*);
     void armTimer(Member&, node::TimerId, Duration after, EventId cause);
     void checkInvariants(Member&, EventId event, bool boots, trace::EventSink*);
@@ -307,7 +320,7 @@ private:
                                 trace::EventSink*);
     void finishOperation(const OutgoingMessage&, NodeId by, trace::EventSink*);
 
-    // Acts of users: acts.cpp
+    // User actions: acts.cpp
     void applyInput(const UserActed&, trace::EventSink*);
     void applyInput(const RequestTimedOut&, trace::EventSink*);
     EventId findOrRecordAct(const std::string& line, NodeId reporter, trace::EventSink*);
@@ -322,10 +335,10 @@ private:
     scenario::parser::PlanPtr m_plan;
     EventId m_last{};
     Instant m_now{};
-    Duration m_origin{}; ///< the inputs' time at which this part begins
+    Duration m_origin{}; ///< the input time at which this part begins
     std::optional<std::int64_t> m_began; ///< see Input::began
     std::vector<std::string> m_faults; ///< see PartBegan::faults
-    std::vector<trace::Symptom> m_symptoms; ///< that last
+    std::vector<trace::Symptom> m_symptoms; ///< the ongoing symptoms
     std::vector<Member> m_members;
     std::vector<node::Sight> m_sights;
     analysis::checkers::InvariantMonitor m_monitor;
@@ -333,20 +346,20 @@ private:
     faults::network::Network m_network;
     std::map<cluster::MessageName, InFlightMessage> m_flights;
     std::map<cluster::MessageName, EventId>
-        m_copied; ///< delivered while a rule duplicates messages
-    std::set<cluster::MessageName> m_early; ///< arrived before their Send was known
-    std::map<RequestId, AwaitedReply> m_operations; ///< begun and not yet ended
-    std::map<NodeId, std::uint32_t> m_finished; ///< by client: the newest operation that has ended
-    std::map<NodeId, NodeId> m_firstIds; ///< of the explorer, by its later ones
-    std::vector<RecentAct> m_acts; ///< acts of the last seconds
-    Instant m_entryNow{}; ///< from the current entry
+        m_copied; ///< messages delivered while a rule duplicates messages
+    std::set<cluster::MessageName> m_early; ///< messages that arrived before their Send was known
+    std::map<RequestId, AwaitedReply> m_operations; ///< the operations in progress
+    std::map<NodeId, std::uint32_t> m_finished; ///< each client's newest completed operation
+    std::map<NodeId, NodeId> m_firstIds; ///< maps the explorer's later client ids to its first
+    std::vector<RecentAct> m_acts; ///< the actions of the last few seconds
+    Instant m_entryNow{}; ///< Entry::now of the current entry
     node::Deadline m_entryDeadline{};
-    bool m_past = false; ///< from the current input
-    std::vector<NodeId> m_incompleteNodes; ///< from the current input
-    const ClusterMirror* m_lender = nullptr; ///< of the current input
-    cluster::HybridTime m_latest{}; ///< over all entries
+    bool m_past = false; ///< Input::past of the current input
+    std::vector<NodeId> m_incompleteNodes; ///< Input::untold of the current input
+    const ClusterMirror* m_lender = nullptr; ///< the lender of the current input, if any
+    cluster::HybridTime m_latest{}; ///< the latest time of any entry so far
     node::Effects m_effects;
-    std::optional<node::TimerId> m_timer; ///< that began the newest step
+    std::optional<node::TimerId> m_timer; ///< the timer that triggered the newest step
 };
 
 } // namespace lightcone::real::cluster::mirror

@@ -7,16 +7,18 @@
 
 namespace lightcone::real::cluster::mirror {
 
-/// What the explorer knows of a node beyond its input log. A flight recording stores it as a remark
-/// with a node, because another kind of input would make older recordings unreadable.
+/// Information that the explorer has about a node beyond the node's input log. A flight recording
+/// stores a hint as a Remarked input with a node, because a new kind of input would make older
+/// recordings unreadable.
 struct NodeHint
 {
     enum class Kind : std::uint8_t {
-        Settings, ///< `text`: those with which its steps are repeated, where they are not the run's
-        NewProcess, ///< its next checkpoint is of another process
-        EarlierAct, ///< `text`: the line of an act that came before its checkpoint
-        OwnAct, ///< `text`: the line of a fault that the explorer has sent to it
-        Removed, ///< its peers say that an operator has removed it
+        /// `text` has the settings for replaying the node, where they differ from the run's.
+        Settings,
+        NewProcess, ///< the node's next checkpoint comes from another process
+        EarlierAct, ///< `text` is the line of an action that preceded the node's checkpoint
+        OwnAct, ///< `text` is the line of a fault that the explorer has sent to the node
+        Removed, ///< the node's peers report that an operator has removed the node
     };
     Kind kind = Kind::Settings;
     std::string text{};

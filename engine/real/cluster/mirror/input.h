@@ -14,11 +14,11 @@
 #include <variant>
 #include <vector>
 
-/// The inputs of a live run: the nodes' input logs, merged into one order. The same inputs give the
-/// same events, so any moment of the run can be found again.
+/// The inputs of a live run: the nodes' input logs, merged into one order. The same inputs always
+/// give the same events, so any moment of the run can be reconstructed.
 namespace lightcone::real::cluster::mirror {
 
-/// A checkpoint of the node. Its steps are repeated from here.
+/// A checkpoint of the node, from which the node's steps are replayed.
 struct NodeJoined
 {
     cluster::Checkpoint checkpoint{};
@@ -32,7 +32,8 @@ struct InputRecorded
 };
 BOOST_DESCRIBE_STRUCT(InputRecorded, (), (entry))
 
-/// Entries are missing. Nothing is known of the node until the next NodeJoined.
+/// Entries of the node's input log are missing. The node's state is unknown until the next
+/// NodeJoined.
 struct InputsLost
 {
     std::string why{}; ///< one sentence
@@ -42,11 +43,11 @@ BOOST_DESCRIBE_STRUCT(InputsLost, (), (why))
 /// The node's process has ended.
 struct ProcessEnded
 {
-    std::string why{}; ///< one sentence; empty: unknown
+    std::string why{}; ///< one sentence; empty if unknown
 };
 BOOST_DESCRIBE_STRUCT(ProcessEnded, (), (why))
 
-/// Whether the explorer hears the node.
+/// The explorer has lost or regained contact with the node.
 struct ReachabilityChanged
 {
     bool heard = true;
@@ -54,36 +55,37 @@ struct ReachabilityChanged
 };
 BOOST_DESCRIBE_STRUCT(ReachabilityChanged, (), (heard, why))
 
-/// An act of the explorer's user that no node's input log contains. With both a request and a node
-/// it is no new act: the explorer has renewed its session, and sends that request under a new id.
+/// A user action that appears in no node's input log. If both `request` and `node` are set, this is
+/// not a new action: the explorer has renewed its session, and resends that request under a new
+/// client id.
 struct UserActed
 {
-    std::string line{}; ///< as in a scenario
-    RequestId request{}; ///< for a request: its id
-    NodeId node{}; ///< for a crash or restart: the node; for a request: the client's new id
+    std::string line{}; ///< the action as a scenario line
+    RequestId request{}; ///< the request's id, if the action is a request
+    NodeId node{}; ///< the node of a crash or restart, or the new client id of a request
 };
 BOOST_DESCRIBE_STRUCT(UserActed, (), (line, request, node))
 
-/// The explorer's own request got no answer in time.
+/// The explorer's own request got no response in time.
 struct RequestTimedOut
 {
     RequestId request{};
 };
 BOOST_DESCRIBE_STRUCT(RequestTimedOut, (), (request))
 
-/// A note of the explorer.
+/// A note that the explorer adds to the run.
 struct Remarked
 {
     std::string text{};
 };
 BOOST_DESCRIBE_STRUCT(Remarked, (), (text))
 
-/// What is known of a node where a part begins.
+/// What is known about a node at the start of a part of a long run.
 struct MemberImage
 {
     NodeId node{};
     trace::Life life = trace::Life::NotStarted;
-    std::optional<cluster::Checkpoint> checkpoint{}; ///< nothing: its steps cannot be repeated
+    std::optional<cluster::Checkpoint> checkpoint{}; ///< nullopt if the steps cannot be replayed
     Duration offset{};
 
     // How far the node is known to be beyond its checkpoint:
@@ -96,7 +98,7 @@ BOOST_DESCRIBE_STRUCT(MemberImage, (),
                       (node, life, checkpoint, offset, aheadIncarnation, aheadEntry, aheadSynced,
                        doubted))
 
-/// A request that a node has received and not yet answered.
+/// A request that a node has received and not yet responded to.
 struct OpenRequest
 {
     RequestId id{};
@@ -105,34 +107,38 @@ struct OpenRequest
 };
 BOOST_DESCRIBE_STRUCT(OpenRequest, (), (id, at, body))
 
-/// The first input of a later part of a long run. Its events and its time count from here.
+/// The first input of a later part of a long run. The part's event numbers and times count from
+/// this input.
 struct PartBegan
 {
-    std::vector<std::string> faults{}; ///< earlier acts on links, clocks and disks, in order
+    std::vector<std::string> faults{}; ///< earlier actions on links, clocks and disks, in order
     std::vector<OpenRequest> requests{};
-    std::vector<MemberImage> members{}; ///< empty: the world has its members already
+    std::vector<MemberImage> members{}; ///< empty if the mirror already has the members' states
 };
 BOOST_DESCRIBE_STRUCT(PartBegan, (), (faults, requests, members))
 
 struct Input
 {
-    NodeId node{}; ///< the node that it is about; none: the explorer itself
+    NodeId node{}; ///< the node that the input concerns; unset for the explorer itself
     Instant at{}; ///< in the run's time; never earlier than the previous input
-    std::optional<Duration> offset{}; ///< how far the machine's clock is ahead of the explorer's,
-                                      ///< if that has changed
-    bool past = false; ///< the entry is from before the explorer connected
-    std::vector<NodeId> untold{}; ///< for a NodeJoined or a boot: nodes whose earlier inputs are
-                                  ///< not all known
+    /// How far the clock of the node's machine is ahead of the explorer's. Set only if the offset
+    /// has changed.
+    std::optional<Duration> offset{};
+    bool past = false; ///< true if the entry is from before the explorer connected
+    /// For a NodeJoined or a boot, the nodes whose earlier inputs are not all known.
+    std::vector<NodeId> untold{};
     std::variant<NodeJoined, InputRecorded, InputsLost, ProcessEnded, ReachabilityChanged,
                  UserActed, RequestTimedOut, Remarked, PartBegan>
         what{};
 
-    /// The time of day at which `at` is 0, in nanoseconds since the Unix epoch. One input has it.
+    /// The wall-clock time at which `at` is 0, in nanoseconds since the Unix epoch. Only one input
+    /// of a run has this field set.
     std::optional<std::int64_t> began{};
 };
 BOOST_DESCRIBE_STRUCT(Input, (), (node, at, offset, past, untold, what, began))
 
-/// The bytes of the whole state or disk that the input brings, if it does.
+/// Returns the size of the complete states and disks that the input carries, or 0 if it carries
+/// none.
 inline std::size_t stateBytesIn(const Input& input)
 {
     if (const auto* joined = std::get_if<NodeJoined>(&input.what)) {

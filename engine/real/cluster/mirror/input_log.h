@@ -12,9 +12,9 @@
 
 namespace lightcone::real::cluster::mirror {
 
-/// All inputs of a live run, in order. Older ones are kept in an unnamed temporary file, so that
-/// hours of watching do not fill the memory; without such a file they stay in memory. One thread
-/// appends; any thread reads.
+/// All inputs of a live run, in order. Older inputs are moved to an unnamed temporary file, so that
+/// hours of watching do not fill the memory. If no such file is available, they stay in memory. One
+/// thread appends; any thread may read.
 class InputLog
 {
 public:
@@ -23,7 +23,8 @@ public:
     InputLog& operator=(const InputLog&) = delete;
     ~InputLog() = default;
 
-    /// A log that begins with the first inputs of this one. They share the file.
+    /// Returns a new log that begins with the first `count` inputs of this log. Both logs share the
+    /// temporary file.
     [[nodiscard]] std::shared_ptr<InputLog> fork(std::uint64_t count) const;
 
     void append(const Input&);
@@ -32,10 +33,10 @@ public:
     /// Visits the inputs from index `from`, until the visitor returns false or there are no more.
     void forEach(std::uint64_t from, const std::function<bool(const Input&)>& visit) const;
 
-    /// Bytes that are in memory.
+    /// Returns the number of bytes that are held in memory.
     [[nodiscard]] std::size_t memory() const;
 
-    // A block ends with so many inputs or bytes. Readers decode it from its beginning.
+    // A block is sealed at this many inputs or bytes. Readers decode a block from its beginning.
     static constexpr std::uint64_t blockSize = 256;
     static constexpr std::size_t blockBytes = std::size_t{1} << 20;
 
@@ -43,10 +44,10 @@ private:
     struct File;
     struct Block
     {
-        std::shared_ptr<const Bytes> bytes{}; ///< nullptr: it is in the file
+        std::shared_ptr<const Bytes> bytes{}; ///< nullptr if the block is in the file
         long offset = 0;
         std::size_t size = 0;
-        std::uint64_t end = 0; ///< the index after its last input
+        std::uint64_t end = 0; ///< the index after the block's last input
     };
 
     [[nodiscard]] std::shared_ptr<const Bytes> load(const Block&) const;

@@ -11,12 +11,12 @@
 
 namespace lightcone::real::cluster::mirror {
 
-/// Keeps the lost writes of a live run beside its events. Clients are not observed, so a write
-/// counts as acknowledged if the trace has its answer.
+/// Stores the lost writes of a live run in the trace, beside the events. The explorer does not
+/// observe clients, so a write counts as acknowledged if the trace contains its response.
 class LossRecorder
 {
 public:
-    /// The world before the trace's first event.
+    /// `first` is the mirror before the trace's first event.
     explicit LossRecorder(const ClusterMirror& first);
 
     void update(const ClusterMirror&, trace::Trace&);
@@ -25,7 +25,8 @@ private:
     void findAnswers(const std::vector<node::Loss>&, const ClusterMirror&, const trace::Trace&);
 
     std::set<std::pair<EventId, std::string>> m_ofEarlierParts;
-    std::map<RequestId, bool> m_wasDone; ///< for the lost writes, as events name them
+    /// Whether each lost write was acknowledged, by the request id that events show.
+    std::map<RequestId, bool> m_wasDone;
     EventId m_searched{};
 };
 

@@ -30,7 +30,7 @@ struct Keyframe
     std::uint64_t inputs = 0;
 };
 
-/// What is needed to find any moment of a live run. Usable on any thread.
+/// Everything that is needed to reconstruct any moment of a live run. Usable on any thread.
 struct MirroredView
 {
     trace::TracePtr trace{};
@@ -38,47 +38,52 @@ struct MirroredView
     std::shared_ptr<const InputLog> log{};
     std::uint64_t events = 0; ///< the number of events that may be asked for
 
-    /// Keyframes close to the end, where a window asks most. The newest first; some may be nullptr.
+    /// Keyframes near the end of the run, which the window asks about most often. The newest comes
+    /// first; some may be nullptr.
     std::array<std::shared_ptr<const Keyframe>, 2> recent{};
 
-    /// Keyframes after the newest large checkpoints, so that nobody decodes those again.
-    std::map<EventId, std::shared_ptr<const Keyframe>> joins{}; ///< by their first events
+    /// Keyframes right after the newest large checkpoints, so that those checkpoints need not be
+    /// decoded again.
+    std::map<EventId, std::shared_ptr<const Keyframe>> joins{}; ///< by their first event
 
-    /// The cluster at the end of the step that makes this event; nullptr if stop() returned true.
+    /// Returns the cluster at the end of the step that produces this event, or nullptr if `stop`
+    /// returned true.
     [[nodiscard]] std::unique_ptr<Keyframe> frameAt(
         EventId, const std::function<bool()>& stop = [] { return false; }) const;
 
-    /// Continues from a keyframe to a later event. Returns false if stop() returned true.
+    /// Advances the keyframe to a later event. Returns false if `stop` returned true.
     bool advance(Keyframe&, EventId, const std::function<bool()>& stop) const;
 
-    /// The state right after this event. The world must come from frameAt() for the same event.
+    /// Returns the state right after this event. The mirror must come from frameAt() for the same
+    /// event.
     [[nodiscard]] trace::ClusterState
     stateOf(EventId, const ClusterMirror&,
             ClusterMirror::Detail = ClusterMirror::Detail::Whole) const;
 };
 
-/// A live run as it is recorded: its world, its trace and its keyframes. For one thread; the result
-/// of view() may be used on any.
+/// A live run that is being recorded, with its mirror, trace and keyframes. Not thread-safe, but
+/// the result of view() may be used on any thread.
 class MirroredRun
 {
 public:
     explicit MirroredRun(const scenario::parser::PlanPtr&);
 
-    /// The next part of a run, which begins where this world stands.
+    /// Creates the next part of a long run, starting from the current state of `before`.
     explicit MirroredRun(const ClusterMirror& before);
 
-    /// The same run for a plan that has more spares: it takes all inputs again. The events keep
-    /// their numbers and notes, unless this is a later part.
+    /// Returns the same run for a plan with more spares, by applying all inputs again. The events
+    /// keep their numbers and notes, unless this run is a later part.
     [[nodiscard]] std::unique_ptr<MirroredRun> replayedWith(const scenario::parser::PlanPtr&) const;
 
-    /// The run before that time of inputs, with a new trace; a later part keeps its first instant.
-    /// The other inputs are appended to `undone`.
+    /// Returns the run as it was before the given input time, with a new trace. A later part always
+    /// keeps its first instant. The removed inputs are appended to `undone`.
     [[nodiscard]] std::unique_ptr<MirroredRun> rewound(Instant, std::deque<Input>& undone) const;
 
-    /// The time of inputs at which the trace begins.
+    /// Returns the input time at which the trace begins.
     [[nodiscard]] Instant origin() const { return Instant(m_world.inputTime() - m_world.now()); }
 
-    /// Whether the run began before its first event.
+    /// Returns true if this is a later part of a long run, which began before the trace's first
+    /// event.
     [[nodiscard]] bool isLaterPart() const { return m_laterPart; }
 
     void applyInput(const Input&);
@@ -88,10 +93,10 @@ public:
     [[nodiscard]] std::uint64_t inputs() const { return m_log->size(); }
     [[nodiscard]] MirroredView view() const;
 
-    /// Bytes of inputs that are in memory.
+    /// Returns the size in bytes of the inputs that are held in memory.
     [[nodiscard]] std::size_t logInMemory() const { return m_log->memory(); }
 
-    /// The storage for older events.
+    /// Returns the storage for older events.
     [[nodiscard]] const trace::MappedArena& arena() const { return *m_arena; }
 
 private:
@@ -103,7 +108,7 @@ private:
     std::shared_ptr<trace::Trace> m_trace;
     trace::LaneRecorder m_lanes;
     ClusterMirror m_world;
-    mutable LossRecorder m_losses; ///< works in view(), so that an input does not pay for it
+    mutable LossRecorder m_losses; ///< updated in view(), so that applying an input stays cheap
     std::shared_ptr<InputLog> m_log;
     std::shared_ptr<session::Keyframes<Keyframe>> m_frames;
     decltype(MirroredView::recent) m_recent;
@@ -111,17 +116,18 @@ private:
     bool m_laterPart = false;
 };
 
-/// A live run that is written down as it goes. It keeps no inputs and no keyframes.
+/// A live run that is written to a file as it proceeds. A transcript keeps no inputs and no
+/// keyframes.
 class Transcript
 {
 public:
     explicit Transcript(const scenario::parser::PlanPtr&);
 
-    /// Appends the input's events to the trace and reports the states that it changes. For the
-    /// lender see World::take().
+    /// Appends the input's events to the trace, and reports the changed states to the recorder. For
+    /// `lender`, see ClusterMirror::applyInput().
     void applyInput(const Input&, trace::StateRecorder&, const ClusterMirror* lender);
 
-    /// Adds the lost writes, which a file has at its end.
+    /// Adds the lost writes to the trace. A file stores them at its end.
     void finish() { m_losses.update(m_world, m_trace); }
 
     [[nodiscard]] const ClusterMirror& world() const { return m_world; }

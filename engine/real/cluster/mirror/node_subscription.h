@@ -13,8 +13,8 @@
 
 namespace lightcone::real::cluster::mirror {
 
-/// Receives one node's input log over any number of connections and passes it to the merge.
-/// Remembers the position, so that a new connection continues there.
+/// Receives one node's input log over any number of successive connections, and passes the log to
+/// the merge. Remembers the position in the log, so that a new connection continues from there.
 class NodeSubscription
 {
 public:
@@ -27,24 +27,23 @@ public:
 
     [[nodiscard]] NodeId node() const { return m_node; }
 
-    /// A connection has opened. Returns the subscription to send.
+    /// Call this when a connection has opened. Returns the Watch message to send.
     [[nodiscard]] cluster::Watch onConnected(Duration now, const cluster::Welcome& = {});
 
-    /// The connection has closed.
     void onDisconnected(const std::string& why, Duration now);
 
-    /// The node's process has ended.
     void onProcessEnded(const std::string& why, Duration now)
     {
         m_merge->onProcessEnded(m_node, why, now);
     }
 
-    /// ours: the explorer's clock, nanoseconds since the Unix epoch. Returns true if the message
-    /// belongs to the input log, false if it answers something else. After an error the connection
-    /// must be closed.
+    /// Handles a message from the node. Returns true if the message belongs to the input log, and
+    /// false if it is a response to something else. After an error, the connection must be closed.
+    /// `ours` is the explorer's clock in nanoseconds since the Unix epoch.
     Result<bool> handleMessage(cluster::NodeMessage&, Duration now, std::int64_t ours);
 
-    /// The inputs were inconsistent: the next connection starts with the node's current state.
+    /// Makes the next connection start from the node's current state. Call this if the inputs were
+    /// inconsistent.
     void startOver() { m_position.reset(); }
 
     [[nodiscard]] Duration clockOffset() const { return m_offset.offset(); }
@@ -64,7 +63,7 @@ private:
     InputMerge* m_merge;
     cluster::WatchFrom m_first;
     std::optional<Position> m_position;
-    std::uint64_t m_boot = 0; ///< of the connection
+    std::uint64_t m_boot = 0; ///< the node's boot on the current connection
     std::optional<std::uint64_t> m_followed; ///< the boot of the last checkpoint
     Bytes m_checkpointBytes;
     ClockOffset m_offset;

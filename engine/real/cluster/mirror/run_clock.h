@@ -15,16 +15,18 @@ namespace lightcone::real::cluster::mirror {
 
 using trace::minClockError;
 
-/// A time of another machine, limited so that sums of a few such times cannot overflow.
+/// Clamps a timestamp from another machine, so that the sum of a few such timestamps cannot
+/// overflow.
 std::int64_t clampTimestamp(std::int64_t nanoseconds);
 
-/// Corrects the hybrid times of one node. On a machine whose clock is behind, they stand far too
-/// early until the first message arrives, and stand still between messages. Each entry also has the
-/// node's monotonic time. So one message tells when all its entries happened, even earlier ones.
+/// Corrects the hybrid times of one node. On a machine whose clock is behind, hybrid times are far
+/// too early until the first message arrives, and do not advance between messages. But each entry
+/// also has the node's monotonic time. So a single message reveals when all of the node's entries
+/// happened, even earlier entries.
 class NodeClock
 {
 public:
-    /// The time of an entry. Later entries can improve it.
+    /// The time of an input log entry. Later entries can make the time more accurate.
     class EntryTime
     {
     public:
@@ -34,15 +36,16 @@ public:
         {
         }
 
-        /// On the cluster's fastest clock. behind: how far the machine's own clock is behind that
-        /// one, as the explorer has measured; it is used if no message has told the node.
+        /// Returns the entry's time on the cluster's fastest clock. `behind` is how far the
+        /// machine's clock lags behind the fastest clock, as measured by the explorer. `behind` is
+        /// used only if no message has corrected the node's hybrid time.
         [[nodiscard]] std::int64_t corrected(Duration behind = {}) const;
 
     private:
         friend class NodeClock;
         std::int64_t m_hybrid = 0;
         std::int64_t m_monotonic = 0;
-        bool m_own = false; ///< the hybrid time is that of the machine's own clock
+        bool m_own = false; ///< true if the hybrid time came from the machine's own clock
         std::shared_ptr<const std::int64_t> m_zero;
     };
 
@@ -50,30 +53,31 @@ public:
 
 private:
     std::shared_ptr<std::int64_t> m_zero; ///< the hybrid time at which the monotonic time was 0
-    std::optional<std::int64_t> m_ownZero; ///< the same by the machine's own clock
+    std::optional<std::int64_t> m_ownZero; ///< m_zero according to the machine's own clock
 };
 
-/// Gives events of many machines one time: the run's. Hybrid times order events. Where the
-/// machines' clocks agree, they also give durations; where a clock is wrong by hours, the
-/// explorer's clock is used. Explorer times count from the session's start and never decrease.
+/// Puts the events of many machines on the run's single time axis. Hybrid times order the events.
+/// Where the machines' clocks agree, hybrid times also give durations; where a clock is wrong by
+/// hours, the explorer's clock is used instead. The explorer's times count from the start of the
+/// session and never decrease.
 class RunClock
 {
 public:
-    /// The run's time of an input that arrived at `came`. past: it is from before the explorer
-    /// connected, so only its hybrid time is known. delay: it is known to have waited so long on
-    /// its way.
+    /// Returns the run's time for an input that arrived at the explorer's time `came`. `past` is
+    /// true if the input is from before the explorer connected, so that only its hybrid time is
+    /// known. `delay` is how long the input is known to have been delayed in transit.
     Instant at(const cluster::HybridTime& time, Duration came, bool past, Duration delay = {});
 
-    /// The run's current time.
+    /// Returns the run's current time.
     [[nodiscard]] Instant now(Duration explorer) const;
 
-    /// A node's watermark gives its current time.
+    /// Records a node's current time from a watermark.
     void watermark(NodeId node, const cluster::HybridTime& time, Duration came);
 
     /// Ignores a node's clock from now on.
     void forget(NodeId node);
 
-    /// Moves the run's time 0 back.
+    /// Moves the start of the run (time 0) earlier by this duration.
     void beginEarlier(Duration by);
 
 private:
@@ -83,19 +87,19 @@ private:
     std::optional<std::int64_t> m_shift; ///< the hybrid time at the start of the run
     bool m_anchored = false;
     Duration m_anchor{}; ///< the run's time minus the explorer's time
-    std::map<NodeId, Duration> m_ahead; ///< by node: how far its hybrid time is ahead of the
-                                        ///< explorer's clock
+    /// How far each node's hybrid time is ahead of the explorer's clock.
+    std::map<NodeId, Duration> m_ahead;
     std::optional<Duration> m_apartSince;
 };
 
-/// How far a machine's clock is ahead of the explorer's, from the watermark of the last ten seconds
-/// with the least delay. A busy explorer receives everything late and must not take that for a
-/// clock that was set back.
+/// Estimates how far a machine's clock is ahead of the explorer's, from the least delayed watermark
+/// of the last ten seconds. A busy explorer receives all watermarks late, and must not mistake that
+/// delay for a clock that was set back.
 class ClockOffset
 {
 public:
-    /// Both clocks in nanoseconds since the Unix epoch. Returns the offset when it has changed
-    /// noticeably.
+    /// Adds a sample of both clocks, in nanoseconds since the Unix epoch. Returns the offset if it
+    /// has changed noticeably.
     std::optional<Duration> watermark(std::int64_t theirs, std::int64_t ours);
 
     [[nodiscard]] Duration offset() const { return m_offset; }
@@ -107,8 +111,8 @@ private:
         Duration ahead{};
     };
 
-    std::deque<Sample> m_best; ///< each arrived later than the previous one and shows a smaller
-                               ///< offset
+    /// Each sample arrived later than the previous sample and shows a smaller offset.
+    std::deque<Sample> m_best;
     Duration m_offset{};
     std::optional<Duration> m_reportedOffset;
 };

@@ -13,30 +13,33 @@ namespace lightcone::real::cluster {
 
 class Transcriber;
 
-/// Writes one part of a flight recording: the cluster at its beginning, then the inputs. Another
-/// thread makes their events and states, which are written at a later flush.
+/// Writes one part of a flight recording: first the cluster's state at the start of the part, then
+/// the inputs. Another thread derives events and states from the inputs, and a later flush writes
+/// those.
 class FlightFile
 {
 public:
-    /// continues: no input is missing between the previous part and this one. For maxBacklog see
-    /// Transcriber; the default is the work of some ten seconds.
+    /// Creates the file. `continues` is true if no input is missing between the previous part and
+    /// this part. For `maxBacklog`, see Transcriber; the default is about ten seconds of work.
     static Result<FlightFile> create(Filesystem&, const std::filesystem::path&,
                                      const mirror::ClusterMirror&, bool continues,
                                      std::uint64_t maxBacklog = std::uint64_t{16} << 30);
 
-    /// The world has just taken the input.
+    /// Appends an input that the mirror has just applied.
     void append(const mirror::Input&, const mirror::ClusterMirror&);
 
-    /// Hands the new inputs to the system. From then on they survive the end of this process.
+    /// Hands the new inputs to the operating system, so that they survive the end of this process.
     Result<void> writeInputs();
 
-    /// The same, with the events and states that are ready. It may wait for small ones.
+    /// Like writeInputs(), but also writes the events and states that are ready. May wait for the
+    /// other thread if the states are small.
     Result<void> flush();
 
-    /// Whether so many inputs wait for their states that flush() must wait before the next one.
+    /// Returns true if so many inputs are waiting for their states that a blocking flush() is
+    /// needed before the next input.
     [[nodiscard]] bool isFull() const;
 
-    /// Writes the remaining inputs, events and states. Nothing may follow.
+    /// Writes the remaining inputs, events and states. Nothing may be appended afterwards.
     Result<void> finish();
     [[nodiscard]] bool finishesSlowly() const;
 
@@ -51,16 +54,17 @@ private:
     std::unique_ptr<File> m_file;
     Bytes m_waiting;
     bool m_waitsWithStates = false;
-    std::size_t m_unflushed = 0; ///< bytes of inputs
+    std::size_t m_unflushed = 0; ///< bytes of inputs since the last flush()
     std::uint64_t m_head = 0;
     std::uint64_t m_inputs = 0;
     std::uint64_t m_size = 0;
     std::shared_ptr<Transcriber> m_transcriber;
 };
 
-/// Opens a part, up to its first damage. If this build takes the same steps, the part before it is
-/// included, because the last part may be very short. A part of release 0.2 has only inputs: it
-/// opens up to the first step that this build takes differently.
+/// Opens one part of a flight recording, and reads it up to the first damage. If this build takes
+/// the same steps as the recording build, the previous part is included too, because the last part
+/// may be very short. A part from release 0.2 has only inputs, and is read up to the first step
+/// that this build executes differently.
 Result<session::Recording> openFlight(const std::filesystem::path&, const Progress& = {});
 
 } // namespace lightcone::real::cluster

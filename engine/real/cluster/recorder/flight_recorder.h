@@ -8,8 +8,8 @@
 
 namespace lightcone::real::cluster {
 
-/// Writes a live run to a folder of its own, part after part. After an error it tries
-/// again with a new part. For one thread.
+/// Writes a live run to its own folder, as a sequence of part files. After an error, the recorder
+/// retries with a new part. Not thread-safe.
 class FlightRecorder
 {
 public:
@@ -18,29 +18,30 @@ public:
     FlightRecorder& operator=(const FlightRecorder&) = delete;
     ~FlightRecorder();
 
-    /// Call this before the world takes the input. events: of the whole run so far.
+    /// Call this before the mirror applies the input. `events` is the number of events in the whole
+    /// run so far.
     void prepare(const mirror::Input&, const mirror::ClusterMirror&, std::uint64_t events);
 
-    /// Call this after it.
+    /// Call this after the mirror has applied the input.
     void record(const mirror::Input&, const mirror::ClusterMirror&);
 
-    /// Whether the next input begins a part.
+    /// Returns true if the next input begins a new part.
     [[nodiscard]] bool isPartDue(std::uint64_t events) const;
 
     // See FlightFile.
     void writeInputs();
     void flush();
 
-    /// The next input begins a part that does not continue the last one.
+    /// Makes the next input begin a new part that does not continue the previous part.
     void beginAnew();
 
-    /// The next input begins a part that replaces the end of the last one.
+    /// Makes the next input begin a new part that replaces the end of the previous part.
     void rewind() { m_isRewound = true; }
 
-    /// Empty if nothing is recorded.
+    /// Returns the recording's folder, or an empty path if nothing is recorded.
     [[nodiscard]] const std::filesystem::path& folder() const { return m_folder.path(); }
 
-    /// Why inputs are not recorded at present; empty if they are.
+    /// Returns why inputs are currently not being recorded, or an empty string if they are.
     [[nodiscard]] const std::string& problem() const { return m_problem; }
 
 private:
@@ -56,7 +57,7 @@ private:
     Instant m_now{};
     Instant m_nextTry{};
     std::string m_problem;
-    std::future<Result<void>> m_closing; ///< the part before, if its states are large
+    std::future<Result<void>> m_closing; ///< finishes the previous part, if its states are large
 };
 
 } // namespace lightcone::real::cluster

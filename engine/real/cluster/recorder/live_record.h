@@ -10,15 +10,16 @@
 
 namespace lightcone::real::cluster {
 
-/// A repeated cluster as queries see it.
+/// Presents a mirrored cluster to queries.
 struct LiveQueryView
 {
     analysis::query::RunningCluster cluster;
     void update(const mirror::ClusterMirror&);
 };
 
-/// Everything that remains of a live run: its newest events for the window, the flight recording,
-/// and the stretches around triggers. It reads no clock. For one thread.
+/// Holds everything that is retained of a live run: the newest events for the window, the flight
+/// recording, and the captured intervals around triggers. The class reads no clock. Not
+/// thread-safe.
 class LiveRecord
 {
 public:
@@ -27,12 +28,12 @@ public:
     LiveRecord(const LiveRecord&) = delete;
     LiveRecord& operator=(const LiveRecord&) = delete;
 
-    /// Writes the stretch that is being kept, as far as it has come.
+    /// Writes the capture that is in progress, as far as it has been recorded.
     ~LiveRecord();
 
     void applyInput(const mirror::Input&);
 
-    /// Whether take() would encode or decode whole states that may be large.
+    /// Returns true if applyInput() would encode or decode complete states, which may be large.
     [[nodiscard]] bool isExpensive(const mirror::Input& input) const
     {
         return mirror::stateBytesIn(input) > mirror::InputLog::blockBytes
@@ -42,39 +43,44 @@ public:
     /// Completes the files and frees the run.
     void clear();
 
-    /// Valid until the next shorten(), grow() or finishRebuild().
+    /// Returns the run to show. Valid until the next dropOldEvents(), addMembers() or
+    /// finishRebuild().
     [[nodiscard]] const mirror::MirroredRun& mirrored() const { return *m_mirrored; }
 
-    /// The run that takes the inputs. While it is rebuilt, mirrored() stays as it was.
+    /// Returns the run to which inputs are applied. During a rebuild this is the new run, and
+    /// mirrored() stays unchanged.
     [[nodiscard]] const mirror::MirroredRun& newest() const
     {
         return m_rebuilt ? *m_rebuilt : *m_mirrored;
     }
 
-    /// Begins to rebuild the run from that time on, and returns the inputs that this undoes. Until
-    /// finishRebuild(), the run is not shortened, grown or flushed.
+    /// Starts rebuilding the run from the given time, and returns the inputs that were undone.
+    /// Until finishRebuild(), no old events are dropped, no members are added, and nothing is
+    /// flushed.
     std::deque<mirror::Input> rewind(Instant);
     [[nodiscard]] bool isRebuilding() const { return m_rebuilt != nullptr; }
     void finishRebuild();
 
-    /// Replaces a run that is too long by one with its newest events, and returns whether it
-    /// did. needed: the user needs the older events, so they stay as long as they may.
+    /// If the run is too long, replaces it by a run with only the newest events and returns true.
+    /// `needed` is true if the user needs the older events, which are then kept as long as
+    /// possible.
     bool dropOldEvents(bool needed);
 
-    /// Goes on with a plan that has more spares. Returns whether the events have new numbers.
+    /// Switches to a plan with more spares. Returns true if the events were renumbered.
     bool addMembers(const scenario::parser::PlanPtr&);
 
-    /// From then on, all events so far survive the end of this process.
+    /// Writes the pending inputs, so that all events so far survive the end of this process.
     void writeInputs() { m_recorder.writeInputs(); }
 
-    /// Writes what is due. now: any clock that goes on when the nodes do nothing.
+    /// Writes whatever is due. `now` may come from any clock that advances while the nodes are
+    /// idle.
     void flush(Duration now);
 
     session::CaptureManager& captures() { return m_captures; }
 
     [[nodiscard]] session::RecorderStatus status() const;
 
-    /// The number of events so far that were more than timers and messages between nodes.
+    /// Returns the number of events so far, not counting timers and messages between nodes.
     [[nodiscard]] std::uint64_t notableEvents() const { return m_notable; }
 
 private:
@@ -85,7 +91,7 @@ private:
 
     std::uint64_t m_maxEvents;
     std::unique_ptr<mirror::MirroredRun> m_mirrored;
-    std::unique_ptr<mirror::MirroredRun> m_next; ///< grows beside m_mirrored before it replaces it
+    std::unique_ptr<mirror::MirroredRun> m_next; ///< grows alongside m_mirrored, then replaces it
     std::unique_ptr<mirror::MirroredRun> m_rebuilt;
     FlightRecorder m_recorder;
     std::uint64_t m_events = 0;

@@ -12,19 +12,23 @@
 
 namespace lightcone::real::cluster {
 
-/// Turns inputs into the blocks of a .lightcone file, on another thread. It has a world of its own,
-/// which begins with the part, so that the events are those that a reader gets from the inputs.
+/// Converts inputs into the blocks of a .lightcone file, on another thread. The transcriber has its
+/// own mirror, which starts with the part, so that the events equal those that a reader would
+/// derive from the inputs.
 class Transcriber
 {
 public:
-    /// maxBacklog: how much work may wait, as the bytes of states that its steps will compare.
+    /// `maxBacklog` limits the queued work, measured in the bytes of state that the queued steps
+    /// will compare.
     Transcriber(const scenario::parser::PlanPtr&, std::uint64_t maxBacklog);
 
-    /// The world has the states that the input brings. Large ones are shared with it.
+    /// Queues an input. The given mirror holds the states that the input carries, and large states
+    /// are shared with that mirror.
     void add(const mirror::Input&, const mirror::ClusterMirror&);
 
-    /// Returns the blocks that are ready, and goes on with the new inputs. While the states are
-    /// small, it waits for those of the last call. If it is full, it waits for room.
+    /// Returns the blocks that are ready, and starts work on the new inputs. While the states are
+    /// small, waits for the blocks of the previous call's inputs. If the backlog is full, waits
+    /// until there is room.
     Bytes flush();
 
     [[nodiscard]] bool isFull() const { return m_backlog > m_maxBacklog; }
@@ -40,7 +44,7 @@ private:
         std::uint64_t costPerInput = 0;
         Bytes inputs{};
         std::shared_ptr<const mirror::ClusterMirror>
-            lender{}; ///< then there is one input, without states
+            lender{}; ///< if set, the batch has one input, without states
     };
 
     void append(const mirror::Input&, const mirror::ClusterMirror&);
@@ -56,7 +60,7 @@ private:
     std::vector<Batch> m_waiting;
     bool m_mayLag = false;
 
-    // While m_work runs, only it uses these:
+    // While m_work runs, only that task may use these members:
     std::ostringstream m_out;
     mirror::Transcript m_transcript;
     trace::formats::LightconeWriter m_writer;

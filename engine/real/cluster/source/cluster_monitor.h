@@ -9,18 +9,19 @@
 
 namespace lightcone::real::cluster {
 
-/// Asks a cluster for its health every second, and sends requests, on a thread of its own. It
-/// repeats no steps, so it also works with nodes of another build.
+/// Polls a cluster's health every second and sends requests, on a thread of its own. The monitor
+/// replays no steps, so it also works with nodes of another build.
 class ClusterMonitor
 {
 public:
     struct Report
     {
-        std::optional<ClusterHealth> health{}; ///< nothing before the first answer
-        bool isRequestPending = false; ///< a request is under way
-        std::string answer{}; ///< to the last request
-        std::uint64_t round = 0; ///< counts the healths
-        std::vector<std::string> controlAddresses{}; ///< where each of its members is reached
+        std::optional<ClusterHealth> health{}; ///< nullopt before the first response
+        bool isRequestPending = false;
+        std::string answer{}; ///< the response to the last request
+        std::uint64_t round = 0; ///< the number of polls so far
+        /// The control address of each member in `health`.
+        std::vector<std::string> controlAddresses{};
         std::string whyNoFaults{};
     };
 
@@ -31,16 +32,16 @@ public:
 
     [[nodiscard]] virtual Report report() const = 0;
 
-    /// Sends a request such as "put x 1", unless one is under way.
+    /// Sends a request such as "put x 1", unless another request is pending.
     virtual void request(std::string words) = 0;
 
-    /// Report::round, without the cost of a report.
+    /// Returns Report::round without the cost of copying a report.
     [[nodiscard]] virtual std::uint64_t round() const = 0;
 
-    /// Asks again without waiting for the second to pass.
+    /// Polls immediately instead of waiting for the next second.
     virtual void pollNow() = 0;
 
-    /// Ends the injected faults that have these lines, on the calling thread.
+    /// Ends the injected faults with these scenario lines. Runs on the calling thread.
     virtual Result<void> endFaults(const std::vector<std::string>& lines) = 0;
 };
 

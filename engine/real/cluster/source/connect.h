@@ -28,32 +28,34 @@ public:
     /// Kills the node's process, as a crash would.
     virtual void kill(const std::string& node) = 0;
 
-    /// Starts it again.
+    /// Restarts the node's process.
     virtual void start(const std::string& node) = 0;
 };
 
 /// The nodes' addresses and the credentials.
 struct ConnectPlan
 {
-    std::vector<std::string> addresses{}; ///< control ports; the other members are found through
-                                          ///< them
-    std::string cluster{}; ///< the expected cluster; empty: any
-    std::string caCertificate{}; ///< PEM files; empty: no TLS, on loopback only
+    /// Control addresses of some members. The other members are discovered through them.
+    std::vector<std::string> addresses{};
+    std::string cluster{}; ///< the expected cluster; empty for any
+    std::string caCertificate{}; ///< paths of PEM files; empty for no TLS (loopback only)
     std::string certificate{};
     std::string key{};
     std::string token{}; ///< without TLS, where the nodes require one
-    bool fromOldest = true; ///< start with the oldest inputs that the nodes have, otherwise with
-                            ///< their current state
+    /// True to start with the oldest inputs that the nodes have, false to start with their current
+    /// state.
+    bool fromOldest = true;
     std::shared_ptr<ProcessSupervisor>
-        supervisor{}; ///< nullptr: other programs manage the processes
-    Duration timeout = std::chrono::seconds(10); ///< time for the first node to answer
+        supervisor{}; ///< nullptr if other programs manage the processes
+    Duration timeout = std::chrono::seconds(10); ///< for the first node's response
     std::string software = "lightcone";
-    std::string clusterId{}; ///< of the expected cluster; empty: any
-    std::string passphrase{}; ///< of an encrypted key
+    std::string clusterId{}; ///< the expected cluster's id; empty for any
+    std::string passphrase{}; ///< for an encrypted key
     session::WatchSettings watch{};
-    std::vector<std::string> peers{}; ///< peer ports, if they are given too
+    std::vector<std::string> peers{}; ///< peer addresses, if the user has also given any
 
-    /// If the states of all nodes together are larger, only their status is read.
+    /// If the total size of all nodes' states exceeds this, the explorer only polls the nodes'
+    /// status.
     std::uint64_t maxStateBytes = 500'000'000;
 };
 
@@ -61,15 +63,15 @@ struct ConnectPlan
 /// names file and line.
 Result<ConnectPlan> readConnectPlan(const std::string& path);
 
-/// Why the text is not the address of a control port; empty if it is one.
+/// Returns why the text is not a valid control address, or an empty string if it is valid.
 std::string addressError(std::string_view address);
 
-/// Waits for the first node to answer, then watches its whole cluster. The error gives the reason
-/// for each address in one sentence. After the code IncompatibleBuild, a ClusterMonitor still
-/// works.
+/// Waits for the first node to respond, and returns a session that watches the node's whole
+/// cluster. The error gives the reason for each address in one sentence. If the error's code is
+/// IncompatibleBuild, a ClusterMonitor still works.
 Result<std::unique_ptr<session::Session>> connect(const ConnectPlan&, const Progress&);
 
-/// Whether the plan's key is encrypted, and its passphrase does not open it.
+/// Returns true if the plan's key is encrypted and the plan's passphrase does not decrypt it.
 bool needsPassphrase(const ConnectPlan&);
 
 } // namespace lightcone::real::cluster

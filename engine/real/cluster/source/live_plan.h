@@ -11,11 +11,11 @@ namespace lightcone::real::cluster {
 struct LivePlan
 {
     scenario::parser::PlanPtr plan;
-    bool exact = true; ///< see Repetition
+    bool exact = true; ///< see ReplayParameters::exact
 };
 
-/// The plan that repeats real nodes, from what they say about themselves. shapes:
-/// announcedShapes() of their build.
+/// Builds the plan for replaying real nodes from what the nodes report about themselves. `shapes`
+/// is announcedShapes() of the nodes' build.
 Result<LivePlan> livePlan(const std::string& protocolId, std::uint64_t shapes,
                           const std::string& software, BytesView encodedParameters);
 

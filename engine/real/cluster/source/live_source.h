@@ -36,11 +36,11 @@ struct WatchedCluster
     std::vector<MemberAddress> members{};
     TlsPtr tls{};
     ConnectPlan connectPlan{};
-    Duration distance{}; ///< the round trip to the node that answered first
-    std::unique_ptr<ClusterMonitor> monitor{}; ///< it has had an answer
+    Duration distance{}; ///< the round trip to the node that responded first
+    std::unique_ptr<ClusterMonitor> monitor{}; ///< has already received a response
 };
 
-/// A session that watches real nodes. It is also a LiveWatch.
+/// Returns a session that watches real nodes. The session is also a session::LiveWatch.
 std::unique_ptr<session::Session> liveSession(WatchedCluster);
 
 /// Serves the sockets while the session's thread sleeps.
@@ -52,27 +52,30 @@ struct SocketLoop final : session::EventLoop
     void wake() override;
 };
 
-/// What decides whether real nodes take a command.
+/// The state that determines whether real nodes would accept a command.
 struct CommandContext
 {
     const scenario::parser::Plan& plan;
     const mirror::ClusterMirror& world;
     const std::vector<session::LiveNode>& nodes;
-    bool supervised = false; ///< this program has started their processes
+    bool supervised = false; ///< true if this program has started the nodes' processes
 
-    /// The line with its roles and queries resolved, because nodes receive names.
+    /// Returns the line's action with roles and queries resolved to node names, because nodes
+    /// accept only names.
     [[nodiscard]] Result<sim::Action> resolve(const scenario::parser::PlannedLine&) const;
 
-    /// The error says why the nodes would not take it.
+    /// Converts the action into a command. The error explains why the nodes would not accept the
+    /// action.
     [[nodiscard]] Result<NodeCommand> commandOf(const sim::Action&) const;
 
 private:
     [[nodiscard]] std::optional<std::string> whyNot(const NodeCommand&) const;
 };
 
-/// The branch of real nodes. It receives their input logs and repeats their steps, whatever the
-/// user looks at. Playback only moves the end that is shown. Its forks are simulations. Until the
-/// steps have reached the present, or if they cannot, it shows a run of polls instead.
+/// The session branch that shows real nodes. The source receives the nodes' input logs and replays
+/// their steps, regardless of what the user is looking at. Playback only moves the last visible
+/// event. Forks of this branch are simulations. Until the replay has caught up with the present, or
+/// if it cannot catch up, the source shows a run made of status polls instead.
 class LiveSource final : public session::WatchingSource
 {
 public:
@@ -156,7 +159,8 @@ private:
     NodeConnection* connectionOf(NodeId);
     ControlClient* controlClientOf(NodeId);
 
-    WatchedCluster m_cluster; ///< its plan and members may be ahead of m_plan until the next tend()
+    /// The plan and members here may be ahead of m_plan until the next doBackgroundWork().
+    WatchedCluster m_cluster;
     scenario::parser::PlanPtr m_plan;
     std::shared_ptr<SocketLoop> m_loop;
     LiveRecord m_record;
@@ -169,30 +173,32 @@ private:
     trace::SymptomLog m_symptoms;
     session::FollowStatus m_following;
     std::optional<session::FollowStatus>
-        m_pollingFallback; ///< why only polls will be shown, once the user can leave
-    std::unique_ptr<session::PolledPlayback> m_polled; ///< is shown instead of m_record
-    std::set<std::string> m_answering; ///< in m_polled
-    int m_pollsWithOtherCuts = 0; ///< in a row
-    /// They wait until the steps have reached their moment.
+        m_pollingFallback; ///< why only polls will be shown; not yet applied
+    std::unique_ptr<session::PolledPlayback> m_polled; ///< if set, shown instead of m_record
+    std::set<std::string> m_answering; ///< the members that m_polled shows as responding
+    int m_pollsWithOtherCuts = 0; ///< consecutive polls that report cuts which the mirror lacks
+    /// Notes that wait until the replay has reached their time.
     std::deque<std::pair<Duration, std::string>> m_remarks;
 
     EventId m_head{}; ///< the last event that is shown
-    bool m_follows = true; ///< the head is the newest event, also while a fork is current
+    bool m_follows = true; ///< true if the head tracks the newest event, even while a fork is shown
     std::unique_ptr<mirror::Keyframe> m_walker; ///< moves the head towards a goal
     LiveQueryView m_queryView;
 
-    // Of the last view:
+    // These describe the last view:
     EventId m_viewedHead{};
     Duration m_viewedAt{};
     std::uint64_t m_notable = 0; ///< LiveRecord::notableEvents()
-    std::shared_ptr<const mirror::ClusterMirror> m_moment; ///< slightly out of date
+    /// A slightly outdated copy of the mirror.
+    std::shared_ptr<const mirror::ClusterMirror> m_moment;
     Duration m_momentAt{};
 
-    /// How long the last state took to find.
+    /// How long the last reconstruction of a state took.
     std::shared_ptr<std::atomic<Duration>> m_stateTime = std::make_shared<std::atomic<Duration>>();
 
     node::Client m_client;
-    /// The explorer's one client sends it, so a request waits for the answer to the one before.
+    /// A load that the explorer generates. The explorer has a single client, so each request waits
+    /// for the response to the previous request.
     struct Traffic
     {
         node::WorkloadPtr workload{};
@@ -207,17 +213,17 @@ private:
     {
         std::string line;
         NodeId node{}; ///< the node that got the command
-        RequestId request{}; ///< for a request
+        RequestId request{}; ///< set if the command is a request
     };
-    std::map<std::uint64_t, PendingCommand> m_pending; ///< commands without an answer yet, by id
+    std::map<std::uint64_t, PendingCommand> m_pending; ///< commands awaiting a response, by id
 
     /// A message rule on the nodes.
     struct AddedRule
     {
-        std::string name; ///< as the user calls it, if this explorer has added it; may be empty
+        std::string name; ///< the user's name for a rule that this explorer added; may be empty
         std::string id; ///< unique among all explorers
         std::string line;
-        std::uint64_t round = 0; ///< the monitor's, when this explorer added it
+        std::uint64_t round = 0; ///< the monitor's round when this explorer added the rule
     };
     std::vector<AddedRule> m_rules;
     std::vector<AddedRule>::iterator ruleOf(const std::string& nameOrNumber);

@@ -11,21 +11,23 @@
 
 namespace lightcone::real::cluster {
 
-/// The history of a load on real nodes, for analysis::checkers::judge and for files. A process does
-/// one operation at a time and none after an unknown outcome. So a client becomes several processes
-/// when it sends before it has an answer, or when an outcome is unknown.
+/// Records the history of a load on real nodes, for the linearizability checker and for files. In a
+/// history, a process performs one operation at a time, and none after an unknown outcome. So a
+/// client is split into several processes when it sends a request before the previous response has
+/// arrived, or when an outcome is unknown.
 class LoadHistory
 {
 public:
-    /// Call these from Load::onBegun and Load::onEnded. Requests that are not about keys and values
-    /// are ignored.
+    /// Call these from LoadGenerator::onBegun and LoadGenerator::onEnded. Requests that are not
+    /// key-value operations are ignored.
     void recordInvocation(const LoadOperation&);
     void recordCompletion(const LoadOperation&);
 
-    /// Before the load: records the answer to a read as the write that gave the key its value.
+    /// Records the reply to a read as the write that gave the key its initial value. Call this
+    /// before the load starts.
     void recordInitialValue(const std::string& key, const describe::Value& reply, Instant);
 
-    /// Records a fault that was injected meanwhile.
+    /// Records a fault that was injected during the load.
     void recordFault(Instant, const std::string& text);
 
     [[nodiscard]] const analysis::history::History& history() const { return m_history; }
@@ -37,7 +39,7 @@ private:
         std::uint64_t process = 0;
     };
     using OperationKey =
-        std::pair<std::uint32_t, std::uint64_t>; ///< client and number of its operation
+        std::pair<std::uint32_t, std::uint64_t>; ///< the client, and the operation's number
 
     analysis::history::History m_history;
     std::map<OperationKey, OpenOperation> m_open;

@@ -12,19 +12,20 @@
 
 namespace lightcone::real::cluster {
 
-/// What a scenario line means for real nodes.
+/// A scenario line, translated into a command for real nodes.
 struct NodeCommand
 {
     enum class Kind { Fault, Crash, Restart, Request, Load };
     Kind kind = Kind::Fault;
-    std::vector<NodeId> targets{}; ///< the nodes that must get it
-    bool anyone = false; ///< one of the targets is enough
+    std::vector<NodeId> targets{}; ///< the nodes that must receive the command
+    bool anyone = false; ///< true if reaching one of the targets is enough
     Fault fault{};
     node::PayloadPtr request{};
-    NodeId only{}; ///< for a request: the only node to ask
+    NodeId only{}; ///< for a request, the only node to ask
 };
 
-/// The error says why this cannot be done to real nodes.
+/// Converts the action into a command. The error explains why the action cannot be applied to real
+/// nodes.
 Result<NodeCommand> nodeCommandOf(const sim::Action&, const scenario::parser::Plan&);
 
 } // namespace lightcone::real::cluster

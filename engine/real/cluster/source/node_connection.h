@@ -8,7 +8,8 @@
 
 namespace lightcone::real::cluster {
 
-/// The connection to one node. It passes inputs to the subscription and answers to the caller.
+/// The connection to one node. Passes the node's inputs to the subscription, and the node's
+/// responses to the LiveSource.
 class LiveSource::NodeConnection final : public NodeObserver
 {
 public:
@@ -19,16 +20,20 @@ public:
     void onClosed(const std::string& why) override;
     void onFailed(const std::string& why, bool absent, bool rejected) override;
 
-    /// Sends a fault in the form that the node understands. Returns false if it is not connected.
+    /// Sends a fault in the form that the node's wire version supports. Returns false if the node
+    /// is not connected.
     bool inject(InjectFault);
 
-    /// Records that the node is silent, and reconnects if its steps can no longer be repeated.
+    /// Marks the node as silent if nothing has arrived for a while, and reconnects if the node's
+    /// steps can no longer be replayed.
     void checkFollowed();
 
-    /// From a poll, which may also have found the node at another address.
+    /// Takes the node's status from a poll. The poll may also have found the node at another
+    /// address.
     void updateStatus(const NodeStatus&);
 
-    /// For how long the run has lacked an input that the node's status has counted.
+    /// Returns how long the replay has been missing an input that the node's polled status has
+    /// already counted.
     [[nodiscard]] Duration replayLag();
 
     [[nodiscard]] const session::LiveNode& status() const { return m_status; }
@@ -47,14 +52,16 @@ private:
 
     LiveSource* m_source;
     MemberAddress m_member;
-    bool m_isForwarded = false; ///< then a closed port says nothing about its process
+    /// True if the port is forwarded, so a closed port does not prove that the process has ended.
+    bool m_isForwarded = false;
     bool m_usesPolling = false;
-    std::string m_settings; ///< see Hint::Kind::Settings
-    std::deque<std::pair<Duration, std::int64_t>> m_counted; ///< when it had how many inputs
+    std::string m_settings; ///< see mirror::NodeHint::Kind::Settings
+    /// The time of each poll, and the number of inputs that the node reported.
+    std::deque<std::pair<Duration, std::int64_t>> m_counted;
     session::LiveNode m_status;
     mirror::NodeSubscription m_subscription;
-    Welcome m_welcome; ///< the newest one
-    bool m_wasHeard = false; ///< connected at least once since its process last ended
+    Welcome m_welcome; ///< from the newest connection
+    bool m_wasHeard = false; ///< true if the node has been connected since its process last ended
     Duration m_lastHeard = realTime();
     Duration m_checked = m_lastHeard;
     Duration m_beganAnew{};

@@ -5,22 +5,25 @@
 
 #include <vector>
 
-/// The status of real nodes as a run that is only polled.
+/// Presents the polled status of real nodes as a run, without replaying any steps.
 namespace lightcone::real::cluster {
 
-/// A run of the same members whose states have only what a status says.
+/// Returns the description of a run with the same members, whose states contain only the fields of
+/// a status.
 trace::RunInfo aboutPolled(const trace::RunInfo&);
 
-/// One for each member. about: from aboutPolled().
+/// Returns one sample for each member. The RunInfo must come from aboutPolled().
 std::vector<session::PollSample> pollsOf(const ClusterHealth&, const trace::RunInfo&, Instant at);
 
 std::vector<session::LiveNode> nodesOf(const ClusterMonitor::Report&);
 
-/// Releases up to 0.4 stand still while they encode their state, and tell only the size of their
-/// directory. Its log takes up to 50 MB without any data.
+/// The max directory size at which nodes of releases up to 0.4 are replayed. Those nodes stall
+/// while they encode their state, and report only the size of their data directory, in which the
+/// log alone takes up to 50 MB without any data.
 constexpr std::uint64_t maxLegacyDirectoryBytes = 64'000'000;
 
-/// How a watch begins with nodes in this health. fromOldest: it wants their past too.
+/// Decides how to start watching nodes with this health: by replaying their steps or only by
+/// polling. `fromOldest` is true if the nodes' earlier inputs are wanted too.
 session::FollowStatus chooseFollowMode(const ClusterHealth&, std::uint64_t maxBytes,
                                        bool fromOldest);
 

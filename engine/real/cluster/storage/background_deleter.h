@@ -19,7 +19,7 @@ public:
     /// Frees the remaining objects without pauses.
     ~BackgroundDeleter();
 
-    /// Returns at once. The first call starts the thread.
+    /// Queues the object for deletion and returns at once. The first call starts the thread.
     void discard(std::shared_ptr<const void> object);
 
 private:

@@ -10,9 +10,9 @@
 
 namespace lightcone::real::cluster {
 
-/// Writes a file from its start to its end in whole blocks, so that the writes can bypass the
-/// system's cache. Each write repeats the unfinished block of the one before it, and fills its own
-/// last block with zeros.
+/// Writes a file sequentially in whole blocks, so that the writes can bypass the page cache. Each
+/// write rewrites the partial last block of the previous write, and pads its own last block with
+/// zeros.
 class BlockWriter final : public File
 {
 public:
@@ -33,7 +33,7 @@ private:
     Result<void> append(BytesView bytes);
 
     std::unique_ptr<File> m_file;
-    std::vector<Block> m_blocks; ///< the first one holds the file's unfinished block
+    std::vector<Block> m_blocks; ///< the first block holds the partial block at the file's end
     std::uint64_t m_end = 0;
 };
 

@@ -24,21 +24,22 @@ struct DiskFault
     bool full = false;
 };
 
-/// A node waits on its own thread for commits that are quicker than this.
+/// A node commits on its own thread as long as commits take less time than this.
 constexpr Duration quickCommit = std::chrono::milliseconds(1);
 
-/// Group commit (DeWitt et al. 1984): one sync makes all writes since the last sync durable. While
-/// the disk is quick, the executor runs the sync at the end of its turn, because a hand-over to
-/// another thread would cost as much. On a slow disk a separate thread syncs while steps continue.
-/// The executor must be a single thread or a strand; it calls write() and runs the callbacks.
+/// Implements group commit (DeWitt et al. 1984): one sync makes all writes since the last sync
+/// durable. While the disk is fast, the executor runs the sync at the end of its turn, because a
+/// switch to another thread would cost as much. On a slow disk, a separate thread syncs while steps
+/// continue. The executor calls write() and runs the callbacks; it must be a single thread or a
+/// strand.
 class Committer
 {
 public:
-    /// All writes up to this number are durable. Numbers start at 1.
+    /// Called when all writes up to number `upTo` are durable. Numbers start at 1.
     using OnSynced = std::function<void(std::uint64_t upTo)>;
 
-    /// The disk reported an error. Called at most once. No later write becomes durable, and
-    /// messages that wait for one must never leave.
+    /// Called at most once, when the disk reports an error. No later write becomes durable, and
+    /// messages that wait for such a write must never be sent.
     using OnFailed = std::function<void(const Error&)>;
 
     Committer(std::unique_ptr<Storage> storage, boost::asio::any_io_executor executor,
@@ -54,35 +55,37 @@ public:
     /// or when the disk is idle.
     std::uint64_t write(node::PayloadPtr record, node::Sync sync);
 
-    /// The disk's content after all writes that OnSynced has reported.
+    /// Returns the disk's content after all writes that OnSynced has reported.
     [[nodiscard]] const node::Disk& disk() const;
 
     [[nodiscard]] std::uint64_t written() const; ///< the number of the newest write
     [[nodiscard]] std::uint64_t synced() const; ///< the newest number that OnSynced has reported
 
-    /// The newest forced write. Messages that depend on it may leave once synced() has reached it.
+    /// Returns the number of the newest forced write. Messages that depend on that write may be
+    /// sent once synced() has reached its number.
     [[nodiscard]] std::uint64_t forced() const;
 
-    /// Storage::durable() after the writes that OnSynced has reported.
+    /// Returns Storage::durable() as of the last write that OnSynced has reported.
     [[nodiscard]] std::uint64_t durable() const;
 
-    /// Storage::reserve().
+    /// See Storage::reservedBytes().
     [[nodiscard]] std::uint64_t reservedBytes() const;
 
-    /// Storage::checkpointBytes().
+    /// See Storage::checkpointBytes().
     [[nodiscard]] std::uint64_t checkpointBytes() const;
 
-    /// Storage::checkFiles().
+    /// See Storage::checkFiles().
     Result<void> checkFiles();
 
-    /// Updates the witness file now if it lacks the last commit. Without this call, the update
-    /// follows after this turn's messages have been sent.
+    /// Updates the witness file now if it does not cover the last commit. Without this call, the
+    /// file is updated after this turn's messages have been sent.
     void updateWitness();
 
     void setFault(const DiskFault& fault);
 
-    /// The callback gets the reason when a file for later writes cannot be created. It gets an
-    /// empty text when a retry succeeds. Writes continue meanwhile, as long as the log has space.
+    /// Sets a callback that receives the reason when a file for later writes cannot be created, and
+    /// an empty string when a retry succeeds. Writes continue meanwhile, as long as the log has
+    /// space.
     void watchDiskSpace(std::function<void(const std::string& whyNone)> onRoom);
 
 private:

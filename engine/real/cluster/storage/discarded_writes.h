@@ -7,18 +7,19 @@
 #include <string>
 #include <vector>
 
-/// Text files in a data directory with the writes that its node has removed from its log.
+/// When a node removes writes from its log, it saves them as text files in its data directory.
 namespace lightcone::real::cluster {
 
-/// A directory keeps this many of them: those of the highest indexes.
+/// A data directory keeps at most this many such files; those with the highest log indexes stay.
 constexpr std::size_t maxDiscardedFiles = 100;
 
-/// Makes the writes durable, one request a line, and returns the file's path. The same writes get
-/// the same file, so a boot can repeat this for each record of the log. Requires a write.
+/// Saves the writes durably, one request per line, and returns the file's path. The same writes
+/// always map to the same file, so a boot can repeat this call for each record of the log. The list
+/// of writes must not be empty.
 Result<std::string> saveDiscarded(Filesystem&, const std::string& directory,
                                   const node::DiscardedWrites&);
 
-/// The names of the files, by the index of their first write.
+/// Returns the names of the saved files, sorted by the log index of their first write.
 std::vector<std::string> discardedFiles(Filesystem&, const std::string& directory);
 
 } // namespace lightcone::real::cluster

@@ -12,7 +12,7 @@
 
 namespace lightcone::real::cluster {
 
-/// An open file. Positions and sizes are bytes.
+/// An open file. Positions and sizes are in bytes.
 class File
 {
 public:
@@ -23,20 +23,20 @@ public:
     File(const File&) = delete;
     File& operator=(const File&) = delete;
 
-    /// Writes all of it or fails. Durable after the next sync().
+    /// Writes all the bytes or fails. The bytes are durable after the next sync().
     virtual Result<void> writeAt(std::uint64_t position, BytesView bytes) = 0;
 
     /// Makes the written data durable, and the file size as far as reading needs it (fdatasync).
     virtual Result<void> sync() = 0;
 
-    /// Later writes go to the disk without a copy in the system's cache, if the file system allows
-    /// it. Their position, size and address in memory should be multiples of blockBytes.
+    /// Makes later writes bypass the page cache, if the file system allows it. The position, size
+    /// and memory address of those writes should be multiples of blockBytes.
     virtual void bypassCache() { }
 };
 
 constexpr const char* lockName = "lock";
 
-/// An exclusive lock on a directory while this object lives.
+/// Holds an exclusive lock on a directory for the lifetime of this object.
 class DirectoryLock
 {
 public:
@@ -46,7 +46,7 @@ public:
     DirectoryLock& operator=(const DirectoryLock&) = delete;
 };
 
-/// Which file a name refers to, and its size.
+/// The identity and size of the file that a path refers to.
 struct FileStamp
 {
     std::uint64_t device = 0;
@@ -54,8 +54,8 @@ struct FileStamp
     std::uint64_t bytes = 0;
 };
 
-/// The operating system's functions that storage uses. Tests replace them to inject errors and
-/// power failures. Errors name the path and the system's reason. Thread-safe.
+/// The file system calls that the storage code uses. Tests replace them to inject errors and power
+/// failures. Errors include the path and the operating system's reason. Thread-safe.
 class Filesystem
 {
 public:
@@ -64,48 +64,48 @@ public:
     Filesystem(const Filesystem&) = delete;
     Filesystem& operator=(const Filesystem&) = delete;
 
-    /// Creates the directory and its parents where they are missing, accessible to their owner
-    /// only.
+    /// Creates the directory and any missing parents, accessible only to their owner.
     virtual Result<void> makeDirectory(const std::string& path) = 0;
 
-    /// Fails when any process, this one included, holds the lock.
+    /// Locks the directory. Fails if any process, including this one, already holds the lock.
     virtual Result<std::unique_ptr<DirectoryLock>> lock(const std::string& directory) = 0;
 
-    /// The names in a directory, sorted.
+    /// Returns the sorted names of the directory's entries.
     virtual Result<std::vector<std::string>> list(const std::string& directory) = 0;
 
     virtual Result<std::unique_ptr<File>>
-    create(const std::string& path) = 0; ///< truncates it if it exists
+    create(const std::string& path) = 0; ///< truncates an existing file
     virtual Result<std::unique_ptr<File>> open(const std::string& path) = 0;
     virtual Result<Bytes> read(const std::string& path) = 0;
     virtual Result<std::uint64_t> size(const std::string& path) = 0;
     virtual Result<void> rename(const std::string& from, const std::string& to) = 0;
     virtual Result<void> remove(const std::string& path) = 0;
 
-    /// The bytes that can still be written there; nothing if that is not known.
+    /// Returns how many bytes can still be written to the directory, or nullopt if that is unknown.
     virtual std::optional<std::uint64_t> availableBytes(const std::string& /*directory*/)
     {
         return std::nullopt;
     }
 
-    /// Nothing if there is no such file. The default is for files that never change unasked.
+    /// Returns the file's identity and size, or nullopt if the file does not exist. The default
+    /// implementation suits file systems whose files are never changed from outside.
     virtual Result<std::optional<FileStamp>> stamp(const std::string& /*path*/)
     {
         return std::optional(FileStamp{});
     }
 
-    /// Makes created, renamed and removed names durable.
+    /// Makes the creation, renaming and removal of files in the directory durable.
     virtual Result<void> syncDirectory(const std::string& directory) = 0;
 };
 
-/// The operating system's own.
+/// Returns the operating system's real file system.
 Filesystem& posixFilesystem();
 
-/// Replaces a small file durably. After a crash it has its old or its new content.
+/// Replaces a small file durably. After a crash, the file has either its old or its new content.
 Result<void> replaceFile(Filesystem&, const std::string& directory, const std::string& name,
                          BytesView content);
 
-/// Whether the directory has an entry of that name.
+/// Returns whether the directory has an entry with this name.
 Result<bool> hasFile(Filesystem&, const std::string& directory, const std::string& name);
 
 } // namespace lightcone::real::cluster

@@ -16,28 +16,31 @@
 #include <string_view>
 #include <vector>
 
-/// The identity of a data directory. It has its own file, because earlier builds compare the owner
-/// in their checkpoints as a whole.
+/// The identity of a data directory. The identity has a separate file, because earlier builds
+/// compare the whole Owner record in their checkpoints, so that record cannot be extended.
 namespace lightcone::real::cluster {
 
 struct FolderIdentity
 {
-    /// The id that `init` drew for the cluster, and the fingerprints of its authorities' keys. A
-    /// cluster can have several while its authority is being replaced; one in common is enough.
+    /// The cluster id that `init` generated, and the key fingerprints of the cluster's certificate
+    /// authorities (several while an authority is being replaced). A directory belongs to a cluster
+    /// if the two have at least one entry in common.
     std::vector<std::string> clusters{};
-    std::string folder{}; ///< drawn at random when the directory was new
-    std::int64_t replaced = 0; ///< when an operator let it replace a lost one, in nanoseconds since
-                               ///< the Unix epoch; 0: never
-    std::string outdated{}; ///< why a peer has refused this data; empty: none has
+    std::string folder{}; ///< a random id, generated when the directory was created
+    /// When an operator declared this directory the replacement of a lost one, in nanoseconds since
+    /// the Unix epoch; 0 if never.
+    std::int64_t replaced = 0;
+    std::string outdated{}; ///< why a peer has rejected this data; empty if no peer has
     friend bool operator==(const FolderIdentity&, const FolderIdentity&) = default;
 };
 BOOST_DESCRIBE_STRUCT(FolderIdentity, (), (clusters, folder, replaced, outdated))
 
-/// Stands in the mark of a directory that has entries which its peers never had. Its log only
-/// seems to match theirs, so the mark cannot be lifted.
+/// FolderIdentity::outdated contains this phrase if the directory has log entries that its peers
+/// never had. Such a log only appears to match the peers' logs, so the directory cannot be
+/// readmitted.
 constexpr std::string_view twoHistories = "there are two histories";
 
-/// Where the log ended when the node began to work without a peer.
+/// The position at which the node's log ended when the node began to run without this peer.
 struct WithoutPeer
 {
     NodeId peer{};
@@ -46,104 +49,112 @@ struct WithoutPeer
 };
 BOOST_DESCRIBE_STRUCT(WithoutPeer, (), (peer, lastEpoch, last))
 
-/// How far the data can be trusted. Earlier builds ignore its file.
+/// Records how far the data in a directory can be trusted. Earlier builds ignore this file.
 struct FolderFooting
 {
     node::Footing footing = node::Footing::Whole;
 
-    /// When the cluster was last started again from one survivor, in nanoseconds since the Unix
-    /// epoch; 0: never. Data of different lineages must never meet.
+    /// When the cluster was last recovered from a single surviving node, in nanoseconds since the
+    /// Unix epoch; 0 if never. Data from different lineages must never be mixed.
     std::int64_t lineage = 0;
 
-    /// The peers that have not accepted this data since a boot in which others did.
+    /// The peers that have not accepted this data since a boot in which other peers accepted it.
     std::vector<WithoutPeer> without{};
 };
 BOOST_DESCRIBE_STRUCT(FolderFooting, (), (footing, lineage, without))
 
-/// Nothing if the directory has none.
+/// Reads the directory's footing. Returns nullopt if the directory has none.
 Result<std::optional<FolderFooting>> storedFooting(Filesystem&, const std::string& directory);
 Result<void> saveFooting(Filesystem&, const std::string& directory, const FolderFooting&);
 
-/// The members of the configuration that the data belongs to. Earlier builds ignore its file.
+/// The configured members of the cluster that the data belongs to. Earlier builds ignore this file.
 struct FolderMembers
 {
     std::vector<MemberAddress> members{}; ///< with their addresses at the last boot
-    std::vector<NodeId> voters{}; ///< those that form the first quorums, if the protocol has any
+    std::vector<NodeId> voters{}; ///< the members that form the initial quorums, if any
     friend bool operator==(const FolderMembers&, const FolderMembers&) = default;
 };
 BOOST_DESCRIBE_STRUCT(FolderMembers, (), (members, voters))
 
-/// Nothing if the directory has none.
+/// Reads the directory's fixed members. Returns nullopt if the directory has none.
 Result<std::optional<FolderMembers>> storedMembers(Filesystem&, const std::string& directory);
 
-/// Makes them durable, unless they are there already.
+/// Stores the members durably, unless the same members are already stored.
 Result<void> saveMembers(Filesystem&, const std::string& directory, const FolderMembers&);
 
-/// The parameters that the data was written with. Earlier builds ignore its file.
+/// The protocol parameters that the data was written with. Earlier builds ignore this file.
 struct FolderParameters
 {
     std::vector<node::FixedParameter> fixed{};
 };
 BOOST_DESCRIBE_STRUCT(FolderParameters, (), (fixed))
 
-/// Empty if the directory has none.
+/// Reads the directory's fixed parameters. The result is empty if the directory has none.
 Result<FolderParameters> storedParameters(Filesystem&, const std::string& directory);
 Result<void> saveParameters(Filesystem&, const std::string& directory, const FolderParameters&);
 
-/// What a node knows of replaced and restored disks in its cluster. Earlier builds ignore its file.
+/// What a node knows about replaced and restored disks in its cluster. Earlier builds ignore this
+/// file.
 struct FolderNews
 {
-    std::map<NodeId, std::int64_t> replaced{}; ///< the latest FolderIdentity::replaced, if not 0
-    std::set<NodeId> listeners{}; ///< the peers that understood such news when they were last heard
+    /// Each member's latest FolderIdentity::replaced, for the members where that is not 0.
+    std::map<NodeId, std::int64_t> replaced{};
+    /// The peers that understood reports of replaced disks when the node last heard from them.
+    std::set<NodeId> listeners{};
     friend bool operator==(const FolderNews&, const FolderNews&) = default;
 };
 BOOST_DESCRIBE_STRUCT(FolderNews, (), (replaced, listeners))
 
-/// Empty if the directory has none.
+/// Reads the stored list of replaced disks. The result is empty if the directory has none.
 Result<FolderNews> storedDiskUpdates(Filesystem&, const std::string& directory);
 Result<void> saveDiskUpdates(Filesystem&, const std::string& directory, const FolderNews&);
 
-/// What a node knows of the boots of all disks, its own included. Earlier builds ignore its file.
+/// The boots that a node knows of, for all disks including its own. Earlier builds ignore this
+/// file.
 struct FolderAncestry
 {
-    std::int64_t lineage = 0; ///< FolderFooting::lineage, when it learned that
+    std::int64_t lineage = 0; ///< FolderFooting::lineage when the node learned of these boots
     faults::disk_guard::KnownAncestries known{};
 };
 BOOST_DESCRIBE_STRUCT(FolderAncestry, (), (lineage, known))
 
-/// Empty if the directory has none.
+/// Reads the stored boots. The result is empty if the directory has none.
 Result<FolderAncestry> storedAncestry(Filesystem&, const std::string& directory);
 Result<void> saveAncestry(Filesystem&, const std::string& directory, const FolderAncestry&);
 
-/// Whether the directory is missing, or neither a node nor an operator has prepared it.
+/// Returns true if the directory is missing, or if neither a node nor an operator has initialised
+/// it.
 bool isUnused(Filesystem&, const std::string& directory);
 
-/// Also that of a marked directory. Generates a new one if the directory has none.
+/// Reads the directory's identity, even if the directory is marked as outdated. Generates a new
+/// identity if the directory has none.
 Result<FolderIdentity> storedIdentity(Filesystem&, const std::string& directory);
 
-/// A random id of 128 bits, in hexadecimal digits.
+/// Returns a random 128-bit id in hexadecimal.
 std::string randomHexId();
 
-/// Reads the identity and writes nothing. Generates a new one if the directory has none. Fails if
-/// the directory belongs to another cluster. A cluster without any id matches every directory.
+/// Reads the directory's identity, or generates a new one if the directory has none. Writes
+/// nothing. Fails if the directory belongs to another cluster. A cluster without any id matches
+/// every directory.
 Result<FolderIdentity> identityOf(Filesystem&, const std::string& directory,
                                   const std::vector<std::string>& clusters);
 
-/// Makes the identity durable, unless it is there already.
+/// Stores the identity durably, unless the same identity is already stored.
 Result<void> saveIdentity(Filesystem&, const std::string& directory, const FolderIdentity&);
 
-/// Prevents further boots on this directory. The peer that knows better may be down at the next
-/// one.
+/// Marks the directory as outdated, which prevents further boots from it. The mark is needed
+/// because the peer that detected the problem may be down at the next boot.
 Result<void> markOutdated(Filesystem&, const std::string& directory, const std::string& why);
 
-/// Prepares an empty directory whose node replaces a member that has lost its data. `now` is
-/// FolderIdentity::replaced.
+/// Prepares an empty directory for a node that replaces a member which has lost its data. `now`
+/// becomes FolderIdentity::replaced.
 Result<void> beginReplacement(Filesystem&, const std::string& directory, std::int64_t now);
 
-/// Prepares an empty directory whose node founds a new cluster with its peers.
+/// Prepares an empty directory for a node that starts a new cluster together with its peers.
 Result<void> prepareForNewCluster(Filesystem&, const std::string& directory);
 
-/// Lifts the mark, and lets the peers accept the directory once more. It must be locked.
+/// Clears the directory's outdated mark, so that the peers accept the directory again. The
+/// directory must be locked.
 Result<void> readmit(Filesystem&, const std::string& directory, const FolderFooting&,
                      std::int64_t now);
 

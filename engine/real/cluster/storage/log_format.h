@@ -31,13 +31,14 @@ struct SegmentHead
 {
     Owner owner{};
     std::uint64_t segment = 0; ///< segments are numbered consecutively
-    std::uint64_t firstRecord = 0; ///< the number of its first record; older segments end before it
+    /// The number of the segment's first record; older segments end before that record.
+    std::uint64_t firstRecord = 0;
     std::uint64_t incarnation = 0;
     std::uint64_t writes = 0; ///< the fingerprint of the records' type
 };
 BOOST_DESCRIBE_STRUCT(SegmentHead, (), (owner, segment, firstRecord, incarnation, writes))
 
-/// The head has a page of its own, so that a torn record never damages it.
+/// The segment head has a page of its own, so that a torn record never damages the head.
 constexpr std::size_t segmentHeadBytes = 4096;
 
 Bytes encodeSegmentHead(const SegmentHead&);
@@ -45,8 +46,8 @@ Result<SegmentHead> decodeSegmentHead(BytesView file);
 
 enum class RecordKind : std::uint8_t {
     Write, ///< a write of the protocol
-    Mark, ///< no content; after some idle time it states that all earlier records are durable
-    Close, ///< no content; the log ends here on purpose
+    Mark, ///< no body; written after some idle time, to confirm that earlier records are durable
+    Close, ///< no body; marks a clean end of the log
 };
 
 struct RecordHead
@@ -69,28 +70,29 @@ struct FoundRecord
     std::size_t end = 0; ///< the position after the record
 };
 
-/// The record at that position; nothing when there is none or it is damaged.
+/// Returns the record at this position, or nullopt if there is none or the record is damaged.
 std::optional<FoundRecord> recordAt(BytesView file, std::size_t position, std::uint64_t segment);
 
 /// Why a segment has no readable record at a position.
 enum class RecordGap : std::uint8_t {
-    Nothing, ///< the log ends there
-    Torn, ///< the write was interrupted; no one was told that it is durable
-    Damaged, ///< it was durable: a later record says so
+    Nothing, ///< the log ends at this position
+    Torn, ///< the write was interrupted, and was never reported as durable
+    Damaged, ///< a later record shows that the unreadable record had been durable
 };
 
-/// Why the record with that number cannot be read at that position.
+/// Determines why record `number` cannot be read at this position.
 RecordGap classifyGap(BytesView file, std::size_t position, std::uint64_t segment,
                       std::uint64_t number);
 
-/// The complete disk content, and where the log continues. It includes the types as
-/// describe::ShapeTable encodes them, so that a build with other types can read it.
+/// The content of a checkpoint file: the protocol's complete disk, and the position at which the
+/// log continues. The image includes its types, encoded by describe::ShapeTable, so that a build
+/// with different types can read it.
 struct CheckpointImage
 {
     Owner owner{};
     std::uint64_t incarnation = 0;
-    std::uint64_t segment = 0; ///< the first segment after it
-    std::uint64_t firstRecord = 0; ///< the first record of that segment
+    std::uint64_t segment = 0; ///< the first segment after the checkpoint
+    std::uint64_t firstRecord = 0; ///< the number of the first record in `segment`
     Bytes shapes{};
     std::uint32_t diskShape = 0; ///< index in the shape table
     std::uint32_t writeShape = 0;
@@ -108,12 +110,13 @@ Result<CheckpointImage> decodeCheckpoint(BytesView file);
 struct DurabilityWitness
 {
     std::uint64_t segment = 0; ///< the newest segment
-    std::uint64_t bytes = 0; ///< the size with which that segment was prepared
+    std::uint64_t bytes = 0; ///< the preallocated size of the newest segment
     std::uint64_t durable = 0; ///< the number of the newest durable record
 };
 
-/// The encoding has a fixed size, so the file can be overwritten in place. It has two copies, so
-/// that a torn write leaves one. Releases up to 0.5 write and read only the first.
+/// Encodes the witness with a fixed size, so that the file can be overwritten in place. The
+/// encoding has two copies, so that one survives a torn write. Releases up to 0.5 write and read
+/// only the first copy.
 Bytes encodeWitness(const DurabilityWitness&);
 Result<DurabilityWitness> decodeWitness(BytesView file);
 
@@ -166,11 +169,12 @@ BOOST_DESCRIBE_STRUCT(StoreSnapshot, (), (cluster, protocol, taken, entries))
 Bytes encodeSnapshot(const StoreSnapshot&);
 Result<StoreSnapshot> decodeSnapshot(BytesView file);
 
-/// "log-0000000012", "checkpoint-0000000012".
+/// Return file names such as "log-0000000012" and "checkpoint-0000000012".
 std::string segmentName(std::uint64_t number);
 std::string checkpointName(std::uint64_t number);
 
-/// The number in a file name; nothing when the name is of another kind.
+/// Returns the number in a file name, such as 12 for "log-0000000012". Returns nullopt if the name
+/// is not of the given kind.
 std::optional<std::uint64_t> numberInName(std::string_view name, std::string_view kind);
 
 } // namespace lightcone::real::cluster

@@ -19,11 +19,12 @@
 
 namespace lightcone::real::cluster {
 
-/// A number of durable records is confirmed to a peer, and stored there, at most this often ahead
-/// of the regular reports. Doing both for each commit costs a single client a fifth of its speed.
+/// Between the regular reports, a node sends its count of durable records to a peer, and the peer
+/// stores that count, at most once per this interval. Doing both for each commit would cost a
+/// single client a fifth of its throughput.
 constexpr Duration betweenDurableUpdates = std::chrono::milliseconds(5);
 
-/// What a peer last said about its data.
+/// What a peer last reported about its data directory.
 struct PeerRecord
 {
     NodeId peer{};
@@ -32,16 +33,17 @@ struct PeerRecord
 };
 BOOST_DESCRIBE_STRUCT(PeerRecord, (), (peer, incarnation, data))
 
-/// The boot of each peer that a node has met last, and its number of durable records. That number
-/// changes with each commit, so each peer has a sector that is overwritten.
+/// Stores, for each peer, the last boot that this node has seen and the peer's count of durable
+/// records. The count changes with each commit, so each peer has one disk sector that is
+/// overwritten in place.
 class PeerRecords
 {
 public:
     /// The directory must be locked.
     static Result<std::unique_ptr<PeerRecords>> open(Filesystem&, const std::string& directory);
 
-    /// Why a peer's counts conflict with its record; empty if it does not. A build that reports
-    /// nothing about its data is always accepted.
+    /// Returns why the counts in a peer's Hello conflict with the stored record, or an empty string
+    /// if they do not. A peer whose build reports nothing about its data is always accepted.
     [[nodiscard]] std::string findConflict(const std::string& name, const Hello&) const;
 
     [[nodiscard]] std::vector<NodeId> peers() const;
@@ -50,9 +52,10 @@ public:
     /// Updates the record of an accepted peer durably.
     Result<void> recordPeer(const Hello&);
 
-    /// Stores that the peer has made its records durable up to this one, without a sync. After a
-    /// power failure, an older number is still a valid lower bound. A number that follows another
-    /// within betweenDurableUpdates is stored by a later call, at the latest by one without news.
+    /// Stores the number of the peer's newest durable record, without a sync: after a power
+    /// failure, an older number is still a valid lower bound. A number that arrives within
+    /// betweenDurableUpdates of the last write is stored by a later call, at the latest by a call
+    /// that brings no higher number.
     Result<void> setDurable(NodeId peer, std::uint64_t durable);
 
 private:

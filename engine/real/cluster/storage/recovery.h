@@ -23,36 +23,38 @@ struct RecoveredData
     std::uint64_t nextSegment = 1;
     std::uint64_t nextRecord = 1;
     std::string last{}; ///< the name of the newest segment; empty if there is none
-    std::optional<std::string> notice{}; ///< what was ignored at the end of the log
-    std::vector<std::string> unfinished{}; ///< unfinished files that a crash has left
+    std::optional<std::string> notice{}; ///< describes what was ignored at the end of the log
+    std::vector<std::string> unfinished{}; ///< incomplete files that a crash has left behind
     std::vector<std::string> read{}; ///< files that the next checkpoint replaces
     std::vector<std::string> spares{};
-    std::vector<node::DiscardedWrites> discarded{}; ///< for each record that discards any
+    /// One element for each log record that discards writes.
+    std::vector<node::DiscardedWrites> discarded{};
 };
 
-/// Reads a data directory without changing it. Fails instead of losing data: when a durable record
+/// Reads a data directory without changing it. Fails rather than lose data: if a durable record
 /// cannot be read, a segment or checkpoint is missing, the log ends too early, or a file belongs to
-/// another node. `leastSegment`: the size in bytes that every segment has at least.
+/// another node. `minSegment` is the minimum size of a segment in bytes.
 Result<RecoveredData> recover(Filesystem& files, const std::string& directory,
                               const node::Protocol& protocol, const Owner& owner,
                               std::uint64_t minSegment);
 
-/// What can still be read of a directory: all of it, or its writes up to the first damage. Fails
-/// if not even its checkpoint can be read.
+/// The readable part of a data directory: all of its data, or the writes up to the first damage.
+/// salvage() fails if even the checkpoint cannot be read.
 struct SalvagedData
 {
     RecoveredData recovered{};
     std::optional<Error> damage{};
 
-    /// The log can be read, but it may have lost its end: its witness is damaged or gone, and the
-    /// node did not stop in order. recover() fails with this until acceptLogEnd().
+    /// Set if the log is readable but may have lost its end, because the witness file is damaged or
+    /// missing and the node did not stop cleanly. recover() fails with this error until
+    /// acceptLogEnd() is called.
     std::optional<Error> unprovenEnd{};
 };
 Result<SalvagedData> salvage(Filesystem& files, const std::string& directory,
                              const node::Protocol& protocol, const Owner& owner,
                              std::uint64_t minSegment);
 
-/// Writes a new witness for the log as it is. The directory must be locked.
+/// Accepts the current end of the log by writing a new witness file. The directory must be locked.
 Result<void> acceptLogEnd(Filesystem& files, const std::string& directory, const RecoveredData&);
 
 /// The types of a protocol's disk and writes, as a checkpoint stores them.

@@ -27,17 +27,17 @@ struct StorageIdentity
 {
     std::string cluster{};
     NodeId node{};
-    std::vector<std::string> clusters{}; ///< FolderIdentity::clusters; empty: not known
+    std::vector<std::string> clusters{}; ///< see FolderIdentity::clusters; empty if unknown
     friend bool operator==(const StorageIdentity&, const StorageIdentity&) = default;
 };
 
 struct StorageLimits
 {
-    /// The size of a log segment. It is filled with zeros in advance, so that a sync needs no
-    /// metadata write.
+    /// The size of a log segment. A segment is filled with zeros in advance, so that a sync needs
+    /// no metadata write.
     std::uint64_t segmentBytes = std::uint64_t{16} << 20;
 
-    /// The size of the first segment after a boot. The node waits for it.
+    /// The size of the first segment after a boot. The boot waits until that segment is prepared.
     std::uint64_t firstSegmentBytes = std::uint64_t{1} << 20;
 
     /// A checkpoint is due when the log since the last one exceeds both this size and twice the
@@ -46,17 +46,18 @@ struct StorageLimits
     std::uint64_t checkpointBytes = std::uint64_t{15} << 20;
 };
 
-/// A checkpoint in progress: its name and what it covers.
+/// A checkpoint in progress. The checkpoint covers the log before this segment and record, and is
+/// named after the segment.
 struct CheckpointPlan
 {
-    std::uint64_t segment = 0; ///< the first segment after it
+    std::uint64_t segment = 0; ///< the first segment after the checkpoint
     std::uint64_t firstRecord = 0;
 };
 
-/// A node's data directory: a log of its protocol's writes with a checksum for each record, and a
-/// checkpoint that replaces the beginning of the log. README.md describes the format.
-/// One thread commits; another may prepare segments and write checkpoints meanwhile. Committer does
-/// both.
+/// Manages a node's data directory: a log of the protocol's writes with a checksum for each record,
+/// and a checkpoint that replaces the beginning of the log. README.md describes the format. One
+/// thread commits, while a background thread may prepare segments and write checkpoints. Committer
+/// drives both.
 class Storage
 {
 public:
@@ -73,33 +74,35 @@ public:
     Storage& operator=(const Storage&) = delete;
     ~Storage() = default;
 
-    /// The disk content at the time of opening. takeDisk() may be called once.
+    /// Returns the disk's content at the time of opening. takeDisk() may be called only once.
     [[nodiscard]] const node::Disk& disk() const;
     std::unique_ptr<node::Disk> takeDisk() { return std::move(m_disk); }
 
-    /// How often the node has booted on this directory, including this time; from 1.
+    /// Returns how often the node has booted from this directory, including this boot.
     [[nodiscard]] std::uint64_t incarnation() const { return m_incarnation; }
 
     [[nodiscard]] const FolderIdentity& folder() const { return m_folder; }
 
-    /// The number of the newest durable record. It never decreases, from boot to boot.
+    /// Returns the number of the newest durable record. The number never decreases, even across
+    /// boots.
     [[nodiscard]] std::uint64_t durable() const { return m_durable; }
 
-    /// How many prepared bytes the current segment has left. For any thread.
+    /// Returns how many preallocated bytes are left in the current segment. Thread-safe.
     [[nodiscard]] std::uint64_t reservedBytes() const { return m_reserve; }
 
-    /// The size of the newest checkpoint. Any thread may call it.
+    /// Returns the size of the newest checkpoint. Thread-safe.
     [[nodiscard]] std::uint64_t checkpointBytes() const;
 
     [[nodiscard]] const node::Protocol& protocol() const { return *m_protocol; }
 
-    /// What was dropped when the directory was opened, in one sentence.
+    /// Returns one sentence about what was dropped when the directory was opened, if anything.
     [[nodiscard]] const std::optional<std::string>& notice() const { return m_notice; }
 
     [[nodiscard]] const std::string& directory() const { return m_directory; }
 
-    /// Fails if a file that the next boot needs was deleted, moved, replaced or truncated. Writes
-    /// to such a file still succeed. From then on no file is created. For any thread.
+    /// Fails if a file that the next boot needs was deleted, moved, replaced or truncated. The
+    /// check is needed because writes to such a file still succeed. After a failure, the storage
+    /// creates no more files. Thread-safe.
     Result<void> checkFiles();
 
     /// Makes the records durable. After a crash, a prefix of them may be durable. After an error
@@ -107,43 +110,46 @@ public:
     /// become durable only with the next checkpoint.
     Result<void> commit(std::span<const node::PayloadPtr> records);
 
-    /// The two parts of commit(). The records are durable after the first. After the second, the
-    /// next boot notices if the log has lost them.
+    /// The two halves of commit(). After commitUnwitnessed(), the records are durable. After
+    /// updateWitness(), the next boot can detect that the log has lost them.
     Result<void> commitUnwitnessed(std::span<const node::PayloadPtr> records);
     Result<void> updateWitness();
 
-    /// Saves the writes that a committed record removes from the log. Call it before the next
-    /// writeCheckpoint(), from any thread. It tells onDiscarded their number and their file.
+    /// Saves the writes that a committed record removes from the log, and passes their count and
+    /// the file's path to onDiscarded. Call this before the next writeCheckpoint(), from any
+    /// thread.
     void saveDiscarded(const node::DiscardedWrites&);
     std::function<void(std::size_t, const Result<std::string>&)> onDiscarded =
         [](std::size_t, const Result<std::string>&) {};
 
-    /// Records that everything before is durable, for recovery after a crash.
+    /// Appends a record which confirms that all earlier records are durable, for recovery after a
+    /// crash.
     Result<void> writeMarkRecord();
 
-    /// The same, and that the log ends here on purpose. No commit may follow.
+    /// Like writeMarkRecord(), but also records that the log ends cleanly here. No commit may
+    /// follow.
     Result<void> close();
 
-    /// Whether the log has outgrown its last checkpoint and no checkpoint is in progress.
+    /// Returns true if the log has outgrown the last checkpoint and no checkpoint is in progress.
     [[nodiscard]] bool wantsCheckpoint() const;
 
-    /// Continues in a new segment. Pass the disk content after the last commit() to
-    /// writeCheckpoint().
+    /// Begins a checkpoint and continues the log in a new segment. Then call writeCheckpoint() with
+    /// the disk's content as of the last commit().
     Result<CheckpointPlan> beginCheckpoint();
 
-    /// Called on the other thread. Makes the checkpoint durable and removes the files that it
-    /// replaces.
+    /// Makes the checkpoint durable and removes the files that it replaces. Called on the
+    /// background thread.
     Result<void> writeCheckpoint(const CheckpointPlan& plan, const node::Disk& disk);
 
-    /// Whether the log needs another prepared segment.
+    /// Returns true if the log needs another prepared segment.
     [[nodiscard]] bool wantsSegment() const;
 
-    /// Called after each portion of a long task; may block to give commits priority. False stops
-    /// the task.
+    /// Called after each portion of a long task. The callback may block to give commits priority,
+    /// and returns false to stop the task.
     using ShouldContinue = std::function<bool()>;
 
-    /// Called on the other thread. Prepares a segment: a smaller one if the disk is nearly full.
-    /// Fails if the next checkpoint would not fit afterwards.
+    /// Prepares a segment, which is smaller if the disk is nearly full. Fails if the next
+    /// checkpoint would not fit afterwards. Called on the background thread.
     Result<void> prepareSegment(const ShouldContinue& goOn = [] { return true; });
 
 private:
@@ -158,7 +164,7 @@ private:
     struct RequiredFile
     {
         FileStamp stamp{};
-        bool isOpen = false; ///< some file systems renumber a file that nobody has open
+        bool isOpen = false; ///< some file systems change the inode of a file that is not open
     };
 
     Storage(std::string directory, const node::Protocol& protocol, const StorageIdentity& identity,
@@ -203,21 +209,22 @@ private:
     std::unique_ptr<File> m_segment;
     std::uint64_t m_segmentNumber = 0;
     std::uint64_t m_position = 0; ///< the position of the next record
-    std::uint64_t m_capacity = 0; ///< the segment is prepared up to here
+    std::uint64_t m_capacity = 0; ///< the preallocated size of the current segment
     std::uint64_t m_nextRecord = 1;
     std::uint64_t m_durable = 0; ///< the number of the newest durable record
-    std::atomic<std::uint64_t> m_sinceCheckpoint = 0; ///< bytes
+    std::atomic<std::uint64_t> m_sinceCheckpoint = 0; ///< bytes logged since the last checkpoint
     std::atomic<std::uint64_t> m_reserve = 0;
-    std::atomic<bool> m_lacksCompaction = false; ///< the log and its checkpoint lack one
+    /// True if a large compaction is in neither the log nor the last checkpoint.
+    std::atomic<bool> m_lacksCompaction = false;
     Bytes m_buffer;
 
-    mutable std::mutex m_shared; ///< guards what both threads use
+    mutable std::mutex m_shared; ///< guards the members that both threads use
     std::map<std::string, RequiredFile> m_requiredFiles;
     std::optional<Error> m_lost; ///< the first failure of checkFiles()
     std::vector<SpareSegment> m_spares;
     std::uint64_t m_spareNumber = 0;
     std::uint64_t m_checkpoint = 0; ///< the number of the newest durable checkpoint
-    std::uint64_t m_checkpointBytes = 0; ///< its size
+    std::uint64_t m_checkpointBytes = 0; ///< the size of the newest durable checkpoint
     bool m_checkpointing = false;
     bool m_isLowOnSpace = false; ///< the disk is nearly full: small segments, early checkpoints
 };

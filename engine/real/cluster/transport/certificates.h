@@ -17,14 +17,14 @@ struct Credentials
     std::string key;
 };
 
-/// When a certificate is valid, relative to now.
+/// The validity period of a certificate, relative to now.
 struct Validity
 {
-    std::chrono::seconds from = -std::chrono::hours(1); ///< machines' clocks differ
+    std::chrono::seconds from = -std::chrono::hours(1); ///< backdated, because clocks differ
     std::chrono::seconds until = std::chrono::hours(24 * 365 * 3);
 };
 
-/// Creates an authority: a P-256 key and a self-signed certificate.
+/// Creates a certificate authority: a P-256 key and a self-signed certificate.
 Result<Credentials> makeAuthority(const std::string& cluster, const Validity& = {});
 
 /// Who a certificate is issued to.
@@ -35,13 +35,14 @@ struct CertificateSubject
     std::string cluster;
     std::vector<std::string> hosts{}; ///< host names and addresses, for other tools; Lightcone does
                                       ///< not check them
-    std::string clusterId{}; ///< becomes the subject's serialNumber; empty: none
+    std::string clusterId{}; ///< becomes the subject's serialNumber; may be empty
 };
 Result<Credentials> issueCertificate(const Credentials& authority, const CertificateSubject&,
                                      const Validity& = {});
 
-/// Signs a certificate again with a new validity. Its key, subject and extensions stay, so that
-/// the old and the new certificate work side by side. Fails if another authority has issued it.
+/// Signs a certificate again with a new validity period. The key, subject and extensions are
+/// unchanged, so the old and the new certificate work side by side. Fails if another authority
+/// issued the old certificate.
 Result<Credentials> renewCertificate(const Credentials& authority, const Credentials& old,
                                      const Validity& = {});
 

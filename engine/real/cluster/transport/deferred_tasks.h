@@ -8,21 +8,21 @@
 
 namespace lightcone::real::cluster {
 
-/// Work that follows the handlers which are ready now: writing to sockets, committing, and a node's
-/// messages to itself. So everything that has arrived together shares one write and one sync.
+/// Runs tasks after all handlers that are currently ready: socket writes, commits, and a node's
+/// messages to itself. As a result, all input that arrives together shares one write and one sync.
 ///
-/// All users of an io_context share one Turn. Only the executor's thread may use it.
+/// All users of an io_context share one instance. Only the executor's thread may use it.
 class DeferredTasks : public std::enable_shared_from_this<DeferredTasks>
 {
 public:
     static std::shared_ptr<DeferredTasks> forExecutor(const boost::asio::any_io_executor&);
 
-    /// Tasks run in the order in which they were added. If a task adds another, the executor reads
-    /// its sockets before that one runs, except within finishAfter().
+    /// Queues a task. Tasks run in the order in which they were queued. If a task queues another
+    /// task, the executor reads its sockets before the new task runs, except within finishAfter().
     void defer(std::function<void()> task);
 
-    /// Calls the handler, then runs the tasks without reading sockets in between. That saves system
-    /// calls when no other input is likely.
+    /// Calls the handler and then runs the queued tasks, without reading sockets in between. This
+    /// saves system calls when no other input is likely.
     template <class Handler>
     void finishAfter(Handler handler)
     {
@@ -34,7 +34,7 @@ public:
 private:
     class Service;
 
-    /// While it exists, new tasks need no handler of the executor.
+    /// While a FinishScope exists, defer() does not need to post a handler to the executor.
     class FinishScope
     {
     public:
@@ -52,9 +52,9 @@ private:
     void finish();
     void runTasks();
 
-    boost::asio::any_io_executor m_executor; ///< empty once its io_context has shut down
+    boost::asio::any_io_executor m_executor; ///< empty once the io_context has shut down
     std::vector<std::function<void()>> m_tasks;
-    std::vector<std::function<void()>> m_spare; ///< empty; keeps its memory
+    std::vector<std::function<void()>> m_spare; ///< always empty; kept to reuse its memory
     int m_finishing = 0;
     bool m_scheduled = false;
 };

@@ -11,8 +11,9 @@
 
 namespace lightcone::real::cluster {
 
-/// Connects to whichever of several nodes accepts first, as in RFC 8305: each attempt gets a short
-/// head start, so a node that hangs delays nobody for long. Destroying it cancels all attempts.
+/// Connects to whichever of several nodes accepts first, as in RFC 8305. Each attempt gets a short
+/// head start over the next, so a node that hangs causes only a short delay. The destructor cancels
+/// all attempts.
 class DialRace final : public std::enable_shared_from_this<DialRace>
 {
 public:
@@ -21,7 +22,8 @@ public:
     DialRace(const boost::asio::any_io_executor&, const std::vector<Dial::Plan>&, Dial::OnOpen,
              OnFailed);
 
-    /// Retries until `patience` has elapsed or every node has failed with a permanent error.
+    /// Dials and retries until `timeout` has elapsed or every node has failed with a permanent
+    /// error.
     void start(Duration timeout);
 
 private:

@@ -12,34 +12,35 @@
 #include <string>
 #include <vector>
 
-/// Which connections a node's two ports accept, and what may be sent on them.
+/// The gatekeepers decide which connections a node's two ports accept, and what may be sent on
+/// them.
 namespace lightcone::real::cluster {
 
-/// What a node says about itself in its Welcome.
+/// The information about itself that a node sends in its Welcome.
 struct NodeIdentity
 {
     std::string software{};
     std::string cluster{};
-    std::string clusterId{}; ///< empty: it has none
+    std::string clusterId{}; ///< empty if the cluster has no id
     std::string protocol{};
     std::uint64_t shapes = 0;
-    std::uint64_t exchanged = 0; ///< messageShapes(); 0: only `shapes` counts
+    std::uint64_t exchanged = 0; ///< messageShapes(); if 0, only `shapes` is compared
     NodeId self{};
     std::uint64_t incarnation = 0;
     std::vector<MemberAddress> members{};
     std::vector<NodeId> removed{};
-    Duration roundTrip{}; ///< that its time-outs are made for
+    Duration roundTrip{}; ///< the round trip that the node's timeouts are tuned for
     std::uint64_t boot = 0; ///< SenderIdentity::boot
 
     [[nodiscard]] Welcome welcome() const;
     [[nodiscard]] const MemberAddress* member(NodeId) const;
 
-    /// Why the Hello does not fit this node: another cluster, protocol or node, or an incompatible
-    /// build. Nothing when it fits.
+    /// Returns a rejection if the Hello is meant for another cluster, protocol or node, or comes
+    /// from an incompatible build. Returns nullopt if the Hello matches this node.
     [[nodiscard]] std::optional<Rejected> mismatch(const Hello&) const;
 };
 
-/// The peer port: messages of peers and requests of clients.
+/// Guards the peer port, which carries messages from peers and requests from clients.
 class PeerGatekeeper final : public Gatekeeper
 {
 public:
@@ -53,38 +54,42 @@ public:
     {
     }
 
-    /// Why a peer must not take part, because of its data; nothing if it may. Asked last.
+    /// Returns a rejection if a peer must not participate because of its data, and otherwise
+    /// nullopt. This is the last check of a Hello.
     std::function<std::optional<Rejected>(const MemberAddress&, const Hello&)> checkPeerData;
 
-    /// Whether the process that sent this Hello is the one that answers at its member's address.
-    /// Until then it is not heard: it may be a copy that somebody tries on other ports.
+    /// Returns whether the process that sent this Hello is the one that responds at the member's
+    /// address. Until then its frames are not processed, because the sender may be a copy of the
+    /// node that somebody is trying out on other ports.
     std::function<bool(const Hello&)> isAtItsAddress;
 
-    /// For the Welcome of a peer.
+    /// Returns the status to include in the Welcome to a peer.
     std::function<PeerStatus()> peerStatus;
 
-    /// Called once for each connection, before its first frame is heard.
+    /// Called once for each peer connection, before the connection's first frame is processed.
     std::function<void(const MemberAddress&, const Hello&)> onPeerVerified;
 
-    /// Called with what follows a report. An error ends the connection.
+    /// Called with the bytes that follow a PeerReport. Returning an error closes the connection.
     std::function<Result<void>(NodeId, BytesView)> onDataReport;
 
-    /// Called when a peer sends a report, and with an empty report when its connection ends.
+    /// Called when a peer sends a report, and with an empty report when the peer's connection ends.
     std::function<void(NodeId, const PeerReport&)> onReport;
     std::function<void(const Roster&)> onRoster;
 
-    /// Accepts connections from now on.
+    /// Starts accepting connections.
     void open(NodeIdentity identity) { m_identity = std::move(identity); }
 
     std::variant<Admission, Rejected> onHello(const Hello&, const ConnectionPtr&) override;
 
-    /// Tells connected clients of new members, before the members that they know are gone.
+    /// Sends the roster to connected clients, so that they learn of new members before the members
+    /// that they know are gone.
     void sendRosterToClients(const Roster&);
 
-    /// This node has reached the peer, so isAtItsAddress may have changed.
+    /// Call this when this node has connected to the peer, because the result of isAtItsAddress may
+    /// have changed.
     void onPeerReached(NodeId peer);
 
-    /// Lets connections continue that were held back.
+    /// Resumes the connections whose frames were held back.
     void wake();
 
     void closeAll(const std::string& why);
@@ -101,11 +106,11 @@ private:
     OnPeer m_onPeer;
     std::optional<NodeIdentity> m_identity;
     std::vector<std::weak_ptr<Connection>> m_connections;
-    std::vector<std::weak_ptr<Connection>> m_clients; ///< those with wire 2 or later
+    std::vector<std::weak_ptr<Connection>> m_clients; ///< clients with wire version 2 or later
     std::map<NodeId, std::weak_ptr<PeerReceiver>> m_peers; ///< the newest connection of each peer
 };
 
-/// The control port, for explorers.
+/// Guards the control port, which explorers connect to.
 class ControlGatekeeper final : public Gatekeeper
 {
 public:

@@ -26,10 +26,11 @@ using CertificatePtr = std::unique_ptr<X509, Deleter<X509_free>>;
 using BioPtr = std::unique_ptr<BIO, Deleter<BIO_free_all>>;
 using ExtensionPtr = std::unique_ptr<X509_EXTENSION, Deleter<X509_EXTENSION_free>>;
 
-/// The newest OpenSSL error of this thread; clears the others.
+/// Returns this thread's newest OpenSSL error, and clears the error queue.
 std::string lastError();
 
-/// One field of a certificate's subject in UTF-8; empty if it is missing.
+/// Returns one field of a certificate's subject in UTF-8, or an empty string if the field is
+/// missing.
 std::string subjectField(const X509*, int nid);
 
 } // namespace lightcone::real::cluster::openssl

@@ -17,28 +17,32 @@
 
 namespace lightcone::real::cluster {
 
-/// A node's outgoing connections, one to each peer, for its messages. It connects, and reconnects
+/// Keeps one outgoing connection to each peer, on which the node sends its messages, and reconnects
 /// when a connection ends. Messages to a peer that is not connected are lost.
 class PeerConnections final : public MessageSender
 {
 public:
     struct Plan
     {
-        Hello hello{}; ///< the Hello for every peer; `to` is filled in
+        Hello hello{}; ///< sent to every peer, with `to` filled in
         std::vector<MemberAddress> members{}; ///< may include this node
         TlsPtr tls{};
         TransportSettings transport{};
         RedialBackoff::Settings redial{};
-        std::uint64_t seed = 0; ///< of the jitter
+        std::uint64_t seed = 0; ///< for the random jitter of redial delays
 
         std::function<PeerReport()> report{};
-        std::function<Origin()> origin{}; ///< for each Hello
-        std::function<Bytes()> dataReport{}; ///< follows the reports that no message causes
+        std::function<Origin()> origin{}; ///< called for each Hello
+        /// Returns the bytes to append to each PeerReport, except those that are sent ahead of a
+        /// message.
+        std::function<Bytes()> dataReport{};
 
-        /// Follows the first data report of a connection, and that of announce().
+        /// Returns the bytes to append to the first data report of a connection, and to the data
+        /// report that announce() sends.
         std::function<Bytes()> knownDisks{};
 
-        /// A peer says that this node must not take part: Data, Duplicate or Removed.
+        /// Called when a peer rejects this node with Rejection::Data, Duplicate or Removed, which
+        /// means that this node must not participate.
         std::function<void(const MemberAddress& peer, Rejection, const std::string& why)>
             onExcluded{};
     };
@@ -50,13 +54,14 @@ public:
     PeerConnections(const PeerConnections&) = delete;
     PeerConnections& operator=(const PeerConnections&) = delete;
 
-    /// Begins to dial.
+    /// Starts dialing the peers.
     void start();
 
     /// Closes all connections and does not reconnect.
     void stop(const std::string& why);
 
-    /// That peer has just connected to us, so it is reachable: connect to it now.
+    /// Dials the peer without waiting for the backoff. Call this when the peer has just connected
+    /// to this node, and so is reachable.
     void connectNow(NodeId peer);
 
     bool send(NodeId to, const MessageHeader&, const node::PayloadPtr&) override;
@@ -65,18 +70,21 @@ public:
     /// Sends the current PeerReport to all peers.
     void reportToAll();
 
-    /// The same, and no further message goes to a peer before the data report.
+    /// Like reportToAll(), but also ensures that each peer gets the data report before any further
+    /// message.
     void announce();
 
-    /// Connects to added members, disconnects removed ones, and passes the roster on.
+    /// Connects to added members, disconnects from removed members, and forwards the roster to the
+    /// peers.
     void setRoster(const Roster&);
 
     [[nodiscard]] bool isUp(NodeId peer) const;
 
-    /// 0 without a connection.
+    /// Returns the measured round trip to the peer, or 0 if the peer is not connected.
     [[nodiscard]] Duration roundTrip(NodeId peer) const;
 
-    /// SenderIdentity::boot of the process that last answered at the peer's address; 0: not known.
+    /// Returns the SenderIdentity::boot of the process that last responded at the peer's address,
+    /// or 0 if unknown.
     [[nodiscard]] std::uint64_t bootOf(NodeId peer) const;
 
 private:
@@ -99,10 +107,11 @@ private:
     std::map<NodeId, std::unique_ptr<OutboundConnection>> m_outbound;
     Bytes m_header; ///< kept to reuse its memory
     Bytes m_body;
-    node::PayloadPtr m_encoded; ///< the message that m_body contains: a broadcast is encoded once
-    std::map<std::uint16_t, Instant> m_tooLarge; ///< when each type of message was last logged
+    node::PayloadPtr m_encoded; ///< the message in m_body, so that a broadcast is encoded once
+    /// When each message type was last logged as too large.
+    std::map<std::uint16_t, Instant> m_tooLarge;
     bool m_stopped = false;
-    std::shared_ptr<PeerConnections*> m_self; ///< for late callbacks
+    std::shared_ptr<PeerConnections*> m_self; ///< for callbacks that may outlive this object
 };
 
 } // namespace lightcone::real::cluster

@@ -7,13 +7,13 @@
 
 namespace lightcone::real::cluster {
 
-/// Ports of this machine for a cluster's nodes: peers listen on base() + 1 and up, control ports a
-/// hundred above, as `lightcone-node init --base-port` wants them. While this object lives, no
-/// other PortRange of any process includes them.
+/// Reserves local ports for a cluster's nodes. Peer ports start at base() + 1 and control ports are
+/// 100 higher, as `lightcone-node init --base-port` expects. While this object exists, no other
+/// PortRange in any process includes these ports.
 class PortRange
 {
 public:
-    /// Fails if the machine has no free range. count: from 1 to 99.
+    /// Reserves ports for `count` nodes (1 to 99). Fails if the machine has no free range.
     static Result<PortRange> reserve(int count);
 
     PortRange(PortRange&&) noexcept;

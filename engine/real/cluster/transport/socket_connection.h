@@ -20,8 +20,9 @@
 
 namespace lightcone::real::cluster {
 
-/// Connects a Link to a socket: it reads, writes, does the TLS handshake and runs the timer, but
-/// decides nothing. Pending operations keep it alive.
+/// Connects a LinkStateMachine to a socket. This class reads, writes, performs the TLS handshake
+/// and runs the timer; the state machine makes all decisions. Pending operations keep the object
+/// alive.
 class SocketConnection final : public Connection,
                                public std::enable_shared_from_this<SocketConnection>
 {
@@ -37,20 +38,20 @@ public:
         Owner& operator=(const Owner&) = delete;
         virtual ~Owner() = default;
 
-        /// The handshake is complete; `certified` is set with TLS. Returns the remote identity or
-        /// why it is rejected.
+        /// Called when the handshake is complete; `certified` is set if TLS is used. Returns the
+        /// remote party's identity, or the reason for rejecting that party.
         virtual Result<RemoteIdentity>
         onAuthenticated(const std::optional<CertifiedIdentity>& certified,
                         const std::string& address) = 0;
 
-        /// For an accepted connection.
+        /// Called when the Hello arrives on an accepted connection.
         virtual std::variant<Gatekeeper::Admission, Rejected>
         onHello(const Hello&, const ConnectionPtr& wire) = 0;
 
-        /// For a dialed connection.
+        /// Called when the Welcome arrives on a dialed connection.
         virtual ReceiverPtr onWelcome(const Welcome&, const ConnectionPtr& wire) = 0;
 
-        /// The connection ended before it had a Receiver.
+        /// Called if the connection ends before it has a FrameReceiver.
         virtual void onEndedBeforeOpen(const LinkEnded&, const std::string& address) = 0;
     };
 
@@ -78,14 +79,15 @@ public:
     void wake() override;
 
 private:
-    /// All connections of one io_context. A connection and its receiver refer to each other, so
-    /// those that are still open are released together with the io_context.
+    /// Tracks all connections of one io_context. A connection and its receiver refer to each other,
+    /// so connections that are still open must be released together with the io_context.
     class RegistryService;
 
     struct Registry
     {
         std::set<SocketConnection*> all;
-        std::array<const SocketConnection*, 3> lastRead{}; ///< for each Purpose; only compared
+        /// The connection that last read bytes, for each Purpose. The pointers are only compared.
+        std::array<const SocketConnection*, 3> lastRead{};
     };
 
     [[nodiscard]] bool isSuspended() const;
@@ -119,19 +121,19 @@ private:
     boost::asio::steady_timer m_timer;
     TransportSettings m_settings;
     std::weak_ptr<Owner> m_owner;
-    std::optional<Hello> m_hello; ///< for a dialed connection
+    std::optional<Hello> m_hello; ///< set for a dialed connection
     Purpose m_purpose = Purpose::Control; ///< known after the Hello
     std::optional<LinkStateMachine> m_link;
     RemoteIdentity m_remote;
     ReceiverPtr m_receiver;
-    std::array<char, 512> m_sink{}; ///< receives bytes after the end
+    std::array<char, 512> m_sink{}; ///< receives and discards bytes after the link has ended
     std::optional<Instant> m_timerAt;
     bool m_reading = false;
     bool m_writing = false;
     bool m_flushPosted = false;
     bool m_pumping = false;
-    bool m_over = false; ///< the end has been reported
-    bool m_hasFailed = false; ///< the socket failed
+    bool m_over = false; ///< true once the end has been reported
+    bool m_hasFailed = false; ///< true if the socket has failed
     // See LinkEnded.
     bool m_untrusted = false;
     bool m_closedByPeer = false;

@@ -13,18 +13,18 @@
 #include <string>
 #include <vector>
 
-/// TLS 1.3 with certificates on both sides. Each cluster has its own authority. A certificate gives
-/// a name (CN), a role (OU: peer, client, observer or operator) and a cluster (O). Host names and
-/// addresses are not checked: the holder of the key is the node.
+/// Mutual TLS 1.3. Each cluster has its own certificate authority. A certificate contains a name
+/// (CN), a role (OU: peer, client, observer or operator) and a cluster (O). Host names and
+/// addresses are not checked: whoever holds a node's key is that node.
 namespace lightcone::real::cluster {
 
-/// Files in PEM.
+/// The paths of the PEM files.
 struct TlsFiles
 {
-    std::string authority; ///< the certificate of the cluster's authority
-    std::string certificate; ///< the own certificate
-    std::string key; ///< its key
-    /// For an encrypted key. Without one, OpenSSL asks on the terminal.
+    std::string authority; ///< the cluster's CA certificate
+    std::string certificate; ///< this party's certificate
+    std::string key; ///< the private key of `certificate`
+    /// The passphrase of an encrypted key. If it is not set, OpenSSL prompts on the terminal.
     std::optional<std::string> passphrase{};
 
     [[nodiscard]] bool isConfigured() const { return !authority.empty(); }
@@ -34,23 +34,24 @@ struct TlsFiles
 struct TlsContext
 {
     boost::asio::ssl::context context;
-    Role role = Role::Peer; ///< of the own certificate
-    std::string name; ///< of the own certificate
-    std::string cluster; ///< of the own certificate
-    std::string clusterId{}; ///< of the own certificate; empty: it names none
+    Role role = Role::Peer; ///< from this party's certificate
+    std::string name; ///< from this party's certificate
+    std::string cluster; ///< from this party's certificate
+    std::string clusterId{}; ///< from this party's certificate; empty if it has none
     std::vector<std::string> authorities{}; ///< fingerprints of the authorities' keys
-    std::int64_t expires = 0; ///< the earliest end in its chain, in seconds since the Unix epoch
+    /// The earliest expiry in the certificate chain, in seconds since the Unix epoch.
+    std::int64_t expires = 0;
 };
 using TlsPtr = std::shared_ptr<TlsContext>;
 
-/// Reads the files and checks them: the key must fit the certificate, the authority must have
-/// signed it, it must not have expired, and it must name a role.
+/// Reads and validates the files. The certificate must match the key, be signed by the authority,
+/// not have expired, and name a role.
 Result<TlsPtr> openTls(const TlsFiles&);
 
-/// Whether the key file is encrypted and this passphrase does not open it.
+/// Returns true if the key file is encrypted and this passphrase does not decrypt it.
 bool isKeyLocked(const std::string& keyFile, const std::string& passphrase = {});
 
-/// Returns a warning from 30 days before the certificate expires, and an empty text before that.
+/// Returns a warning if the certificate expires within 30 days, and otherwise an empty string.
 std::string expiryWarning(const TlsContext&);
 
 /// The identity in the other side's certificate. Call peerIdentityOf() after the handshake.
@@ -59,18 +60,18 @@ struct CertifiedIdentity
     Role role = Role::Observer;
     std::string name;
     std::string cluster;
-    std::string clusterId{}; ///< empty: it names none
+    std::string clusterId{}; ///< empty if the certificate has none
 };
 Result<CertifiedIdentity> peerIdentityOf(SSL*);
 
-/// Whether the other side's certificate names another cluster than ours.
+/// Returns true if the other side's certificate names a different cluster than ours.
 bool isFromOtherCluster(const CertifiedIdentity&, const TlsContext&);
 
-/// Why a handshake failed, in one sentence about the other side.
+/// Returns one sentence about the other side that explains why the handshake failed.
 std::string whyHandshakeFailed(const boost::system::error_code&, SSL*);
 
-/// If a socket error was caused by the other side's TLS alert: its reason as a sentence; otherwise
-/// empty.
+/// If the other side's TLS alert caused this socket error, returns the alert's reason as a
+/// sentence. Otherwise returns an empty string.
 std::string whyRefusedByTls(const boost::system::error_code&);
 
 } // namespace lightcone::real::cluster

@@ -16,16 +16,16 @@
 #include <optional>
 #include <string>
 
-/// Sockets: listening ports and outgoing connections. Runs on one io_context.
+/// Listening ports and outgoing connections. All of this code runs on one io_context.
 namespace lightcone::real::cluster {
 
 struct TransportSettings
 {
     LinkSettings link{};
-    Duration connect = std::chrono::seconds(3); ///< time to connect
-    Duration handshake = std::chrono::seconds(5); ///< time for the TLS handshake
-    std::size_t maxConnectionsPerAddress = 1024; ///< open connections from one address
-    std::size_t maxConnections = 4096; ///< open connections of a port
+    Duration connect = std::chrono::seconds(3); ///< timeout for connecting
+    Duration handshake = std::chrono::seconds(5); ///< timeout for the TLS handshake
+    std::size_t maxConnectionsPerAddress = 1024; ///< limits the open connections from one address
+    std::size_t maxConnections = 4096; ///< limits the open connections of one port
 };
 
 /// A listening port. Destroying it closes the port; accepted connections stay open.
@@ -35,15 +35,16 @@ public:
     struct Plan
     {
         Address address{};
-        TlsPtr tls{}; ///< nullptr: plain text, on loopback only
-        std::string token{}; ///< without TLS: the token that a Hello must have; empty: none
-        /// Without TLS: the role of a connection that was accepted.
+        TlsPtr tls{}; ///< nullptr for plain text, which is allowed on loopback only
+        std::string token{}; ///< without TLS, the token that a Hello must have; empty if none
+        /// The role that accepted connections get if TLS is not used.
         Role roleWithoutTls = Role::Operator;
         std::string name{}; ///< for logs: "peer port"
         TransportSettings settings{};
     };
 
-    /// Refuses to listen beyond loopback without TLS. The gatekeeper must outlive the listener.
+    /// Opens the port. Without TLS, fails for any address other than loopback. The gatekeeper must
+    /// outlive the listener.
     static Result<std::unique_ptr<Listener>> open(boost::asio::any_io_executor, Plan, Gatekeeper&,
                                                   Log);
 
@@ -51,7 +52,7 @@ public:
     Listener& operator=(const Listener&) = delete;
     ~Listener();
 
-    /// The address it listens on, with the port that the system chose.
+    /// Returns the listening address, including the port that the system chose.
     [[nodiscard]] Address address() const;
 
 private:
@@ -68,19 +69,20 @@ public:
     struct Plan
     {
         Address address{};
-        TlsPtr tls{}; ///< nullptr: plain text
-        /// With TLS: the name (CN) that the other side's certificate must have; empty: any peer of
-        /// the cluster.
+        TlsPtr tls{}; ///< nullptr for plain text
+        /// With TLS, the name (CN) that the other side's certificate must have. If empty, any peer
+        /// of the cluster is accepted.
         std::string name{};
         Hello hello{};
         TransportSettings settings{};
     };
 
-    /// The other side accepted the connection. Returns the receiver for it; nullptr closes the
-    /// connection.
+    /// Called when the other side has accepted the connection. Returns the connection's receiver,
+    /// or nullptr to close the connection.
     using OnOpen = std::function<ReceiverPtr(const ConnectionPtr&, const Welcome&)>;
 
-    /// `why` is one sentence. rejected: set when the other side gave the reason.
+    /// Called when the attempt has failed. `why` is one sentence. `rejected` is set if the other
+    /// side rejected the connection with a reason.
     using OnFailed = std::function<void(const std::string& why, std::optional<Rejection> rejected)>;
 
     static std::unique_ptr<Dial> start(const boost::asio::any_io_executor&, Plan, OnOpen, OnFailed);
@@ -89,10 +91,11 @@ public:
     Dial& operator=(const Dial&) = delete;
     ~Dial();
 
-    /// Whether it has failed, and another attempt would fail in the same way.
+    /// Returns true if the attempt has failed and a retry would fail in the same way.
     [[nodiscard]] bool hasFailedPermanently() const;
 
-    /// Whether it has failed, because the machine answers but no process listens.
+    /// Returns true if the attempt has failed because the machine responds but no process listens
+    /// on the port.
     [[nodiscard]] bool wasRefused() const;
 
 private:

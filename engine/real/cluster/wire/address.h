@@ -19,7 +19,8 @@ struct Address
 };
 
 Result<Address> parseAddress(std::string_view);
-/// Whether the address is reachable only from this machine: 127.0.0.0/8, ::1 or "localhost".
+/// Returns true if the address is reachable only from this machine: 127.0.0.0/8, ::1 or
+/// "localhost".
 bool isLoopback(const Address&);
 
 } // namespace lightcone::real::cluster

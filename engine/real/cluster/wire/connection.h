@@ -12,7 +12,7 @@
 #include <string>
 #include <variant>
 
-/// Connections as their users see them: without sockets, frame lengths or certificates.
+/// The interfaces for using a connection. They hide sockets, frame lengths and certificates.
 namespace lightcone::real::cluster {
 
 /// What a remote party may do, from the OU field of its certificate. A peer runs a member of the
@@ -25,14 +25,15 @@ BOOST_DESCRIBE_ENUM(Role, Peer, Client, Observer, Operator)
 struct RemoteIdentity
 {
     Role role = Role::Observer;
-    std::string name{}; ///< from the certificate; "token", or empty where no proof was required
+    std::string name{}; ///< from the certificate; otherwise "token", or empty if unauthenticated
     std::string address{}; ///< "127.0.0.1:51234"
-    bool isAuthenticated = false; ///< proved its identity by a certificate or token; otherwise it
-                                  ///< connected over loopback
+    /// True if the party has presented a certificate or a token; otherwise it connected over
+    /// loopback.
+    bool isAuthenticated = false;
 };
 
-/// An open connection: both sides have greeted each other. Belongs to one io_context, on which all
-/// functions must be called.
+/// An open connection, on which both sides have completed the greeting. A connection belongs to one
+/// io_context, and all its functions must be called there.
 class Connection
 {
 public:
@@ -47,23 +48,25 @@ public:
     /// is closed.
     virtual bool send(FrameKind, BytesView body) = 0;
 
-    /// The same for a body in two parts.
+    /// Queues a frame whose body is `head` followed by `rest`. Returns false as the other overload
+    /// does.
     virtual bool send(FrameKind, BytesView head, BytesView rest) = 0;
 
-    /// Bytes that are not yet handed to the operating system.
+    /// Returns the number of queued bytes that have not yet been handed to the operating system.
     [[nodiscard]] virtual std::size_t queued() const = 0;
 
-    /// See Link::roundTrip().
+    /// See LinkStateMachine::roundTrip().
     [[nodiscard]] virtual Duration roundTrip() const { return {}; }
 
-    /// The time since bytes last reached this machine, whether or not they were read; 0: not known.
+    /// Returns the time since bytes last reached this machine on this connection, whether or not
+    /// they have been read. Returns 0 if unknown.
     [[nodiscard]] virtual Duration sinceLastArrival() { return {}; }
 
-    /// Sends Goodbye with the reason, flushes the queue for a short time, and closes.
-    /// Receiver::onClosed follows later.
+    /// Sends Goodbye with the reason, flushes the queue for a short time, and closes the
+    /// connection. FrameReceiver::onClosed() is called later.
     virtual void close(std::string why) = 0;
 
-    /// Call this when Receiver::takes() may have become true.
+    /// Call this when FrameReceiver::acceptsFrames() may have become true.
     virtual void wake() { }
 };
 using ConnectionPtr = std::shared_ptr<Connection>;
@@ -77,23 +80,24 @@ public:
     FrameReceiver& operator=(const FrameReceiver&) = delete;
     virtual ~FrameReceiver() = default;
 
-    /// `body` is valid only during the call. An error closes the connection and is sent to the
-    /// other side.
+    /// Handles one frame. `body` is valid only during the call. A returned error is sent to the
+    /// other side and closes the connection.
     virtual Result<void> onFrame(FrameKind, BytesView body) = 0;
 
-    /// The queue is empty again.
+    /// Called when the connection's send queue has become empty.
     virtual void onDrained() { }
 
-    /// The last call. `why` is one sentence.
+    /// Called when the connection has closed; no other call follows. `why` is one sentence.
     virtual void onClosed(const std::string& why) = 0;
 
-    /// Asked before each frame. While it is false, frames wait until Connection::wake() is called,
-    /// which slows the sender down.
+    /// Called before each frame. While the result is false, frames wait until Connection::wake() is
+    /// called, which applies backpressure to the sender.
     [[nodiscard]] virtual bool acceptsFrames() const { return true; }
 };
 using ReceiverPtr = std::shared_ptr<FrameReceiver>;
 
-/// Decides which connections a port accepts. Certificates and tokens have been checked before.
+/// Decides which connections a port accepts. Certificates and tokens are checked before the
+/// gatekeeper is asked.
 class Gatekeeper
 {
 public:
@@ -108,8 +112,8 @@ public:
         ReceiverPtr receiver{};
     };
 
-    /// Accepts the connection or gives the reason for rejecting it. The connection must not be used
-    /// before the Receiver's first call.
+    /// Accepts the connection, or returns the reason for rejecting it. The connection must not be
+    /// used before its FrameReceiver has been called for the first time.
     virtual std::variant<Admission, Rejected> onHello(const Hello&, const ConnectionPtr&) = 0;
 };
 

@@ -16,20 +16,20 @@
 #include <string_view>
 #include <variant>
 
-/// The messages on the control port. After Hello and Welcome they are the bodies of Control frames.
-/// The node sends first: Terms.
+/// The messages on the control port. They travel as the bodies of Control frames, after Hello and
+/// Welcome. The node sends the first message, which is Terms.
 namespace lightcone::real::cluster {
 
-// Messages of an explorer
+// Messages from an explorer to a node
 
 enum class WatchFrom : std::uint8_t {
     Now, ///< the node's current state
     Oldest, ///< the oldest entry that the node still has
-    After, ///< the entry after a known one; the oldest, if that is no longer available
+    After, ///< the entry after a given entry, or the oldest entry if that one is gone
 };
 BOOST_DESCRIBE_ENUM(WatchFrom, Now, Oldest, After)
 
-/// Subscribes to the node's input log. Allowed once in a connection.
+/// Subscribes to the node's input log. Allowed only once per connection.
 struct Watch
 {
     WatchFrom from = WatchFrom::Now;
@@ -46,7 +46,7 @@ BOOST_DESCRIBE_ENUM(Topic, State, Configuration)
 
 struct Inspect
 {
-    std::uint64_t id = 0; ///< repeated in the answer
+    std::uint64_t id = 0; ///< repeated in the response
     Topic topic = Topic::State;
 };
 BOOST_DESCRIBE_STRUCT(Inspect, (), (id, topic))
@@ -65,10 +65,10 @@ struct InjectFault
 {
     std::uint64_t id = 0;
     Fault fault{};
-    std::string line{}; ///< the scenario line; the node records it
+    std::string line{}; ///< the fault as a scenario line, which the node records
 };
 
-/// Tells a node of added or removed members. Only for operators, from wire 2 on.
+/// Informs a node of added or removed members. Only for operators, and from wire version 2 on.
 struct ChangeRoster
 {
     std::uint64_t id = 0;
@@ -78,32 +78,33 @@ BOOST_DESCRIBE_STRUCT(ChangeRoster, (), (id, roster))
 
 using ExplorerMessage = std::variant<Watch, Inspect, Submit, InjectFault, ChangeRoster>;
 
-// Messages of a node
+// Messages from a node to an explorer
 
-/// What the explorer needs to repeat the node's steps, and what it is allowed to do.
+/// The node's first message: the parameters that the explorer needs to replay the node's steps, and
+/// the explorer's permissions.
 struct Terms
 {
     Bytes parameters{}; ///< describe::encode() of node::Setup::parameters
-    std::string whyNoFaults{}; ///< why it may not inject faults, in one sentence; empty when it may
-    std::string whyNoRequests{}; ///< why it may not send requests; empty when it may
+    std::string whyNoFaults{}; ///< why the explorer may not inject faults; empty if it may
+    std::string whyNoRequests{}; ///< why the explorer may not send requests; empty if it may
 };
 BOOST_DESCRIBE_STRUCT(Terms, (), (parameters, whyNoFaults, whyNoRequests))
 
 /// Part of a checkpoint. The parts arrive in order and without other checkpoints between them.
 struct CheckpointPart
 {
-    std::uint64_t id = 0; ///< of the Inspect message; 0 for the start of a subscription
+    std::uint64_t id = 0; ///< the id of the Inspect message; 0 for the start of a subscription
     bool last = false;
-    Bytes bytes{}; ///< all parts joined are an encoded Checkpoint
+    Bytes bytes{}; ///< the concatenated parts form an encoded Checkpoint
 };
 BOOST_DESCRIBE_STRUCT(CheckpointPart, (), (id, last, bytes))
 
-/// The requested entries are no longer available. A checkpoint follows.
+/// Reports that the requested input log entries are no longer available. A checkpoint follows.
 struct InputsMissing
 {
     std::uint64_t incarnation = 0; ///< of the first missing entry
     std::uint64_t entry = 0;
-    bool bornAgain = false; ///< the node has restarted since
+    bool bornAgain = false; ///< true if the node has restarted since that entry
     std::string why{}; ///< one sentence
 };
 BOOST_DESCRIBE_STRUCT(InputsMissing, (), (incarnation, entry, bornAgain, why))
@@ -115,7 +116,7 @@ struct InputBatch
 };
 BOOST_DESCRIBE_STRUCT(InputBatch, (), (stretch))
 
-/// Later entries will have later times than this one.
+/// The node's promise that all future entries of its input log will have times after `time`.
 struct Watermark
 {
     HybridTime time{};
@@ -124,7 +125,7 @@ struct Watermark
 };
 BOOST_DESCRIBE_STRUCT(Watermark, (), (time, last, wall))
 
-/// The answer to an Inspect of the configuration.
+/// The response to an Inspect of the configuration.
 struct TextReply
 {
     std::uint64_t id = 0;
@@ -132,7 +133,7 @@ struct TextReply
 };
 BOOST_DESCRIBE_STRUCT(TextReply, (), (id, text))
 
-/// The answer to a Submit.
+/// The response to a Submit.
 struct RequestReply
 {
     std::uint64_t id = 0;
@@ -141,14 +142,14 @@ struct RequestReply
 };
 BOOST_DESCRIBE_STRUCT(RequestReply, (), (id, answer, body))
 
-/// The node has carried out an InjectFault or a ChangeRoster.
+/// Confirms that the node has carried out an InjectFault or a ChangeRoster.
 struct CommandAccepted
 {
     std::uint64_t id = 0;
 };
 BOOST_DESCRIBE_STRUCT(CommandAccepted, (), (id))
 
-/// A request of the explorer was not carried out.
+/// Reports that the node has not carried out one of the explorer's commands.
 struct CommandRejected
 {
     std::uint64_t id = 0;
@@ -159,7 +160,7 @@ BOOST_DESCRIBE_STRUCT(CommandRejected, (), (id, why))
 using NodeMessage = std::variant<Terms, CheckpointPart, InputsMissing, InputBatch, Watermark,
                                  TextReply, RequestReply, CommandAccepted, CommandRejected>;
 
-// Encoding of frame bodies. Input comes from other machines: an Error says what is wrong with it.
+// Encoding of frame bodies. The readers get untrusted input, and return an Error if it is invalid.
 Bytes toBody(const ExplorerMessage&);
 Bytes toBody(const NodeMessage&);
 Result<ExplorerMessage> readExplorerMessage(BytesView body);
@@ -168,7 +169,7 @@ Result<NodeMessage> readNodeMessage(BytesView body);
 /// The largest body of a Control frame. Longer checkpoints are split into parts.
 constexpr std::size_t maxControlFrameBytes = std::size_t{256} << 10;
 
-/// The largest checkpoint, all parts together.
+/// The maximum size of a checkpoint, summed over all its parts.
 constexpr std::size_t maxCheckpointBytes = std::size_t{1} << 30;
 
 } // namespace lightcone::real::cluster

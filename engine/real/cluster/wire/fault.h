@@ -11,9 +11,9 @@
 
 namespace lightcone::real::cluster {
 
-/// Added to what the real network does. Each message takes `latency` plus up to `jitter`, and
-/// messages keep their order. Without ends it applies to all links. It replaces all earlier
-/// settings of these links.
+/// Adds latency and packet loss to a link, on top of the real network's. Each message is delayed by
+/// `latency` plus up to `jitter`, and messages keep their order. Without `from` and `to`, the fault
+/// applies to all links. The fault replaces all earlier settings of the affected links.
 struct ChangeLink
 {
     NodeId from{};
@@ -22,22 +22,22 @@ struct ChangeLink
     Duration latency{};
     Duration jitter{};
     double loss = 0; ///< a probability
-    bool reset = false; ///< remove all changes of the link
+    bool reset = false; ///< true to remove all changes of the link
 };
 BOOST_DESCRIBE_STRUCT(ChangeLink, (), (from, to, oneWay, latency, jitter, loss, reset))
 
-/// The same, but it changes only the settings that it has, as in a simulation: those of a link win
-/// over those of the network. From wire 3 on.
+/// Like ChangeLink, but changes only the settings that are present, as in a simulation. A link's
+/// own settings override those of the whole network. Available from wire version 3 on.
 struct AdjustLink
 {
     NodeId from{};
     NodeId to{};
     bool oneWay = false;
     std::optional<Duration> latency{};
-    Duration jitter{}; ///< belongs to the latency
+    Duration jitter{}; ///< applies only together with `latency`
     std::optional<double> loss{};
 
-    /// The nearest that a node of an earlier wire understands.
+    /// Returns the closest equivalent that a node with an earlier wire version understands.
     [[nodiscard]] ChangeLink toChangeLink() const
     {
         return {from, to, oneWay, latency.value_or(Duration()), jitter, loss.value_or(0)};

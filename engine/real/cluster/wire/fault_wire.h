@@ -11,8 +11,8 @@
 #include <string>
 #include <variant>
 
-/// How faults travel on the control port. The order of these types and of their fields is part of
-/// the wire format.
+/// The encoding of faults on the control port. The order of these types and of their fields is part
+/// of the wire format.
 namespace lightcone::real::cluster::wire {
 
 struct AddRule
@@ -20,8 +20,8 @@ struct AddRule
     std::string name{};
     faults::network::RuleAction action = faults::network::RuleAction::Hold;
     std::string message{};
-    NodeId from{}; ///< none: any
-    NodeId to{}; ///< none: any
+    NodeId from{}; ///< unset for any sender
+    NodeId to{}; ///< unset for any receiver
     double chance = 1;
     Duration delay{};
     std::uint32_t limit = 0;
@@ -30,7 +30,7 @@ BOOST_DESCRIBE_STRUCT(AddRule, (), (name, action, message, from, to, chance, del
 
 struct RemoveRule
 {
-    std::string rule{}; ///< empty: all rules
+    std::string rule{}; ///< empty to remove all rules
 };
 BOOST_DESCRIBE_STRUCT(RemoveRule, (), (rule))
 
@@ -43,7 +43,7 @@ struct SetDisk
 };
 BOOST_DESCRIBE_STRUCT(SetDisk, (), (node, factor, latency, full))
 
-/// Rejoin without a node heals all links.
+/// A fault as it is encoded. A Rejoin without a node heals all links.
 using Fault = std::variant<faults::network::Crash, faults::network::Pause, faults::network::Resume,
                            faults::network::Cut, faults::network::Heal, faults::network::Partition,
                            faults::network::Isolate, faults::network::Rejoin, ChangeLink, AddRule,

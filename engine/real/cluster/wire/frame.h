@@ -10,8 +10,8 @@
 #include <span>
 #include <vector>
 
-/// Frames on a byte stream: the length of the rest as four little-endian bytes, one byte for the
-/// kind, the body. Independent of sockets.
+/// Splits a byte stream into frames, independently of sockets. A frame consists of its remaining
+/// length (four bytes, little-endian), its kind (one byte) and its body.
 namespace lightcone::real::cluster {
 
 constexpr std::size_t frameLengthBytes = 4;
@@ -20,13 +20,13 @@ constexpr std::size_t frameHeadBytes = frameLengthBytes + 1;
 struct Frame
 {
     FrameKind kind = FrameKind::Ping;
-    BytesView body{}; ///< valid until the next call of space()
+    BytesView body{}; ///< valid until the next call of receiveBuffer()
 };
 
 /// Appends a frame whose body is in two parts.
 void appendFrame(FrameKind, BytesView head, BytesView rest, Bytes& out);
 
-/// Whether this build knows the frame kind.
+/// Returns whether this build knows the frame kind.
 bool isFrameKind(std::uint8_t);
 
 /// Splits a byte stream into frames. Memory grows with the received bytes, not with the claimed
@@ -34,7 +34,7 @@ bool isFrameKind(std::uint8_t);
 class FrameReader
 {
 public:
-    /// most: the largest frame, without its length field.
+    /// `maximum` is the size of the largest allowed frame, excluding its length field.
     explicit FrameReader(std::size_t maximum)
         : m_maxFrameBytes(maximum)
     {
@@ -42,18 +42,18 @@ public:
 
     void setMaxFrameBytes(std::size_t maximum) { m_maxFrameBytes = maximum; }
 
-    /// The buffer for the next received bytes; never empty. Invalidates the bodies of earlier
-    /// frames.
+    /// Returns the buffer to receive the next bytes into, which is never empty. Invalidates the
+    /// bodies of earlier frames.
     std::span<char> receiveBuffer();
 
-    /// `count` bytes were written into space().
+    /// Call this after writing `count` bytes into receiveBuffer().
     void onBytesReceived(std::size_t count);
 
-    /// The next complete frame; nothing until more bytes arrive. After an error every call returns
-    /// the same error.
+    /// Returns the next complete frame, or nullopt if more bytes are needed. After an error, every
+    /// call returns the same error.
     Result<std::optional<Frame>> next();
 
-    /// Received bytes that are not yet part of a returned frame.
+    /// Returns the number of received bytes that are not yet part of a returned frame.
     [[nodiscard]] std::size_t buffered() const { return m_end - m_begin; }
 
 private:

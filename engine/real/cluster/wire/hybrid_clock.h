@@ -8,16 +8,16 @@
 
 namespace lightcone::real::cluster {
 
-/// Generates hybrid times (Kulkarni et al. 2014, Logical Physical Clocks, figure 5). They never
-/// decrease, even when the wall clock is set back, and a time after a received message is later
-/// than the sender's.
+/// Generates hybrid times (Kulkarni et al. 2014, Logical Physical Clocks, figure 5). The times
+/// never decrease, even when the wall clock is set back, and a message always arrives at a later
+/// hybrid time than it was sent.
 class HybridClock
 {
 public:
     [[nodiscard]] const HybridTime& last() const { return m_last; }
 
-    /// The time of a local event or of a message that is sent. wall: nanoseconds since the Unix
-    /// epoch.
+    /// Returns the time for a local event or an outgoing message. `wall` is in nanoseconds since
+    /// the Unix epoch.
     HybridTime tick(std::int64_t wall)
     {
         if (wall > m_last.physical) {
@@ -28,8 +28,8 @@ public:
         return m_last;
     }
 
-    /// The time at which a message arrives that was sent at `heard`. A time too far in the future
-    /// is ignored, so that no sender can push the cluster's clocks to their end.
+    /// Returns the arrival time of a message that was sent at `heard`. Ignores a `heard` that is
+    /// too far in the future, so that no sender can push the cluster's clocks to their maximum.
     HybridTime merge(std::int64_t wall, const HybridTime& heard)
     {
         if (heard.physical <= wall || heard.physical - wall <= maxAhead) {
@@ -38,7 +38,7 @@ public:
         return tick(wall);
     }
 
-    /// Ten years in nanoseconds. This exceeds the error of a badly set clock.
+    /// Ten years in nanoseconds, which exceeds the error of a badly set clock.
     static constexpr std::int64_t maxAhead = std::int64_t{10} * 365 * 24 * 3600 * 1'000'000'000;
 
 private:

@@ -40,19 +40,19 @@ struct MessageName
 };
 BOOST_DESCRIBE_STRUCT(MessageName, (), (from, incarnation, step, index))
 
-// A node's input log contains what caused its steps, not its states. A protocol is deterministic,
-// so an explorer that has one state and the later inputs can repeat every later state, message,
-// write and note exactly. The node only pays for recording its inputs.
+// A node's input log contains the causes of the node's steps, not its states. Protocols are
+// deterministic, so an explorer that has one state and all later inputs can reproduce every later
+// state, message, write and note exactly. The node's only cost is recording its inputs.
 
 /// A step: the node booted.
 struct Booted
 {
-    bool again = false; ///< it had run before on this data directory
+    bool again = false; ///< true if the node had run on this data directory before
     Bytes disk{}; ///< node::Disk::encode()
 };
 BOOST_DESCRIBE_STRUCT(Booted, (), (again, disk))
 
-/// A step: a message of a peer arrived.
+/// A step: a message from a peer arrived.
 struct MessageDelivered
 {
     MessageName message{};
@@ -83,7 +83,7 @@ struct WritesSynced
 };
 BOOST_DESCRIBE_STRUCT(WritesSynced, (), (writes))
 
-/// A message was lost before it left the sender. Messages without this entry left.
+/// A message was dropped before it left the sender. Any message without such an entry was sent.
 struct MessageDropped
 {
     MessageName message{};
@@ -101,20 +101,21 @@ struct ContactChanged
 };
 BOOST_DESCRIBE_STRUCT(ContactChanged, (), (peer, up, why))
 
-/// An operator injected a fault. Its consequences follow.
+/// An operator injected a fault. The fault's consequences follow in later entries.
 struct FaultInjected
 {
-    std::string by{}; ///< the certificate's name, or "token"
+    std::string by{}; ///< the name on the operator's certificate, or "token"
     std::string line{}; ///< the scenario line: "cut n1 n2 oneway"
 };
 BOOST_DESCRIBE_STRUCT(FaultInjected, (), (by, line))
 
-/// StoodStill is in wire 4. A node appends it together with the Resumed that follows, and gives it
-/// the time at which it last ran.
+/// StoodStill means that the process did not run for a while although nobody paused it (from wire
+/// version 4 on). The node appends StoodStill together with the following Resumed, and dates it to
+/// the time at which the process last ran.
 enum class LifeChange : std::uint8_t { Paused, Resumed, Stopping, StoodStill };
 BOOST_DESCRIBE_ENUM(LifeChange, Paused, Resumed, Stopping, StoodStill)
 
-/// The node paused, stood still, resumed, or is about to stop.
+/// The node was paused, stalled, resumed, or is about to stop.
 struct LifeChanged
 {
     LifeChange pulse = LifeChange::Paused;
@@ -122,7 +123,7 @@ struct LifeChanged
 };
 BOOST_DESCRIBE_STRUCT(LifeChanged, (), (pulse, why))
 
-/// A step whose input came with a deadline; from wire 4 on.
+/// A step whose input arrived with a deadline. Available from wire version 4 on.
 struct TimedMessage
 {
     MessageDelivered input{};
@@ -134,7 +135,7 @@ struct TimedRequest
 {
     RequestReceived input{};
     Duration timeLeft{};
-    Duration age{}; ///< the time since its client began it, as far as it is known
+    Duration age{}; ///< the time since the client began the operation, as far as known
 };
 BOOST_DESCRIBE_STRUCT(TimedRequest, (), (input, timeLeft, age))
 
@@ -142,17 +143,18 @@ using Input = std::variant<Booted, MessageDelivered, TimerFired, RequestReceived
                            MessageDropped, ContactChanged, FaultInjected, LifeChanged, TimedMessage,
                            TimedRequest>;
 
-/// With or without a deadline; nullptr for other inputs.
+/// Returns the delivery in a MessageDelivered or TimedMessage input, and nullptr for other inputs.
 const MessageDelivered* deliveryIn(const Input&);
 
-/// Zero for an input without a deadline.
+/// Returns the time until the input's deadline, or zero if the input has no deadline.
 Duration timeLeftOf(const Input&);
 
-// The timed form, unless the durations are zero.
+// These return a TimedMessage or TimedRequest, or the plain input if all durations are zero.
 Input withTimeLeft(MessageDelivered, Duration timeLeft);
 Input withTimeLeft(RequestReceived, Duration timeLeft, Duration age = {});
 
-/// Without deadline and age. A standstill becomes a pause.
+/// Converts an input for wire version 3: drops the deadline and the age, and turns StoodStill into
+/// Paused.
 Input forWire3(Input);
 
 /// One entry of a node's input log. Numbers start at 1 in each incarnation and have no gaps.
@@ -160,7 +162,7 @@ struct Entry
 {
     std::uint64_t number = 0;
     HybridTime time{};
-    Instant now{}; ///< for a step: Moment::now, on the node's own clock, which may be wrong
+    Instant now{}; ///< for a step, Moment::now on the node's own clock, which may be skewed
     Input what{};
 };
 BOOST_DESCRIBE_STRUCT(Entry, (), (number, time, now, what))
@@ -170,7 +172,7 @@ constexpr bool hasCompiledCodec(describe::Tag<Entry>)
     return true;
 }
 
-/// Dice in transit: Dice::state() and Dice::seed().
+/// The serialisable form of a random number generator: Dice::state() and Dice::seed().
 struct DiceState
 {
     std::uint64_t a = 0;
@@ -183,7 +185,7 @@ BOOST_DESCRIBE_STRUCT(DiceState, (), (a, b, c, d, seed))
 
 DiceState stateOf(const Dice&);
 
-/// Nothing when the state is not valid.
+/// Restores a random number generator. Returns nullopt if the state is invalid.
 std::optional<Dice> diceOf(const DiceState&);
 
 /// An armed timer and its remaining time on the node's own clock.
@@ -203,18 +205,19 @@ struct PendingWrite
 };
 BOOST_DESCRIBE_STRUCT(PendingWrite, (), (sync, record))
 
-/// A node's state right after an entry. Its later steps can be repeated from here.
+/// A node's complete state right after one input log entry. The node's later steps can be replayed
+/// from here.
 struct Checkpoint
 {
     std::uint64_t incarnation = 0;
-    std::uint64_t entry = 0; ///< 0: before the first entry
+    std::uint64_t entry = 0; ///< 0 if the checkpoint precedes the first entry
     HybridTime time{};
-    Bytes state{}; ///< node::Node::encode(); empty when it has not booted
+    Bytes state{}; ///< node::Node::encode(); empty if the node has not booted
     Bytes disk{}; ///< node::Disk::encode() of the durable content
-    DiceState dice{}; ///< their state before the next step
+    DiceState dice{}; ///< the random number generator before the next step
     std::vector<ArmedTimer> alarms{};
-    std::uint64_t synced = 0; ///< durable writes of this incarnation
-    std::vector<PendingWrite> unsynced{}; ///< later writes, in order
+    std::uint64_t synced = 0; ///< the number of durable writes in this incarnation
+    std::vector<PendingWrite> unsynced{}; ///< the writes that are not yet durable, in order
     bool paused = false;
 };
 BOOST_DESCRIBE_STRUCT(Checkpoint, (),

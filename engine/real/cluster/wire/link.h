@@ -16,24 +16,24 @@
 #include <string>
 #include <variant>
 
-/// The life of a connection as a state machine without a socket. The caller reports received bytes,
-/// written bytes and the time; the machine says what to write and what happened.
+/// The life cycle of a connection, as a state machine without a socket. The caller reports received
+/// bytes, written bytes and the time. The state machine returns the bytes to write and the events
+/// that occurred.
 namespace lightcone::real::cluster {
 
 struct LinkSettings
 {
-    std::size_t maxGreetingBytes = 1024; ///< the largest frame before the greeting
-    std::size_t maxWelcomeBytes = std::size_t{64} << 10; ///< the largest answer to a Hello
-    std::size_t maxFrameBytes = std::size_t{32} << 20; ///< the largest frame afterwards
-    std::size_t maxQueuedBytes = std::size_t{64}
-        << 20; ///< the most bytes that may wait to be written
-    Duration greetingTimeout = std::chrono::seconds(5); ///< time for the greeting
-    Duration pingInterval = std::chrono::seconds(2); ///< idle time before it sends a Ping
-    Duration idleTimeout = std::chrono::seconds(8); ///< idle time before it gives up
+    std::size_t maxGreetingBytes = 1024; ///< the max frame size before the greeting
+    std::size_t maxWelcomeBytes = std::size_t{64} << 10; ///< the max size of a Welcome
+    std::size_t maxFrameBytes = std::size_t{32} << 20; ///< the max frame size after the greeting
+    std::size_t maxQueuedBytes = std::size_t{64} << 20; ///< the max size of the send queue
+    Duration greetingTimeout = std::chrono::seconds(5);
+    Duration pingInterval = std::chrono::seconds(2); ///< idle time before a Ping is sent
+    Duration idleTimeout = std::chrono::seconds(8); ///< idle time before the link is closed
     Duration closeTimeout = std::chrono::seconds(1); ///< time to write the last frames
 };
 
-/// A client or peer connected and sent its Hello. Answer with welcome() or reject().
+/// A client or peer has connected and sent its Hello. Respond with welcome() or reject().
 struct HelloReceived
 {
     Hello hello{};
@@ -50,13 +50,13 @@ struct FrameReceived
     Frame frame{};
 };
 
-/// The last event.
+/// The last event of a link.
 struct LinkEnded
 {
     std::string why{}; ///< one sentence
     std::optional<Rejection> rejected{}; ///< set when one side rejected the other
-    bool untrusted = false; ///< TLS refused a certificate or a version, on either side
-    bool closedByPeer = false; ///< in good order
+    bool untrusted = false; ///< true if TLS on either side refused a certificate or a version
+    bool closedByPeer = false; ///< true if the other side closed the connection without an error
 };
 
 using LinkEvent = std::variant<HelloReceived, WelcomeReceived, FrameReceived, LinkEnded>;
@@ -66,63 +66,69 @@ class LinkStateMachine
 public:
     enum class Phase : std::uint8_t {
         Greeting,
-        HelloReceived, ///< a Hello arrived and needs an answer
+        HelloReceived, ///< a Hello has arrived and awaits a response
         Open,
         Closing, ///< writing the last frames
         Ended,
     };
 
-    /// Call these when bytes can flow; with TLS, after the handshake.
+    /// Create the state machine once bytes can flow, which with TLS is after the handshake.
     static LinkStateMachine dialed(const LinkSettings&, Instant now, const Hello&);
     static LinkStateMachine accepted(const LinkSettings&, Instant now);
 
     // Input
 
-    /// The buffer for the next received bytes.
+    /// Returns the buffer to receive the next bytes into.
     std::span<char> receiveBuffer() { return m_reader.receiveBuffer(); }
     void onBytesReceived(Instant now, std::size_t count);
 
-    /// The next event; nothing when there are no more. A FrameReceived is valid until the next call
-    /// of space() or next().
+    /// Returns the next event, or nullopt if there is none. A FrameReceived is valid until the next
+    /// call of receiveBuffer() or next().
     std::optional<LinkEvent> next();
 
-    /// The socket failed.
+    /// Call this when the socket has failed.
     void onSocketError(std::string why);
 
-    /// While reading is suspended, idle time does not count. The link cannot see Pings then, so it
-    /// sends Pongs unasked, and the other side keeps the connection.
+    /// Suspends or resumes reading. While reading is suspended, the idle timeout does not run. The
+    /// link cannot see Pings during that time, so it sends unsolicited Pongs to keep the other side
+    /// from closing the connection.
     void setReading(Instant now, bool reading);
 
     // Output
 
-    /// The bytes to write next; may be empty. They stay valid until written().
+    /// Returns the bytes to write next, which may be empty. The bytes stay valid until
+    /// onBytesWritten().
     BytesView toWrite();
 
-    /// Returns true when the queue has become empty.
+    /// Call this after writing `count` bytes of toWrite(). Returns true if the queue has become
+    /// empty.
     bool onBytesWritten(Instant now, std::size_t count);
 
     [[nodiscard]] std::size_t queued() const { return m_filling.size() + m_writing.size() - m_at; }
 
-    /// Returns false, without any effect, when the link is not open or the queue is full.
+    /// Queues a frame. Returns false, without any effect, if the link is not open or the queue is
+    /// full.
     bool send(FrameKind, BytesView head, BytesView rest);
 
     void welcome(Instant now, Welcome);
     void reject(Instant now, const Rejected&);
 
-    /// Sends the reason, and ends when it is written or after a time-out.
+    /// Sends the reason to the other side. The link ends once the reason is written, or after a
+    /// timeout.
     void close(Instant now, const std::string& why);
 
     // Time
 
-    /// When tick() must be called at the latest; nothing after the end.
+    /// Returns the latest time at which tick() must be called, or nullopt once the link has ended.
     [[nodiscard]] std::optional<Instant> due() const;
     void tick(Instant now);
 
     [[nodiscard]] Phase phase() const { return m_phase; }
     [[nodiscard]] std::uint32_t version() const { return m_version; }
 
-    /// The shortest of the last round trips, so that a full queue or a busy moment does not count.
-    /// The side that dials measures its greeting, and both measure their Pings. 0: not known.
+    /// Returns the shortest of the recent round trips, so that a full queue or a busy moment does
+    /// not distort the result. The dialing side measures the greeting, and both sides measure their
+    /// Pings. Returns 0 if unknown.
     [[nodiscard]] Duration roundTrip() const;
 
 private:
@@ -147,17 +153,17 @@ private:
     Instant m_now;
     Instant m_phaseSince;
     Instant m_heard;
-    Instant m_keptAlive{}; ///< when it last sent a Pong unasked
+    Instant m_keptAlive{}; ///< when the last unsolicited Pong was sent
     std::optional<Instant> m_pinged;
-    std::optional<Instant> m_asked; ///< when the Hello or the Ping that has no answer yet was sent
-    std::array<Duration, 3> m_roundTrips{}; ///< the newest first; 0: none
+    std::optional<Instant> m_asked; ///< when the pending Hello or Ping was sent
+    std::array<Duration, 3> m_roundTrips{}; ///< newest first; 0 for an unused slot
     bool m_reading = true;
     std::uint32_t m_version = 0;
     std::optional<LinkEnded> m_ended; ///< the reason for the end, until it has been reported
 };
 
-/// When to reconnect after a failure: quickly at first, then with growing, randomised pauses, and
-/// with a long pause after a rejection.
+/// Computes the delay before reconnecting after a failure. Delays start short, then grow and are
+/// randomised. A rejection causes a long delay.
 class RedialBackoff
 {
 public:
@@ -165,7 +171,7 @@ public:
     {
         Duration initialDelay = std::chrono::milliseconds(20);
         Duration maxDelay = std::chrono::seconds(1);
-        Duration rejectedDelay = std::chrono::seconds(5); ///< after a rejection
+        Duration rejectedDelay = std::chrono::seconds(5);
     };
 
     RedialBackoff() = default;
@@ -174,7 +180,7 @@ public:
     {
     }
 
-    /// How long to wait before the next attempt.
+    /// Returns how long to wait before the next attempt.
     Duration nextDelay(Dice&, bool wasRejected);
     void reset() { m_failures = 0; }
 

@@ -6,15 +6,16 @@
 
 namespace lightcone::real::cluster {
 
-/// A time in which a node read no requests, because it was paused or stood still.
+/// An interval in which a node read no requests, because the node was paused or stalled.
 struct Interruption
 {
     Instant from{};
     Instant to{};
 };
 
-/// The age of each request on one connection: what its client says, plus its time in the socket
-/// while the node was interrupted. No clocks of two machines are compared.
+/// Computes the age of each request on one connection: the age that the client reports, plus the
+/// time that the request waited in the socket while the node was interrupted. Clocks of different
+/// machines are never compared.
 class RequestAges
 {
 public:
@@ -23,8 +24,9 @@ public:
     {
     }
 
-    /// `lastArrival` returns when the newest bytes reached the socket. A request waited at least
-    /// since then; that is all that is known of a client before wire 4.
+    /// Returns the age of a request that is read now. `lastArrival` returns when the newest bytes
+    /// reached the socket. The request has waited at least since then, and nothing more is known
+    /// for a client before wire version 4.
     template <class LastArrival>
     Duration ageOf(const RequestHeader& header, Instant now, const Interruption& newest,
                    LastArrival lastArrival)
@@ -41,7 +43,7 @@ public:
     }
 
 private:
-    Instant m_arrived; ///< of the previous request
+    Instant m_arrived; ///< the arrival time of the previous request
 };
 
 } // namespace lightcone::real::cluster

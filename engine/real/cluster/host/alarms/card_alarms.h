@@ -8,13 +8,15 @@
 
 namespace lightcone::real::cluster {
 
-/// Finds the conditions that a protocol's card states about a node, such as a parked saga.
+/// Checks a node's state for the alarm conditions that the protocol's card defines, such as a
+/// parked saga.
 class CardAlarms
 {
 public:
     CardAlarms(const node::Card&, const node::Setup&);
 
-    /// Reads the state twice a second, or less often if that would take over 1 % of the time.
+    /// Evaluates the conditions twice a second, or less often if the evaluation would take more
+    /// than 1 % of the time.
     void tick(const node::Node&, Instant now);
     void addTo(NodeStatus&) const;
 
@@ -23,7 +25,8 @@ private:
     {
         node::EpisodeCard card;
         Duration after{};
-        std::map<std::string, Instant> since{}; ///< by what tells its cases apart
+        /// When each case of the condition was first seen, by the key that distinguishes the cases.
+        std::map<std::string, Instant> since{};
     };
 
     void evaluateRule(AlarmRule&, const node::Node&, Instant now);

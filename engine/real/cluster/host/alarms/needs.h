@@ -6,8 +6,9 @@
 
 namespace lightcone::real::cluster {
 
-/// The members without which a cluster cannot serve, by the rows of its card. Each object has
-/// `among`, their names, and `count`. A member of the first must reach that many of each.
+/// Returns the quorums that the cluster needs in order to serve requests, as the protocol's card
+/// defines them. Each object has `among` (member names) and `count`. A member of the first object
+/// must reach `count` members of each object.
 boost::json::array quorumRequirementsJson(const node::Card&, const node::Setup&);
 
 } // namespace lightcone::real::cluster

@@ -6,21 +6,22 @@
 #include <string>
 #include <vector>
 
-/// The parameters that a data directory belongs to.
+/// Returns the protocol parameters that a data directory is tied to.
 namespace lightcone::real::cluster {
 
 FolderParameters fixedParametersOf(const node::Protocol&, const node::Setup&);
 
-/// "'q1'", or "the steps of buy in 'script'".
+/// Formats a parameter's name for messages: "'q1'", or "the steps of buy in 'script'".
 std::string parameterText(const node::FixedParameter&);
 
-/// The changes that this disk cannot follow by itself, the worst first. Each text names both values
-/// and the harm.
+/// Returns the parameter changes that the data on this disk cannot safely follow, the worst first.
+/// Each change's text names both values and the impact.
 std::vector<node::Reconfiguration> harmfulChanges(const node::Protocol&, const node::Disk&,
                                                   const FolderParameters& before,
                                                   const FolderParameters& now);
 
-/// Fails if the locked directory cannot follow the setup's parameters. Otherwise it keeps them.
+/// Fails if the directory's data is incompatible with the setup's parameters. Otherwise stores
+/// those parameters in the directory. The directory must be locked.
 Result<void> checkParameters(Filesystem&, const std::string& directory, const node::Protocol&,
                              const node::Setup&, const node::Disk&);
 

@@ -12,8 +12,9 @@
 
 namespace lightcone::real::cluster {
 
-/// The injected faults that still act on one node, and what ends each. They outlive the connection
-/// of their operator, so the node has to tell the next one.
+/// Tracks the injected faults that are still active on one node, and how to end each. A fault
+/// outlives the connection of the operator who injected it, so the node must be able to report the
+/// fault to the next operator.
 class FaultLedger
 {
 public:
@@ -22,26 +23,30 @@ public:
     {
     }
 
-    /// The node has applied this fault, and its network is now as given. `told` has no ending yet.
+    /// Records a fault that the node has applied. The network argument is the state after the
+    /// fault. `reported.ending` is not filled in yet.
     void recordFault(const Fault&, FaultInForce reported, const faults::network::Network&,
                      const node::Setup&);
 
-    /// What ends the fault that has this line, unless it is a message rule.
+    /// Returns the fault that undoes the active fault with this scenario line. Returns nullopt if
+    /// there is no such fault, or if it is a message rule.
     [[nodiscard]] std::optional<Fault> undoFaultFor(const std::string& line) const;
 
-    /// What heals only the links that this fault still cuts here, each with its line.
+    /// Returns the Heal faults, each with its scenario line, that heal exactly the links which the
+    /// fault with this line still cuts on this node.
     [[nodiscard]] std::vector<std::pair<faults::network::Heal, std::string>>
     healsOf(const std::string& line, const node::Setup&) const;
 
     void addTo(NodeStatus&, const faults::network::Network&, const node::Setup&) const;
 
 private:
-    /// One thing that a fault sets. A fault lasts until later ones have set all of its things.
+    /// One setting that a fault changes, such as the latency of a link. A fault stays active until
+    /// later faults have overwritten all of its settings.
     struct Setting
     {
         enum class Kind : std::uint8_t { Pause, Skew, Drift, Disk, Cut, Latency, Loss };
         Kind kind = Kind::Pause;
-        NodeId from{}; ///< none for the node itself, and for the whole network
+        NodeId from{}; ///< unset for a setting of the node itself or of the whole network
         NodeId to{};
         friend bool operator==(const Setting&, const Setting&) = default;
     };

@@ -10,17 +10,18 @@
 
 namespace lightcone::real::cluster {
 
-/// Exists from the first write of `lightcone-cli restore` to its last. As a key of the store, it
-/// survives crashes and reaches each member ahead of the restored keys.
+/// This key exists in the store from the first write of `lightcone-cli restore` to the last. As an
+/// ordinary key, it survives crashes and reaches each member before the restored keys.
 constexpr std::string_view restoreKey = "lightcone-unfinished-restore";
 
-/// The value of restoreKey that admits these clients.
+/// Returns the value of restoreKey that admits these clients.
 std::string restoreValue(const std::vector<NodeId>& clients);
 
-/// Why a cluster that has restoreKey serves nobody, and the ways out.
+/// Returns the message that explains why a cluster with restoreKey refuses requests, and how to
+/// resolve that.
 std::string whyRestoreIsUnfinished();
 
-/// Keeps clients away from a store that has only a part of a snapshot.
+/// Keeps clients away from a store into which a snapshot has been only partly restored.
 class RestoreFence
 {
 public:
@@ -28,18 +29,19 @@ public:
 
     [[nodiscard]] bool isClosed(const node::Node& node) const { return valueIn(node) != nullptr; }
 
-    /// A closed fence admits the clients of the restore, requests for restoreKey itself, and
-    /// requests without a key.
+    /// Returns whether the request may pass. A closed fence admits only the restore's own clients,
+    /// requests for restoreKey itself, and requests without a key.
     bool admitsRequest(const node::Node&, RequestId, const node::Payload& request);
 
-    /// A new leader takes requests before it has applied its log, so it may find restoreKey later.
+    /// Returns whether the reply may be sent. Replies are checked too, because a new leader accepts
+    /// requests before it has applied its log, and so may find restoreKey only later.
     bool admitsReply(const node::Node&, RequestId);
 
 private:
     [[nodiscard]] const std::string* valueIn(const node::Node&) const;
 
     const node::Replicated* m_replicated;
-    std::set<RequestId> m_admitted; ///< unanswered requests of other clients than the restore's
+    std::set<RequestId> m_admitted; ///< pending requests of clients other than the restore's
 };
 
 } // namespace lightcone::real::cluster

@@ -12,19 +12,19 @@
 
 namespace lightcone::real::support::hosting {
 
-/// No time of a run is longer, so that sums of times cannot overflow.
+/// The upper limit for any time in a run, so that sums of times cannot overflow.
 constexpr Duration longestTime = std::chrono::hours(24);
 
-/// Reads a line that a person gives while the programs run.
+/// Parses a scenario line that the user enters while the programs are running.
 Result<scenario::parser::Statement> parseUserCommand(std::string_view line);
 
-/// Why a node with this life cannot be crashed, restarted, paused or resumed; nothing if it can,
-/// and for other actions.
+/// Returns why a crash, restart, pause or resume is not possible in the node's current state.
+/// Returns nullopt if the action is possible, or is of another kind.
 std::optional<std::string> whyInvalidInNodeState(const sim::Action&,
                                                  const std::function<std::string(NodeId)>& nameOf,
                                                  const std::function<trace::Life(NodeId)>& lifeOf);
 
-/// The network's rules as a scenario writes them.
+/// Returns the network's message rules as scenario lines.
 std::vector<std::string> ruleLinesOf(const faults::network::Network&, const describe::NodeNames&);
 
 } // namespace lightcone::real::support::hosting

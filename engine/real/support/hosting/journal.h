@@ -18,11 +18,11 @@ class Journal
 public:
     explicit Journal(trace::RunInfo);
 
-    /// The time of the input that is being handled, since the run began.
+    /// Returns the time of the input that is being handled, measured from the start of the run.
     [[nodiscard]] Instant now() const { return m_now; }
 
-    /// The same without the time in which the run waited for a person. Time-outs and schedules use
-    /// it.
+    /// Like now(), but excludes the time in which the run waited for the user. Timeouts and
+    /// schedules use this time.
     [[nodiscard]] Instant activeTime() const { return m_activeTime; }
 
     void setTime(Instant now, Instant played)
@@ -31,22 +31,22 @@ public:
         m_activeTime = played;
     }
 
-    /// Continues in a new trace with the same events and this description.
+    /// Switches to a new trace that has the same events and the given description.
     void setAbout(trace::RunInfo);
 
-    /// Records the event now.
+    /// Records the event at the current time.
     EventId add(trace::Event);
 
-    /// Colours the node's lane by this role and epoch from the newest event on.
+    /// Colours the node's timeline lane by this role and epoch, from the newest event on.
     void recordRole(NodeId node, const describe::Value& role, const describe::Value& epoch)
     {
         m_lanes.recordStep(last(), node, role, epoch);
     }
 
-    /// Records a verdict that does not hold. rule: its place on the card.
+    /// Records the verdict of a rule that does not hold. `rule` is the rule's index on the card.
     EventId recordVerdict(const analysis::checkers::Verdict&, std::size_t rule);
 
-    /// An event whose payload is a text.
+    /// Records an event whose payload is text.
     EventId addTextEvent(trace::Kind, NodeId, EventId cause, std::string text,
                          std::uint16_t tag = 0, std::uint8_t detail = 0);
 

@@ -10,27 +10,29 @@
 
 namespace lightcone::real::support::hosting {
 
-/// Runs the lines of a scenario on processes. Programs and real systems complete the port.
+/// Runs the lines of a scenario against real processes. The subclasses for user programs and for
+/// real systems implement the rest of the RunPort.
 class RealTimeScript : public scenario::interpreter::RunPort
 {
 public:
-    /// The journal must outlive it.
+    /// The journal must outlive this object.
     RealTimeScript(std::vector<scenario::parser::PlannedLine>, Journal&);
 
-    /// The nodes are ready: times count from now.
+    /// Call this when the nodes are ready. The scenario's times count from this moment.
     void begin() { m_begin = m_journal->activeTime(); }
 
-    /// Judges the open queries, and runs the lines whose time has come.
+    /// Evaluates the pending queries, and runs the lines that are due.
     void runDueLines();
 
-    /// The played time at which serve() is due without a new event.
+    /// Returns the Journal::activeTime() at which runDueLines() must be called if no new event
+    /// occurs.
     [[nodiscard]] Instant due() const;
     [[nodiscard]] bool done() const { return m_script.isDone(); }
 
-    /// Leaves out the lines that have not begun.
+    /// Skips the lines that have not started.
     void skipRemainingLines();
 
-    /// Judges what is still open.
+    /// Ends the script, and evaluates the queries that are still pending.
     void finish();
 
     [[nodiscard]] std::vector<scenario::interpreter::LineReport> lines() const
@@ -60,7 +62,7 @@ private:
     std::optional<Instant> m_begin;
     bool m_finished = false;
     trace::ClusterState m_state;
-    std::optional<analysis::query::RecordedCluster> m_nodes; ///< of m_state
+    std::optional<analysis::query::RecordedCluster> m_nodes; ///< a view of m_state
 };
 
 } // namespace lightcone::real::support::hosting

@@ -10,8 +10,9 @@
 
 namespace lightcone::real::support::hosting {
 
-/// Writes the run up to that event to a .lightcone file. A run that is cut short lacks its last
-/// verdicts, so the file gets those of `checks` that neither hold nor are recorded.
+/// Writes the run up to the event `last` to a .lightcone file. A run that is cut short lacks its
+/// final verdicts, so the file also gets the verdicts of `checks` that do not hold and are not yet
+/// recorded.
 Result<void> save(const trace::LoggedStates&, EventId last, const std::string& path,
                   const std::vector<analysis::checkers::Check>& checks = {}, const Progress& = {});
 

@@ -7,7 +7,7 @@
 
 namespace lightcone::real::support::process {
 
-/// Splits what a program writes into lines.
+/// Splits a program's output into lines.
 class LineSplitter
 {
 public:
@@ -18,10 +18,12 @@ public:
 
     void add(std::string_view bytes) { m_text += bytes; }
 
-    /// The next complete line without its end; nothing while there is none.
+    /// Returns the next complete line without its line ending, or nullopt if no complete line is
+    /// available.
     std::optional<std::string> next();
 
-    /// After next() has returned nothing: whether the unfinished line is longer than allowed.
+    /// Returns true if the unfinished line exceeds the limit. Call this after next() has returned
+    /// nullopt.
     [[nodiscard]] bool tooLong() const { return m_text.size() - m_begin > m_longest; }
 
     /// Returns the unfinished line and starts a new one.
@@ -30,7 +32,7 @@ public:
 private:
     std::string m_text;
     std::size_t m_begin = 0;
-    std::size_t m_searched = 0; ///< there is no end of a line between m_begin and here
+    std::size_t m_searched = 0; ///< there is no line ending between m_begin and this index
     std::size_t m_longest;
 };
 

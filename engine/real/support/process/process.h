@@ -47,12 +47,13 @@ private:
     int m_number = -1;
 };
 
-/// A small process that kills all programs, and what they have started, when this process ends in
-/// any way, even by SIGKILL. Create it before the first program.
+/// A small helper process that kills all programs and their descendants when this process ends in
+/// any way, even by SIGKILL. Create the watchdog before starting the first program.
 class Watchdog
 {
 public:
-    /// folder: is removed afterwards, with all that it holds; empty: none.
+    /// The watchdog removes `folder` with all its content after killing the programs. `folder` may
+    /// be empty.
     explicit Watchdog(const std::string& folder);
     Watchdog()
         : Watchdog(std::string())
@@ -72,12 +73,13 @@ private:
     int m_id = -1;
 };
 
-/// A running program. What it writes is read in lines. It ends with this object.
+/// A running program, whose output is read line by line. Destroying this object ends the program.
 class Process
 {
 public:
-    /// The calling thread must live as long as the program, because the system kills the program
-    /// when that thread ends. A program that starts no others needs no watchdog.
+    /// Starts the program. The calling thread must live as long as the program, because the system
+    /// kills the program when that thread ends. A program that starts no child processes needs no
+    /// watchdog.
     static Result<std::unique_ptr<Process>> start(const Program&, const Watchdog* = nullptr);
 
     Process(const Process&) = delete;
@@ -89,16 +91,17 @@ public:
     /// Writes to the program's stdin. Bytes that do not fit in the pipe are buffered.
     void send(std::string_view text);
 
-    /// The bytes that the program has not read yet, without those in the pipe.
+    /// Returns the number of bytes that are buffered for stdin and have not entered the pipe yet.
     [[nodiscard]] std::size_t unsentBytes() const { return m_unsent.size(); }
 
-    std::optional<std::string> nextLine(); ///< of its stdout
-    std::optional<std::string> nextStderrLine(); ///< of its stderr; long lines come in parts
+    std::optional<std::string> nextLine(); ///< reads from stdout
+    std::optional<std::string> nextStderrLine(); ///< long lines are returned in parts
 
-    /// All of its stdout that has arrived, also a part of a line.
+    /// Returns all stdout output that has arrived, including an unfinished line.
     std::string takeOutput() { return m_lines.takeRest(); }
 
-    /// After nextLine() has returned nothing: its line is longer than allowed.
+    /// Returns true if the unfinished stdout line exceeds the limit. Call this after nextLine() has
+    /// returned nullopt.
     [[nodiscard]] bool hasOverlongLine() const { return m_lines.tooLong(); }
 
     void pause() const; ///< SIGSTOP
@@ -108,17 +111,19 @@ public:
     struct ExitStatus
     {
         int status = 0;
-        int signal = 0; ///< 0 if it ended by itself
+        int signal = 0; ///< 0 if the program exited by itself
     };
 
-    /// How the program exited. Available only when all its output can be read.
+    /// Returns how the program exited. The status is available only once all of the program's
+    /// output can be read.
     [[nodiscard]] const std::optional<ExitStatus>& exitStatus() const { return m_exitStatus; }
 
-    /// Waits until a program writes output or exits, at most for the given time.
+    /// Waits until one of the programs writes output or exits, but no longer than `maximum`.
     static void wait(std::span<Process* const>, Duration maximum);
 
     static constexpr std::size_t longestLine = std::size_t{16} << 20;
-    static constexpr std::size_t longestStderrLine = std::size_t{1} << 20; ///< a state is one line
+    /// Large, because a program writes its whole state as one line.
+    static constexpr std::size_t longestStderrLine = std::size_t{1} << 20;
 
 private:
     Process(int id, const Watchdog*, Descriptor input, Descriptor output, Descriptor errors);
@@ -130,7 +135,8 @@ private:
     int m_id;
     const Watchdog* m_watchdog;
     std::time_t m_started = std::time(nullptr) - 1;
-    mutable std::vector<int> m_paused; ///< the sessions of its family that the watchdog knows too
+    /// The sessions of paused descendants, which have been registered with the watchdog too.
+    mutable std::vector<int> m_paused;
     Descriptor m_input;
     Descriptor m_output;
     Descriptor m_errors;

@@ -8,10 +8,12 @@
 
 namespace lightcone::real::support::process {
 
-/// What is wrong with the first line of a file that the system refuses to start.
+/// Returns what is wrong with the first line of a script that the system refuses to start, or
+/// nullopt if no problem is found.
 std::optional<std::string> diagnoseScript(const std::filesystem::path&);
 
-/// What is wrong with a script that env or a shell has given up on, with that exit status.
+/// Returns what is wrong with a script that `env` or a shell has abandoned with this exit status,
+/// or nullopt if no problem is found.
 std::optional<std::string> diagnoseScriptExit(const Program&, int status);
 
 } // namespace lightcone::real::support::process

@@ -14,43 +14,48 @@ namespace lightcone::real::logs {
 struct DetectedFormat
 {
     enum class Status : std::uint8_t {
-        Known, ///< importRuns() reads it
-        Unknown, ///< text of which only the form is guessed: importRuns() takes that, so ask first
-        Unreadable, ///< `title` still names it, if anything does
+        Known, ///< importRuns() can read the inputs
+        /// Text whose line format is only a guess; importRuns() would use the guess, so ask the
+        /// user first.
+        Unknown,
+        Unreadable, ///< `title` still names the format, if it is recognised
     };
     Status status = Status::Unreadable;
-    std::string format{}; ///< Importer::id; "text" takes a mapping
-    std::string title{}; ///< after "this is": "a Zipkin trace"
+    std::string format{}; ///< an Importer::id; the format "text" needs a mapping
+    std::string title{}; ///< completes "this is …": "a Zipkin trace"
 };
 
-/// The format that fits the inputs best.
+/// Returns the format that fits the inputs best.
 DetectedFormat recognise(std::span<const InputFile>);
 
 struct ImportOptions
 {
-    std::optional<Mapping> mapping{}; ///< reads all inputs by it, whatever their format
-    std::string format{}; ///< an Importer::id or a preset; empty: by content
+    /// If set, all inputs are read with this mapping, whatever their format.
+    std::optional<Mapping> mapping{};
+    /// An Importer::id or a preset's name; empty to detect the format from the content.
+    std::string format{};
 };
 
-/// What Options::format may be.
+/// Returns the valid values of ImportOptions::format.
 std::vector<std::string> formatNames();
 
-/// All runs of the inputs, at least one; ImportReport::name tells them apart. The error is
-/// "cancelled" if the work was.
+/// Imports all runs in the inputs. There is at least one run, and ImportReport::name tells the runs
+/// apart. Fails with the error "cancelled" if the import was cancelled.
 Result<std::vector<ImportedRun>> importRuns(std::span<const InputFile>, const ImportOptions& = {},
                                             const Progress& = {});
 
-/// The first run of the first `lines` lines of each input; some milliseconds for 2,000.
+/// Imports the first `lines` lines of each input, and returns the first run. Takes a few
+/// milliseconds for 2,000 lines.
 Result<ImportedRun> preview(std::span<const InputFile>, const Mapping&, std::size_t lines);
 
-/// The mappings that are built in.
+/// Returns the built-in mappings.
 std::vector<Mapping> presets();
 
-/// The preset that reads the inputs, or else a guess of time, node, topic and text. In a log of
-/// Raft, it infers what that leaves unread.
+/// Returns the preset that can read the inputs, or else a mapping that guesses the time, node,
+/// topic and text of each line. For a Raft log, also infers what that mapping leaves unparsed.
 Mapping proposeMapping(std::span<const InputFile>);
 
-/// A word of a line, and what it means. Offsets are bytes of Sample::text.
+/// A word of a log line, and its meaning. The offsets are bytes of SampleLine::text.
 struct WordMeaning
 {
     std::string meaning;
@@ -58,7 +63,7 @@ struct WordMeaning
     std::size_t end = 0;
 };
 
-/// A line, and how a mapping reads it.
+/// A log line, and how a mapping parses it.
 struct SampleLine
 {
     std::string file;
@@ -66,14 +71,15 @@ struct SampleLine
     std::string text{}; ///< without a prefix of journalctl, docker compose or kubectl
     bool understood = false;
     std::vector<WordMeaning> words{};
-    std::uint64_t alike = 1; ///< lines that differ from it only in numbers
+    std::uint64_t alike = 1; ///< the number of lines that are equal to this one except for numbers
 };
 
-/// One line of each kind among the first few thousand, in their order.
+/// Returns one sample of each kind of line among the first few thousand lines, in input order.
 Result<std::vector<SampleLine>> sampleLines(std::span<const InputFile>, const Mapping&,
                                             std::size_t maximum);
 
-/// The mapping that also knows what this word of the line means, there and in lines like it.
+/// Returns the mapping, extended so that the word has the given meaning in this line and in similar
+/// lines.
 Result<Mapping> assignWordMeaning(const Mapping&, std::string_view line, const WordMeaning&);
 
 } // namespace lightcone::real::logs

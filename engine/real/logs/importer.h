@@ -12,23 +12,24 @@ namespace lightcone::real::logs {
 /// How well an input fits a format.
 enum class FormatMatch : std::uint8_t {
     No,
-    Companion, ///< it is read together with files that fit better: `results.edn`
-    Possible, ///< any text, for patterns
-    Likely, ///< a preset of patterns reads it
+    Companion, ///< the input is read together with files that fit better: `results.edn`
+    Possible, ///< any text, which the pattern importer can try
+    Likely, ///< one of the preset mappings can read the input
     Sure,
 };
 
 struct ImportJob
 {
-    std::span<const InputFile> inputs; ///< those that fit the format, at least one
+    std::span<const InputFile> inputs; ///< the inputs that fit the format; at least one
     const Progress& progress; ///< from 0 to 1 for this job
-    const Mapping* mapping = nullptr; ///< only for the importer of patterns
+    const Mapping* mapping = nullptr; ///< only for the pattern importer
 
-    /// Call this every few thousand lines. Reports the first half of the progress, and returns
-    /// false if the work was cancelled: then return cancelled().
+    /// Reports the progress of reading, which is the first half of the job. Call it every few
+    /// thousand lines. Returns false if the job was cancelled; the importer must then return
+    /// cancelled().
     [[nodiscard]] bool reportProgress(std::size_t input, std::size_t offset) const;
 
-    /// For RunBuilder::finish(): the second half.
+    /// Returns the Progress to pass to RunBuilder::finish(), which is the second half of the job.
     [[nodiscard]] Progress finishProgress() const;
 };
 
@@ -37,20 +38,20 @@ inline Error cancelled()
     return fail("cancelled");
 }
 
-/// A format. importers.cpp has a row for each.
+/// The importer of one format. importers.cpp has a row for each format.
 struct Importer
 {
     std::string_view id; ///< for `--format`: "etcd"
-    std::string_view title; ///< after "this is": "a log of etcd"
+    std::string_view title; ///< completes "this is …": "a log of etcd"
 
-    /// Looks at the content, mostly at Input::head(). It is not asked about binary inputs.
+    /// Rates an input by its content, mostly by InputFile::head(). Is not called for binary inputs.
     FormatMatch (*recognise)(const InputFile&);
 
-    /// At least one run.
+    /// Imports the job's inputs. Returns at least one run.
     Result<std::vector<ImportedRun>> (*read)(const ImportJob&);
 };
 
-/// Of those that fit equally well, the first is taken.
+/// Returns all importers. If several fit an input equally well, the first in this list is used.
 std::span<const Importer> importers();
 
 } // namespace lightcone::real::logs

@@ -5,9 +5,9 @@
 
 namespace lightcone::real::logs {
 
-/// The functions that read other people's files, for a program that loads them with
-/// modules::load(). Any thread may call them. import.h, input/input.h and text/mapping.h describe
-/// them.
+/// The functions that import logs, histories and traces of other tools, for a program that loads
+/// this module with modules::load(). Any thread may call them. They are documented in import.h,
+/// input/input.h and text/mapping.h.
 struct Module
 {
     static constexpr const char* name = "logs";

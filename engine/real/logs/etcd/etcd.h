@@ -4,11 +4,11 @@
 
 namespace lightcone::real::logs {
 
-/// The logs of etcd members, and of other programs that use its Raft library.
+/// Recognises the logs of etcd members, and of other programs that use etcd's Raft library.
 FormatMatch recogniseEtcd(const InputFile&);
 Result<std::vector<ImportedRun>> readEtcd(const ImportJob&);
 
-/// False if the job was cancelled.
+/// Reads etcd's lines into the MemberLog. Returns false if the job was cancelled.
 bool readEtcdLines(MemberLog&);
 
 } // namespace lightcone::real::logs

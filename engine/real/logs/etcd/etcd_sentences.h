@@ -7,36 +7,36 @@
 
 namespace lightcone::real::logs {
 
-/// A sentence of etcd's Raft library. Its nodes are still the ids as they are written.
+/// A parsed log message of etcd's Raft library. Nodes are still the ids as written in the log.
 struct EtcdRaftLine
 {
     std::string_view subject;
     std::string_view peer{};
-    std::optional<std::string_view> vote{}; ///< "0" is nobody
+    std::optional<std::string_view> vote{}; ///< "0" means no vote
     std::optional<std::string_view> leader{};
     std::string_view lostLeader{};
-    std::string_view voters{}; ///< of a new configuration, as decimal numbers
+    std::string_view voters{}; ///< the voters of a new configuration, as decimal numbers
     RaftLineMeaning meaning{};
-    bool boots = false; ///< "newRaft", the last line of a start
+    bool boots = false; ///< true for "newRaft", the last line of a start
 };
 
-/// Nothing unless the text is such a sentence.
+/// Returns nullopt if the text is not a log message of etcd's Raft library.
 std::optional<EtcdRaftLine> parseEtcdRaftLine(std::string_view text);
 
-/// What a line of the server says of an election, with the id of its peer.
+/// What a line of the etcd server reveals about an election, with the id of the peer that it names.
 struct EtcdClue
 {
     ElectionClue clue = ElectionClue::None;
     std::string_view peer{};
 };
 
-/// text: the message, and behind it the fields of zap.
+/// Finds an election clue in `text`, which is the log message followed by zap's fields.
 EtcdClue readEtcdClue(std::string_view text);
 
-/// The same for a line of another program in the journal of the member's host.
+/// Finds an election clue in a line that another program wrote to the journal of the member's host.
 ElectionClue readHostJournalClue(std::string_view program, std::string_view text);
 
-/// The name that our own Raft has for a type of message: "MsgApp" is "AppendEntries".
+/// Returns Lightcone's Raft name for an etcd message type: "AppendEntries" for "MsgApp".
 std::string_view canonicalEtcdMessageName(std::string_view type);
 
 } // namespace lightcone::real::logs

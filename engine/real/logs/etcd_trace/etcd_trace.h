@@ -4,7 +4,7 @@
 
 namespace lightcone::real::logs {
 
-/// The trace that etcd/raft writes when it is built with the tag `with_tla`.
+/// Recognises the trace that etcd/raft writes when it is built with the tag `with_tla`.
 FormatMatch recogniseEtcdTrace(const InputFile&);
 Result<std::vector<ImportedRun>> readEtcdTrace(const ImportJob&);
 

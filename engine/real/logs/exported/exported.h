@@ -4,7 +4,7 @@
 
 namespace lightcone::real::logs {
 
-/// What `lightcone-cli export --format json` writes.
+/// Recognises the output of `lightcone-cli export --format json`.
 FormatMatch recogniseExported(const InputFile&);
 Result<std::vector<ImportedRun>> readExported(const ImportJob&);
 

@@ -4,14 +4,14 @@
 
 namespace lightcone::real::logs {
 
-/// The logs of programs that use hashicorp/raft: Consul, Nomad, Vault.
+/// Recognises the logs of programs that use hashicorp/raft: Consul, Nomad, Vault.
 FormatMatch recogniseHashicorp(const InputFile&);
 Result<std::vector<ImportedRun>> readHashicorp(const ImportJob&);
 
-/// False if the job was cancelled.
+/// Reads hashicorp/raft's lines into the MemberLog. Returns false if the job was cancelled.
 bool readHashicorpLines(MemberLog&);
 
-/// Whether the text begins with "[INFO]" or the like.
+/// Returns true if the text begins with a log level such as "[INFO]".
 bool isHashicorpLevel(std::string_view text);
 
 } // namespace lightcone::real::logs

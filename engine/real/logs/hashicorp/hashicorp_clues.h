@@ -6,18 +6,18 @@
 
 namespace lightcone::real::logs {
 
-/// The value of ` name=`, which may stand in quotes.
+/// Returns the value of the field ` name=` in the text. The value may be quoted.
 std::string_view hashicorpField(std::string_view text, std::string_view name);
 
-/// What a line of the library or of its program says of an election.
+/// What a line of hashicorp/raft, or of the program that embeds it, reveals about an election.
 struct HashicorpClue
 {
     ElectionClue clue = ElectionClue::None;
     std::string_view peer{}; ///< an id or an address
 };
 
-/// lower: the text in lower case. The sentences have kept their words through the versions, but
-/// not their case.
+/// Finds an election clue in a log message. `lower` is `text` in lower case: the library's versions
+/// use the same wording, but differ in case.
 HashicorpClue readHashicorpClue(std::string_view text, std::string_view lower);
 
 } // namespace lightcone::real::logs

@@ -6,22 +6,24 @@
 
 namespace lightcone::real::logs {
 
-/// Gets the path of a value, "msg.entries.0", and the value as it is written.
+/// Receives the path of a JSON value, such as "msg.entries.0", and the value's source text.
 using JsonVisitor = std::function<void(std::string_view path, std::string_view written)>;
 
-/// Visits each value inside a JSON object; an object or a list after its content. Numbers keep
-/// their digits, which a parser would round. False if the text is not one object, or nests deeper
-/// than limits::nesting.
+/// Visits each value inside a JSON object. A nested object or array is visited after its content.
+/// Numbers keep all their digits, which a parser would round. Returns false if the text is not a
+/// single object, or nests deeper than limits::nesting.
 bool visitJsonObject(std::string_view text, const JsonVisitor&);
 
-/// A string without its quotes and escapes; any other value as it is. The result points into
-/// `written`, or into `room` if there were escapes.
+/// Returns a JSON string without its quotes and escapes, and any other value unchanged. The result
+/// points into `written`, or into the buffer `room` if there were escapes.
 std::string_view unquoteJson(std::string_view written, std::string& room);
 
-/// JSON without the blanks between its parts. The result points into `room`.
+/// Returns the JSON text without whitespace between its tokens. The result points into the buffer
+/// `room`.
 std::string_view compactJson(std::string_view text, std::string& room);
 
-/// Where the first object begins whose first key begins so, with its quote; npos if none does.
+/// Returns the position of the first JSON object whose first key starts with `key`, or npos. `key`
+/// includes the opening quote.
 std::size_t findJsonObject(std::string_view text, std::string_view key);
 
 } // namespace lightcone::real::logs

@@ -10,7 +10,7 @@
 
 namespace lightcone::real::logs {
 
-/// A line that is not empty. The views point into the input.
+/// A non-empty line of an input. The views point into the input.
 struct TextLine
 {
     std::uint32_t number = 0; ///< from 1
@@ -18,63 +18,66 @@ struct TextLine
     std::string_view text{}; ///< without the prefix of journalctl, docker compose or kubectl
     std::string_view source{}; ///< the host, container or pod that the prefix names
     std::optional<Timestamp> stamp{}; ///< the prefix's time
-    bool isTruncated = false; ///< the input ends with this line, without a line end
-    std::string_view program{}; ///< that the journal names
+    bool isTruncated = false; ///< true if the input ends in this line, without a newline
+    std::string_view program{}; ///< the program that the journal's prefix names
 };
 
-/// Walks through the lines of an input.
+/// Iterates over the lines of an input.
 class LineIterator
 {
 public:
     explicit LineIterator(std::string_view text);
 
-    /// False at the end.
+    /// Reads the next line. Returns false at the end of the input.
     bool next(TextLine&);
 
-    /// The bytes that have been passed.
+    /// Returns the number of bytes consumed so far.
     [[nodiscard]] std::size_t offset() const { return m_offset; }
 
 private:
     std::string_view m_text;
     std::size_t m_offset = 0;
     std::uint32_t m_number = 0;
-    unsigned m_prefixes = 0; ///< the kinds that the first lines have
+    unsigned m_prefixes = 0; ///< the kinds of prefix that the first lines have
 };
 
-/// A short text that Lines counts as so many empty lines: "\r", which no input has otherwise, and
-/// the number.
+/// Returns a short marker that LineIterator counts as `count` empty lines. The marker is "\r",
+/// which occurs nowhere else in an input, followed by the number.
 std::string skippedLinesMarker(std::uint32_t count);
 
-/// The line without what was put around it on its way: indentation, the "> " of a quotation, the
-/// file name of `grep`, Docker's JSON, and a prefix that the input's first lines lack. The views
-/// may point into `room`.
+/// Returns the line without the wrappers that other tools have added: indentation, the "> " of a
+/// quotation, the file name from `grep`, Docker's JSON, and a prefix that the input's first lines
+/// do not have. The result's views may point into the buffer `room`.
 TextLine stripWrappers(TextLine, std::string& room);
 
-/// The text without what a program prints before it begins to write stamps. Such lines say nothing
-/// about the form of its log.
+/// Returns the text without the banner that a program prints before its first timestamp. A banner
+/// says nothing about the format of the log.
 std::string_view skipBanner(std::string_view text);
 
-/// The name in a prefix of any form: "node-1" for "15:04:05 [node-1] ". Empty if it has none.
+/// Returns the source's name in a line prefix of any form: "node-1" for "15:04:05 [node-1] ". The
+/// result is empty if the prefix has no name.
 std::string_view sourceInPrefix(std::string_view prefix);
 
-/// Whether `visit` returns true for a line with that text. It sees only the first few thousand.
+/// Returns true if `visit` accepts a line that contains `cue`. Only the first few thousand such
+/// lines are visited.
 bool anyLineWith(std::string_view text, std::string_view cue,
                  const std::function<bool(const TextLine&)>& visit);
 
-/// A number at the very end of an input has lost digits if it is far below those before it.
+/// Returns true if `last`, a number at the very end of an input, is so far below the earlier
+/// numbers that it must have lost digits.
 constexpr bool isTruncatedNumber(std::uint64_t last, std::uint64_t highestBefore)
 {
     return highestBefore >= 9 && last <= highestBefore / 10 + 1;
 }
 
-/// The remark for such a line.
+/// Returns the report's remark for an input whose last line is truncated.
 std::string truncationRemark(const InputFile&);
 
-/// Whether a program says with this line that it dies: a panic, a failed assertion, a signal.
+/// Returns true if the line reports that the program dies: a panic, a failed assertion or a signal.
 bool isFatalLine(std::string_view text);
 
-/// Whether the text looks like a part of a stack trace of Go, Java, Python or Rust, or is indented.
-/// Such a line belongs to the one before it.
+/// Returns true if the text is indented, or looks like part of a Go, Java, Python or Rust stack
+/// trace. Such a line belongs to the previous line.
 bool isContinuationLine(std::string_view text);
 
 } // namespace lightcone::real::logs

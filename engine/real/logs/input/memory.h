@@ -7,10 +7,10 @@
 
 namespace lightcone::real::logs {
 
-/// Names the file, and the limit of this process or machine.
+/// Returns an error that names the file, and the memory limit of this process or machine.
 Error outOfMemory(const std::string& file);
 
-/// The result of `work`, or that error.
+/// Returns the result of `work`, or outOfMemory() if `work` throws std::bad_alloc.
 template <class Work>
 auto catchOutOfMemory(const std::string& file, const Work& work) -> decltype(work())
 {

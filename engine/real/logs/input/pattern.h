@@ -10,15 +10,15 @@
 
 namespace lightcone::real::logs {
 
-/// A regular expression of PCRE2 whose time and memory for one search are bounded. It holds its
-/// last match, so each thread needs its own.
+/// A PCRE2 regular expression with bounded time and memory for each search. A Pattern stores its
+/// last match, so each thread needs its own instance.
 class Pattern
 {
 public:
-    /// Where `^` and `$` match. A search for a pattern with `^` is quicker with Text.
+    /// Where `^` and `$` match. A pattern with `^` is searched faster with Anchors::Text.
     enum class Anchors : std::uint8_t { EachLine, Text };
 
-    /// The error's column is in the pattern.
+    /// Compiles a pattern. The column of an error is a position in the pattern.
     static Result<Pattern> compile(std::string_view, Anchors = Anchors::EachLine);
     Pattern(Pattern&&) noexcept;
     Pattern& operator=(Pattern&&) noexcept;
@@ -30,20 +30,22 @@ public:
         unsigned number = 0;
     };
 
-    /// The named groups. Several may have one name.
+    /// Returns the named groups. Several groups may have the same name.
     [[nodiscard]] const std::vector<Group>& groups() const;
 
-    /// Searches the first limits::lineBytes. False also if the search was given up.
+    /// Searches the first limits::lineBytes of the text. Returns false if there is no match, or if
+    /// the search was aborted.
     bool search(std::string_view text);
 
-    /// Of the last match; 0 is the whole. Its data() is nullptr if the group took no part.
+    /// Returns a group of the last match; group 0 is the whole match. The result's data() is
+    /// nullptr if the group did not take part in the match.
     [[nodiscard]] std::string_view group(unsigned number) const;
     [[nodiscard]] std::string_view group(std::string_view name) const;
 
-    /// How many searches were given up, because they took too many steps.
+    /// Returns how many searches were aborted because they took too many steps.
     [[nodiscard]] std::size_t abortedSearches() const;
 
-    /// A pattern that matches just this text.
+    /// Returns a pattern that matches the text literally.
     static std::string escape(std::string_view);
 
 private:

@@ -8,42 +8,48 @@
 
 namespace lightcone::real::logs {
 
-/// A time as a log writes it.
+/// A time as written in a log.
 struct Timestamp
 {
-    /// What the stamp counts from.
+    /// The point in time that the timestamp counts from.
     enum class Origin : std::uint8_t { Anything, Midnight, NewYear, Epoch };
 
     Duration time{};
-    Duration resolution{1}; ///< its last digit: the true time may be up to this much later
+    /// The unit of the last digit; the true time may be up to this much later.
+    Duration resolution{1};
     Origin since = Origin::Anything;
-    std::optional<std::int8_t> zone{}; ///< that it states, in Quarters; `time` is then in UTC
+    /// The stated time zone, in QuarterHours; `time` is then in UTC.
+    std::optional<std::int8_t> zone{};
 };
 
-/// Stamps that count from NewYear have this leap year's calendar.
+/// Timestamps without a year (Origin::NewYear) use the calendar of this leap year.
 constexpr int yearOfYearless = 2000;
 
-/// Time zones differ by these.
+/// The unit in which time zones differ.
 using QuarterHours = std::chrono::duration<std::int64_t, std::ratio<900>>;
 
-/// No stamp is later: a day of the year 2116.
+/// The max timestamp: a day in the year 2116.
 constexpr Duration latestStamp(std::int64_t{1} << 62);
 
-/// Reads a date and time at the start of the text, and removes it: "2026-03-01T14:05:09.25+01:00",
-/// "2021/08/29 13:59:48", "2016-12-13 16:30:08,798", "10/13/2014 04:23:20.113", "Apr 29 10:17:50",
-/// "0429 10:17:50.1" (glog), "260429 10:17:50", "17:07:59.527067". Without a zone it is taken as
-/// UTC.
+/// Parses a date and time at the start of the text, and removes it from the text. Accepted forms:
+/// "2026-03-01T14:05:09.25+01:00", "2021/08/29 13:59:48", "2016-12-13 16:30:08,798", "10/13/2014
+/// 04:23:20.113", "Apr 29 10:17:50", "0429 10:17:50.1" (glog), "260429 10:17:50",
+/// "17:07:59.527067". A timestamp without a zone is taken as UTC.
 std::optional<Timestamp> takeTimestamp(std::string_view& text);
 
-/// The first such stamp that begins a word near the beginning of a line of any form.
+/// Returns the first timestamp that starts a word near the beginning of a line. The line may have
+/// any format; the timestamp has a form that takeTimestamp() accepts.
 std::optional<Timestamp> findTimestamp(std::string_view text);
 
-/// Where a stamp begins that ends exactly at `end`; npos if there is none.
+/// Returns the start of the timestamp that ends exactly at `end`, or npos if there is none.
 std::size_t timestampEndingAt(std::string_view text, std::size_t end);
 
-/// The whole text as such a time, or as a decimal number of `unit`s, without rounding. With a unit
-/// of zero, a number that can be a time since 1970 in s, ms, µs or ns is one; others are ms if they
-/// are whole (ns from 13 digits on), and s if not. A number may bring its unit: "12.5ms".
+/// Parses the whole text as a timestamp (see takeTimestamp()), or as a decimal number of `unit`s,
+/// without rounding. A number may state its own unit: "12.5ms".
+///
+/// If `unit` is zero, the unit is guessed. A number that is plausible as a time since 1970 in s,
+/// ms, µs or ns is read as that time. Other whole numbers are ms (ns from 13 digits on), and other
+/// numbers with a fraction are s.
 std::optional<Timestamp> parseTimestamp(std::string_view text, Duration unit = {});
 
 } // namespace lightcone::real::logs

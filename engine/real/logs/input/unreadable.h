@@ -6,20 +6,21 @@
 
 namespace lightcone::real::logs {
 
-/// A format that is known, and is no log.
+/// A recognised file format that is not a log.
 struct UnsupportedFormat
 {
-    std::string_view title{}; ///< after "this is"; empty if the format is not among them
+    std::string_view title{}; ///< completes "this is …"; empty if the format is not recognised
     std::string_view advice{};
 };
 
-/// By the first bytes of a file that is no text.
+/// Identifies the format of a binary file by its first bytes.
 UnsupportedFormat binaryFormatOf(std::string_view bytes);
 
-/// For an input that no importer has claimed.
+/// Identifies the format of an input that no importer accepts.
 UnsupportedFormat unreadableFormatOf(const InputFile&);
 
-/// Whether an unreadable input may also be a damaged history: it is empty, or any JSON or EDN.
+/// Returns true if an unreadable input could also be a damaged history: the input is empty, or is
+/// any JSON or EDN.
 bool mayBeHistory(const InputFile&);
 
 } // namespace lightcone::real::logs

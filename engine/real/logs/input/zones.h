@@ -7,10 +7,11 @@
 
 namespace lightcone::real::logs {
 
-/// Two loggers of one host may write its local time, one with the zone and one without. Where
-/// neighbours in a file show that, the rarer kind of stamp is read like the usual one.
+/// Two loggers on one host may both write local time, one with the time zone and one without. If
+/// neighbouring lines of a file show this, converts the rarer kind of timestamp to the usual kind.
 ///
-/// files: the stamps of each, in its order. They have a `zone` as in Stamp, and that `time`.
+/// `files` holds the timestamps of each file, in file order. A `Stamped` has a `zone` like
+/// Timestamp::zone, and the member that `time` points to.
 template <class Stamped>
 void reconcileTimeZones(const std::map<std::uint32_t, std::vector<Stamped*>>& files,
                         Duration Stamped::*time)

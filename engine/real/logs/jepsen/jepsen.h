@@ -5,11 +5,12 @@
 
 namespace lightcone::real::logs {
 
-/// Runs of Jepsen and Maelstrom: their folders, `history.edn`, `history.txt` or `jepsen.log`.
+/// Recognises runs of Jepsen and Maelstrom: their folders, `history.edn`, `history.txt` or
+/// `jepsen.log`.
 FormatMatch recogniseJepsen(const InputFile&);
 Result<std::vector<ImportedRun>> readJepsenRuns(const ImportJob&);
 
-/// What Maelstrom was asked for. Its log begins with its command line.
+/// Returns the options that Maelstrom ran with, from the command line at the start of its log.
 analysis::checkers::HistoryOptions maelstromOptionsOf(std::string_view log);
 
 } // namespace lightcone::real::logs

@@ -10,42 +10,43 @@
 
 namespace lightcone::real::logs {
 
-/// The files of one run of Jepsen, by their place among the job's inputs.
+/// The files of one Jepsen run, as indices into the job's inputs.
 struct JepsenFiles
 {
-    std::uint32_t history = 0; ///< the one that the operations are read from
+    std::uint32_t history = 0; ///< the file that the operations are read from
     std::optional<std::uint32_t> log{}; ///< jepsen.log
     std::optional<std::uint32_t> results{};
-    std::map<std::uint32_t, std::string> nodeLogs{}; ///< with their nodes
+    std::map<std::uint32_t, std::string> nodeLogs{}; ///< each log with the name of its node
 };
 
 enum class JepsenFileFormat : std::uint8_t { None, Log, Table, Maps };
 
-/// jepsen.log, history.txt or history.edn, by content.
+/// Detects from the content whether the input is a jepsen.log, history.txt or history.edn.
 JepsenFileFormat jepsenFormatOf(const InputFile&);
 
-/// Where the operations of a history stand in the run.
+/// Maps the operations of a Jepsen history to the events of the run.
 struct JepsenEventIndex
 {
-    std::string_view text; ///< the history, without a last line that is cut
-    std::map<std::uint64_t, EventRef>
-        events{}; ///< by their numbers in analysis::checkers::CheckedHistory
-    std::vector<std::pair<EventRef, EventRef>>
-        operations{}; ///< beginning and end, in the order of the first
-    std::optional<std::pair<Duration, Duration>>
-        span{}; ///< since 1970, if the history has that clock
+    std::string_view text; ///< the history, without a truncated last line
+    /// Keyed by the event's number in analysis::checkers::CheckedHistory.
+    std::map<std::uint64_t, EventRef> events{};
+    /// The start and end event of each operation, in the order of the starts.
+    std::vector<std::pair<EventRef, EventRef>> operations{};
+    /// The history's time range since 1970, if the history has wall-clock times.
+    std::optional<std::pair<Duration, Duration>> span{};
 };
 
-/// Adds the operations and faults. Nothing if the job was cancelled.
+/// Adds the history's operations and faults to the builder. Returns nullopt if the job was
+/// cancelled.
 std::optional<JepsenEventIndex> addJepsenHistory(const ImportJob&, const JepsenFiles&, RunBuilder&);
 
-/// Adds the lines of the nodes' own logs. False if the job was cancelled.
+/// Adds the lines of the nodes' own logs. Returns false if the job was cancelled.
 bool addNodeLogLines(const ImportJob&, const JepsenFiles&, const JepsenEventIndex&, RunBuilder&);
 
-/// Adds the verdict that `check` gives.
+/// Checks the history as the subcommand `check` does, and adds the verdict to the builder.
 void checkJepsenHistory(const ImportJob&, const JepsenFiles&, const JepsenEventIndex&, RunBuilder&);
 
-/// Turns what the nemesis reports into faults.
+/// Converts the operations of Jepsen's nemesis to fault events.
 class NemesisImporter
 {
 public:
@@ -54,7 +55,7 @@ public:
     {
     }
 
-    /// Returns the event of the line.
+    /// Adds one nemesis operation. Returns the event of its line.
     EventRef addOperation(const analysis::history::edn::Value& operation, EventLine);
 
 private:

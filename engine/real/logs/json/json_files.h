@@ -7,16 +7,16 @@
 
 namespace lightcone::real::logs {
 
-/// Gets a document, and adds to `unread` the parts of it that mean nothing.
+/// Receives one JSON document, and appends the parts that it cannot interpret to `unread`.
 using JsonDocumentReader =
     std::function<void(Json document, std::uint32_t input, std::vector<Json>& unread)>;
 
-/// Reads inputs that hold one JSON document each, or several in a row, and counts their lines. A
-/// line that is no JSON is passed over; only if the first document has a mistake, that is the
-/// error.
+/// Reads inputs that each hold one JSON document, or several in a row, and counts their lines.
+/// Lines that are not JSON are skipped. A syntax error fails the import only if it is in the first
+/// document.
 Result<void> readJsonDocuments(const ImportJob&, RunBuilder&, const JsonDocumentReader&);
 
-/// The one run of a builder.
+/// Finishes the builder, and returns its run as a list with one element.
 Result<std::vector<ImportedRun>> finishSingleRun(RunBuilder&, const ImportJob&);
 
 } // namespace lightcone::real::logs

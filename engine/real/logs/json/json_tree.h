@@ -12,7 +12,8 @@ namespace lightcone::real::logs {
 
 class JsonTree;
 
-/// A value in a JsonTree, or none. Asking none for anything gives none, so paths need no checks.
+/// A value in a JsonTree, or Kind::None for a missing value. Any look-up in a missing value returns
+/// a missing value, so chained look-ups need no checks.
 class Json
 {
 public:
@@ -25,24 +26,24 @@ public:
     [[nodiscard]] bool isArray() const { return kind() == Kind::Array; }
     explicit operator bool() const { return kind() > Kind::Null; }
 
-    /// False for an array or object in which the text ends.
+    /// Returns false for an array or object that is cut off by the end of the text.
     [[nodiscard]] bool isComplete() const;
 
-    /// The first member with that name.
+    /// Returns the first member with that name.
     Json operator[](std::string_view name) const;
 
-    [[nodiscard]] std::string_view name() const; ///< of a member, as written
-    [[nodiscard]] std::string_view raw() const; ///< as written; a text without its quotes
-    [[nodiscard]] std::string text() const; ///< the same, with a text's escapes resolved
+    [[nodiscard]] std::string_view name() const; ///< the key of an object's member, as written
+    [[nodiscard]] std::string_view raw() const; ///< the source text; a string without its quotes
+    [[nodiscard]] std::string text() const; ///< like raw(), but with a string's escapes resolved
     [[nodiscard]] bool isTrue() const { return raw() == "true"; }
 
-    /// A whole number from 0, also one that is written as a text.
+    /// Returns the value as a non-negative integer, even if it is written as a string.
     [[nodiscard]] std::optional<std::uint64_t> number() const;
 
-    [[nodiscard]] std::uint32_t line() const; ///< where it begins
+    [[nodiscard]] std::uint32_t line() const; ///< the line in which the value begins
     [[nodiscard]] std::uint32_t lastLine() const;
 
-    // A value is its own iterator over the elements or members of its parent.
+    // A Json is also the iterator over its parent's elements or members.
     [[nodiscard]] Json begin() const;
     [[nodiscard]] Json end() const;
     Json operator*() const { return *this; }
@@ -61,18 +62,19 @@ private:
     std::uint32_t m_index = 0;
 };
 
-/// Reads JSON without copying it. Unlike Boost.JSON it knows the line of each value, keeps the
-/// digits of numbers, and gives what there is of a text that is cut.
+/// Parses JSON without copying the text. Unlike Boost.JSON, it records the line of each value,
+/// keeps all digits of numbers, and returns the readable part of a truncated text.
 class JsonTree
 {
 public:
     static constexpr std::size_t maxValues = 50'000'000;
 
-    /// Reads the value at the start of the text, which must outlive it. Earlier values of this tree
-    /// become invalid. `line` is the number of the text's first line.
+    /// Parses the value at the start of the text. The text must outlive the value. Invalidates the
+    /// earlier values of this tree. `line` is the number of the text's first line.
     Result<Json> read(std::string_view text, std::uint32_t line = 1);
 
-    /// What follows the value, without blanks at its start, and the number of its first line.
+    /// rest() returns the text after the parsed value, without leading whitespace. line() returns
+    /// the number of the line in which that text starts.
     [[nodiscard]] std::string_view rest() const { return m_text.substr(m_at); }
     [[nodiscard]] std::uint32_t line() const { return m_line; }
 
@@ -85,14 +87,15 @@ private:
         std::uint32_t end = 0;
         std::uint32_t nameBegin = 0;
         std::uint32_t nameEnd = 0;
-        std::uint32_t next = 0; ///< the token after its children
+        std::uint32_t next = 0; ///< the index of the token after this token's children
         std::uint32_t line = 0;
         std::uint32_t lastLine = 0;
         Json::Kind kind = Json::Kind::None;
         bool whole = false;
     };
 
-    // Each returns false at a mistake, which m_expected names, and at the text's end.
+    // These functions return false at the end of the text, and on a syntax error, which m_expected
+    // then describes.
     bool readValue(Token, std::size_t depth);
     bool readChildren(char close, std::size_t depth);
     bool readText(std::uint32_t& begin, std::uint32_t& end);

@@ -10,9 +10,10 @@
 
 namespace lightcone::real::logs {
 
-/// Takes the lines of logs that grow. `log` is a log's Input::name, which also names its node if
-/// the lines do not: "logs/n1.log" or "n1". A log begins at any time, with the first call that
-/// names it. Safe on any thread.
+/// Receives the lines of growing logs. All functions are thread-safe.
+///
+/// `log` is the log's InputFile::name, such as "logs/n1.log" or "n1". It also names the node if the
+/// lines do not. The first call that names a log adds the log, and may come at any time.
 class LineSink
 {
 public:
@@ -21,18 +22,18 @@ public:
     LineSink& operator=(const LineSink&) = delete;
     virtual ~LineSink() = default;
 
-    /// Whole lines as they were read, each with its "\n", at most about a megabyte. It waits while
-    /// the import is too far behind, but not once the session is closing.
+    /// Appends whole lines as they were read, each with its "\n", at most about a megabyte per
+    /// call. Blocks while the import is too far behind, unless the session is closing.
     virtual void append(const std::string& log, std::string_view lines) = 0;
 
-    /// For the log's row in Snapshot::nodes. `why` is shown with any state.
+    /// Sets the state of the log's row in Snapshot::nodes. `why` is shown with any state.
     virtual void setState(const std::string& log, session::LiveNode::State, std::string why) = 0;
 
-    /// One sentence for the report of the run, such as that the log was rotated.
+    /// Adds one sentence to the run's report, such as that the log was rotated.
     virtual void remark(const std::string& log, std::string sentence) = 0;
 };
 
-/// Where the lines come from.
+/// Produces the lines of growing logs.
 class LineSource
 {
 public:
@@ -41,8 +42,8 @@ public:
     LineSource& operator=(const LineSource&) = delete;
     virtual ~LineSource() = default;
 
-    /// Passes on what is new, and waits up to about 50 ms if nothing is. One thread calls it again
-    /// and again. False if no line can come any more.
+    /// Passes new lines to the sink, or waits up to about 50 ms if there are none. One thread calls
+    /// it in a loop. Returns false when no more lines can come.
     virtual bool read(LineSink&) = 0;
 };
 
@@ -50,13 +51,14 @@ struct FollowOptions
 {
     ImportOptions import{};
 
-    /// `mostEvents` counts lines.
+    /// Here `maxEvents` counts lines.
     session::WatchSettings watch{.maxEvents = 50'000};
 };
 
-/// Returns at once, with an empty run. The session is also a LiveWatch. Its snapshot is `finished`
-/// when the source has ended and all lines are shown. While the lines cannot be imported,
-/// Snapshot::problem says why. The error is about the options.
+/// Starts a session that follows the source, and returns at once, with an empty run. The session is
+/// also a LiveWatch. Its snapshot is `finished` when the source has ended and all lines are shown.
+/// While the lines cannot be imported, Snapshot::problem gives the reason. Fails only if the
+/// options are invalid.
 Result<std::unique_ptr<session::Session>> followLines(std::unique_ptr<LineSource>,
                                                       const FollowOptions&);
 

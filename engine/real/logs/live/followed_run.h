@@ -12,24 +12,28 @@
 
 namespace lightcone::real::logs {
 
-/// One import of logs that grow, with the line of each event.
+/// One import of growing logs, with the log line of each event.
 struct FollowedRun
 {
     FollowedRun(ImportedRun, std::span<const InputFile>);
 
-    /// The first run that no other one follows in a log.
+    /// Returns the current run: the first run that is not followed by another run in any of its
+    /// logs.
     static FollowedRun currentOf(std::vector<ImportedRun>, std::span<const InputFile>);
 
     [[nodiscard]] EventId last() const { return EventId(trace->size()); }
 
-    /// The event that has the line, and if possible the kind, of one in another import; none if
-    /// that line is gone. An event without a line counts as the one before it.
+    /// Returns the event with the same log line, and if possible the same kind, as an event of the
+    /// import `other`. Returns no event if that line has been dropped. An event without a line is
+    /// matched like the event before it.
     [[nodiscard]] EventId matchingEvent(const FollowedRun& other, EventId) const;
 
-    /// Puts the notes of another import on the same lines. Returns whether all have found theirs.
+    /// Copies the notes of another import to the same log lines in this one. Returns true if the
+    /// line of every note was found.
     [[nodiscard]] bool copyNotesFrom(const FollowedRun&) const;
 
-    /// Calls `see` with the state of each member before `first`, and with each change up to `last`.
+    /// Calls `see` with the state of each member before `first`, and then with each state change up
+    /// to `last`.
     void forEachChange(EventId first, EventId last,
                        const std::function<void(EventId, NodeId, BytesView state)>& see) const;
 
@@ -39,30 +43,32 @@ struct FollowedRun
     std::shared_ptr<const trace::StateSource> states;
     std::vector<analysis::checkers::Check> checks;
     std::vector<std::string> logs;
-    std::vector<LineLocation> locations; ///< by event; line 0: it has none
+    std::vector<LineLocation> locations; ///< indexed by event; line 0 if the event has no line
 };
 
-/// Finds the events at which a query begins to hold. It gives each once, although every import has
-/// it again, and late lines may move it.
+/// Finds the events at which a query becomes true. Reports each onset only once, although every
+/// import contains it again and late lines may move it.
 class QueryOnsetFinder
 {
 public:
-    /// The lines of the events up to `seen` are history.
+    /// Treats the lines of the events up to `seen` as already checked, so their onsets are not
+    /// reported.
     QueryOnsetFinder(std::string query, const FollowedRun&, EventId seen);
     QueryOnsetFinder(const QueryOnsetFinder&) = delete;
     QueryOnsetFinder& operator=(const QueryOnsetFinder&) = delete;
 
     [[nodiscard]] const std::string& query() const { return m_query; }
 
-    /// The error says why the query cannot be judged.
+    /// Returns the onsets that have not been reported yet. Fails if the query cannot be evaluated.
     Result<std::vector<EventId>> findNew(const FollowedRun& run) { return find(run, run.last()); }
 
 private:
     Result<std::vector<EventId>> find(const FollowedRun&, EventId last);
 
     std::string m_query;
-    std::map<std::string, std::uint32_t> m_lastCheckedLines; ///< the last line of each log
-    std::set<std::pair<std::uint32_t, std::string_view>> m_found; ///< lines, and keys of m_judged
+    std::map<std::string, std::uint32_t> m_lastCheckedLines; ///< by the name of the log
+    /// The line and log of each onset; the log is a key of m_lastCheckedLines.
+    std::set<std::pair<std::uint32_t, std::string_view>> m_found;
 };
 
 } // namespace lightcone::real::logs

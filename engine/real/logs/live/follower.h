@@ -11,28 +11,30 @@
 
 namespace lightcone::real::logs {
 
-/// The lines at one moment, and their import.
+/// The retained lines at one moment, and the run that was imported from them.
 struct LogRevision
 {
     RetainedLines lines{};
-    std::shared_ptr<const FollowedRun> run{}; ///< an earlier one if there is a problem
+    /// The run of an earlier revision if `problem` is set.
+    std::shared_ptr<const FollowedRun> run{};
     std::string problem{};
-    bool isFull = false; ///< it can take no more lines
+    bool isFull = false; ///< true if no more lines can be added
 
-    /// With a run without nodes.
+    /// Returns a revision whose run has no nodes.
     static LogRevision empty();
 
-    /// Drops the lines that are not selected, adds the new ones, and imports all.
+    /// Returns the next revision: drops the lines that are not selected, adds the new lines, and
+    /// imports all lines again.
     [[nodiscard]] LogRevision next(const std::optional<RetainedLines::Selection>&,
                                    const LineBatches&, const ImportOptions&,
                                    const Progress& = {}) const;
 };
 
-/// Reads a source on a thread of its own, and holds its lines until they are taken.
+/// Reads a LineSource on its own thread, and buffers the lines until takeLines() is called.
 class LineInbox final : public LineSink
 {
 public:
-    /// wake: is called on that thread when there is something new.
+    /// `wake` is called on the reading thread whenever something new has arrived.
     LineInbox(std::unique_ptr<LineSource>, std::uint64_t maxWeight, std::function<void()> wake);
     ~LineInbox() override;
 
@@ -43,10 +45,10 @@ public:
     LineBatches takeLines();
     [[nodiscard]] std::vector<session::LiveNode> logs() const;
 
-    /// It is full, or nothing more can come.
+    /// Returns true if the inbox is full, or if no more lines can come.
     [[nodiscard]] bool needsImportNow() const;
 
-    /// The source has ended, and all was taken.
+    /// Returns true if the source has ended and all its lines have been taken.
     [[nodiscard]] bool isDrained() const;
 
 private:

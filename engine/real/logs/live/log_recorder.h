@@ -9,8 +9,8 @@
 
 namespace lightcone::real::logs {
 
-/// The newest import of followed logs, their flight recording, and the stretches around triggers.
-/// For one thread.
+/// Holds the newest import of followed logs, writes their flight recording, and captures the
+/// intervals around triggers. Not thread-safe.
 class LogRecorder
 {
 public:
@@ -18,16 +18,17 @@ public:
     LogRecorder(const LogRecorder&) = delete;
     LogRecorder& operator=(const LogRecorder&) = delete;
 
-    /// Writes the last part, and the stretch that is being kept.
+    /// Writes the last part of the flight recording, and the capture that is in progress.
     ~LogRecorder();
 
     void addRevision(LogRevision);
     [[nodiscard]] const std::shared_ptr<const LogRevision>& newest() const { return m_newest; }
 
-    /// If there are too many lines, it records them and says which stay. shown: has the notes.
+    /// If there are too many lines, writes them to the flight recording and returns the selection
+    /// of lines to keep. `shown` is the run that has the user's notes.
     std::optional<RetainedLines::Selection> trimLines(const FollowedRun& shown);
 
-    /// now: any steady clock.
+    /// `now` may come from any steady clock.
     void flush(Duration now);
 
     session::CaptureManager& captures() { return m_captures; }
@@ -45,7 +46,7 @@ private:
     std::uint64_t m_parts = 0;
     std::string m_problem;
     std::optional<QueryOnsetFinder> m_trigger;
-    std::set<std::pair<std::string, std::string>> m_violatedRules; ///< runs and their rules
+    std::set<std::pair<std::string, std::string>> m_violatedRules; ///< pairs of a run and a rule
     session::CaptureManager m_captures;
 };
 

@@ -4,49 +4,52 @@
 
 namespace lightcone::real::logs {
 
-/// What has come from one log since the last import.
+/// The lines and remarks that have arrived from one log since the last import.
 struct LineBatch
 {
-    std::string lines{}; ///< as in Input::text
+    std::string lines{}; ///< in the same form as InputFile::text
     std::vector<std::string> remarks{};
 };
 using LineBatches = std::map<std::string, LineBatch>;
 
-/// The number of lines, where a long one counts as several.
+/// Returns the number of lines in the text, counting a long line as several.
 std::uint64_t weightOfLines(std::string_view);
 
-/// Keeps only the newest few.
+/// Appends a remark, and keeps only the newest few remarks.
 void addLogRemark(std::vector<std::string>& remarks, std::string);
 
-/// The lines of followed logs that are in memory. Each keeps its number when others are dropped.
+/// The lines of followed logs that are kept in memory. A line keeps its number when other lines are
+/// dropped.
 class RetainedLines
 {
 public:
     struct Selection
     {
-        std::uint64_t weight = 0; ///< the max for the newest lines, and again for the older ones
-        Instant from{}; ///< the newest lines begin no earlier
+        /// The max weight of the newest lines, and separately of the older lines.
+        std::uint64_t weight = 0;
+        Instant from{}; ///< lines before this time count as older lines
         std::vector<EventId> pinned{};
     };
 
     void append(const LineBatches&);
 
-    /// The newest lines, and the older ones around those events of their run that its states, story
-    /// and checks rest on. Where these do not fit, the oldest go.
+    /// Returns the lines to keep: the newest lines, and the older lines around those events that
+    /// the run's states, episodes and checks depend on. If these exceed the weight, the oldest are
+    /// dropped.
     [[nodiscard]] RetainedLines selected(const FollowedRun&, const Selection&) const;
 
-    /// In the order of their names.
+    /// Returns the logs as inputs for an import, sorted by name.
     [[nodiscard]] std::vector<InputFile> inputs() const;
     [[nodiscard]] std::uint64_t weight() const { return m_weight; }
 
-    /// A log has nearly as many lines as a Place can count.
+    /// Returns true if a log has nearly as many lines as LineLocation::line can count.
     [[nodiscard]] bool isNearLineLimit() const;
 
 private:
     struct Log
     {
         LineBatch kept{};
-        std::uint32_t count = 0; ///< with the dropped lines
+        std::uint32_t count = 0; ///< the number of lines, including the dropped ones
     };
 
     std::map<std::string, Log> m_logs;

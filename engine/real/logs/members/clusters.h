@@ -10,27 +10,30 @@ struct LoggedCluster
 {
     std::string name{};
     LinesOfMembers members{};
-    bool isUncertain = false; ///< it has members of several sources that nothing links
-    std::size_t number = 0; ///< the run of its members
+    /// True if it has members from several sources, and no line links them.
+    bool isUncertain = false;
+    std::size_t number = 0; ///< the index of the cluster's run
 };
 
-/// Separates the clusters of a log, by their ids, their products, and who names whom.
+/// Separates the clusters in a log by cluster id, by product, and by which members name each other.
 class ClusterFinder
 {
 public:
     explicit ClusterFinder(MemberLog&);
 
-    /// In the order of their first lines. It also gives each member of the log its run.
+    /// Returns the clusters in the order of their first lines. Also assigns each member of the log
+    /// to its run.
     std::vector<LoggedCluster> find() &&;
 
 private:
-    /// A node of a union-find forest. The root holds what is known of the whole cluster.
+    /// A node of a union-find forest. The root holds what is known about the whole cluster.
     struct Group
     {
         NodeId parent{};
         std::string_view cluster{};
         std::string_view product{};
-        bool isCluster = false; ///< its members name each other, or it has an id or a configuration
+        /// True if the members name each other, or the group has a cluster id or a configuration.
+        bool isCluster = false;
         const MemberLine* first = nullptr;
     };
 
@@ -42,13 +45,16 @@ private:
 
     MemberLog& m_log;
     std::vector<Group> m_groups; ///< by NodeId
-    std::vector<NodeId> m_uncertainMembers; ///< members that joined a cluster without a link
+    /// Members that were assigned to a cluster although no line links them to it.
+    std::vector<NodeId> m_uncertainMembers;
 };
 
-/// Splits a cluster wherever all its members that go on have started without their data.
+/// Splits a cluster into generations. A new generation begins where all members that continue have
+/// restarted without their data.
 std::vector<LoggedCluster> generationsOf(LoggedCluster);
 
-/// How far to move each member's times, if its log is of another time zone than most.
+/// Returns the shift to apply to the times of each member whose log is in a different time zone
+/// than most logs.
 std::map<NodeId, Duration> zoneShiftsOf(const LinesOfMembers&);
 
 } // namespace lightcone::real::logs

@@ -6,14 +6,15 @@
 
 namespace lightcone::real::logs {
 
-/// Matches the start of a text against a form like those that programs print with.
-/// `%d` is a number, `%x` a hexadecimal id, and `%s` any text up to the form's next character.
+/// Matches the start of a text against a printf-like format. `%d` matches a number, `%x` a
+/// hexadecimal id, and `%s` any text up to the format's next character.
 class FormatScanner
 {
 public:
     bool operator()(std::string_view text, std::string_view form);
 
-    /// What stood for the places of the last form that matched, from 0.
+    /// Returns the text that matched a placeholder of the last matching format. `place` counts from
+    /// 0.
     [[nodiscard]] std::string_view field(std::size_t place) const { return m_fields.at(place); }
     [[nodiscard]] std::uint64_t number(std::size_t place) const { return m_numbers.at(place); }
     [[nodiscard]] std::string_view rest() const { return m_rest; }
@@ -29,7 +30,7 @@ inline bool containsText(std::string_view text, std::string_view part)
     return text.find(part) != std::string_view::npos;
 }
 
-/// Removes the prefix, if the text has it.
+/// Removes the prefix from the text. Returns false if the text does not start with the prefix.
 inline bool takePrefix(std::string_view& text, std::string_view prefix)
 {
     const bool has = text.starts_with(prefix);
@@ -43,7 +44,8 @@ inline std::string_view withoutIndent(std::string_view text)
     return first == std::string_view::npos ? std::string_view() : text.substr(first);
 }
 
-/// What follows the first `part`; empty if there is none.
+/// Returns the text after the first occurrence of `part`, or an empty view if `part` does not
+/// occur.
 inline std::string_view textAfter(std::string_view text, std::string_view part)
 {
     const auto at = text.find(part);

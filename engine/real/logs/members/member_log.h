@@ -11,47 +11,50 @@
 
 namespace lightcone::real::logs {
 
-/// A format's own line is looked for this far into a line.
+/// The max length of an unknown prefix in front of the format's own part of a line.
 constexpr std::size_t longestPrefix = 400;
 
-/// What a line of a Raft library means. Its nodes are those of MemberLog::member().
+/// The meaning of one log line of a Raft library. Its node ids come from MemberLog::member().
 struct RaftLineMeaning
 {
     enum class MessageEvent : std::uint8_t {
         None,
-        SendsVoteRequest, ///< it sends a request for a vote or pre-vote to facts.peer
-        ReceivesVoteRequest, ///< it receives one
+        SendsVoteRequest, ///< the node asks facts.peer for a vote or pre-vote
+        ReceivesVoteRequest, ///< the node is asked for a vote or pre-vote
         ReceivesVote,
-        Receives, ///< another message
+        Receives, ///< the node receives any other message
     };
 
     RaftFacts facts{};
     MessageEvent arrow = MessageEvent::None;
-    std::optional<bool> grantsVote{}; ///< it sends its vote, or its refusal
-    std::string_view message{}; ///< Receives: its name; facts.ballot is its term
-    bool ignored = false; ///< the received message has no effect, for facts.why
+    std::optional<bool> grantsVote{}; ///< true if the node grants its vote, false if it refuses
+    /// For Receives: the message's name; facts.ballot is the message's term.
+    std::string_view message{};
+    /// True if the received message has no effect; facts.why gives the reason.
+    bool ignored = false;
 };
 
 /// One line of a member's log.
 struct MemberLine
 {
-    NodeId node{}; ///< none: the member of the lines around it
+    NodeId node{}; ///< if none, the line belongs to the member of the surrounding lines
     std::optional<Timestamp> stamp{};
     std::string_view text{};
     std::string_view topic{};
-    bool isForeign = false; ///< only the prefix is known, so another program may have written it
-    bool starts = false; ///< the process has begun
-    bool startsEmpty = false; ///< it says that it has no stored state
-    std::string_view cluster{}; ///< the id that such a line gives its cluster
-    RaftLineMeaning* meaning = nullptr; ///< from MemberLog::sentence()
+    /// True if only the prefix is recognised, so another program may have written the line.
+    bool isForeign = false;
+    bool starts = false; ///< true if the line reports the start of the process
+    bool startsEmpty = false; ///< true if the member reports that it has no stored state
+    std::string_view cluster{}; ///< the cluster id that such a start line states
+    RaftLineMeaning* meaning = nullptr; ///< allocated by MemberLog::newMeaning()
 
-    // MemberLog fills these in.
+    // MemberLog fills in the following members.
     LineLocation location{};
-    std::uint32_t stream = 0; ///< one file, and in it one host, container or product
-    std::uint32_t block = 0; ///< lines that nothing foreign parts
-    std::string_view stackTrace{}; ///< the lines of a stack trace after it
-    std::uint32_t lines = 1; ///< with those of `trace`
-    bool stops = false; ///< the last line of a shutdown
+    std::uint32_t stream = 0; ///< identifies one host, container or product within one file
+    std::uint32_t block = 0; ///< shared by consecutive lines with no unrecognised text between them
+    std::string_view stackTrace{}; ///< the stack trace that follows the line
+    std::uint32_t lines = 1; ///< including the lines of `stackTrace`
+    bool stops = false; ///< true for the last line of a shutdown
     analysis::checkers::raft::Action seam = analysis::checkers::raft::Action::None;
 
     [[nodiscard]] ElectionClue clue() const
@@ -60,45 +63,53 @@ struct MemberLine
     }
 };
 
-/// The logs of the members of Raft clusters, as operators have them: a file for each, or excerpts
-/// in one text. It finds each line's member and each member's cluster and order, pairs the votes,
-/// and fills a builder. An importer only says what one line means.
+/// Imports the logs of Raft cluster members as operators have them: one file per member, or
+/// excerpts in one text. The importer of a format only parses single lines. MemberLog finds the
+/// member of each line, and the cluster and line order of each member. It then pairs the votes and
+/// fills a RunBuilder.
 class MemberLog
 {
 public:
-    /// Where the format's own line begins, behind a prefix of any form.
+    /// Returns the position at which the format's own part of a line begins, after a prefix of any
+    /// form.
     using LineStartFinder = std::size_t (*)(std::string_view);
 
-    /// Fills in the line, and returns whether it is one of this format.
+    /// Fills in the MemberLine. Returns false if the line does not have this format.
     using Reader = std::function<bool(const TextLine&, MemberLine&)>;
 
-    /// inputs: the places of those among the job's that it reads; none: all.
+    /// `inputs` holds the indices of the job's inputs to read. If it is empty, all inputs are read.
     explicit MemberLog(const ImportJob&, std::vector<std::uint32_t> inputs = {});
 
-    /// False if the job was cancelled.
+    /// Reads all lines. Returns false if the job was cancelled.
     [[nodiscard]] bool read(LineStartFinder, const Reader&);
 
-    /// One run for each cluster.
+    /// Returns one run for each cluster.
     Result<std::vector<ImportedRun>> finish(const std::string& format);
 
-    /// In place of finish(): adds the lines to another run, which has a node for each input.
+    /// Adds the lines to another importer's run, which has a node for each input. Call this instead
+    /// of finish().
     void addTo(RunBuilder&, const std::map<std::uint32_t, std::string>& nodeOfInput);
 
-    // For the reader.
+    // The following functions are for the Reader.
     NodeId member(std::string_view id);
-    [[nodiscard]] NodeId aliased(std::string_view id) const; ///< none unless alias() has had it
-    void alias(NodeId other, NodeId member); ///< another id of the member; the first call counts
-    void merge(NodeId other, NodeId member); ///< they are one, with all their other ids
-    void setName(NodeId, std::string_view); ///< for its lane, unless two members have it
+    /// Returns no node unless the id's member was merged into another.
+    [[nodiscard]] NodeId aliased(std::string_view id) const;
+    /// Gives `member` another id; only the first call for `other` counts.
+    void alias(NodeId other, NodeId member);
+    void merge(NodeId other, NodeId member); ///< makes both one member, with all their ids
+    /// Names the member's lane, unless two members have the same name.
+    void setName(NodeId, std::string_view);
     void setCluster(NodeId, std::string_view cluster);
-    void addConfiguration(std::span<const NodeId>); ///< these are all members of one cluster
+    /// Records that the nodes are members of one cluster.
+    void addConfiguration(std::span<const NodeId>);
 
-    /// Moves the line to that product's stream; without one, to the stream that was used last.
+    /// Moves the line to the stream of `product`. If `product` is empty, moves it to the stream
+    /// that was used last.
     void assignToProduct(MemberLine&, std::string_view product);
 
     RaftLineMeaning& newMeaning() { return m_sentences.emplace_back(); }
     std::string_view storeText(std::string text) { return m_texts.emplace_back(std::move(text)); }
-    [[nodiscard]] std::deque<MemberLine>& lines() { return m_lines; } ///< so far
+    [[nodiscard]] std::deque<MemberLine>& lines() { return m_lines; } ///< the lines read so far
     [[nodiscard]] const ImportJob& job() const { return m_job; }
 
 private:
@@ -110,21 +121,24 @@ private:
         std::string id;
         std::string name{};
         std::string cluster{};
-        bool hasSeveralNames =
-            false; ///< etcd derives an id from an address, which others may reuse
+        /// etcd derives an id from an address, which other members may reuse.
+        bool hasSeveralNames = false;
         NodeId sameAs{};
-        NodeId configuredWith{}; ///< a member of its first configuration; may be itself
+        /// A member of this member's first configuration; may be this member.
+        NodeId configuredWith{};
         std::size_t run = 0;
     };
 
     struct Stream
     {
         std::string name;
-        std::uint32_t parent = 0; ///< differs if only a prefix of an unknown form tells them apart
+        /// The stream itself, unless only a prefix of unknown form separates this stream from its
+        /// parent.
+        std::uint32_t parent = 0;
         std::string product{};
         std::map<std::string, std::uint32_t, std::less<>> ofProducts{};
-        std::uint32_t current = 0; ///< among those
-        std::string_view program{}; ///< of its newest line that is not foreign
+        std::uint32_t current = 0; ///< the stream of `ofProducts` that was used last
+        std::string_view program{}; ///< the program of the stream's newest line that is not foreign
         std::uint64_t highestTerm = 0;
     };
 
@@ -134,13 +148,14 @@ private:
         std::string_view text;
     };
 
-    /// Where the reading of one input stands.
+    /// The state of reading one input.
     struct ReadState
     {
         std::uint32_t input = 0;
         std::map<std::pair<std::uint32_t, std::string_view>, std::uint32_t> streams{};
-        bool follows = false; ///< a line that was understood
-        bool followsMember = false; ///< and a member has written one since the last that was not
+        bool follows = false; ///< true if the previous line was parsed
+        /// True if, in addition, a member has written a line since the last unparsed line.
+        bool followsMember = false;
         std::string buffer{};
     };
 
@@ -164,11 +179,11 @@ private:
     std::uint32_t m_block = 0;
     std::deque<Stream> m_streams;
     std::vector<MemberInfo> m_members; ///< by NodeId, from 1
-    std::vector<std::pair<NodeId, NodeId>> m_links; ///< members of one configuration
+    std::vector<std::pair<NodeId, NodeId>> m_links; ///< pairs of members of the same configuration
     std::map<std::string, NodeId, std::less<>> m_ids;
 };
 
-/// Gives the messages of Raft the words that they have in our own.
+/// Adds descriptions of Raft's messages to the card, in the same words as Lightcone's own Raft.
 void describeRaftMessages(node::Card&);
 
 } // namespace lightcone::real::logs

@@ -7,20 +7,21 @@
 
 namespace lightcone::real::logs {
 
-/// Fills a builder with the lines of one cluster.
+/// Adds the lines of one cluster to a RunBuilder.
 class MemberWriter
 {
 public:
-    /// run: among those of the log. Without one, the builder has faults and starts from elsewhere.
+    /// `run` is the index of the cluster's run in the log. If it is nullopt, the builder gets its
+    /// faults and starts from another source.
     MemberWriter(const MemberLog&, RunBuilder&, std::optional<std::size_t> run);
 
     void addMembers(LinesOfMembers&);
 
-    /// The lines that belong to no member, and the remarks.
+    /// Adds the lines that belong to no member, and the remarks.
     void addRemainingLines();
 
 private:
-    /// Candidate, voter, and whether it is about a pre-vote.
+    /// The candidate, the voter, and true for a pre-vote.
     using VoteKey = std::tuple<NodeId, NodeId, bool>;
 
     struct SentVoteRequest
@@ -31,14 +32,14 @@ private:
         bool received = false;
     };
 
-    /// What has been told of the member whose turn it is.
+    /// What has been written so far for the member whose lines are being added.
     struct MemberProgress
     {
         bool begun = false;
-        Duration newest{}; ///< of its stamps
-        std::optional<Duration> down{}; ///< the stamp at which it ended
-        std::map<VoteKey, std::size_t> asks{}; ///< how many pre-votes it has asked for
-        EventRef request{}; ///< the last one that it received, until it is answered
+        Duration newest{}; ///< the member's newest timestamp
+        std::optional<Duration> down{}; ///< the timestamp at which the member stopped
+        std::map<VoteKey, std::size_t> asks{}; ///< the number of pre-vote requests so far
+        EventRef request{}; ///< the last received vote request, until the member responds
         VoteKey requester{};
         std::uint64_t requestKey = 0;
     };
@@ -59,10 +60,11 @@ private:
     const MemberLog& m_log;
     RunBuilder& m_builder;
     std::optional<std::size_t> m_run;
-    std::map<std::string_view, std::size_t> m_names; ///< how many members have each
+    std::map<std::string_view, std::size_t> m_names; ///< how many members have each name
     std::map<NodeId, NodeId> m_lanes;
     std::map<VoteKey, std::vector<SentVoteRequest>> m_voteRequests; ///< in the candidate's order
-    std::set<std::pair<VoteKey, std::uint64_t>> m_answered; ///< by key
+    /// The requests that got a response, with their SentVoteRequest::key.
+    std::set<std::pair<VoteKey, std::uint64_t>> m_answered;
 };
 
 } // namespace lightcone::real::logs

@@ -15,7 +15,8 @@
 
 namespace lightcone::real::logs {
 
-/// Reads one growing log without blocking, and passes on its whole lines and its state.
+/// Reads one growing log without blocking, and passes its complete lines and its state to a
+/// LineSink.
 class LogReader
 {
 public:
@@ -39,21 +40,22 @@ protected:
 
     virtual Activity readMore() = 0;
 
-    /// Whether a whole line is passed on.
+    /// Returns true if the complete line should be passed to the sink.
     virtual bool accepts(std::string_view /*line*/) { return true; }
 
     void feed(std::string_view bytes);
     void finishLine();
 
-    /// For a line whose end is lost: "term 1" may have been "term 12".
+    /// Discards the incomplete line. Call it when the end of a line is lost: "term 1" may have been
+    /// "term 12".
     void dropPartialLine();
     void skipToNextLine() { m_skipsLine = true; }
 
-    /// A log gets its row with its first state.
+    /// Sets the log's state. The log gets its row in the snapshot with its first state.
     void setState(State state) { m_state = state; }
     void setState(State, std::string why);
 
-    /// Shows the text with the state, and keeps it in the run's report.
+    /// Shows the text beside the log's state, and adds it to the run's report.
     void reportRemark(std::string text);
 
     [[nodiscard]] const std::string& name() const { return m_name; }
@@ -72,7 +74,7 @@ private:
     std::optional<std::pair<State, std::string>> m_reported;
 };
 
-/// Recognises a file that was read under another name before a rotation.
+/// Identifies a file that was already read under another name, before a log rotation.
 struct FileFingerprint
 {
     std::string path;
@@ -80,11 +82,12 @@ struct FileFingerprint
     std::string head;
 };
 
-/// inFolder: nobody has named the file, so it may vanish, or be no log.
+/// Returns a reader of a growing file. `inFolder` is true if the file was found in a folder and not
+/// named by the user; such a file may vanish, or may not be a log.
 std::unique_ptr<LogReader> fileReader(const std::string& path, bool inFolder,
                                       std::deque<FileFingerprint>& known, LineSink&);
 
-/// path: of a pipe, or "-".
+/// Returns a reader of the pipe at `path`. "-" is the standard input.
 std::unique_ptr<LogReader> pipeReader(const std::string& path, LineSink&);
 
 std::unique_ptr<LogReader> commandReader(const LogCommand&, const support::process::Watchdog&,

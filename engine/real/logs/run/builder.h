@@ -23,7 +23,8 @@
 
 namespace lightcone::real::logs {
 
-/// An event that was added to a builder; numbered from 1 in the order of adding.
+/// Refers to an event in a RunBuilder. Events are numbered from 1, in the order in which they were
+/// added.
 using EventRef = Id<struct MarkTag, std::uint32_t>;
 
 struct LineLocation
@@ -32,13 +33,13 @@ struct LineLocation
     std::uint32_t line = 0; ///< from 1
 };
 
-/// What all events have. The builder copies the texts.
+/// The data that every imported event has. The builder copies the texts.
 struct EventLine
 {
-    NodeId node{}; ///< none for what happens to the whole cluster
+    NodeId node{}; ///< none for an event of the whole cluster
     LineLocation location{};
-    std::optional<Timestamp>
-        stamp{}; ///< without one, the event follows the one before it on its lane
+    /// If missing, the event follows the previous event of its lane.
+    std::optional<Timestamp> stamp{};
     std::string_view text{};
     std::string_view topic{};
 };
@@ -51,31 +52,34 @@ struct Field
     Scalar value;
 };
 
-/// The body of a message, request or reply, from RunBuilder::content(). It can be used many times.
+/// The body of a message, request or reply, from RunBuilder::content(). Many events may share one
+/// body.
 using ContentId = Id<struct ContentTag, std::uint32_t>;
 
-/// One end of a message.
+/// One end of a message: its send or its receipt.
 struct MessageEnd
 {
-    NodeId peer; ///< the other end. A receipt with a key may leave it out, and so may its send
+    /// The node at the other end; optional for a receipt with a key, and for the matching send.
+    NodeId peer;
     ContentId content;
 
-    /// Sends and receipts with the same nodes and key are paired, first in, first out. A send
-    /// without a peer reaches all that receive its key.
+    /// Sends and receipts with the same nodes and key are paired in FIFO order. A send without a
+    /// peer is paired with every node that receives its key.
     std::string_view key{};
 
-    /// The arrow is a guess even if both ends have a line.
+    /// True if the message's arrow is a guess, even if both ends have a log line.
     bool inferred = false;
 
-    /// For a send without a receipt: an inferred one is drawn. Otherwise it never arrives. A
-    /// receipt without a send always gets an inferred one.
+    /// Applies to a send without a receipt: if true, an inferred receipt is drawn; otherwise the
+    /// message never arrives. A receipt without a send always gets an inferred send.
     bool arrives = false;
 
     trace::Channel channel = trace::Channel::Message;
     RequestId request{};
 
-    /// Many messages have this key, and some are lost. So a receipt is not paired with the first
-    /// send, but with the newest one before it. If no line receives the key, the send `arrives`.
+    /// True if many messages have this key and some are lost. A receipt is then paired with the
+    /// newest send before it, not with the first send. If no line receives the key, the send is
+    /// treated as if `arrives` were set.
     bool lossy = false;
 };
 
@@ -86,58 +90,67 @@ struct ClockEntry
     std::uint64_t count = 0;
 };
 
-/// Which of Raft's rules are judged.
+/// Which of Raft's rules are checked.
 enum class RaftRuleSet : std::uint8_t { All, OneLeader, None };
 
 struct RaftOptions
 {
     RaftRuleSet rules = RaftRuleSet::All;
     bool summarises = true;
-    bool mayBeSeveralClusters = false; ///< so two leaders of a term are only suspect
-    std::string epoch = "term"; ///< the name of that field of the state
-    bool restartsNodes = false; ///< a test does, whether or not lines show it
-    bool mayHaveOldNodes = false; ///< of the run before, under the same names; so nobody is accused
+    bool mayBeSeveralClusters = false; ///< if true, two leaders in one term are only suspect
+    std::string epoch = "term"; ///< the name of the state's term field
+    bool restartsNodes = false; ///< true if a test restarts nodes, even if no line shows it
+    /// True if nodes of the previous run may still write under the same names; no violation is then
+    /// reported.
+    bool mayHaveOldNodes = false;
 
-    /// On one leader a term, by lines that give no facts; its event is a mark. It counts where the
-    /// facts say nothing. Unless it holds, it also counts where they hold.
+    /// A verdict on "one leader per term" from lines that yield no RaftFacts. Its event holds the
+    /// number of an EventRef. The verdict is used where the facts give no evidence. Unless it
+    /// holds, it also replaces a verdict of the facts that holds.
     std::optional<analysis::checkers::Verdict> onLeaders{};
-    std::size_t unreadLines = 0; ///< of unknown wording, so any of them could be a leader's
-    bool hasClues = true; ///< the reader knows the words with which this program gives reasons
+    /// The number of lines with unknown wording; any of them could come from a leader.
+    std::size_t unreadLines = 0;
+    /// True if the importer knows the phrases in which this program states its reasons.
+    bool hasClues = true;
 };
 
-/// Collects what an importer reads, in any order of lanes, and makes a run of it. The events of
-/// one lane keep the order in which they were added; times only order the lanes among each other.
+/// Collects the events that an importer reads, and builds a run from them. Lanes may be filled in
+/// any order. The events of one lane keep the order in which they were added; timestamps only order
+/// events of different lanes.
 ///
-/// Past a limit all calls do nothing, and finish() gives the error.
+/// Once a limit is exceeded, all calls do nothing and finish() returns the error.
 class RunBuilder
 {
 public:
-    /// format: "a ShiViz log". The inputs must outlive the builder.
+    /// `format` is a title such as "a ShiViz log". The inputs must outlive the builder.
     RunBuilder(std::string format, std::span<const InputFile>);
     RunBuilder(RunBuilder&&) noexcept;
     RunBuilder& operator=(RunBuilder&&) noexcept;
     ~RunBuilder();
 
-    /// The builder fills in id, title, state, message, request and reply where they stay empty.
+    /// Returns the run's card. The builder fills in id, title, state, message, request and reply if
+    /// the importer leaves them empty.
     [[nodiscard]] node::Card& card();
 
-    /// For the run's name, and remarks. The builder fills in the rest.
+    /// Returns the report, in which the importer sets the run's name and adds remarks. The builder
+    /// fills in the rest.
     [[nodiscard]] trace::ImportReport& report();
 
-    /// All lanes read the same clock, or have no times and are written in the true order. Then no
-    /// lane is shifted as a whole.
+    /// Declares that all lanes use the same clock, or have no timestamps and are written in the
+    /// true order. No lane is then shifted as a whole.
     void setOneClock();
 
-    /// The stamps of this lane have been moved by that much, from another time zone.
+    /// Records that the lane's timestamps were shifted by this much from another time zone.
     void setZoneShift(NodeId, Duration);
 
-    /// Several files have added to the same lanes. Each file keeps its order, and times merge them.
+    /// Declares that several files have added events to the same lanes. Each file keeps its order,
+    /// and the files are merged by time.
     void mergeFilesByTime();
 
-    // Lanes. Each is made when its name is first used. Members are shown in the order of names.
+    // Lanes. A lane is created when its name is first used. Members are shown sorted by name.
     NodeId node(std::string_view name);
     NodeId client(std::string_view name);
-    void rename(NodeId, std::string name); ///< node() still finds it by the first name
+    void rename(NodeId, std::string name); ///< node() still finds the lane by its first name
     [[nodiscard]] const std::string& nameOf(NodeId) const;
 
     ContentId content(std::string_view name, std::span<const Field> = {});
@@ -145,84 +158,92 @@ public:
     {
         return content(name, std::span(fields.begin(), fields.size()));
     }
-    ContentId content(const describe::Value& record); ///< describe::toValue(kv::Put {…})
+    /// For example describe::toValue(kv::Put {…}).
+    ContentId content(const describe::Value& record);
 
-    // Events. Those of one line and lane are caused by the first of them.
+    // Events. If one line adds several events to a lane, the first is the cause of the others.
     EventRef addNote(const EventLine&);
     EventRef send(const EventLine&, const MessageEnd&);
     EventRef receive(const EventLine&, const MessageEnd&);
-    void pair(EventRef send, EventRef receipt); ///< in place of a key
+    void pair(EventRef send, EventRef receipt); ///< pairs the ends directly, without a key
 
-    /// On a client's lane, or a node's. `server` may be none.
+    /// Adds a request on the lane of a client or a node. `server` may be none.
     EventRef request(const EventLine&, NodeId server, ContentId);
     EventRef reply(const EventLine&, EventRef request, node::Answer, ContentId = {});
     [[nodiscard]] RequestId requestOf(EventRef request) const;
 
-    /// Any other kind: Start, Crash, Restart, Pause, Resume, Act, Gap, Clock …
+    /// Adds an event of any other kind: Start, Crash, Restart, Pause, Resume, Act, Gap, Clock …
     EventRef addEvent(const EventLine&, trace::Kind, NodeId peer = {}, std::uint8_t detail = 0);
 
-    /// The link from `from` to `to`. The event keeps its place on the lane of `line.node`.
+    /// Adds a cut of the link from `from` to `to`. The event keeps its position on the lane of the
+    /// EventLine's node.
     EventRef cut(const EventLine&, NodeId from, NodeId to,
                  trace::Direction = trace::Direction::Both);
     EventRef heal(const EventLine&, NodeId from, NodeId to,
                   trace::Direction = trace::Direction::Both);
 
-    /// Puts the effect after the cause, which may be on another lane. It draws no arrow.
+    /// Orders `effect` after `cause`, which may be on another lane. Draws no arrow.
     void addCause(EventRef cause, EventRef effect);
 
-    /// The vector clock of a note. The clocks order each lane, and give the messages.
+    /// Sets the vector clock of a note. The clocks determine the order of each lane, and the
+    /// messages.
     void setVectorClock(EventRef, std::span<const ClockEntry>);
 
-    /// Adds a line of a stack trace to the event's text.
+    /// Appends a line of a stack trace to the event's text.
     void appendText(EventRef, std::string_view text);
 
-    /// Says why a receipt was refused or ignored.
+    /// Sets the reason why a received message was refused or ignored.
     void setReason(EventRef, node::Reason);
 
-    /// Says where the time of a request went. The path's events are the numbers of marks.
+    /// Sets the path that shows where the time of a request went. The path's events hold the
+    /// numbers of EventRefs.
     void setPath(EventRef request, analysis::requests::ImportedPath);
 
-    /// A field of the state of the event's node, from that event on. A field with values of
-    /// several types becomes a text.
+    /// Sets a state field of the event's node, from that event on. A field whose values have
+    /// different types becomes a text field.
     void setField(EventRef, std::string_view field, Scalar,
                   describe::Facet = describe::Facet::None);
 
-    /// Sets Raft's fields of the state, and keeps the facts for Raft's rules.
+    /// Sets the Raft fields of the node's state, and stores the facts for checking Raft's rules.
     void addRaftFacts(EventRef, RaftFacts);
 
-    /// How the facts are used; change it before finish().
+    /// Returns the options that control how the facts are used. Change them before finish().
     [[nodiscard]] RaftOptions& raftOptions();
-    [[nodiscard]] bool hasClues() const; ///< by those options
+    [[nodiscard]] bool hasClues() const; ///< according to raftOptions()
 
-    // Verdicts. They stand directly after the event; with Mark {}, at the run's end.
-    std::uint16_t addRule(node::InvariantCard); ///< its index on the card
+    // Verdicts. A verdict is placed directly after the given event, or at the end of the run for
+    // EventRef {}.
+    std::uint16_t addRule(node::InvariantCard); ///< returns the rule's index on the card
     void addViolation(EventRef, std::uint16_t rule, std::string_view how);
     void addNotChecked(EventRef, std::uint16_t rule, std::string_view why);
 
-    /// One of those two, unless the verdict holds.
+    /// Calls addViolation() or addNotChecked(), unless the verdict holds.
     void addVerdict(EventRef, std::uint16_t rule, const analysis::checkers::Verdict&);
 
-    /// A Note or a Say that no line has. A Note stands on the event's lane.
+    /// Adds a Note or Say event that has no log line of its own. A Note is placed on the lane of
+    /// the given event.
     void addRemark(EventRef, std::string_view text, trace::Kind = trace::Kind::Note);
 
-    /// A Say that holds the episode. Its evidence has the numbers of marks.
+    /// Adds a Say event that holds the episode. The episode's evidence holds the numbers of
+    /// EventRefs.
     void addSummary(EventRef, explain::episodes::LoggedEpisode);
 
-    /// Call one of these for each line that is not empty.
+    /// Call countParsed() or addUnparsed() for each non-empty line.
     void countParsed(std::uint64_t lines = 1);
     void addUnparsed(LineLocation, std::string_view text);
 
-    [[nodiscard]] std::size_t size() const; ///< the events so far
-    [[nodiscard]] bool failed() const; ///< a limit was passed
+    [[nodiscard]] std::size_t size() const; ///< the number of events so far
+    [[nodiscard]] bool failed() const; ///< true if a limit was exceeded
 
-    /// Episodes that a reader has found itself. finish() quotes the line of each.
+    /// Returns the list of episodes that the importer has found by itself. finish() quotes the log
+    /// line of each episode.
     std::vector<std::pair<EventRef, explain::episodes::LoggedEpisode>>& knownEpisodes();
 
-    /// Pairs the messages, orders the events, judges and summarises the facts, and writes the
-    /// trace. The builder is used up.
+    /// Pairs the messages, orders the events, checks and summarises the facts, and writes the
+    /// trace. The builder cannot be used afterwards.
     Result<ImportedRun> finish(const Progress& = {});
 
-    // For checkRaftRules() and summariseLog(), while finish() runs.
+    // The rest is for checkRaftRules() and summariseLog(), while finish() runs.
     struct EventFacts
     {
         EventRef event;
@@ -233,21 +254,25 @@ public:
         NodeId node;
         trace::Kind kind;
         LineLocation location;
-        Duration at; ///< its stamp on the run's clock; without one, that of its place in the trace
-        Duration resolution; ///< zero without a stamp
-        std::uint32_t rank; ///< its place in the trace
+        /// The timestamp on the run's clock; without a timestamp, the time of the event's position
+        /// in the trace.
+        Duration at;
+        Duration resolution; ///< zero without a timestamp
+        std::uint32_t rank; ///< the event's position in the trace
         std::string_view text; ///< valid until the next call that adds something
     };
 
-    /// All facts in the order of the trace, which keeps each node's own order of lines. Each
-    /// Start and Restart is among them as `restarted`.
+    /// Returns all facts in trace order, which preserves the line order of each node. Each Start
+    /// and Restart event is included, with `restarted` set.
     [[nodiscard]] std::span<const EventFacts> facts() const;
     [[nodiscard]] EventInfo eventInfo(EventRef) const;
-    [[nodiscard]] std::pair<EventRef, EventRef>
-        endsOf(NodeId) const; ///< of its lane; none without lines
-    [[nodiscard]] EventRef lineBefore(NodeId, std::uint32_t rank) const; ///< none if it is far back
+    /// Returns the first and last event of the node's lane; none if the lane is empty.
+    [[nodiscard]] std::pair<EventRef, EventRef> endsOf(NodeId) const;
+    /// Returns the node's last line before position `rank`; none if that line is far back.
+    [[nodiscard]] EventRef lineBefore(NodeId, std::uint32_t rank) const;
 
-    /// Its stamp, no more exact than it is written: "2026-03-01 14:05:09.250". Empty without one.
+    /// Formats the event's timestamp with no more precision than the log has: "2026-03-01
+    /// 14:05:09.250". Returns an empty string if the event has no timestamp.
     [[nodiscard]] std::string timeOf(EventRef, bool withDate) const;
     [[nodiscard]] const std::string& fileOf(LineLocation) const;
     [[nodiscard]] bool hasTimes() const;
@@ -256,11 +281,12 @@ private:
     std::unique_ptr<struct RunDraft> m_draft;
 };
 
-/// The one way from every importer and mapping to Raft's rules. It reads facts(), and calls rule()
-/// and record().
+/// Checks Raft's rules on RunBuilder::facts(), and adds the rules and their verdicts to the
+/// builder. Every importer and mapping is checked through this function.
 void checkRaftRules(RunBuilder&);
 
-/// Finds elections with their reasons, and the ends of members, in facts(). It calls summarise().
+/// Finds elections, their reasons, and the stops of members in RunBuilder::facts(). Adds them with
+/// RunBuilder::addSummary().
 void summariseLog(RunBuilder&);
 
 } // namespace lightcone::real::logs

@@ -6,31 +6,33 @@
 
 namespace lightcone::real::logs {
 
-/// What a line says that can explain an election. "Peer" is RaftFacts::peer.
+/// Something that a log line reports and that can explain an election. "The peer" is
+/// RaftFacts::peer.
 enum class ElectionClue : std::uint8_t {
     None,
     Shutdown,
     Fatal,
-    LeadershipTransfer, ///< the node passes the lead on
-    Request, ///< somebody has asked for another leader
+    LeadershipTransfer, ///< the node transfers its leadership
+    Request, ///< a change of leader was requested
     LostQuorum,
-    LostLock, ///< in a store that holds the leader's lease
+    LostLock, ///< the node lost its lock in the store that holds the leader's lease
     SlowDisk,
     LateHeartbeats,
-    Unreachable, ///< the peer; without one, the node's leader
-    Reached, ///< the peer again
+    Unreachable, ///< the node cannot reach the peer or, without a peer, its leader
+    Reached, ///< the node has reached the peer again
     NoHeartbeat,
-    Added, ///< the peer, as a member
-    Removed, ///< the peer; without one, the node itself
+    Added, ///< the peer was added as a member
+    Removed, ///< the peer was removed or, without a peer, the node itself
     Full,
-    OtherReason, ///< a leader gives up for another reason
+    OtherReason, ///< a leader steps down for another reason
     Recovery, ///< the node repairs its data after a crash
     TakeOver, ///< the peer has told the node to campaign
-    HigherTerm, ///< in a message of the peer
-    ProbeFailed, ///< of the peer, perhaps a while ago; it explains only campaigns without a winner
+    HigherTerm, ///< a message from the peer has a higher term
+    /// A probe of the peer failed, perhaps a while ago; explains only campaigns without a winner.
+    ProbeFailed,
 };
 
-/// The words after `cause` in a mapping, by Clue.
+/// The keywords that follow `cause` in a mapping, indexed by ElectionClue.
 constexpr std::array<std::string_view, 17> clueNames{
     "",         "shutdown", "fatal",          "handOver",    "request", "lostQuorum",
     "lostLock", "slowDisk", "lateHeartbeats", "unreachable", "reached", "noHeartbeat",

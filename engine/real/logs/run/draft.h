@@ -8,10 +8,10 @@
 #include <unordered_map>
 #include <vector>
 
-/// The inside of Builder, and the steps of RunBuilder::finish().
+/// The internals of RunBuilder, and the steps of RunBuilder::finish().
 namespace lightcone::real::logs {
 
-/// Numbers texts in the order of their first use, from 0.
+/// Assigns numbers to strings in the order of their first use, from 0.
 class NameTable
 {
 public:
@@ -32,48 +32,49 @@ private:
     std::unordered_map<std::string_view, std::uint32_t> m_numbers;
 };
 
-/// Keeps copies of texts at addresses that stay.
+/// Stores copies of strings at stable addresses.
 class TextStore
 {
 public:
     std::string_view keep(std::string_view);
 
-    /// Both texts as one. A text that was kept last grows in place.
+    /// Returns the concatenation of both strings. If `kept` was stored last, it grows in place.
     std::string_view join(std::string_view kept, std::string_view more);
 
 private:
     std::deque<std::string> m_blocks;
 };
 
-/// An event before it has its number.
+/// An event that has no EventId yet.
 struct DraftEvent
 {
     std::string_view text{};
-    Duration stamp{}; ///< what its line says; after normaliseTimestamps() from the run's beginning
-    Duration at{}; ///< corrected
+    /// The line's timestamp; after normaliseTimestamps(), relative to the start of the run.
+    Duration stamp{};
+    Duration at{}; ///< the corrected time
     LineLocation location{};
     NodeId node{};
     NodeId peer{};
     NodeId lane{}; ///< differs from `node` for a cut
     EventRef cause{};
-    EventRef previous{}; ///< on its lane
+    EventRef previous{}; ///< on the same lane
     EventRef next{};
     ContentId content{};
     std::uint32_t topic = 0;
-    std::uint32_t resolution = 0; ///< nanoseconds; 0: it has no stamp
+    std::uint32_t resolution = 0; ///< nanoseconds; 0 if the event has no timestamp
     RequestId request{};
     trace::Kind kind = trace::Kind::Note;
     std::uint8_t detail = 0;
     std::uint16_t tag = 0;
     Timestamp::Origin since = Timestamp::Origin::Anything;
-    std::optional<std::int8_t> zone{}; ///< as in Stamp
-    std::int8_t moved = 0; ///< Quarters, to the time zone of the lines around it
+    std::optional<std::int8_t> zone{}; ///< as in Timestamp
+    std::int8_t moved = 0; ///< the shift to the time zone of the surrounding lines, in QuarterHours
     bool inferred = false;
-    bool arrives = false; ///< a send that needs an inferred receipt
-    bool received = false; ///< a send that has a receipt
+    bool arrives = false; ///< true for a send that needs an inferred receipt
+    bool received = false; ///< true for a send that has a receipt
 };
 
-/// The name and the fields of messages, requests or replies.
+/// The name and fields of one type of message, request or reply.
 struct ContentKind
 {
     describe::ShapePtr bare; ///< without the field `logged`
@@ -87,7 +88,7 @@ struct EncodedBody
     std::string_view bytes{};
 };
 
-/// What the payloads of a run read. They share it, and it lives as long as they do.
+/// The data behind the payloads of a run. The payloads share ownership of the store.
 struct PayloadStore
 {
     std::deque<DraftEvent> entries;
@@ -106,10 +107,10 @@ struct DraftLane
     EventRef last{};
     std::uint32_t requests = 0;
     Duration shift{};
-    Duration zone{}; ///< the part of the shift that is a time zone's
+    Duration zone{}; ///< the part of `shift` that is due to a time zone
 };
 
-/// The end of a message that is still to be paired.
+/// A send or receipt that has not been paired yet.
 struct UnpairedEnd
 {
     EventRef event;
@@ -127,7 +128,8 @@ struct FieldSetting
 struct VectorClock
 {
     EventRef event;
-    std::size_t begin = 0; ///< in Draft::ticks, where its entries are ordered by node
+    /// An index into RunDraft::ticks, where the clock's entries are sorted by node.
+    std::size_t begin = 0;
     std::size_t end = 0;
 };
 
@@ -143,35 +145,37 @@ struct RunDraft
 
     NameTable memberNames;
     NameTable clientNames;
-    std::vector<DraftLane> members = std::vector<DraftLane>(1); ///< the first is the cluster's
+    std::vector<DraftLane> members = std::vector<DraftLane>(1); ///< lane 0 is for the whole cluster
     std::vector<DraftLane> clients{};
 
     NameTable kindKeys;
     NameTable messageKeys;
     std::vector<UnpairedEnd> unpairedEnds{};
-    std::vector<std::pair<EventRef, EventRef>> waits{}; ///< effect and cause, beside Entry::cause
+    /// Pairs of effect and cause, in addition to DraftEvent::cause.
+    std::vector<std::pair<EventRef, EventRef>> waits{};
     std::vector<VectorClock> clocks{};
     std::vector<ClockEntry> ticks{};
     std::map<EventRef, node::Reason> reasons{};
-    std::vector<std::pair<EventRef, analysis::requests::ImportedPath>>
-        paths{}; ///< with their requests
+    /// Each path with its request.
+    std::vector<std::pair<EventRef, analysis::requests::ImportedPath>> paths{};
 
     NameTable fieldNames;
     std::vector<describe::Facet> facets{};
     std::vector<FieldSetting> settings{};
     std::vector<RunBuilder::EventFacts> facts{};
 
-    /// Verdicts and remarks, by the event that they follow. They are on no lane.
+    /// Verdicts and remarks, keyed by the event that they follow. They belong to no lane.
     std::multimap<EventRef, EventRef> trailingEvents{};
 
-    std::map<EventRef, explain::episodes::LoggedEpisode> summaries{}; ///< by their Say
+    std::map<EventRef, explain::episodes::LoggedEpisode> summaries{}; ///< keyed by their Say event
     std::vector<std::pair<EventRef, explain::episodes::LoggedEpisode>> knownEpisodes{};
 
-    Duration beginning{}; ///< the stamp that the run's time 0 would have
-    Timestamp::Origin since = Timestamp::Origin::Anything; ///< of the fullest stamp
+    Duration beginning{}; ///< the timestamp that corresponds to time 0 of the run
+    /// The origin of the most complete timestamp.
+    Timestamp::Origin since = Timestamp::Origin::Anything;
 
     std::vector<EventRef> order{};
-    std::vector<std::uint32_t> ranks{}; ///< by mark: its index in `order`
+    std::vector<std::uint32_t> ranks{}; ///< for each EventRef, its index in `order`
 
     DraftEvent& operator[](EventRef eventRef) const { return archive->entries[eventRef.value - 1]; }
     [[nodiscard]] std::uint32_t size() const
@@ -179,7 +183,7 @@ struct RunDraft
         return static_cast<std::uint32_t>(archive->entries.size());
     }
 
-    /// Members first, then clients.
+    /// Lanes are numbered with the members first, then the clients.
     [[nodiscard]] std::size_t laneCount() const { return members.size() + clients.size(); }
     [[nodiscard]] std::size_t laneNumber(NodeId id) const
     {
@@ -191,10 +195,11 @@ struct RunDraft
     }
     DraftLane& lane(NodeId id) { return lane(laneNumber(id)); }
 
-    /// Adds the entry to no lane. None past the limit.
+    /// Stores the event without linking it into a lane. Returns EventRef {} once a limit is
+    /// exceeded.
     EventRef add(const DraftEvent&);
 
-    /// Puts it on its lane after that event; after Mark {}, at the beginning.
+    /// Links the event into its lane after `after`, or at the start of the lane for EventRef {}.
     void link(EventRef, EventRef after);
 
     ContentId content(std::string_view name, std::span<const Field>);
@@ -202,38 +207,43 @@ struct RunDraft
     void failOnLimit(std::size_t limit, std::string_view what);
 };
 
-/// Puts each lane into the order of its own count, and adds the messages that the clocks imply.
+/// Sorts each lane by the node's own entry in the vector clocks, and adds the messages that the
+/// clocks imply.
 void applyVectorClocks(RunDraft&);
 
-/// Brings all stamps to one axis, and gives events without one the time of their neighbours.
+/// Converts all timestamps to one time axis. Events without a timestamp get the time of their
+/// neighbours.
 void normaliseTimestamps(RunDraft&);
 
-/// Keeps stamps that do not fit the lines around them from moving those.
+/// Repairs timestamps that do not fit the surrounding lines, so that those lines are not moved.
 void repairOutlierTimestamps(RunDraft&);
 
-/// Lets terms order what stamps cannot. Without stamps it adds `waits`. With them it returns, by
-/// mark, what decides between events of one time: the lowest comes first. Empty if all are zero.
+/// Uses Raft terms to order events that timestamps cannot order. Without timestamps, adds to
+/// RunDraft::waits. With timestamps, returns a tie-breaker for each EventRef: among events of the
+/// same time, the lowest comes first. The result is empty if all tie-breakers are zero.
 std::vector<std::uint32_t> orderByTerms(RunDraft&);
 
-/// Counts the lines that have a time and a node, and those that gave facts.
+/// Counts the lines that have a time and a node, and the lines that yielded facts.
 void countLines(RunDraft&);
 
-/// Gives receipts their sends as causes. An end that has no peer in the end becomes a note.
+/// Makes each send the cause of its receipts. A send or receipt that is left without a peer becomes
+/// a note.
 void pairMessages(RunDraft&);
 
-/// Fills `order`, `ranks` and each `at`, adds the inferred ends of messages, and reports the
-/// corrections. False if it was cancelled.
+/// Fills `order`, `ranks` and each event's `at`, adds the inferred sends and receipts, and reports
+/// the time corrections. Returns false if the import was cancelled.
 bool orderEvents(RunDraft&, const Progress&);
 
-/// Sets the fields of Raft's state from the facts, which must be in the order of the trace.
+/// Sets the Raft fields of the states from the facts, which must be in trace order.
 void setRaftFields(RunDraft&);
 
 Result<ImportedRun> writeRun(RunDraft&, const Progress&);
 
-/// As trace::logSourceOf(), but fast, for an event that writeRun() has made. Summaries have none.
+/// Returns the file and line of an event that writeRun() has created, like trace::logSourceOf() but
+/// faster. Summaries have no file and line.
 std::pair<std::string_view, std::uint32_t> fileAndLineOf(const trace::Event&);
 
-/// The shape of the payloads with these fields and a trace::Logged.
+/// Returns the shape of a payload that has the record's fields and a trace::Logged.
 describe::ShapePtr withLogged(const describe::Shape& record, bool inferred);
 
 } // namespace lightcone::real::logs

@@ -8,12 +8,12 @@
 
 namespace lightcone::real::logs {
 
-/// One imported run. session::Recording {run.trace, run.states} opens it.
+/// One imported run. To open it, create a session::Recording {run.trace, run.states}.
 struct ImportedRun
 {
     trace::TracePtr trace;
     std::shared_ptr<const trace::StateSource> states;
-    trace::ImportReport report{}; ///< as trace::importReportOf() gives it
+    trace::ImportReport report{}; ///< the same as trace::importReportOf() returns
 };
 
 } // namespace lightcone::real::logs

@@ -7,13 +7,15 @@ namespace lightcone::real::logs {
 
 describe::ShapeKind kindOf(const Scalar&);
 
-/// The kind that holds values of both kinds.
+/// Returns the kind that can hold values of both kinds.
 describe::ShapeKind commonKind(describe::ShapeKind, describe::ShapeKind);
 
-/// Appends the value as one of that kind, which is its own or a commonKind().
+/// Appends the value, encoded as the given kind, which must be the value's own kind or a
+/// commonKind().
 void encodeScalar(const Scalar&, describe::ShapeKind, Bytes&);
 
-/// A number or a truth value, if the text is exactly how that is written; else the text.
+/// Returns a number or a bool if the text is exactly how that value is written. Otherwise returns
+/// the text.
 Scalar scalarOfText(std::string_view);
 
 } // namespace lightcone::real::logs

@@ -7,15 +7,16 @@
 
 namespace lightcone::real::logs {
 
-/// By RaftRole.
+/// Indexed by RaftRole.
 constexpr std::array<std::string_view, 6> raftRoleNames{"unknown",   "follower", "preCandidate",
                                                         "candidate", "leader",   "learner"};
 
-/// A record of the fields that the draft sets. A field is `none` until a line says it, and a role
-/// is `unknown`.
+/// Returns the record shape of the state fields that the draft sets. Until a line sets a field, its
+/// value is `none`, or `unknown` for a role.
 describe::ShapePtr stateShapeOf(const RunDraft&);
 
-/// The states of the whole trace. It also fills the trace's lanes. ids: the event of each mark.
+/// Builds the states of the whole trace, and fills the trace's lanes. `ids` maps each EventRef to
+/// its event in the trace.
 std::shared_ptr<const trace::StateSource> statesOf(RunDraft&, const describe::ShapePtr& state,
                                                    std::span<const std::uint32_t> ids,
                                                    const std::shared_ptr<trace::Trace>&);

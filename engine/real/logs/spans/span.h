@@ -7,7 +7,7 @@
 
 namespace lightcone::real::logs {
 
-/// A piece of work of one service, in any of the three spellings.
+/// A span: one unit of work of one service, read from OpenTelemetry, Jaeger or Zipkin.
 struct TracedSpan
 {
     enum class Kind : std::uint8_t { Internal, Client, Server, Producer, Consumer };
@@ -23,11 +23,12 @@ struct TracedSpan
     std::optional<Timestamp> start{};
     std::optional<Duration> length{};
     bool failed = false;
-    bool follows = false; ///< its parent does not wait for it
-    bool shared = false; ///< the server's half of a span whose id a client made
+    bool follows = false; ///< true if the parent does not wait for this span
+    bool shared = false; ///< true for the server's half of a span whose id the client created
 };
 
-/// Services become lanes, calls arrows, and traces operations.
+/// Adds the spans to the builder. Each service becomes a lane, each call an arrow, and each
+/// distributed trace an operation.
 void addSpans(std::vector<TracedSpan>, RunBuilder&);
 
 } // namespace lightcone::real::logs

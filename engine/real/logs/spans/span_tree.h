@@ -7,7 +7,7 @@
 
 namespace lightcone::real::logs {
 
-/// Finds the critical path of a trace, and the call that made it fail.
+/// Finds the critical path of a distributed trace, and the call that made the trace fail.
 class SpanTree
 {
 public:
@@ -15,34 +15,34 @@ public:
     {
         const TracedSpan* traced = nullptr;
         NodeId node{};
-        NodeId remote{}; ///< the service without spans that it calls
-        Duration start{}; ///< by its own clock
+        NodeId remote{}; ///< the called service, if that service has no spans
+        Duration start{}; ///< on the clock of the span's own service
         Duration length{};
-        bool isCalled = false; ///< a message has begun it
+        bool isCalled = false; ///< true if a message started the span
         EventRef call{};
         EventRef begin{};
         EventRef end{};
-        std::vector<std::size_t> children{}; ///< those that it may wait for
+        std::vector<std::size_t> children{}; ///< the children that the span may wait for
     };
 
-    /// It adds a row to `rows` for each name of a failed call.
+    /// The tree adds a row to `rows` for each distinct name of a failed call.
     SpanTree(std::vector<Span>, std::vector<node::WaitCard>& rows);
 
-    /// Its events are the numbers of marks.
+    /// Returns the critical path of the root span. The path's events hold the numbers of EventRefs.
     analysis::requests::ImportedPath pathOf(std::size_t root);
 
 private:
-    /// A child on its parent's clock, from the parent's start.
+    /// The interval of a child span on its parent's clock, relative to the parent's start.
     struct ChildInterval
     {
         std::size_t span = 0;
         Duration from{};
         Duration to{};
-        std::optional<std::size_t> nextTry{}; ///< if it has failed, and was repeated
+        std::optional<std::size_t> nextTry{}; ///< the retry, if the span failed and was repeated
     };
     struct Visit;
 
-    /// Those that overlap it, in the order of their ends.
+    /// Returns the children that overlap the span, sorted by their end.
     [[nodiscard]] std::vector<ChildInterval> childrenOf(const Span&) const;
     [[nodiscard]] NodeId calleeOf(const Span&) const;
     [[nodiscard]] analysis::requests::PathSegment ownSegment(const Visit&,

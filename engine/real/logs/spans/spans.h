@@ -4,7 +4,7 @@
 
 namespace lightcone::real::logs {
 
-/// Distributed traces in JSON: one model in three spellings.
+/// Importers of distributed traces in JSON. The three formats share one data model.
 FormatMatch recogniseOpenTelemetry(const InputFile&);
 FormatMatch recogniseJaeger(const InputFile&);
 FormatMatch recogniseZipkin(const InputFile&);

@@ -6,10 +6,10 @@
 #include <optional>
 #include <vector>
 
-/// Who led and who campaigned by the lines of a log, with the lines that can explain it.
+/// The leaderships and campaigns that a log shows, with the lines that can explain them.
 namespace lightcone::real::logs {
 
-/// A line. Without a mark it is none.
+/// A log line that serves as evidence. Converts to false if it has no event.
 struct CitedLine
 {
     EventRef event{};
@@ -19,15 +19,16 @@ struct CitedLine
     std::uint32_t rank = 0;
     Duration at{};
     Duration resolution{};
-    bool isGuess = false; ///< so a role may have begun before it
+    bool isGuess = false; ///< true if the role is inferred, so it may have begun before this line
 
     explicit operator bool() const { return static_cast<bool>(event); }
 };
 
-/// One node's lines have their order. Of two nodes, the first line may have come first.
+/// Returns true if the first line may have been written before the second. Lines of one node have a
+/// definite order; lines of different nodes are compared within the resolution of their timestamps.
 bool mayPrecede(const CitedLine&, const CitedLine&);
 
-/// A node's failures to reach a peer, since it last reached it.
+/// A node's first and last failure to reach a peer since its last contact with that peer.
 struct UnreachablePeer
 {
     CitedLine first;
@@ -37,15 +38,16 @@ struct UnreachablePeer
 struct Campaign
 {
     NodeId node{};
-    CitedLine line{}; ///< of a voter, if the candidate's own lines are missing
-    std::optional<std::uint64_t> ballot{}; ///< only if it is certain
-    std::optional<std::uint64_t> term{}; ///< in its lines: the ballot, or one less
+    CitedLine line{}; ///< a voter's line, if the candidate's own lines are missing
+    std::optional<std::uint64_t> ballot{}; ///< set only if the ballot is certain
+    /// The term in the campaign's lines: the ballot, or one less.
+    std::optional<std::uint64_t> term{};
     bool preVote = false;
-    std::optional<std::size_t> leadership{}; ///< the newest one at that time
+    std::optional<std::size_t> leadership{}; ///< the newest leadership at the time of the campaign
     CitedLine trigger{}; ///< NoHeartbeat or TakeOver
-    CitedLine boot{}; ///< the node's start, if it has known no leader since
-    CitedLine yielded{}; ///< it became a follower
-    std::vector<UnreachablePeer> unreached{}; ///< by the node of `line`
+    CitedLine boot{}; ///< the node's start, if the node has known no leader since
+    CitedLine yielded{}; ///< the line in which the candidate became a follower
+    std::vector<UnreachablePeer> unreached{}; ///< peers that the node of `line` could not reach
     std::vector<NodeId> voters{};
     std::vector<explain::episodes::RefusedVote> refusals{};
 
@@ -58,20 +60,21 @@ struct Leadership
     std::optional<std::uint64_t> term{};
     CitedLine begin{};
     bool isFirstHand = false;
-    bool isImplied = false; ///< a line about its end is the first that names it
+    bool isImplied = false; ///< true if the leadership is first mentioned in a line about its end
     std::optional<std::size_t> election{};
-    std::vector<UnreachablePeer> unreached{}; ///< by the node of `begin`
+    std::vector<UnreachablePeer> unreached{}; ///< peers that the node of `begin` could not reach
 
     // The leader's own lines.
-    CitedLine end{}; ///< the first that ends it: a clue, or without a clue its next start
-    CitedLine beforeEnd{}; ///< the one before `end`
+    /// The first line that ends the leadership: a clue, or else the node's next start.
+    CitedLine end{};
+    CitedLine beforeEnd{}; ///< the line before `end`
     CitedLine recovery{}; ///< shows that `end` was a crash
     CitedLine transfer{};
     CitedLine stepDown{};
     CitedLine deposedBy{}; ///< the message with a higher term before `stepDown`
 };
 
-/// The campaigns between one leader and the next, or some that ended without a known winner.
+/// The campaigns between one leader and the next, or campaigns that ended without a known winner.
 struct Election
 {
     std::vector<std::size_t> campaigns{};
@@ -84,11 +87,12 @@ struct LeadershipHistory
     std::vector<Leadership> all;
     std::vector<Campaign> campaigns;
     std::vector<Election> elections;
-    std::vector<CitedLine> notices; ///< ends of members, changes of membership, full databases
+    std::vector<CitedLine> notices; ///< stops of members, membership changes, full databases
     std::vector<CitedLine> requests;
-    std::map<NodeId, std::vector<CitedLine>> removals; ///< by the member that is removed
+    std::map<NodeId, std::vector<CitedLine>> removals; ///< keyed by the removed member
     std::map<NodeId, std::vector<CitedLine>> delays; ///< slow disks and late heartbeats
-    std::map<NodeId, std::vector<CitedLine>> contacts; ///< whether the node has reached a peer
+    /// The lines that show whether the node has reached a peer.
+    std::map<NodeId, std::vector<CitedLine>> contacts;
 };
 
 LeadershipHistory leadershipsOf(const RunBuilder&);

@@ -13,12 +13,13 @@ struct ElectionExplanation
     explain::episodes::LogGap gap = explain::episodes::LogGap::None;
     NodeId gapOf{};
     EventRef gapLine{};
-    bool namesFormer = true; ///< false if the leader that the witness missed may be another
+    /// False if the leader that the witness missed may not be the last known leader.
+    bool namesFormer = true;
 };
 
 ElectionExplanation explanationOf(const Election&, const LeadershipHistory&, const RunBuilder&);
 
-/// The reason that a leader's own last word gives.
+/// Returns the election reason for a clue that a leader logged about the end of its own leadership.
 explain::episodes::LoggedReason reasonOfEnd(ElectionClue);
 
 } // namespace lightcone::real::logs

@@ -6,17 +6,19 @@
 
 namespace lightcone::real::logs {
 
-/// Finds what the keys of JSON lines mean, by their names and their values.
+/// Guesses the meanings of the keys in JSON lines, from the keys' names and values.
 class JsonKeyGuesser
 {
 public:
-    /// False if the line is no JSON object.
+    /// Adds a sample line. Returns false if the line is not a JSON object.
     bool add(std::string_view line);
 
-    /// The time, the topic and the text; none without a text.
+    /// Returns the keys for the time, the topic and the text. The result is empty if no key holds
+    /// the text.
     [[nodiscard]] std::vector<MeaningAssignment> loggerFields() const;
 
-    /// needsNode: no files or prefixes tell the nodes apart.
+    /// Returns all keys with a guessed meaning. `needsNode` is true if neither files nor line
+    /// prefixes tell the nodes apart.
     [[nodiscard]] std::vector<MeaningAssignment> allFields(bool needsNode) const;
 
 private:
@@ -24,7 +26,7 @@ private:
     {
         std::string path;
         std::size_t values = 0;
-        std::size_t roles = 0; ///< of the values
+        std::size_t roles = 0; ///< how many of the values name a role
         std::size_t counts = 0;
     };
 
@@ -33,9 +35,9 @@ private:
     [[nodiscard]] std::vector<MeaningAssignment>
     raftFields(std::string_view meaning, std::string_view names, std::size_t Key::*fitting) const;
 
-    std::map<std::string, Key> m_keys; ///< by the path in lower case
-    std::string m_dated; ///< the first path with a date
-    bool m_hasCandidates = false; ///< among the values
+    std::map<std::string, Key> m_keys; ///< keyed by the path in lower case
+    std::string m_dated; ///< the first path whose value is a date
+    bool m_hasCandidates = false; ///< true if a value names the candidate role
     bool m_speaksOfLeaders = false;
 };
 

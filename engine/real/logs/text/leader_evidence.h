@@ -9,19 +9,22 @@
 
 namespace lightcone::real::logs {
 
-/// Guesses for lines that show a leader or a candidate in passing, often another node's: "heartbeat
-/// from 2, term 5". The first rule that matches a line gives its term.
+/// Returns guessed rules for lines that mention a leader or a candidate indirectly, often in
+/// another node's log: "heartbeat from 2, term 5". The first rule that matches a line provides the
+/// term.
 std::vector<MappingRule> indirectPhrases();
 
-/// Judges "one leader a term" by such lines, for logs in which no winner states its term. A leader
-/// without a term gets that of its last campaign.
+/// Checks "one leader per term" from lines that mention a leader indirectly (see
+/// indirectPhrases()). It is for logs in which no winner states its term. A leader without a term
+/// gets the term of its last campaign.
 class LeaderEvidence
 {
 public:
-    /// writer: the name of the line's node; may be empty. role: the one that the line gives it.
+    /// Adds a line. `writer` is the name of the line's node, and may be empty. `role` is the role
+    /// that the line gives that node.
     void add(const ParsedLine&, EventRef, std::string_view writer, std::optional<RaftRole> role);
 
-    /// Nodes of the run before may still write.
+    /// Declares that nodes of the previous run may still write.
     void followAnotherRun() { m_followsRun = true; }
 
     [[nodiscard]] LeadersByTerm leaders() const;
@@ -32,26 +35,29 @@ public:
 private:
     struct LeaderSighting
     {
-        std::string node; ///< its number, or else its name
+        std::string node; ///< the node's number, or else its name
         EventRef mark{};
         std::uint32_t line = 0;
-        bool hasOwnTerm = false; ///< the term stands in the same line
-        bool isWin = false; ///< the line says that the node takes the lead
+        bool hasOwnTerm = false; ///< true if the same line states the term
+        bool isWin = false; ///< true if the line says that the node becomes leader
     };
 
     void addLeader(LeaderSighting, std::optional<std::uint64_t> term);
     [[nodiscard]] std::optional<analysis::checkers::Verdict> contradiction() const;
 
-    std::map<std::string, std::set<std::uint64_t>> m_campaigns; ///< the terms, by node
-    std::set<std::string> m_unclaimed; ///< they have campaigned since they last led
-    std::map<std::string, std::string> m_names; ///< of the nodes that write, by Claim::node
+    /// The terms that each node campaigned for.
+    std::map<std::string, std::set<std::uint64_t>> m_campaigns;
+    std::set<std::string> m_unclaimed; ///< nodes that have campaigned since they last led
+    /// The names of the writing nodes, keyed by LeaderSighting::node.
+    std::map<std::string, std::string> m_names;
     std::set<std::string> m_leaders;
-    std::map<std::uint64_t, std::vector<LeaderSighting>>
-        m_claims; ///< at most two nodes for each term
-    std::map<std::uint64_t, std::vector<LeaderSighting>>
-        m_stated; ///< by the node itself, with its term
-    bool m_hasRole = false; ///< a line has given a node the leader's role, and a term
-    bool m_hasLeaderRole = false; ///< also without a term
+    /// At most two nodes for each term.
+    std::map<std::uint64_t, std::vector<LeaderSighting>> m_claims;
+    /// The claims in which the node itself states its leadership and its term.
+    std::map<std::uint64_t, std::vector<LeaderSighting>> m_stated;
+    bool m_hasRole = false; ///< true if a line has given a node the leader role and a term
+    /// True if a line has given a node the leader role, with or without a term.
+    bool m_hasLeaderRole = false;
     bool m_followsRun = false;
 };
 

@@ -9,65 +9,69 @@
 
 namespace lightcone::real::logs {
 
-/// The lane's name for what a line calls a node: "2" is "S2". `room` may hold it.
+/// Returns the lane name for a node as written in a line: "S2" for "2". The result may point into
+/// the buffer `room`.
 std::string_view laneName(const Mapping&, std::string_view written, std::string& room);
 
-/// The node that a line says it is from; empty if it says none.
+/// Returns the node that the line names as its writer, or an empty view if it names none.
 std::string_view writerOf(const ParsedLine&);
 
-/// Turns what a mapping reads into the events of one run.
+/// Converts the lines that a mapping has parsed to the events of one run.
 class LineEventWriter
 {
 public:
     LineEventWriter(const Mapping&, const LineReader&, RunBuilder);
 
-    /// What the rules may learn from a line.
+    /// Which nodes the rule checks may learn about from a line.
     enum class Scope : std::uint8_t {
         None,
-        Others, ///< only about the nodes that it names, because its writer is not known
+        Others, ///< only the nodes that the line names, because its writer is unknown
         Node,
     };
 
-    /// writer: the node, if the line names none; may be empty. The first event of the line; none if
-    /// its time or its clock cannot be read.
+    /// Adds the events of a line, and returns the first. Returns EventRef {} if the line's time or
+    /// vector clock cannot be parsed. `writer` is the node to use if the line names none, and may
+    /// be empty.
     EventRef add(const ParsedLine&, std::uint32_t input, std::string_view writer, Scope);
 
-    /// add() calls this. A line that fits no form can still show a leader.
+    /// Collects the line's evidence about leaders. add() calls this function, but a line that
+    /// matches no line format can also reveal a leader.
     void addEvidence(const ParsedLine&, EventRef, NodeId writer, Scope);
 
     RunBuilder finish() &&;
 
-    /// The nodes of that run may still write for a while, under the same names.
+    /// Declares that this run follows the run of `before`, whose nodes may still write for a while
+    /// under the same names.
     void continueAfter(const LineEventWriter& before);
 
     RunBuilder builder;
-    bool hasLines = false; ///< that a form has read
+    bool hasLines = false; ///< true if any line has matched a line format
     bool hasCutLine = false;
 
 private:
-    /// Who wrote a line: the node, or the one of its name that it has replaced.
+    /// Who wrote a line: the current node, or the old node of the same name that it replaced.
     enum class Author : std::uint8_t {
         Node,
         Old,
         Either,
-        NodeAfterOld, ///< the node, whose last term has turned out to be the old one's
+        NodeAfterOld, ///< the current node, whose last term turned out to be the old node's
     };
 
     struct LastTerm
     {
         std::uint64_t value = 0;
-        bool doubted = false; ///< a campaign began it that may be the old node's
+        bool doubted = false; ///< true if the term began with a campaign that may be the old node's
     };
 
     struct NodeLifecycle
     {
         bool hasLines = false;
-        bool isUp = false; ///< its first start is over
+        bool isUp = false; ///< true once the node's first start is complete
         std::optional<Duration> since{};
-        std::optional<std::string> start{}; ///< the line that has told of it
+        std::optional<std::string> start{}; ///< the line that reported the node's first start
         bool leads = false;
-        std::array<EventRef, 3>
-            lastLines{}; ///< from the last one with a role on; the newest is last
+        std::array<EventRef, 3> lastLines{}; ///< the node's last lines, from its last line with a
+                                             ///< role onwards; the newest is last
     };
 
     EventRef addOwn(const ParsedLine&, std::uint32_t input, std::string_view name, Scope);
@@ -91,26 +95,29 @@ private:
     const Mapping* m_mapping;
     bool m_logsReceipts;
     bool m_weighsEvidence;
-    bool m_checksTerms; ///< Raft's, in lines of any wording
+    bool m_checksTerms; ///< true if Raft's terms are checked in lines of any wording
     LeaderEvidence m_evidence;
     UnparsedLeaderDetector m_unread;
     ReportedWinDetector m_reportedWins;
     std::string m_buffer;
     std::vector<ClockEntry> m_ticks;
     std::vector<Field> m_fields;
-    std::array<std::uint64_t, slotCount> m_highest{}; ///< of the counts so far
+    /// The highest value so far of each slot that isCount().
+    std::array<std::uint64_t, slotCount> m_highest{};
     bool m_hasGuesses = false;
     bool m_hasExample = false;
-    bool m_hasCandidates = false; ///< in this run or the one before
+    bool m_hasCandidates = false; ///< in this run or the previous one
     std::map<NodeId, RaftRole> m_roles;
     std::optional<Duration> m_firstTime;
     std::map<NodeId, LastTerm> m_terms;
-    std::map<NodeId, Duration> m_restarts; ///< the last of each node
-    std::map<std::string, std::uint64_t> m_oldTerms; ///< at the end of each node's last run
-    std::optional<std::uint64_t> m_firstBallot; ///< the term in the first campaign of the input
-    std::optional<std::uint64_t> m_nextBallot; ///< the highest that one can have; after a run
+    std::map<NodeId, Duration> m_restarts; ///< the time of each node's last restart
+    /// Each node's term at the end of its last run.
+    std::map<std::string, std::uint64_t> m_oldTerms;
+    std::optional<std::uint64_t> m_firstBallot; ///< the term of the first campaign in the input
+    /// The max term that a new campaign can have; set only if this run follows another.
+    std::optional<std::uint64_t> m_nextBallot;
     std::set<std::string, std::less<>> m_writers;
-    std::set<std::string, std::less<>> m_oldWriters; ///< of the runs before
+    std::set<std::string, std::less<>> m_oldWriters; ///< the writers of the previous runs
     std::vector<NodeLifecycle> m_lives; ///< by node
 };
 

@@ -15,24 +15,25 @@ namespace lightcone::real::logs {
 
 std::string inLowerCase(std::string_view);
 
-/// "Leader", "LEADER", "StateLeader", "pre-candidate".
+/// Parses the name of a Raft role: "Leader", "LEADER", "StateLeader", "pre-candidate".
 std::optional<RaftRole> raftRoleIn(std::string_view written);
 
-/// What a mapping says of one line. The views are valid until the reader reads the next.
+/// The result of parsing one line with a mapping. The views are valid until the LineReader reads
+/// the next line.
 struct ParsedLine
 {
     enum class Kind : std::uint8_t { Event, Ignored, Begins, Ends, NotUnderstood };
 
     Kind kind = Kind::NotUnderstood;
     TextLine line{};
-    std::string_view searched{}; ///< the line, with the further lines of its form
-    std::uint32_t lines = 1; ///< that are not empty
-    bool isTruncated = false; ///< the input ends within it
-    std::string_view name{}; ///< of the run that it begins
+    std::string_view searched{}; ///< the line, and the following lines if its format spans several
+    std::uint32_t lines = 1; ///< the number of non-empty lines
+    bool isTruncated = false; ///< true if the input ends within the line
+    std::string_view name{}; ///< for Kind::Begins, the name of the new run
 
     std::array<std::string_view, slotCount> values{};
     std::uint32_t filledSlots = 0; ///< a bit for each slot that has a value
-    std::uint32_t guessedSlots = 0; ///< those of them that a guess has given
+    std::uint32_t guessedSlots = 0; ///< a bit for each slot whose value is a guess
     ElectionClue clue = ElectionClue::None;
 
     std::vector<std::pair<std::string_view, std::string_view>> others{}; ///< name and value
@@ -55,24 +56,24 @@ struct ParsedLine
 class LineReader
 {
 public:
-    /// How much read() finds out.
+    /// How much read() parses: only the line formats, or the rules too.
     enum class Depth : std::uint8_t { Forms, Rules };
 
     static Result<LineReader> compile(const Mapping&, Depth = Depth::Rules);
 
-    /// Takes one line, or the several of a form. False at the end.
+    /// Reads one line, or all lines of a multi-line format. Returns false at the end of the input.
     bool read(LineIterator&, ParsedLine&);
 
-    /// The name of the next run that begins, without taking any line.
+    /// Returns the name of the next run that begins, without consuming any line.
     std::optional<std::string> nextRun(LineIterator);
 
-    /// Whether any line can get this meaning.
+    /// Returns true if the mapping can fill this slot for any line.
     [[nodiscard]] bool canFill(MeaningSlot slot) const
     {
         return (m_known >> static_cast<unsigned>(slot) & 1) != 0;
     }
 
-    /// How many searches were given up, and the pattern with most of them.
+    /// Returns the number of aborted searches, and the pattern that was aborted most often.
     [[nodiscard]] std::pair<std::size_t, std::string_view> abortedSearches() const;
 
 private:
@@ -80,9 +81,9 @@ private:
     {
         MeaningSlot slot = MeaningSlot::Other;
         std::string_view meaning{};
-        unsigned group = 0; ///< 0: `value` is the value, or its path
+        unsigned group = 0; ///< if 0, `value` holds the value or its JSON path
         std::string_view value{};
-        bool isGuess = false; ///< of a field
+        bool isGuess = false; ///< only for a JSON field
     };
 
     struct CompiledRule
@@ -90,12 +91,14 @@ private:
         std::string_view source;
         Pattern pattern;
         std::vector<SlotBinding> targets{};
-        std::size_t further = 0; ///< how many lines it may take after the first
+        std::size_t further = 0; ///< how many more lines the pattern may match after the first
         ElectionClue clue = ElectionClue::None;
         bool isGuess = false;
-        bool isIndirect = false; ///< it reads only what LeaderEvidence needs, also without a form
-        bool ignoresSpacing =
-            false; ///< it is searched in JSON without the blanks between its parts
+        /// True if the rule reads only what LeaderEvidence needs; it also applies to lines that
+        /// match no format.
+        bool isIndirect = false;
+        /// True if the pattern is searched in JSON without whitespace between tokens.
+        bool ignoresSpacing = false;
     };
 
     Result<void> add(std::vector<CompiledRule>&, const std::string& source, Pattern::Anchors);
@@ -120,7 +123,7 @@ private:
     std::string m_window;
     std::string m_unwrapped;
     std::string m_compact;
-    bool m_guessesRoles = false; ///< by a field
+    bool m_guessesRoles = false; ///< true if a JSON field gives a guessed role
     std::uint32_t m_known = 0;
 };
 

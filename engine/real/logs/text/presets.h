@@ -7,28 +7,29 @@
 
 namespace lightcone::real::logs {
 
-/// Finds the node in a sentence: "raft 3", "[node-3]", "S3".
+/// Returns the rule that finds a node's name in a log message: "raft 3", "[node-3]", "S3".
 MappingRule nodeNameRule();
 
-/// What students write about their roles in Raft.
+/// Returns rules for the phrases in which students' Raft implementations log their roles.
 std::vector<MappingRule> rolePhrases();
 
-/// More ways to say that a node changes its role than the presets dare to take. node: a pattern for
-/// the writer's name; may be empty.
+/// Returns rules for further phrases about role changes, which are too uncertain for the presets.
+/// `node` is a pattern for the writer's name, and may be empty.
 std::vector<MappingRule> speculativePhrases(const std::string& node);
 
-/// Adds guesses for what the mapping leaves unread in a log of Raft: the node, the group, the term
+/// Adds guesses for what the mapping leaves unparsed in a Raft log: the node, the group, the term
 /// and the role.
 void inferColumns(Mapping&, std::span<const InputFile>);
 
-/// Splits the output of the tests of 6.824 into runs.
+/// Extends the mapping so that it splits the output of MIT 6.824's tests into runs.
 void addGoTests(Mapping&);
 
-/// Completes the guess for such an output: its runs, its counter's unit and, if the guess has found
-/// the node, Raft's phrases.
+/// Completes a guessed mapping for the output of 6.824's tests. Adds the run boundaries, the unit
+/// of the time counter and, if the mapping finds the node, Raft's phrases.
 void fitToGoTests(Mapping&, const InputFile&);
 
-/// "node-" for node-1 and node-2; empty unless all are such.
+/// Returns the prefix of numbered node names: "node-" for node-1 and node-2. The result is empty
+/// unless all names consist of that prefix and a number.
 std::string prefixOfNodes(const std::vector<std::string>&);
 
 } // namespace lightcone::real::logs

@@ -6,17 +6,19 @@
 
 namespace lightcone::real::logs {
 
-/// Tells a node's own win from one that it reports: "Node 2 became leader" in the file of node 1.
+/// Distinguishes a node's own election win from a win that it only reports, such as "Node 2 became
+/// leader" in the log of node 1.
 class ReportedWinDetector
 {
 public:
-    /// The winner, named like the writer, if the line gives the leader's role and is about another
-    /// node than `writer`. Otherwise empty. It needs each writer's lines in their order.
+    /// If the line gives the leader role to a node other than `writer`, returns that node's name in
+    /// the same style as `writer`. Otherwise returns an empty string. Each writer's lines must be
+    /// passed in order.
     std::string otherWinner(const ParsedLine&, std::string_view writer);
 
 private:
-    /// What each writer calls itself when it first campaigns or follows. Files may be numbered from
-    /// 1 and nodes from 0.
+    /// The number by which each writer refers to itself when it first campaigns or follows. Files
+    /// may be numbered from 1 while nodes are numbered from 0.
     std::map<std::string, unsigned, std::less<>> m_ownNumbers;
 };
 

@@ -7,21 +7,23 @@
 
 namespace lightcone::real::logs {
 
-/// Finds where the next run begins in a file that holds several runs of a whole cluster, with no
-/// line between them. A run that has had a leader is followed by an election for term 1.
+/// Finds where the next run begins in a file that holds several runs of a whole cluster without a
+/// separating line. The sign of a new run is an election for term 1 after the current run has had a
+/// leader.
 class RunBoundaryFinder
 {
 public:
     enum class Boundary : std::uint8_t {
         None,
         Silence, ///< no node has written for seconds
-        TermZero, ///< several nodes are in term 0 again; those of the run before may still write
+        TermZero, ///< several nodes are in term 0 again; nodes of the previous run may still write
     };
 
-    /// The reader is its own, because it looks ahead.
+    /// The finder needs its own LineReader, because it looks ahead.
     RunBoundaryFinder(const Mapping&, LineReader);
 
-    /// Takes each event in turn. `from` begins with its line.
+    /// Returns the kind of boundary in front of the line. Call it for each event's line, in order.
+    /// `from` must start at that line.
     Boundary boundaryBefore(const ParsedLine&, const LineIterator& from);
 
 private:
@@ -37,7 +39,8 @@ private:
     bool m_hasLeader = false;
     bool m_hasCandidates = false;
     std::map<std::string, std::size_t, std::less<>> m_linesSinceLeader; ///< by node
-    std::size_t m_credit = 100; ///< events earn it, and a look ahead spends it
+    /// Limits look-ahead: each event adds credit, and looking ahead uses it up.
+    std::size_t m_credit = 100;
 };
 
 } // namespace lightcone::real::logs

@@ -6,7 +6,7 @@
 
 namespace lightcone::real::logs {
 
-/// The meanings that a mapping knows, in the order of meanings().
+/// The predefined meanings of a mapping, in the order of meanings().
 enum class MeaningSlot : std::uint8_t {
     Time,
     Node,
@@ -37,20 +37,21 @@ enum class MeaningSlot : std::uint8_t {
     SeenWinner,
     SeenCandidate,
     SeenTerm,
-    Other, ///< a field of the state, or with `messageField` before its name, of the message
+    Other, ///< a state field, or a message field if its name starts with `messageField`
 };
 constexpr std::size_t slotCount = static_cast<std::size_t>(MeaningSlot::Other);
 constexpr std::string_view messageField = "msg_";
 
-/// A field of the state, which assignWordMeaning() and the inference also make Mapping::groups.
+/// The state field that holds the Raft group. assignWordMeaning() and the inference also set
+/// Mapping::groups to this name.
 constexpr std::string_view groupMeaning = "group";
 
-/// It also knows ShiViz' names: host, event, date and timestamp.
+/// Returns the slot of a meaning. Also accepts ShiViz's names: host, event, date and timestamp.
 MeaningSlot slotOf(std::string_view meaning);
 
 std::string_view nameOf(MeaningSlot);
 
-/// Whether only its presence counts, not its value.
+/// Returns true if only the slot's presence matters, not its value.
 constexpr bool isFlag(MeaningSlot slot)
 {
     return slot == MeaningSlot::Sent || slot == MeaningSlot::Received
@@ -69,7 +70,8 @@ constexpr bool isCount(MeaningSlot slot)
         || (slot >= MeaningSlot::Commit && slot <= MeaningSlot::CandidateTerm);
 }
 
-/// Whether it can name a group: letters, digits and "_", at most 32, and no digit first.
+/// Returns true if the text is a valid group name: at most 32 letters, digits and "_", not starting
+/// with a digit.
 bool isMeaningName(std::string_view);
 
 } // namespace lightcone::real::logs

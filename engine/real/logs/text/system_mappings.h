@@ -10,9 +10,11 @@ namespace lightcone::real::logs {
 struct SystemMapping
 {
     std::string_view id; ///< for `--format`
-    std::span<const std::string_view> cues; ///< one of them is in each such log
+    /// Every log of the system contains one of these strings.
+    std::span<const std::string_view> cues;
     Mapping mapping;
-    std::span<const std::string_view> jsonCues{}; ///< if it can write the same sentences as JSON
+    /// The cues for JSON, if the system can write the same messages as JSON.
+    std::span<const std::string_view> jsonCues{};
 };
 
 std::span<const SystemMapping> systemMappings();

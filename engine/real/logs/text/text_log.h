@@ -6,27 +6,29 @@
 
 namespace lightcone::real::logs {
 
-/// Likely if a preset reads the input, else Possible.
+/// Returns FormatMatch::Likely if a preset can read the input, and otherwise FormatMatch::Possible.
 FormatMatch recogniseTextLog(const InputFile&);
 
-/// By the job's mapping; without one, by proposeMapping().
+/// Imports the inputs with the job's mapping, or with proposeMapping() if the job has no mapping.
 Result<std::vector<ImportedRun>> readTextLog(const ImportJob&);
 
-/// The preset that reads most lines at the beginning of the inputs, if it reads enough of one.
+/// Returns the preset that parses the most lines at the start of the inputs. Returns nullopt unless
+/// the preset parses enough of one input.
 std::optional<Mapping> presetFor(std::span<const InputFile>);
 
-/// The preset for `--format`: "6.824", "go", "zookeeper", "patroni", or "shiviz" in the layout that
-/// fits.
+/// Returns the preset for a value of `--format`: "6.824", "go", "zookeeper", "patroni" or "shiviz".
+/// For "shiviz", picks the layout that fits the inputs.
 std::optional<Mapping> presetNamed(std::string_view name, std::span<const InputFile>);
 
-/// After "this is".
+/// Returns the mapping's title, which completes "this is …".
 std::string titleOf(const Mapping&);
 
-/// A name for the node of each file: "n1" for logs/n1.log.2.gz, or for n1/raft.log beside
+/// Returns a node name for each file: "n1" for logs/n1.log.2.gz, or for n1/raft.log beside
 /// n2/raft.log.
 std::vector<std::string> nodesOfFiles(std::span<const InputFile>);
 
-/// The nodes that the files or the prefixes of their lines tell apart; none unless several.
+/// Returns the nodes that the files or their line prefixes distinguish. The result is empty unless
+/// there are several.
 std::vector<std::string> originsOf(std::span<const InputFile>);
 
 } // namespace lightcone::real::logs

@@ -8,34 +8,37 @@
 
 namespace lightcone::real::logs {
 
-/// The value of `seenLeader` or `seenCandidate` for the line's own node.
+/// The value of `seenLeader` or `seenCandidate` that stands for the line's own node.
 constexpr std::string_view ownNode = "self";
 
-/// The nodes that lead in each term, by identityOf(), with the first line that shows it.
+/// The leaders of each term, keyed by identityOf(), each with the first line that shows the
+/// leadership.
 using LeadersByTerm = std::map<std::uint64_t, std::map<std::string, std::uint32_t>>;
 
-/// "S3", "node-3" and "3" are one node.
+/// Returns a key that is the same for all spellings of a node, such as "S3", "node-3" and "3".
 std::string identityOf(std::string_view name);
 
-/// Finds a line in which a node may claim, in words that no rule reads, a term that another leads.
-/// It knows no words. It weighs where a line stands, and who else writes lines of its shape: the
-/// same letters with other numbers.
+/// Finds an unparsed line in which a node may be claiming leadership of a term that another node
+/// leads. The detector knows no keywords. It considers the line's position, and which other nodes
+/// write lines of the same shape, that is, the same letters with different numbers.
 class UnparsedLeaderDetector
 {
 public:
     UnparsedLeaderDetector();
 
-    /// writer: the name of the line's node; may be empty. role: the one that the line gives it.
+    /// Adds a line. `writer` is the name of the line's node, and may be empty. `role` is the role
+    /// that the line gives that node.
     void add(const ParsedLine&, EventRef, std::string_view writer, std::optional<RaftRole> role);
 
-    /// The same program has written that run, so what it shows of shapes still counts.
+    /// Takes over the line shapes that were harmless in the previous run, because the same program
+    /// wrote both runs.
     void continueAfter(const UnparsedLeaderDetector& before, const LeadersByTerm& inferred)
     {
         m_harmless = before.assess(inferred).harmless;
     }
 
-    /// Sets RaftOptions::unreadLines, and with such a line onLeaders. `inferred` has the leaders
-    /// that no role shows.
+    /// Sets RaftOptions::unreadLines, and RaftOptions::onLeaders if an unparsed line may be a
+    /// second leader's claim. `inferred` holds the leaders that no logged role shows.
     void reportTo(RunBuilder&, const LeadersByTerm& inferred) const;
 
 private:
@@ -44,18 +47,19 @@ private:
     struct Member
     {
         std::optional<RaftRole> role{};
-        std::uint64_t term = 0; ///< the last that it has stated
-        std::uint64_t campaign = 0; ///< the term of its last one; 0 until a line has it
+        std::uint64_t term = 0; ///< the last term that the node has stated
+        /// The term of the node's last campaign; 0 until a line states it.
+        std::uint64_t campaign = 0;
     };
 
-    /// The first line of a shape that a node writes with a term.
+    /// The first line of a given shape that a node writes with a given term.
     struct UnparsedLine
     {
         EventRef mark{};
         std::uint32_t line = 0;
-        bool campaigns = false; ///< the node does, for this term
-        bool hasRole = false; ///< an earlier line has given the node one
-        std::size_t numbers = 0; ///< other than the node and the term
+        bool campaigns = false; ///< true if the node campaigns for this term
+        bool hasRole = false; ///< true if an earlier line has given the node a role
+        std::size_t numbers = 0; ///< how many numbers the line has besides the node and the term
     };
 
     struct Assessment
@@ -69,9 +73,9 @@ private:
 
     Pattern m_term;
     std::map<std::string, Member> m_members;
-    LeadersByTerm m_leaders; ///< by their role
+    LeadersByTerm m_leaders; ///< the leaders that logged roles show
     std::map<LineShape, std::map<std::pair<std::uint64_t, std::string>, UnparsedLine>> m_unread;
-    std::set<LineShape> m_harmless; ///< by earlier runs
+    std::set<LineShape> m_harmless; ///< shapes that earlier runs showed to be harmless
     std::size_t m_unreadLines = 0;
     bool m_showsCampaigns = false;
 };

@@ -12,7 +12,8 @@ namespace lightcone::real::programs {
 /// The inputs of a run, in order.
 using RecordedInputs = std::deque<RunInput>;
 
-/// A run that is over, with all that a session needs to show it and to go on from its past.
+/// A finished run, with everything that a session needs to show the run and to continue it from an
+/// earlier event.
 struct ReplayableRun
 {
     std::shared_ptr<const ProgramSettings> settings;
@@ -22,25 +23,27 @@ struct ReplayableRun
     Instant end;
 };
 
-/// Like run().
+/// Like run(), but also keeps the inputs for a replay.
 std::shared_ptr<const ReplayableRun> runReplayable(std::shared_ptr<const ProgramSettings>,
                                                    const std::function<bool()>& stopped);
 
-/// Feeds a World with real time and with what its programs write. The programs end with the thread
-/// that has started them.
+/// Feeds a ProgramRun with real time and with the output of its programs. The programs are killed
+/// when the thread that started them ends.
 class ProgramHost
 {
 public:
     enum class Mode : std::uint8_t {
         Frozen, ///< the programs are stopped, and no time passes
-        Listening, ///< the programs run, but nothing is delivered, asked or timed out
+        /// The programs run, but no message is delivered, no request is sent and no timeout
+        /// expires.
+        Listening,
         Playing,
     };
 
-    /// Called after each input; true ends the turn.
+    /// Is called after each input. If it returns true, runOnce() returns.
     using StopCondition = std::function<bool(RunInput::Kind)>;
 
-    /// tape: where to keep the inputs; may be nullptr.
+    /// The inputs are appended to `tape`, which may be nullptr.
     ProgramHost(const ProgramSettings& settings, const support::process::Watchdog& watchdog,
                 std::shared_ptr<RecordedInputs> tape = {})
         : m_programRun(settings, watchdog)
@@ -50,17 +53,17 @@ public:
 
     void setMode(Mode);
 
-    /// Gives the world an input now.
+    /// Applies an input to the run at the current time.
     Result<void> submitInput(RunInput);
 
-    /// Gives it an input of an earlier run, at the time that it had there.
+    /// Applies an input of an earlier run, at the time that the input had in that run.
     Result<void> replayInput(const RunInput&);
 
-    /// Waits at most that long for the programs, and does what is due. Returns whether it was
-    /// enough.
+    /// Waits up to `maximum` for the programs, and applies the inputs that are due. Returns true if
+    /// it stopped early, because the StopCondition was met or an input was refused.
     bool runOnce(Duration maximum, const StopCondition& = {});
 
-    /// Only waits, and reads into the buffers of the processes.
+    /// Waits up to `maximum`, and reads the programs' output into their buffers. Applies no input.
     void wait(Duration maximum) const;
 
     [[nodiscard]] ProgramRun& programRun() { return m_programRun; }

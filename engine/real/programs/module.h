@@ -9,7 +9,8 @@
 
 namespace lightcone::real::programs {
 
-/// The functions for hosted programs, for a program that loads them with modules::load().
+/// The functions for hosting users' programs, for a caller that loads this module with
+/// modules::load().
 struct Module
 {
     static constexpr const char* name = "programs";

@@ -18,31 +18,34 @@
 
 namespace lightcone::real::programs {
 
-/// A run of hosted programs with its judgement.
+/// A run of hosted programs, with its verdict.
 struct ProgramRunResult
 {
     trace::TracePtr trace;
     std::shared_ptr<const trace::LoggedStates> states{};
-    bool began = false; ///< all nodes had answered init
-    std::string problem{}; ///< why it ended early
+    bool began = false; ///< true if all nodes responded to init
+    std::string problem{}; ///< why the run ended early
     WorkloadResult verdict{};
     OutcomeCounts counts{};
-    std::uint64_t messages = 0; ///< between nodes, without copies
+    std::uint64_t messages = 0; ///< messages between nodes, without duplicates
     std::uint64_t lost = 0;
     std::vector<scenario::interpreter::LineReport> lines{};
-    std::vector<scenario::interpreter::RunWarning> remarks{}; ///< on the lines
-    bool hasUnexpectedViolation = false; ///< a rule is broken, and no line expects that
+    /// Warnings about the scenario's lines.
+    std::vector<scenario::interpreter::RunWarning> remarks{};
+    /// True if a rule is violated, and no scenario line expects that.
+    bool hasUnexpectedViolation = false;
     RunMetrics metrics{};
 
     [[nodiscard]] bool passed() const;
 };
 
-/// The neighbours that a topology gives each node: grid, line, total, tree2, tree3, tree4. Empty
-/// for an unknown name.
+/// Returns the neighbours of each node in a topology: grid, line, total, tree2, tree3 or tree4. The
+/// result is empty for an unknown name.
 std::vector<std::vector<std::uint32_t>> neighboursOf(std::string_view topology,
                                                      std::uint32_t nodes);
 
-/// Starts the programs, puts the workload on them and judges it. Ends early when stopped() says so.
+/// Starts the programs, runs the workload against them, and checks the result. Ends early when
+/// stopped() returns true.
 ProgramRunResult run(const ProgramSettings&, const std::function<bool()>& stopped,
                      const LineListener& = {});
 

@@ -13,26 +13,28 @@ namespace lightcone::real::programs {
 using analysis::checkers::quantilesOf;
 using analysis::checkers::StableLatencies;
 
-/// What a run has cost and achieved, as Maelstrom defines it.
+/// The metrics of a run, as Maelstrom defines them.
 struct RunMetrics
 {
-    std::uint64_t operations = 0; ///< that clients began, with the last reads
+    std::uint64_t operations = 0; ///< the operations that clients began, including the final reads
     std::uint64_t succeeded = 0;
-    std::uint64_t serverMessages = 0; ///< between nodes and services, lost ones too
-    std::uint64_t allMessages = 0; ///< with those of clients
-    std::optional<StableLatencies> stable{}; ///< of broadcast and g-set
+    std::uint64_t serverMessages = 0; ///< messages among nodes and services, including lost ones
+    std::uint64_t allMessages = 0; ///< including the messages of clients
+    std::optional<StableLatencies> stable{}; ///< only for broadcast and g-set
 
-    double requestedRate = 0; ///< operations a second, over the time in which clients asked
+    /// Operations per second, over the time in which clients sent requests.
+    double requestedRate = 0;
     double achievedRate = 0;
 
-    /// How much later than due messages were delivered, on average. It grows on a busy machine.
+    /// The mean time by which messages were delivered later than they were due. It grows on a busy
+    /// machine.
     Duration lateness{};
 
-    /// Maelstrom's :net :servers :msgs-per-op, which the challenges limit.
+    /// Returns Maelstrom's :net :servers :msgs-per-op, which the challenges limit.
     [[nodiscard]] double messagesPerOperation() const { return perOperation(serverMessages, 0); }
     [[nodiscard]] double allMessagesPerOperation() const { return perOperation(allMessages, 0); }
 
-    /// Maelstrom's :ok-fraction, from 0 to 1.
+    /// Returns Maelstrom's :ok-fraction, from 0 to 1.
     [[nodiscard]] double availability() const { return perOperation(succeeded, 1); }
 
 private:
@@ -43,7 +45,7 @@ private:
     }
 };
 
-/// A share as a percentage that is 100% only if nothing is missing: "99.9%".
+/// Formats a fraction as a percentage, such as "99.9%". Never rounds up to 100%.
 std::string percentageText(double);
 
 } // namespace lightcone::real::programs

@@ -24,38 +24,42 @@ struct ProgramSettings
     std::uint32_t nodes = 3;
     std::uint64_t seed = 1;
     Duration time = std::chrono::seconds(10); ///< how long clients send requests
-    Duration settle = std::chrono::seconds(10); ///< the quiet wait before the last reads
+    /// The wait without requests before the final reads.
+    Duration settle = std::chrono::seconds(10);
     Duration startTimeout = std::chrono::seconds(20); ///< how long a node may take to start
     ClientLoad load{};
     sim::LinkModel network{sim::LatencyModel{}};
     std::vector<PeriodicFault> faults{};
-    Duration interval{}; ///< of the troubles
+    Duration interval{}; ///< the interval of the periodic faults
     std::set<NemesisFault> nemesis{};
-    Duration nemesisInterval = std::chrono::seconds(10); ///< on average
+    Duration nemesisInterval = std::chrono::seconds(10); ///< the mean interval
     std::string topology = "grid";
     WorkloadSettings workloadSettings{};
-    const Challenge* challenge = nullptr; ///< whose targets the run is to meet
-    std::uint32_t repeats = 1; ///< so many runs must pass; see repeatRun()
-    std::uint32_t parallelRuns = 0; ///< of these; 0: as many as the machine bears
-    scenario::parser::Scenario scenario{}; ///< its lines run when all nodes have answered init
+    const Challenge* challenge = nullptr; ///< the challenge whose targets the run must meet
+    std::uint32_t repeats = 1; ///< the number of runs that must pass; see repeatRun()
+    /// How many repeats run in parallel; if 0, as many as the machine can handle.
+    std::uint32_t parallelRuns = 0;
+    /// The lines start once all nodes have responded to init.
+    scenario::parser::Scenario scenario{};
 };
 
-/// Reads a scenario that begins with `cluster program`, finds its program and checks its lines. It
-/// starts nothing. Overrides replace settings of the cluster line.
+/// Reads a scenario that begins with `cluster program`, finds the program, and validates the
+/// scenario's lines. Starts nothing. `overrides` replace settings of the cluster line.
 Result<ProgramSettings> settingsOf(scenario::parser::Scenario,
                                    const std::vector<scenario::parser::Setting>& overrides = {});
 
-/// Applies one setting of a cluster line, such as nodes=5. The error does not name the key.
-/// `concurrency` depends on `nodes`, so it comes after it.
+/// Applies one setting of a cluster line, such as nodes=5. The error does not name the key. Apply
+/// `nodes` before `concurrency`, which depends on it.
 Result<void> applySetting(ProgramSettings&, const std::string& key, const std::string& value);
 
-/// "50/s" or "50"; 0 for no requests at all.
+/// Parses a rate such as "50/s" or "50". A rate of 0 means no requests.
 Result<double> readRate(std::string_view);
 
-/// What is known of a run before its programs start.
+/// Returns what is known about a run before its programs start.
 trace::RunInfo aboutOf(const ProgramSettings&);
 
-/// The rule that a program breaks by ending, by a line that is no message, or by ignoring init.
+/// The rule that a program violates if it exits, writes a line that is not a message, or ignores
+/// init.
 constexpr std::string_view programRule = "the programs keep to the protocol";
 
 } // namespace lightcone::real::programs

@@ -10,7 +10,7 @@
 #include "engine/real/support/hosting/stderr_tail.h"
 #include "engine/trace/state_log.h"
 
-/// Names of lower rooms that most files of this one use.
+/// Names from lower modules that most files of this module use.
 namespace lightcone::real::programs {
 
 using support::hosting::Journal;

@@ -13,7 +13,7 @@
 
 namespace lightcone::real::programs {
 
-/// What a challenge asks of a run.
+/// A requirement that a run must meet to pass a challenge.
 struct ChallengeTarget
 {
     enum class Kind : std::uint8_t {
@@ -22,7 +22,7 @@ struct ChallengeTarget
         Messages,
         MedianLatency,
         LongestLatency,
-        // The further targets, which a TargetChecker judges.
+        // The extra targets, which a TargetChecker checks.
         OwnCopy,
         Commits,
         Steps,
@@ -33,38 +33,39 @@ struct ChallengeTarget
     };
 
     Kind kind = Kind::Rules;
-    std::int64_t below = 0; ///< messages per operation, or milliseconds; 0: it is only measured
+    /// The limit, in messages per operation or milliseconds; if 0, the value is only measured.
+    std::int64_t below = 0;
     std::string text{};
 
-    /// Whether it follows from the challenge's text, although Maelstrom neither checks nor measures
-    /// it.
+    /// Returns true if the target follows from the challenge's text, but Maelstrom neither checks
+    /// nor measures it.
     [[nodiscard]] bool isExtra() const { return kind >= Kind::OwnCopy; }
 };
 
-/// The text of the first target, as recordings and JSON have it.
+/// The text of the first target, as stored in recordings and JSON.
 constexpr const char* storedChecksTarget = "keep every rule";
 
-/// A target's text as people read it.
+/// Returns a target's text as it is shown to users.
 inline std::string targetDisplayText(const std::string& text)
 {
     return text == storedChecksTarget ? "pass every check" : text;
 }
 
 /// One of the Gossip Glomers challenges by Fly.io and Kyle Kingsbury, with the settings of its
-/// command.
+/// Maelstrom command.
 struct Challenge
 {
     std::string id; ///< "3c"
     std::string title;
     std::string text;
-    std::vector<scenario::parser::Setting> settings; ///< of a cluster line
-    std::string flags; ///< the same for `test`
+    std::vector<scenario::parser::Setting> settings; ///< as the settings of a cluster line
+    std::string flags; ///< the same settings as flags of the subcommand `test`
     std::vector<ChallengeTarget> targets;
 };
 
 std::span<const Challenge> challenges();
 
-/// The error lists the names.
+/// Returns the challenge with this id. The error lists the valid ids.
 Result<const Challenge*> findChallenge(std::string_view id);
 
 struct TargetOutcome
@@ -74,13 +75,13 @@ struct TargetOutcome
     std::string target;
     Status status = Status::Open;
     std::string measured{}; ///< "23.2"
-    EventId event{}; ///< where to look
-    std::string violatedRule{}; ///< the first one, if the target is to pass every check
-    bool isExtra = false; ///< `measured` is a sentence of evidence, and no figure
+    EventId event{}; ///< the event to show as evidence
+    std::string violatedRule{}; ///< the first violated rule, if the target is to pass every check
+    bool isExtra = false; ///< if true, `measured` is a sentence of evidence, not a number
     friend bool operator==(const TargetOutcome&, const TargetOutcome&) = default;
 };
 
-/// Whether none is open, missed or not judged.
+/// Returns true if no target is open, missed or not checked.
 inline bool allMet(const std::vector<TargetOutcome>& outcomes)
 {
     return std::ranges::all_of(outcomes, [](const TargetOutcome& each) {

@@ -8,18 +8,19 @@
 
 namespace lightcone::real::programs {
 
-/// Sends the probes of a checker in rounds, until it has none or the time is over.
+/// Sends a TargetChecker's probes in rounds, until the checker has no more probes or the timeout
+/// expires.
 class Prober
 {
 public:
-    /// patience: how long the rounds may go on.
+    /// `timeout` limits the time of all rounds together.
     Prober(std::unique_ptr<TargetChecker>, Duration timeout, WorkloadClients&, ProgramCluster&,
            Journal&);
 
-    /// Begins the probes, or goes on with them. Returns whether they are over.
+    /// Starts or continues probing. Returns true when probing has finished.
     bool advance();
 
-    /// When advance() has something to do, unless a request ends.
+    /// Returns when advance() next has work to do, unless a request ends earlier.
     [[nodiscard]] Instant due() const { return m_due; }
 
     [[nodiscard]] const TargetChecker& checker() const { return *m_checker; }

@@ -7,12 +7,12 @@
 
 namespace lightcone::real::programs {
 
-/// The sizes and times of the files that make up a program: its own file, the files that its
-/// arguments name, and the sources beside a script or in a folder that an argument names. Empty
-/// while the program's file is missing.
+/// Returns the sizes and modification times of the files that make up a program: the program's
+/// file, the files that its arguments name, and the sources beside a script or in a folder that an
+/// argument names. The result is empty while the program's file is missing.
 std::string programFingerprint(const ProgramPlan&);
 
-/// Tells when a program has changed. Give it the program's stamp a few times a second.
+/// Detects that a program has changed. Pass it the programFingerprint() a few times a second.
 class ProgramChangeDetector
 {
 public:
@@ -22,7 +22,8 @@ public:
     {
     }
 
-    /// True once for each change, when two stamps in a row are the same: a compiler may be writing.
+    /// Returns true once for each change, as soon as two fingerprints in a row are equal. Until
+    /// then, a compiler may still be writing.
     bool changed(const std::string& stamp)
     {
         const bool rests = stamp == m_newest;

@@ -8,19 +8,20 @@
 
 namespace lightcone::real::programs {
 
-/// What a run that is over has recorded about itself. Recordings have it too.
+/// The result that a finished run has recorded in its trace, so it is also available in saved runs.
 struct RecordedResult
 {
     const Challenge* challenge = nullptr;
-    bool otherSettings = false; ///< than those of the challenge
-    std::vector<std::string> figures{}; ///< "availability: 100%"; without those that are targets
+    bool otherSettings = false; ///< true if the run's settings differ from the challenge's
+    /// Metrics such as "availability: 100%", except those that are targets.
+    std::vector<std::string> figures{};
 };
 
-/// Empty until the run is over.
+/// Reads the recorded result from the trace. The result is empty until the run has finished.
 RecordedResult recordedResultOf(const trace::Trace&, EventId last);
 
-/// How the run up to that event has met each target. They are open until it is over. A recording
-/// has only the targets that the challenge had then.
+/// Returns the outcome of each target as of event `last`. Targets are open until the run has
+/// finished. A saved run has only the targets that the challenge had when the run was recorded.
 std::vector<TargetOutcome> targetOutcomesOf(const Challenge&, const trace::Trace&, EventId last);
 
 } // namespace lightcone::real::programs

@@ -14,9 +14,9 @@ namespace lightcone::real::programs {
 
 using TargetVerdicts = std::map<ChallengeTarget::Kind, analysis::checkers::Verdict>;
 
-/// Judges what the text of a challenge asks for, and Maelstrom does not check. Where the workload's
-/// operations do not show enough, it sends probes: requests at the end of the run, after all
-/// faults, which neither the workload's judge nor the figures count.
+/// Checks the requirements in a challenge's text that Maelstrom does not check. Where the
+/// workload's operations reveal too little, the checker sends probes. A probe is a request at the
+/// end of the run, after all faults, which neither the WorkloadChecker nor the metrics count.
 class TargetChecker
 {
 public:
@@ -32,14 +32,15 @@ public:
     TargetChecker& operator=(const TargetChecker&) = delete;
     virtual ~TargetChecker() = default;
 
-    /// Sees the end of every request.
+    /// Is called when any request ends.
     virtual void onRequestEnded(const WorkloadOperation&, bool isProbe) = 0;
 
-    /// What to ask next; nothing if all is known. It is called while no request is open, and once
-    /// more after the last probes.
+    /// Returns the next probes, or an empty map if the checker knows enough. Is called while no
+    /// request is pending, and once more after the last probes.
     virtual Probes nextProbes() = 0;
 
-    /// Whether the probes come before the last reads, while no node hears another.
+    /// Returns true if the probes are sent before the final reads, while the nodes are isolated
+    /// from each other.
     [[nodiscard]] virtual bool isolatesNodes() const { return false; }
 
     [[nodiscard]] virtual TargetVerdicts verdicts() const = 0;
@@ -53,7 +54,8 @@ private:
     ProgramNames m_names;
 };
 
-/// nullptr if the challenge has no further targets, or a setting has replaced its workload.
+/// Returns the challenge's checker. Returns nullptr if the challenge has no extra targets, or if a
+/// setting has replaced its workload.
 std::unique_ptr<TargetChecker> checkerOf(const Challenge&, std::string_view workload,
                                          const std::vector<NodeId>&, const ProgramNames&);
 

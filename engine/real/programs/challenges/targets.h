@@ -6,16 +6,18 @@
 
 namespace lightcone::real::programs {
 
-/// Messages per operation, rounded down: what is shown is under a limit whenever the figure is.
+/// Formats the messages per operation. Rounds down, so that the shown value is below a limit
+/// whenever the exact value is.
 std::string messagesText(const RunMetrics&);
 
-// These record what recordedResultOf() and targetsIn() read, at the instant of the verdict.
+// These functions record what recordedResultOf() and targetOutcomesOf() read, at the instant of the
+// verdict.
 void recordChallenge(const ProgramSettings&, Journal&);
 void recordMetrics(const RunMetrics&, Journal&);
 EventId recordOutcome(const TargetOutcome&, std::uint16_t number, Journal&);
 
-/// Judges the targets of a run that is over, and records them. A missed figure or further target
-/// makes the run fail like a line of its scenario, with the number 0.
+/// Checks the targets of a finished run, and records their outcomes. A missed limit or extra target
+/// fails the run like a failed scenario line with the line number 0.
 void recordTargets(const Challenge&, const TargetVerdicts& further, ProgramRunResult&, Journal&);
 
 } // namespace lightcone::real::programs

@@ -13,49 +13,51 @@
 
 namespace lightcone::real::programs {
 
-/// The whole number in a field; nothing if there is none.
+/// Returns the integer in a field of the body, or nullopt if the field holds no integer.
 std::optional<std::int64_t> wholeNumberIn(const describe::Value& body, std::string_view field);
 
-/// What the clients of a set have added, and what the nodes have returned last.
+/// The values that clients have added to a replicated set, and the last read of each node.
 struct SetContents
 {
     struct Addition
     {
         EventId request{};
-        EventId arrival{}; ///< at its node
+        EventId arrival{}; ///< the request's arrival at its node
         bool acknowledged = false;
     };
     struct Read
     {
         EventId request{};
-        EventId response{}; ///< its Send
+        EventId response{}; ///< the Send event of the response
         std::set<std::int64_t> values{};
     };
 
     SetContents(const trace::Trace&, EventId last);
 
-    /// Whether the node's last read has the value; nothing if it was not read after the addition.
+    /// Returns whether the node's last read contains the value. Returns nullopt if the node was not
+    /// read after the value was added.
     [[nodiscard]] std::optional<bool> lastReadContains(NodeId, std::int64_t value) const;
 
-    /// The values that were acknowledged or read, and that a last read lacks; the oldest first.
+    /// Returns the values that were acknowledged or read, but are missing from some node's last
+    /// read. The oldest value comes first.
     [[nodiscard]] std::vector<std::int64_t> lost() const;
 
-    std::vector<NodeId> programs; ///< the members that are no services
-    std::vector<std::int64_t> order; ///< in which the values were added
+    std::vector<NodeId> programs; ///< the members that are not services
+    std::vector<std::int64_t> order; ///< the values in the order in which they were added
     std::map<std::int64_t, Addition> added;
     std::map<NodeId, Read> reads;
-    std::map<NodeId, std::vector<NodeId>> neighbours; ///< as the topology has proposed them
+    std::map<NodeId, std::vector<NodeId>> neighbours; ///< as the topology proposed them
 };
 
-/// The messages between nodes that contain some values. Programs choose their own formats, so a
-/// number may be something else, such as a round. A field counts as one of values if each number
-/// in it was a value that its sender had received.
+/// Finds the messages between nodes that carry the requested values. Programs choose their own
+/// message formats, so a number in a message may be something else, such as a round. A field is
+/// taken to hold values if every number in it was a value that the sender had already received.
 struct ValueCarriers
 {
     struct Hop
     {
         EventId send{};
-        EventId end{}; ///< its Deliver or Drop; none while it is under way
+        EventId end{}; ///< the Deliver or Drop event; none while the message is in flight
         NodeId from{};
         NodeId to{};
         bool arrived = false;
@@ -76,9 +78,10 @@ struct ValueCarriers
 
     std::vector<Hop> hops;
     std::vector<Field> fields;
-    std::map<std::int64_t, std::vector<Occurrence>> hits; ///< in the order of sending
-    std::map<std::pair<NodeId, NodeId>, std::uint64_t>
-        messageCounts; ///< messages, by receiver and sender
+    /// For each value, in the order of sending.
+    std::map<std::int64_t, std::vector<Occurrence>> hits;
+    /// Keyed by receiver and sender.
+    std::map<std::pair<NodeId, NodeId>, std::uint64_t> messageCounts;
     std::map<NodeId, std::vector<EventId>> crashes;
 };
 

@@ -7,8 +7,8 @@
 
 namespace lightcone::real::programs {
 
-/// Adds to the breaches of a set or a counter where their value stopped or which writes collided,
-/// and lets them lead to that event.
+/// Extends each violation of a set or counter workload with its cause: where the value stopped
+/// spreading, or which writes collided. The verdict then points to the event of that cause.
 void explainViolations(const trace::Trace&, std::vector<Verdict>&);
 
 } // namespace lightcone::real::programs

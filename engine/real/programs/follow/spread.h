@@ -5,22 +5,26 @@
 
 namespace lightcone::real::programs {
 
-/// A story, and its cause as the end of a verdict's sentence: "it stopped between n1 and n2".
+/// A value tree, and the cause of its failure as a clause that ends a verdict's sentence: "it
+/// stopped between n1 and n2".
 struct ExplainedTree
 {
     ValueTree tree;
     std::string clause{}; ///< empty if nothing went wrong
 };
 
-/// Who first got the value from whom, and where it stopped. The carriers must know the value.
+/// Returns the tree of how the value spread: from whom each node first got it, and where it
+/// stopped. The ValueCarriers must have been built for this value.
 ExplainedTree spreadOf(const trace::Trace&, const SetContents&, const ValueCarriers&,
                        std::int64_t value);
 
 /// What went wrong between the nodes of a counter and their key-value service.
 struct CounterFindings
 {
-    std::vector<ExplainedTree> collisions; ///< writes that replaced an addition, the plainest first
-    std::map<NodeId, ExplainedTree> staleReads; ///< behind a node's last answer to a read
+    /// Writes that overwrote an addition, the clearest case first.
+    std::vector<ExplainedTree> collisions;
+    /// The stale read behind each node's last response to a read.
+    std::map<NodeId, ExplainedTree> staleReads;
 };
 
 CounterFindings counterFindingsOf(const trace::Trace&, EventId last);

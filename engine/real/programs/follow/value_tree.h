@@ -14,7 +14,7 @@
 
 namespace lightcone::real::programs {
 
-/// A box of a story's tree, with the line that leads to it.
+/// One box of a ValueTree, with the edge that leads to the box.
 struct ValueStep
 {
     enum class Status : std::uint8_t {
@@ -26,48 +26,50 @@ struct ValueStep
     enum class Delivery : std::uint8_t {
         Delivered,
         Lost, ///< a message was dropped
-        Never, ///< no message came
+        Never, ///< no message arrived
     };
 
-    std::size_t parent = 0; ///< its place among the steps
+    std::size_t parent = 0; ///< an index into ValueTree::steps
     std::size_t depth = 0;
     std::string label{};
     std::string annotation{}; ///< "+50 ms"
     std::string text{};
-    EventId event{}; ///< where to look
-    EventId message{}; ///< the Send of the message that it speaks of
+    EventId event{}; ///< the event to show for this step
+    EventId message{}; ///< the Send event of the message that the step describes
     NodeId node{};
     Status status = Status::Plain;
     Delivery delivery = Delivery::Delivered;
     bool guess = false;
-    bool isFailurePoint = false; ///< something went wrong here, and not only before it
+    /// True if something went wrong at this step, and not only before it.
+    bool isFailurePoint = false;
 };
 
-/// What became of one value, as a tree.
+/// A tree that shows what happened to one value, for example how it spread from node to node.
 struct ValueTree
 {
     std::int64_t subject = 0; ///< the value; for a counter, the number of the finding from 1
     bool ofCounter = false;
     std::string headline{};
-    std::vector<ValueStep> steps{}; ///< the root first, and each step before those below it
-    std::optional<std::size_t> cause{}; ///< the step that explains best what went wrong
-    std::string evidence{}; ///< how the story was read from the messages
-    std::vector<std::int64_t> lost{}; ///< all subjects of the run that went wrong
+    std::vector<ValueStep> steps{}; ///< the root first, and each step before its descendants
+    std::optional<std::size_t> cause{}; ///< the step that best explains what went wrong
+    std::string evidence{}; ///< how the tree was derived from the messages
+    std::vector<std::int64_t> lost{}; ///< every `subject` of the run for which something went wrong
 };
 
-/// Whether runs of this workload have values that can be followed.
+/// Returns true if followValue() supports runs of this workload.
 constexpr bool canFollowValues(std::string_view workload)
 {
     return workload == "broadcast" || workload == "g-set" || workload == "g-counter"
         || workload == "pn-counter";
 }
 
-/// Follows a value through the events up to `last`. Without a subject, it takes the first that went
-/// wrong, or else the first.
+/// Follows a value through the events up to `last`. Without a `subject`, follows the first value
+/// for which something went wrong, or else the first value.
 Result<ValueTree> followValue(const trace::Trace&, EventId last,
                               std::optional<std::int64_t> subject = {});
 
-/// The value of a set that an event is about: a request, a message, or the breach of a rule.
+/// Returns the set value that an event is about. The event may be a request, a message or a
+/// violation.
 std::optional<std::int64_t> valueAt(const trace::Trace&, EventId);
 
 struct ValueTreeStyle
@@ -80,8 +82,8 @@ struct ValueTreeStyle
     };
 };
 
-/// The tree, with a legend. It is larger than the look asks for if the boxes need that. The count
-/// of an item's subject is the place of its step.
+/// Draws the tree with a legend. The drawing is larger than the style's size if the boxes need more
+/// space. The `count` of an item's render::HitTarget is the index of the item's step.
 render::Drawing drawValueTree(const ValueTree&, const ValueTreeStyle&, const render::TextMeasure&);
 
 } // namespace lightcone::real::programs

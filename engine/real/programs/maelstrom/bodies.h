@@ -15,22 +15,22 @@
 
 namespace lightcone::real::programs {
 
-/// Describes the bodies of messages as payloads, and remembers which types there were.
+/// Converts message bodies to payloads, and remembers the message types that have occurred.
 class BodyRegistry
 {
 public:
     struct Body
     {
         node::PayloadPtr payload;
-        std::uint16_t tag = 0; ///< the place of its type among those of the channel
+        std::uint16_t tag = 0; ///< the index of the body's type among the types of the channel
     };
 
     Body add(const boost::json::object& body, trace::Channel);
 
-    /// All types of a channel so far, as the alternatives of one.
+    /// Returns a variant shape whose alternatives are all types of the channel so far.
     [[nodiscard]] describe::ShapePtr typesOf(trace::Channel) const;
 
-    /// Grows whenever typesOf() changes.
+    /// Returns a counter that increases whenever typesOf() changes.
     [[nodiscard]] std::uint64_t version() const { return m_version; }
 
 private:

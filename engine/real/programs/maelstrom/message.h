@@ -18,28 +18,30 @@ struct Message
     std::string from;
     std::string to;
     boost::json::object body;
-    std::string line{}; ///< as it is delivered, with its end; see seal()
-    std::optional<std::string> refusedField{}; ///< beside the body, where Maelstrom allows none
+    std::string line{}; ///< the line as delivered, with its newline; see serialiseMessage()
+    /// A field beside the body that Maelstrom does not allow.
+    std::optional<std::string> refusedField{};
 
-    [[nodiscard]] std::string_view type() const; ///< empty if the body has none
+    [[nodiscard]] std::string_view type() const; ///< empty if the body has no type
 
-    /// A whole number in the body: msg_id, in_reply_to.
+    /// Returns an integer field of the body, such as msg_id or in_reply_to.
     [[nodiscard]] std::optional<std::int64_t> number(std::string_view name) const;
 };
 
-/// Whether it is a whole number of any length.
+/// Returns true if the value is an integer of any length.
 bool isWholeNumber(const boost::json::value&);
 
-/// The beginning of a value's JSON, for a report.
+/// Returns the beginning of the value's JSON text, for a report.
 std::string shortText(const boost::json::value&);
 
-/// Reads a line. The error says what is wrong with it: "it is not JSON (syntax error)".
+/// Parses a line as a message. The error says what is wrong with the line: "it is not JSON (syntax
+/// error)".
 Result<Message> readMessage(const std::string& line);
 
-/// Writes the message's line, with the id that the network gives it.
+/// Sets Message::line, with the id that the network has given the message.
 void serialiseMessage(Message&, std::uint64_t id);
 
-/// Why a message does not count as the answer to the request with that msg_id.
+/// Returns why the message does not count as the response to the request whose msg_id is `request`.
 std::string whyNotResponse(const Message&, std::int64_t request);
 
 } // namespace lightcone::real::programs

@@ -12,18 +12,18 @@
 
 namespace lightcone::real::programs {
 
-/// Collects what Maelstrom's schemas refuse, although the judges of the workloads can read it.
+/// Collects what Maelstrom's schemas would reject, although the workload checkers can read it.
 class SchemaChecker
 {
 public:
-    /// Any message that the node has written.
+    /// Checks the envelope of any message that the node has written.
     void checkEnvelope(std::string_view node, const Message&, EventId);
 
-    /// An answer that a client has waited for. Maelstrom checks neither errors nor init_ok.
-    /// readField: the name of the result in read_ok.
+    /// Checks a response that a client was waiting for. Maelstrom checks neither errors nor
+    /// init_ok. `readField` is the name of the result field in read_ok.
     void checkResponse(const Message&, std::string_view readField, EventId);
 
-    /// The first of each type of answer, and the first envelope.
+    /// Returns the first rejected response of each type, and the first rejected envelope.
     [[nodiscard]] const std::vector<Remark>& refusals() const { return m_refusals; }
 
 private:

@@ -16,12 +16,12 @@
 
 namespace lightcone::real::programs {
 
-/// The nodes that Maelstrom provides: programs build on them.
+/// The services that Maelstrom provides as extra nodes for programs to use, such as lin-kv.
 class MaelstromServices
 {
 public:
-    /// asMaelstrom: they are no more helpful than Maelstrom's. They ignore a request that they do
-    /// not know, and lww-kv neither creates a key in a cas nor merges its replicas.
+    /// If `asMaelstrom` is true, the services are no more helpful than Maelstrom's: they ignore
+    /// unknown requests, and lww-kv neither creates a key in a cas nor merges its replicas.
     explicit MaelstromServices(const Dice& dice, bool asMaelstrom = false)
         : m_dice(dice)
         , m_asMaelstrom(asMaelstrom)
@@ -30,7 +30,8 @@ public:
 
     static constexpr std::array<std::string_view, 4> names{"lin-kv", "seq-kv", "lww-kv", "lin-tso"};
 
-    /// The answer of the service with that place in `names`; empty if it gives none.
+    /// Returns the response of the service with this index in `names`, or an empty object if the
+    /// service does not respond.
     boost::json::object handleRequest(std::size_t service, const std::string& from,
                                       const boost::json::object& request);
 
@@ -50,7 +51,7 @@ private:
     bool m_asMaelstrom;
     Store m_linearizable;
 
-    /// The values of each key, with the number of the write that made them.
+    /// The versions of each key: the number of a write, and the value that it wrote.
     std::map<std::string, std::vector<std::pair<std::uint64_t, Json>>> m_versions;
     std::uint64_t m_writes = 0;
     std::map<std::string, std::uint64_t> m_seen; ///< the newest write that each client has seen

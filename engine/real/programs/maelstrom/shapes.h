@@ -22,13 +22,13 @@ public:
 
     [[nodiscard]] describe::ShapePtr infer(const boost::json::value&);
 
-    /// A record of the members, without "type", which is its name.
+    /// Returns a record shape with the object's members, except "type", which is the record's name.
     [[nodiscard]] describe::ShapePtr record(std::string_view name, const boost::json::object&);
 
-    /// The same as one JSON text.
+    /// Returns a record shape that holds a whole object as one JSON text.
     [[nodiscard]] describe::ShapePtr opaqueRecord(std::string_view name);
 
-    /// A shape that fits the values of both shapes.
+    /// Returns a shape that fits the values of both shapes.
     [[nodiscard]] describe::ShapePtr join(const describe::ShapePtr&, const describe::ShapePtr&);
 
     /// Converts a JSON value. The shape must be the one inferred for the value, or a join that
@@ -37,7 +37,7 @@ public:
     [[nodiscard]] describe::Value value(const boost::json::object&,
                                         const describe::ShapePtr&) const;
 
-    /// The size of a type when it is unfolded.
+    /// Returns the size of the shape with all nested shapes expanded.
     [[nodiscard]] std::uint64_t partsOf(const describe::ShapePtr& shape) const
     {
         return m_parts.at(shape.get());
@@ -52,11 +52,13 @@ private:
     [[nodiscard]] describe::ShapePtr joinRecords(const describe::Shape&, const describe::Shape&);
 
     std::map<std::string, describe::ShapePtr> m_known;
-    std::unordered_map<const describe::Shape*, std::uint64_t> m_parts; ///< only for look-ups
-    describe::ShapePtr m_json; ///< the JSON text of a value that has no common type
-    describe::ShapePtr m_nothing; ///< the elements of an empty list
+    /// Only for look-ups, never iterated.
+    std::unordered_map<const describe::Shape*, std::uint64_t> m_parts;
+    /// The shape of values without a common type, which are shown as JSON text.
+    describe::ShapePtr m_json;
+    describe::ShapePtr m_nothing; ///< the shape of the elements of an empty list
     describe::ShapePtr m_null;
-    describe::ShapePtr m_empty; ///< {}
+    describe::ShapePtr m_empty; ///< the shape of {}
 };
 
 } // namespace lightcone::real::programs

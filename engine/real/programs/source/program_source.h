@@ -12,9 +12,9 @@
 
 namespace lightcone::real::programs {
 
-/// A branch of a run of a person's own programs, in real time. One branch at a time has processes.
-/// To go on with another, or from an earlier event, new ones are started and get the same messages
-/// again.
+/// A branch of a real-time run of the user's programs. Only one branch at a time has processes. To
+/// continue another branch, or from an earlier event, new processes are started and receive the
+/// same messages again.
 class ProgramSource final : public session::Source
 {
 public:
@@ -24,11 +24,11 @@ public:
         std::shared_ptr<const ProgramSettings> settings;
         support::process::Watchdog watchdog{};
         std::unique_ptr<ProgramHost> host{};
-        std::optional<InputReplay> replay{}; ///< while the host is on its way
+        std::optional<InputReplay> replay{}; ///< set while the host is replaying earlier inputs
         std::uint64_t stateChanges = 0;
         bool manual = false;
 
-        /// Replaces the host by one that has started nothing.
+        /// Replaces the host with a new host that has started no process.
         void resetHost();
     };
 
@@ -37,19 +37,20 @@ public:
     {
         std::shared_ptr<const trace::LoggedStates> states{};
         std::shared_ptr<const RecordedInputs> tape{}; ///< only for the session's thread
-        std::size_t inputs = 0; ///< how many of the tape belong to it
+        std::size_t inputs = 0; ///< how many inputs of the tape belong to this branch
         EventId last{};
         Instant now{};
         std::vector<PerformedAct> performed{};
         std::vector<scenario::interpreter::LineReport> lines{};
         std::vector<scenario::interpreter::RunWarning> remarks{};
-        std::vector<std::size_t> acts{}; ///< the places of the person's acts on the tape
-        bool differed = false; ///< its processes answered differently when it was repeated
-        std::shared_ptr<const ProgramRunResult> result{}; ///< nullptr until it is over
+        std::vector<std::size_t> acts{}; ///< the indices of the user's actions on the tape
+        /// True if the processes responded differently when the branch was replayed.
+        bool differed = false;
+        std::shared_ptr<const ProgramRunResult> result{}; ///< nullptr until the run has finished
     };
 
-    /// The first branch. It starts the programs when it first advances, because they end with the
-    /// thread that has started them.
+    /// Creates the first branch. The programs start in the first advance(), because they are killed
+    /// when the thread that started them ends.
     explicit ProgramSource(std::shared_ptr<const ProgramSettings>);
     ProgramSource(std::shared_ptr<SharedProcesses>, BranchHistory);
 
@@ -67,7 +68,7 @@ public:
     [[nodiscard]] std::size_t undoableActCount() const override { return m_past.acts.size(); }
     [[nodiscard]] session::SourcePtr beforeLastAct() const override;
 
-    // program_view.cpp
+    // Defined in program_view.cpp.
     [[nodiscard]] session::SourceViewPtr view(const session::Playback*) override;
     void fillSnapshot(session::Snapshot&) const override;
 
@@ -88,8 +89,9 @@ private:
 
     std::shared_ptr<SharedProcesses> m_programs;
     BranchHistory m_past;
-    std::vector<std::string> m_acts; ///< that wait for the programs
-    Clock::time_point m_listensUntil{}; ///< for the answers to a step or an act
+    std::vector<std::string> m_acts; ///< actions that are waiting for the programs
+    /// How long to wait for the responses to a step or an action.
+    Clock::time_point m_listensUntil{};
 };
 
 } // namespace lightcone::real::programs

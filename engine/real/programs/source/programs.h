@@ -16,15 +16,15 @@ struct ProgramSettings;
 
 namespace lightcone::real::programs {
 
-/// A run of a person's own program that has been checked, but not started.
+/// A run of the user's program that has been validated, but not started.
 struct ProgramPlan
 {
-    std::string file; ///< the program, as it was found
+    std::string file; ///< the path at which the program was found
     std::vector<std::string> arguments;
     std::string folder;
     std::uint32_t nodes = 0;
     std::shared_ptr<const ProgramSettings> settings;
-    std::uint32_t repeats = 1; ///< so many runs must pass
+    std::uint32_t repeats = 1; ///< the number of runs that must pass
 };
 
 struct WorkloadCard
@@ -35,14 +35,14 @@ struct WorkloadCard
 
 std::vector<WorkloadCard> workloadCards();
 
-/// Starts nothing.
+/// Validates the scenario, and returns its plan. Starts nothing.
 Result<ProgramPlan> planPrograms(scenario::parser::Scenario);
 
-/// Starts the programs. Call it only for a plan that the person has seen or typed.
+/// Starts the programs. Call it only for a plan that the user has seen or typed.
 std::unique_ptr<session::Session> startPrograms(const ProgramPlan&);
 
-/// Shows a run of the plan that is over. It starts the programs only to go on from an earlier
-/// event.
+/// Opens a finished run of the plan as a session. The programs start only if the user continues
+/// from an earlier event.
 std::unique_ptr<session::Session> openReplayableRun(const ProgramPlan&, const ReplayableRun&);
 
 } // namespace lightcone::real::programs

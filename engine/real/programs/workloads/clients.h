@@ -15,24 +15,25 @@
 
 namespace lightcone::real::programs {
 
-/// How many requests ended in which way.
+/// The number of requests with each outcome.
 struct OutcomeCounts
 {
     std::uint64_t sent = 0;
     std::uint64_t succeeded = 0;
-    std::uint64_t refused = 0; ///< they certainly did not happen
-    std::uint64_t unknown = 0; ///< a time-out, or an error with an indefinite outcome
+    std::uint64_t refused = 0; ///< requests that certainly had no effect
+    std::uint64_t unknown = 0; ///< timeouts, and errors with an unknown outcome
 };
 
 struct ClientLoad
 {
-    std::uint32_t clients = 1; ///< for each node
-    double rate = 1; ///< requests a second, of all clients together
+    std::uint32_t clients = 1; ///< per node
+    double rate = 1; ///< requests per second, of all clients together
     Duration timeout{};
-    std::uint32_t concurrency = 0; ///< all clients together; 0: `clients` decides
-    std::optional<double> availability{}; ///< the share of operations that must succeed
-    bool mayBeIdle = false; ///< a run without any request breaks no rule
-    bool asMaelstrom = false; ///< what Maelstrom refuses is no remark, but breaks a rule
+    std::uint32_t concurrency = 0; ///< the total number of clients; if 0, `clients` applies
+    std::optional<double> availability{}; ///< the fraction of operations that must succeed
+    bool mayBeIdle = false; ///< if true, a run without any request violates no rule
+    /// If true, what Maelstrom rejects violates a rule, and is not just a remark.
+    bool asMaelstrom = false;
 
     [[nodiscard]] std::uint32_t clientsOf(std::uint32_t nodes) const
     {
@@ -40,31 +41,32 @@ struct ClientLoad
     }
 };
 
-/// How long Maelstrom's clients wait for an answer, unless their workload has its own time.
+/// How long Maelstrom's clients wait for a response, unless their workload has its own timeout.
 constexpr Duration maelstromTimeout = std::chrono::seconds(5);
 
-/// latency: the mean.
+/// Returns the timeout that Maelstrom uses for the workload. `latency` is the mean latency.
 Duration maelstromTimeoutOf(const Workload&, Duration latency);
 
-/// The clients of a workload. Each asks one node, one request at a time. Operations begin
-/// with random gaps, each at any client that is free.
+/// The clients of a workload. Each client sends requests to one node, one request at a time.
+/// Operations begin at random intervals, each at any idle client.
 class WorkloadClients
 {
 public:
     WorkloadClients(const Workload&, const WorkloadSettings&, const ClientLoad&, const Dice&,
                     ProgramCluster&, Journal&);
 
-    /// Asks at this rate from now on; at 0, not at all.
+    /// Sends requests at this rate from now on. A rate of 0 stops the requests.
     void begin(double rate);
 
-    /// Sends a person's request, from a new client if all of the node's are busy. Needs hasRoom().
+    /// Sends a user's request, from a new client if all clients of the node are busy. Requires
+    /// canSubmit().
     void submit(NodeId node, boost::json::object body, EventId act);
     [[nodiscard]] bool canSubmit(NodeId node) const;
 
-    /// Sends a request that only the observer sees: neither the judge nor the figures do.
+    /// Sends a request that only the observer sees. The checker and the metrics ignore it.
     void probe(NodeId node, boost::json::object body, EventId cause);
 
-    /// The observer sees the end of every request.
+    /// The observer is called when any request ends.
     using Observer = std::function<void(const WorkloadOperation&, bool isProbe)>;
     void setObserver(Observer observer) { m_observer = std::move(observer); }
 
@@ -72,25 +74,26 @@ public:
     void processDue();
     void stop() { begin(0); }
 
-    /// Begins the last reads of the workload, at every node.
+    /// Begins the workload's final reads, at every node.
     void startFinalReads();
 
     [[nodiscard]] bool busy() const { return pendingCount() > 0; }
-    [[nodiscard]] std::size_t pendingCount() const; ///< the number of requests without an end
+    [[nodiscard]] std::size_t pendingCount() const; ///< the number of requests that have not ended
     [[nodiscard]] std::vector<node::InvariantCard> rules() const { return m_checker->rules(); }
-    [[nodiscard]] Instant due() const; ///< when serve() has something to do
+    [[nodiscard]] Instant due() const; ///< when processDue() next has work to do
 
     void handleMessage(NodeId client, const Message&, EventId);
 
-    /// The verdict on this workload's rules and on the rules that all workloads share.
+    /// Returns the verdict on this workload's rules and on the rules that all workloads share.
     [[nodiscard]] WorkloadResult verdict() const;
     [[nodiscard]] const WorkloadChecker& checker() const { return *m_checker; }
     [[nodiscard]] const OutcomeCounts& counts() const { return m_counts; }
 
-    /// Without what only the network and the judge know.
+    /// Returns the metrics, except those that only the network and the checker know.
     [[nodiscard]] RunMetrics metrics() const;
 
-    [[nodiscard]] std::uint32_t newest() const { return m_newest; } ///< clients are c1 … newest()
+    /// The clients are c1 … newest().
+    [[nodiscard]] std::uint32_t newest() const { return m_newest; }
 
 private:
     struct Client
@@ -103,20 +106,21 @@ private:
         std::int64_t sent = 0; ///< the newest msg_id
         std::optional<WorkloadOperation> open{};
         Instant deadline{};
-        std::optional<std::uint64_t> faultVersion{}; ///< of the cluster when it asked
-        std::optional<Remark>
-            stray{}; ///< what looked like the answer, but did not name the request
+        /// The cluster's faultFreeVersion() when the request was sent.
+        std::optional<std::uint64_t> faultVersion{};
+        /// A message that looked like the response, but did not name the request.
+        std::optional<Remark> stray{};
 
-        bool probes = false; ///< its open request is a probe
+        bool probes = false; ///< true if the pending request is a probe
 
         [[nodiscard]] bool isFreeFor(NodeId requested) const { return node == requested && !open; }
     };
 
-    /// How a node has answered so far.
+    /// How a node has responded so far.
     struct ResponseStatus
     {
         bool answers = false;
-        EventId firstIgnored{}; ///< a request whose time-out no fault explains
+        EventId firstIgnored{}; ///< the first request whose timeout no fault explains
     };
 
     Client& add(NodeId);
@@ -142,26 +146,28 @@ private:
     std::unique_ptr<RequestGenerator> m_generator;
     Observer m_observer;
     Dice m_requestDice;
-    Dice m_turnDice; ///< when, and which client
+    Dice m_turnDice; ///< chooses the time and the client of each operation
     std::vector<Client> m_clients;
-    std::size_t m_planned = 0; ///< those after them send only what a person asks
+    /// The number of the workload's clients; later clients send only the user's requests.
+    std::size_t m_planned = 0;
     std::uint32_t m_newest = setupClient.value - firstClient;
     std::uint64_t m_processes = 0;
-    Instant m_next = Instant::max(); ///< of the next operation
-    Instant m_since{}; ///< the rate is wanted since then
+    Instant m_next = Instant::max(); ///< the time of the next operation
+    Instant m_since{}; ///< when the current rate was set
     Instant m_lastReadsEnd{};
     Duration m_askingTime{};
-    double m_expectedOperations = 0; ///< operations in that time
+    /// The number of operations that the rate calls for in m_askingTime.
+    double m_expectedOperations = 0;
     std::uint64_t m_generated = 0;
     std::uint64_t m_operations = 0;
     std::uint64_t m_succeeded = 0;
     EventId m_firstFailure{};
     OutcomeCounts m_counts;
-    std::map<std::string, std::uint64_t> m_answered; ///< by type of request
-    std::map<std::string, EventId> m_asked; ///< the first of each type
-    std::set<NodeId> m_silent; ///< nodes that have not answered the last read
+    std::map<std::string, std::uint64_t> m_answered; ///< the number of responses, by request type
+    std::map<std::string, EventId> m_asked; ///< the first request of each type
+    std::set<NodeId> m_silent; ///< nodes that have not responded to the final read
     std::map<NodeId, ResponseStatus> m_responseStatus;
-    std::optional<Remark> m_stray; ///< the first one whose request then timed out
+    std::optional<Remark> m_stray; ///< the first Client::stray whose request then timed out
     std::vector<Verdict> m_violations;
 };
 

@@ -21,7 +21,8 @@
 
 namespace lightcone::real::programs {
 
-/// The client that is about to ask. Its process changes after a request with an unknown end.
+/// The client that is about to send a request. Its `process` changes after a request with an
+/// unknown outcome.
 struct Requester
 {
     std::uint32_t client = 0;
@@ -29,8 +30,8 @@ struct Requester
     NodeId node{};
 };
 
-/// What the clients of one run ask. It may depend only on its calls and the dice, because a run is
-/// repeated from its inputs.
+/// Generates the clients' requests for one run. The requests may depend only on the calls to the
+/// generator and on the Dice, because a run is replayed from its inputs.
 class RequestGenerator
 {
 public:
@@ -39,32 +40,34 @@ public:
     RequestGenerator& operator=(const RequestGenerator&) = delete;
     virtual ~RequestGenerator() = default;
 
-    /// The first request of the next operation.
+    /// Returns the first request of the next operation.
     virtual boost::json::object next(const Requester&, Dice&) = 0;
 
-    /// Sees the end of every request. A request that it returns is sent at once by the same client,
-    /// and the figures count both as one operation.
+    /// Is called when any request ends. If it returns a request, the same client sends that request
+    /// at once, and the metrics count both requests as one operation.
     virtual std::optional<boost::json::object> followUp(const WorkloadOperation&)
     {
         return std::nullopt;
     }
 
-    /// After the quiet wait, one client of each node asks this until it gives nothing, for at most
-    /// ten seconds. `made`: the operations that the client has begun in this phase.
+    /// Returns the next request of the final reads. After the settling time, one client per node
+    /// sends these requests until the function returns nullopt, for at most ten seconds. `made` is
+    /// the number of operations that the client has begun in this phase.
     virtual std::optional<boost::json::object> finalRequest(const Requester&, std::uint64_t made)
     {
         return made == 0 ? std::optional(boost::json::object{{"type", "read"}}) : std::nullopt;
     }
 };
 
-/// A workload of Maelstrom: what clients ask, and how it is judged.
+/// A Maelstrom workload: the requests that clients send, and how the results are checked.
 struct Workload
 {
     std::string_view name;
     std::string_view text;
-    std::uint32_t clients = 1; ///< for each node
-    bool topology = false; ///< nodes are told their neighbours
-    bool readsAtEnd = false; ///< it is judged by what all nodes hold in the end
+    std::uint32_t clients = 1; ///< per node
+    bool topology = false; ///< true if the nodes are sent their neighbours
+    /// True if the workload is checked by reading from all nodes at the end.
+    bool readsAtEnd = false;
 
     std::unique_ptr<RequestGenerator> (*generator)(const WorkloadSettings&) = nullptr;
 
@@ -73,14 +76,14 @@ struct Workload
 
 std::span<const Workload> workloads();
 
-/// nullptr if there is none of that name.
+/// Returns nullptr if no workload has that name.
 const Workload* findWorkload(std::string_view name);
 
-/// The requests that a person can send by hand.
+/// Returns the requests that the user can send manually.
 std::vector<node::RequestCard> requestsOf(const Workload&);
 
-/// The body of a request from its words: "cas 1 2 3". `fresh` is used if a value of a set is left
-/// out.
+/// Parses a request such as "cas 1 2 3" into a message body. If a request to a set omits its value,
+/// `fresh` is used.
 Result<boost::json::object> readRequest(const Workload&, std::string_view words,
                                         std::int64_t fresh);
 

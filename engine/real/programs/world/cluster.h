@@ -26,10 +26,11 @@
 
 namespace lightcone::real::programs {
 
-/// The client that prepares the nodes. Its messages take no time and meet no fault.
+/// The client that initialises the nodes. Its messages have no latency and are not affected by
+/// faults.
 constexpr NodeId setupClient = clientId(1);
 
-/// Follows the lines of a run while it goes on. Each function may be empty.
+/// Callbacks for the lines of a run in progress. Each callback may be empty.
 struct LineListener
 {
     std::function<void(std::string_view line)> sent{};
@@ -37,12 +38,12 @@ struct LineListener
     std::function<void(std::string_view node, std::string_view line)> noted{}; ///< on stderr
 };
 
-/// Programs as nodes, and the network between them. Every message passes through here and is
-/// recorded.
+/// Runs programs as nodes, and simulates the network between them. Every message passes through
+/// this class and is recorded.
 class ProgramCluster
 {
 public:
-    /// A client has received a message.
+    /// Is called when a client receives a message.
     using ToClient = std::function<void(NodeId client, NodeId from, const Message&, EventId)>;
 
     ProgramCluster(support::process::Program, std::uint32_t nodes, ProgramNames,
@@ -58,47 +59,48 @@ public:
     void sendFromClient(NodeId client, NodeId node, boost::json::object body, RequestId,
                         EventId cause);
 
-    /// When the next message arrives; Instant::max() if none is on its way.
+    /// Returns when the next message arrives, or Instant::max() if no message is in flight.
     [[nodiscard]] Instant due() const
     {
         return m_agenda.empty() ? Instant::max() : m_agenda.begin()->first;
     }
     void deliverNext();
 
-    // What a program has done.
-    void handleStdout(NodeId, const std::string& line); ///< on stdout
-    void handleStderr(NodeId, const std::string& line); ///< on stderr
+    // Handlers for a program's output and exit.
+    void handleStdout(NodeId, const std::string& line);
+    void handleStderr(NodeId, const std::string& line);
     void handleExit(NodeId, const std::string& how); ///< "with exit status 1"
 
-    /// A restarted node has answered init, so other messages may reach it.
+    /// Lets other messages reach a restarted node. Call it when the node has responded to init.
     void admit(NodeId);
 
-    /// While it is on, messages from other nodes and services wait before their receivers.
+    /// While enabled, messages from other nodes and services are held back at their receivers.
     void holdMessages(bool);
 
-    /// Why the fault cannot be caused now; nothing if it can.
+    /// Returns why the fault cannot be injected now, or nullopt if it can.
     [[nodiscard]] std::optional<std::string> whyNot(const sim::Action&) const;
 
-    /// Causes a fault that whyNot() allows. The cause is the act of the user.
+    /// Injects a fault that whyNot() allows. `act` is the user's action, which becomes the cause.
     void apply(const sim::Action&, EventId act);
 
-    /// Ends the run. `where`: the event to look at.
+    /// Ends the run with a problem. `where` is the event to show as evidence.
     void fail(std::string problem, EventId where = {});
     [[nodiscard]] EventId problemAt() const { return m_problemAt; }
 
-    /// Ends all programs, without an event.
+    /// Stops all programs, without recording an event.
     void close();
 
-    /// Why the run cannot continue: a program has exited or has written an invalid message.
+    /// Returns why the run cannot continue: a program has exited or has written an invalid message.
     [[nodiscard]] const std::optional<std::string>& problem() const { return m_problem; }
 
-    /// Nothing while a fault lasts; otherwise a number that every fault changes.
+    /// Returns nullopt while a fault is active. Otherwise returns a number that changes with every
+    /// fault.
     [[nodiscard]] std::optional<std::uint64_t> faultFreeVersion() const;
 
-    /// Whether any node has been crashed or paused.
+    /// Returns true if any node has been crashed or paused.
     [[nodiscard]] bool hasStoppedNodes() const { return m_hasStoppedNodes; }
 
-    /// How much later than due messages between nodes have arrived, on average.
+    /// Returns the mean time by which messages between nodes arrived later than they were due.
     [[nodiscard]] Duration lateness() const;
 
     [[nodiscard]] const support::process::Program& program() const { return m_program; }
@@ -114,16 +116,17 @@ public:
     [[nodiscard]] EventId startOf(NodeId id) const { return m_nodes[id.value - 1].start; }
     [[nodiscard]] EventId stepOf(NodeId id) const { return m_nodes[id.value - 1].step; }
 
-    /// nullptr while the node is down.
+    /// Returns nullptr while the node is down.
     [[nodiscard]] support::process::Process* processOf(NodeId id) const
     {
         return m_nodes[id.value - 1].process.get();
     }
 
-    /// Grows whenever members(), the types of messages or the shape of states change.
+    /// Returns a counter that increases whenever members(), the message types or the state's shape
+    /// change.
     [[nodiscard]] std::uint64_t version() const { return m_version + m_bodies.version(); }
 
-    /// The nodes and the services that were used, for the description of the run.
+    /// Returns the nodes and the services that were used, for the description of the run.
     [[nodiscard]] std::vector<node::Member> members() const;
 
 private:
@@ -132,19 +135,19 @@ private:
         std::shared_ptr<const Message> message;
         NodeId from;
         NodeId to;
-        EventId event{}; ///< its Send or Duplicate
+        EventId event{}; ///< the message's Send or Duplicate event
         trace::Channel channel = trace::Channel::Message;
         RequestId request{};
         BodyRegistry::Body body{};
         std::optional<trace::DropReason> lost{};
-        std::uint32_t heldBy = 0; ///< the id of a rule
+        std::uint32_t heldBy = 0; ///< the id of the network rule that holds the message
         Instant due{};
-        bool waits =
-            false; ///< for its receiver, which is paused or starting; see also holdMessages()
+        bool waits = false; ///< true if the message waits for a paused or starting receiver; see
+                            ///< also holdMessages()
     };
     struct OpenRequest
     {
-        EventId event; ///< the Deliver of a message that wants an answer
+        EventId event; ///< the Deliver event of a message that expects a response
         RequestId request;
     };
     struct Node
@@ -154,8 +157,8 @@ private:
         trace::Life life = trace::Life::NotStarted;
         EventId step{};
         std::map<std::pair<NodeId, std::int64_t>, OpenRequest> asked{};
-        EventId start{}; ///< its newest Start or Restart
-        bool starting = false; ///< restarted, and not admitted yet
+        EventId start{}; ///< the node's newest Start or Restart event
+        bool starting = false; ///< true from a restart until admit()
         support::hosting::StderrTail stderrTail{};
         std::uint64_t notes = 0;
     };
@@ -191,19 +194,21 @@ private:
     std::vector<NodeId> m_ids;
     faults::network::Network m_network;
     MaelstromServices m_services;
-    std::array<EventId, MaelstromServices::names.size()> m_serviceSteps{}; ///< none: not used yet
+    /// None for a service that has not been used yet.
+    std::array<EventId, MaelstromServices::names.size()> m_serviceSteps{};
     BodyRegistry m_bodies;
     SchemaChecker m_schemas;
     std::map<EventId, InFlightMessage> m_flights;
-    std::set<std::pair<Instant, EventId>> m_agenda; ///< the flights that nothing holds back
-    std::uint64_t m_bytes = 0; ///< of all lines so far
+    /// The messages in flight that are not held back.
+    std::set<std::pair<Instant, EventId>> m_agenda;
+    std::uint64_t m_bytes = 0; ///< the total size of all lines so far
     std::uint64_t m_version = 0;
     std::uint64_t m_messages = 0;
-    std::uint64_t m_faults = 0; ///< that were caused or ended
+    std::uint64_t m_faults = 0; ///< how often a fault was injected or ended
     bool m_hasStoppedNodes = false;
     bool m_holdsMessages = false;
     std::int64_t m_arrivals = 0;
-    Duration m_lateness{}; ///< of all arrivals together
+    Duration m_lateness{}; ///< the sum over all arrivals
     ReportedStates m_states;
     EventId m_problemAt{};
     std::optional<std::string> m_problem;

@@ -6,8 +6,8 @@
 
 namespace lightcone::real::programs {
 
-/// What a node's card shows after this answer to a client: {"lastRead": "0-4, 7", "count": 6}.
-/// Nothing if it answers no read.
+/// Returns the state that a node's card shows after this response to a client: {"lastRead": "0-4,
+/// 7", "count": 6}. Returns nullopt if the message is not the response to a read.
 std::optional<boost::json::object> lastReadOf(const Message&);
 
 } // namespace lightcone::real::programs

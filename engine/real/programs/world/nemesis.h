@@ -15,36 +15,37 @@ namespace lightcone::real::programs {
 
 enum class NemesisFault : std::uint8_t { Partition, Kill, Pause };
 
-/// Records the fault as an act, and causes it.
+/// Records the fault as an action, and injects it.
 using FaultInjector = std::function<void(const sim::Action&)>;
 
 struct ProgramSettings;
 
-/// Begins and ends the faults that no line asks for, in turn. The periodic faults share a schedule:
-/// the cluster is healthy for one interval, faulty for the next, and so on. Each fault of --nemesis
-/// has its own, with anything up to two intervals. Its partitions are Maelstrom's; its kills and
-/// pauses choose their nodes as Jepsen does.
+/// Injects and ends the faults that come from the settings and not from scenario lines. The
+/// periodic faults share one schedule: the cluster is healthy for one interval, faulty for the
+/// next, and so on. Each fault of --nemesis has its own schedule, whose phases last up to two
+/// intervals. These partitions are the same as Maelstrom's, and kills and pauses choose their nodes
+/// as Jepsen does.
 class Nemesis
 {
 public:
-    /// The settings must outlive it. dice: those of the run.
+    /// The settings must outlive this object. `dice` is the run's random number generator.
     Nemesis(const ProgramSettings&, const Dice& dice, const ProgramCluster&, const Journal&,
             FaultInjector);
 
-    /// A partition of --nemesis begins at once. A kill or a pause can hit all nodes, so clients get
-    /// some of their time before it.
+    /// Starts the schedules. A partition of --nemesis begins at once. A kill or a pause can hit all
+    /// nodes, so it begins later, after the clients have had some time.
     void begin();
 
     [[nodiscard]] Instant due() const;
     void processDue();
 
-    /// Ends all schedules, and mends only the periodic faults.
+    /// Ends all schedules, and repairs only the periodic faults.
     void end();
 
 private:
     struct Schedule
     {
-        std::optional<NemesisFault> fault; ///< nothing: the periodic faults
+        std::optional<NemesisFault> fault; ///< nullopt for the schedule of the periodic faults
         Dice dice;
         Instant due = Instant::max();
         bool active = false;

@@ -10,21 +10,22 @@
 
 namespace lightcone::real::programs {
 
-/// A fault that comes and goes during a run.
+/// A fault that is injected and repaired repeatedly during a run.
 struct PeriodicFault
 {
     enum class Kind : std::uint8_t { Partition, Crash, Pause };
 
     Kind kind = Kind::Partition;
-    std::vector<std::vector<NodeId>> groups{}; ///< of a partition; empty: drawn each time
-    NodeId node{}; ///< that crashes or pauses; none: drawn each time
+    /// The sides of a partition; if empty, chosen at random each time.
+    std::vector<std::vector<NodeId>> groups{};
+    NodeId node{}; ///< the node to crash or pause; if none, chosen at random each time
 };
 
-/// Reads "random" or "{n1 n2} {n3}".
+/// Parses "random" or "{n1 n2} {n3}".
 Result<PeriodicFault> readPartition(std::string_view text, std::uint32_t nodes,
                                     const ProgramNames& = {});
 
-/// Reads "random" or "n2".
+/// Parses "random" or "n2".
 Result<PeriodicFault> readNodeFault(PeriodicFault::Kind, std::string_view text, std::uint32_t nodes,
                                     const ProgramNames& = {});
 

@@ -17,32 +17,32 @@
 
 namespace lightcone::real::programs {
 
-/// Something that happens to a World from outside.
+/// An external input to a ProgramRun. The inputs alone determine the run's trace.
 struct RunInput
 {
     enum class Kind : std::uint8_t {
         Start, ///< the programs are started
         Arrival, ///< the next message is due
-        Alarm, ///< a request, a time-out, a fault or a line is due
+        Alarm, ///< a request, a timeout, a fault or a scenario line is due
         Line, ///< the node wrote the text to stdout
         Note, ///< the node wrote the text to stderr
-        Exit, ///< the node's program ended; the text says how
-        Act, ///< a person gave the text as a line of the scenario language
-        Remark, ///< the text is noted on the node
-        Failure, ///< the run cannot go on; the text says why
+        Exit, ///< the node's program exited; the text says how
+        Act, ///< the user entered the text as a line of the scenario language
+        Remark, ///< the text is recorded as a note on the node
+        Failure, ///< the run cannot continue; the text says why
     };
 
     Kind kind = Kind::Alarm;
     NodeId node{};
     std::string text{};
-    EventId about{}; ///< for Remark
+    EventId about{}; ///< for Remark: the event that the remark is about
     Instant at{};
     Instant played{}; ///< see Journal::played()
-    Duration real{}; ///< as the programs' own clocks saw it, without long silences
-    EventId last{}; ///< the newest event after it
+    Duration real{}; ///< the time on the programs' own clocks, without long idle periods
+    EventId last{}; ///< the newest event after the input was applied
 };
 
-/// An act of a person or a scenario that was done.
+/// An action of the user or of a scenario that was performed.
 struct PerformedAct
 {
     EventId event;
@@ -50,22 +50,23 @@ struct PerformedAct
     scenario::parser::Statement statement;
 };
 
-/// A run of programs from their start to the verdict. It writes to the programs, but reads neither
-/// them nor a clock: the same inputs give the same trace, and send the same lines again.
+/// A run of programs, from their start to the verdict. The class writes to the programs, but reads
+/// neither their output nor a clock. The same inputs therefore produce the same trace, and send the
+/// same lines.
 class ProgramRun final
 {
 public:
     enum class Phase : std::uint8_t {
-        Starting, ///< until all nodes have answered init
+        Starting, ///< until all nodes have responded to init
         Requesting,
-        Draining, ///< all faults have ended; the clients wait for their last answers
-        Settling, ///< the quiet wait
-        Reading, ///< from all nodes, once
-        Probing, ///< for a challenge's further targets
+        Draining, ///< all faults have ended; the clients wait for their last responses
+        Settling, ///< the wait without requests before the final reads
+        Reading, ///< the final read from each node
+        Probing, ///< for a challenge's extra targets
         Over,
     };
 
-    /// Both must outlive it.
+    /// Both arguments must outlive this object.
     ProgramRun(const ProgramSettings&, const support::process::Watchdog&);
     ProgramRun(const ProgramRun&) = delete;
     ProgramRun& operator=(const ProgramRun&) = delete;
@@ -73,13 +74,14 @@ public:
 
     void setListener(const LineListener& listener) { m_cluster.setListener(listener); }
 
-    /// The error says why an act cannot be done; then nothing has changed.
+    /// Applies an input. If it is an action that cannot be performed, returns the reason and
+    /// changes nothing.
     Result<void> applyInput(const RunInput&);
 
-    /// Does a line of a person or of the scenario, while an input is being taken.
+    /// Performs a line from the user or the scenario. Call it only while an input is being applied.
     Result<void> perform(const scenario::parser::Statement&);
 
-    /// The played time at which an Alarm is wanted.
+    /// Returns the played time at which the next Alarm input is due.
     [[nodiscard]] Instant due() const;
 
     [[nodiscard]] Phase phase() const { return m_phase; }
@@ -90,14 +92,14 @@ public:
     [[nodiscard]] const support::hosting::RealTimeScript& script() const { return m_script; }
     [[nodiscard]] const std::vector<PerformedAct>& acts() const { return m_acts; }
 
-    /// The trace and its states. A trace's description cannot change, so there is a new one with
-    /// the same events whenever the programs have shown a new type.
+    /// Returns the trace and its states. A trace's description is immutable, so whenever the
+    /// programs use a new type, the result is a new trace with the same events.
     const std::shared_ptr<const trace::LoggedStates>& states();
 
-    /// Makes states() give a new trace, so that its readers start over.
+    /// Makes states() return a new trace, so that its readers start over.
     void renewTrace() { m_states.reset(); }
 
-    /// Complete when the run is over.
+    /// The result is complete when the run has finished.
     [[nodiscard]] const ProgramRunResult& result() const { return m_result; }
 
 private:
@@ -165,12 +167,12 @@ private:
     Script m_script;
     std::optional<Prober> m_prober;
     Phase m_phase = Phase::Starting;
-    Instant m_begin{}; ///< of Asking
-    Instant m_phaseEnd{}; ///< of Asking and Resting
-    bool m_introduced = false; ///< all nodes have answered their first init
+    Instant m_begin{}; ///< the start of Phase::Requesting
+    Instant m_phaseEnd{}; ///< the end of Phase::Requesting or Phase::Settling
+    bool m_introduced = false; ///< true once all nodes have responded to their first init
     std::int64_t m_sent = 0;
-    std::int64_t m_fresh = 1'000'000; ///< the next value of a request by hand
-    std::map<NodeId, SetupRequest> m_setupRequests; ///< without an answer
+    std::int64_t m_fresh = 1'000'000; ///< the next value for a manual request
+    std::map<NodeId, SetupRequest> m_setupRequests; ///< the requests that have no response yet
     std::vector<PerformedAct> m_acts;
     std::shared_ptr<const trace::LoggedStates> m_states;
     std::uint64_t m_describedVersion = 0;

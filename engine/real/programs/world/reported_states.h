@@ -8,17 +8,17 @@
 
 namespace lightcone::real::programs {
 
-/// Keeps the states that programs show as JSON, and finds the shape that fits them all.
+/// Stores the states that programs report as JSON, and infers a shape that fits all of them.
 class ReportedStates
 {
 public:
     ReportedStates();
 
-    /// A node's state after its step. Returns false if the text is no object.
+    /// Records a node's state after a step. Returns false if the text is not a JSON object.
     bool recordState(EventId step, NodeId, std::string_view text);
 
-    /// The same for what the node has answered to a read. It stands in for the state until any
-    /// program shows its own.
+    /// Records the node's response to a read. The response serves as the node's state until any
+    /// program reports a state of its own.
     void recordLastRead(EventId step, NodeId, const boost::json::object&);
 
     [[nodiscard]] const std::shared_ptr<trace::StateLog>& log() const { return m_log; }
@@ -30,9 +30,9 @@ private:
 
     std::shared_ptr<ShapeInferrer> m_shapes = std::make_shared<ShapeInferrer>();
     std::shared_ptr<trace::StateLog> m_log;
-    bool m_shown = false; ///< a program has shown its own state
+    bool m_shown = false; ///< true once a program has reported its own state
     describe::ShapePtr m_shape;
-    bool m_unread = false; ///< the states have no common record shape
+    bool m_unread = false; ///< true if the states have no common record shape
     std::uint64_t m_changes = 0;
 };
 

@@ -10,11 +10,11 @@
 
 namespace lightcone::real::programs {
 
-/// A request that a person or a scenario sends.
+/// A request that the user or a scenario sends.
 struct SendRequest
 {
     boost::json::object body;
-    NodeId to{}; ///< none: the first node that is up
+    NodeId to{}; ///< if none, the first node that is up
 };
 
 /// Changes how many requests the clients send each second.
@@ -23,22 +23,23 @@ struct SetRate
     double rate = 0;
 };
 
-/// Ends all faults, and judges the run.
+/// Ends all faults, and checks the run.
 struct FinishAndCheck
 {
 };
 
-/// What a line of the scenario language means to a cluster of programs.
+/// The meaning of a scenario line for a cluster of programs.
 using ScenarioCommand = std::variant<sim::Action, SendRequest, SetRate, FinishAndCheck>;
 
-/// Without `nodes`, names are only checked, and a query selects no node. `fresh`: see
-/// readRequest().
+/// Converts a scenario statement to a command. Without `nodes`, names are only validated, and a
+/// query selects no node. For `fresh`, see readRequest().
 Result<ScenarioCommand> scenarioCommandOf(const scenario::parser::Statement&,
                                           const ProgramSettings&, const trace::RunInfo&,
                                           const analysis::query::ClusterView* nodes = nullptr,
                                           std::int64_t fresh = 0);
 
-/// Checks what can be known of a scenario's lines before the programs have shown their types.
+/// Validates a scenario's lines, as far as is possible before the programs have revealed their
+/// types.
 Result<void> checkLines(const ProgramSettings&);
 
 } // namespace lightcone::real::programs

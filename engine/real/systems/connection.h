@@ -14,11 +14,12 @@
 #include <string>
 #include <string_view>
 
-/// Sockets and timers. Only connection.cpp includes Asio. No callback runs inside the call that
-/// sets it, or after its object is gone; a callback may destroy its own object.
+/// Sockets and timers. Only connection.cpp includes Asio. A callback never runs inside the call
+/// that sets it, nor after its object is destroyed. A callback may destroy its own object.
 namespace lightcone::real::systems {
 
-/// One Asio io_context. It must outlive all that uses it. One thread runs it.
+/// An event loop around one Asio io_context. One thread runs the loop, and the loop must outlive
+/// everything that uses it.
 class IoLoop
 {
 public:
@@ -27,13 +28,13 @@ public:
     IoLoop& operator=(const IoLoop&) = delete;
     ~IoLoop();
 
-    /// Waits at most that long for something to do, and does all that is ready.
+    /// Waits up to `maximum` for work, and runs all handlers that are ready.
     void runOnce(Duration maximum);
 
-    /// Runs the function in a turn, and ends that turn's wait. Safe on any thread.
+    /// Runs the function in a turn of the loop, and ends the wait of that turn. Thread-safe.
     void post(std::function<void()>);
 
-    /// The real time since the loop was made.
+    /// Returns the real time since the loop was created.
     [[nodiscard]] Instant now() const;
 
     struct Inner;
@@ -43,7 +44,7 @@ private:
     std::unique_ptr<Inner> m_inner;
 };
 
-/// Calls a function later, once.
+/// Calls a function once, after a delay.
 class OneShotTimer
 {
 public:
@@ -52,7 +53,7 @@ public:
     OneShotTimer& operator=(const OneShotTimer&) = delete;
     ~OneShotTimer();
 
-    /// Replaces what was set before.
+    /// Starts the timer. Replaces any earlier delay and function.
     void set(Duration after, std::function<void()>);
     void cancel();
 
@@ -61,7 +62,7 @@ private:
     std::shared_ptr<Inner> m_inner;
 };
 
-/// Waits for a descriptor that another library owns. It never closes it.
+/// Waits until a file descriptor that another library owns is ready. Never closes the descriptor.
 class DescriptorWatcher
 {
 public:
@@ -72,11 +73,11 @@ public:
     DescriptorWatcher& operator=(const DescriptorWatcher&) = delete;
     ~DescriptorWatcher();
 
-    /// Calls the function once, also after an error of the descriptor. Replaces what was awaited
-    /// before. The descriptor is not watched while the function runs, so it may be closed there.
+    /// Calls the function once, when the descriptor is ready or has an error. Replaces any earlier
+    /// wait. The descriptor is not watched while the function runs, so the function may close it.
     void await(int descriptor, Operation, std::function<void()>);
 
-    /// Call it before the descriptor is closed.
+    /// Cancels the wait. Call it before the descriptor is closed.
     void cancel();
 
 private:
@@ -86,7 +87,7 @@ private:
 
 struct Address
 {
-    std::string host; ///< a name, a number without brackets, or the path of a Unix socket
+    std::string host; ///< a host name, an IP address without brackets, or the path of a Unix socket
     std::uint16_t port = 0;
 
     [[nodiscard]] bool isPath() const { return host.starts_with('/'); }
@@ -94,41 +95,45 @@ struct Address
     friend bool operator==(const Address&, const Address&) = default;
 };
 
-/// Reads what text() writes. usualPort: of an address without one; 0: it must have one.
+/// Parses the format of Address::text(). `usualPort` is the default port; if it is 0, the text must
+/// have a port.
 Result<Address> readAddress(std::string_view, std::uint16_t usualPort = 0);
 
-/// Files in PEM, as etcdctl and redis-cli take them.
+/// PEM files for TLS, as etcdctl and redis-cli take them.
 struct TlsFiles
 {
-    std::string caCertificate{}; ///< empty: the authorities of this machine
-    std::string certificate{}; ///< empty: the client shows none
+    std::string caCertificate{}; ///< if empty, this machine's CA certificates are used
+    std::string certificate{}; ///< if empty, the client presents no certificate
     std::string key{};
-    std::string passphrase{}; ///< of the key
-    std::string serverName{}; ///< that the server's certificate must have; empty: the host
+    std::string passphrase{}; ///< the passphrase of the key
+    /// The name that the server's certificate must have; if empty, the host.
+    std::string serverName{};
 };
 
 struct TlsContext;
 using TlsPtr = std::shared_ptr<TlsContext>;
 
-/// The error names the file that cannot be used.
+/// Loads the files into a TLS context. The error names the file that cannot be used.
 Result<TlsPtr> loadTls(const TlsFiles&);
 
-/// What was loaded, for a library that has a TLS of its own.
+/// Returns the files that the context was loaded from, for a library that does TLS itself.
 const TlsFiles& filesOf(const TlsContext&);
 
 /// How to reach a server. Never put the password into an error, a state or a message.
 struct ConnectionConfig
 {
     Address address;
-    TlsPtr tls{}; ///< nullptr: plain TCP
+    TlsPtr tls{}; ///< nullptr for plain TCP
     std::string user{};
     std::string password{};
-    bool isOurs = false; ///< we have started the server, so a probe may read its data too
-    std::string group{}; ///< which cluster is meant, if the server looks after several
-    std::filesystem::path folder{}; ///< of a server that we have started
-    std::string scheme{}; ///< of the address that was given; empty if it had none
-    std::string resource{}; ///< what follows the address and a slash: a database, a page
-    std::map<std::string, std::string> options{}; ///< for the client's library; some are secret
+    /// True if Lightcone started the server, so a probe may also read its data.
+    bool isOurs = false;
+    std::string group{}; ///< selects the cluster, if the server monitors several
+    std::filesystem::path folder{}; ///< the server's folder, if Lightcone started the server
+    std::string scheme{}; ///< the scheme of the given address; empty if it had none
+    std::string resource{}; ///< the part after the address and a slash: a database or a page
+    /// For the client library; some options are secret.
+    std::map<std::string, std::string> options{};
 };
 
 /// A connection over TCP or a Unix socket, with or without TLS.
@@ -139,35 +144,36 @@ public:
     {
         std::function<void(BytesView)> received{};
 
-        /// Called once, with one sentence that names the address: it could not connect, the other
-        /// side has closed, or the time of expect() has passed.
+        /// Called once, when connecting fails, the peer closes the connection, or the deadline
+        /// expires. The error is one sentence that names the address.
         std::function<void(const Error&)> ended{};
 
         std::function<void()> opened{};
-        std::function<void()> drained{}; ///< unsent() has become 0
+        std::function<void()> drained{}; ///< called when unsent() has dropped to 0
     };
 
-    /// Begins to connect. It has no time-out before expect().
+    /// Starts connecting. There is no timeout until setDeadline() is called.
     Connection(IoLoop&, const ConnectionConfig&, Handlers);
     Connection(const Connection&) = delete;
     Connection& operator=(const Connection&) = delete;
     ~Connection();
 
-    /// Queues the bytes, also before the connection is open.
+    /// Queues the bytes for sending. May be called before the connection is open.
     void send(BytesView);
 
-    /// Ends the connection unless clearDeadline() or the next expect() comes within that time.
+    /// Ends the connection unless clearDeadline() or setDeadline() is called within that time.
     void setDeadline(Duration within);
     void clearDeadline();
 
-    /// If not, none of our bytes has reached the server, so a request has failed for certain.
+    /// Returns true if the connection has ever been open. If not, no byte has reached the server,
+    /// so a request has certainly failed.
     [[nodiscard]] bool wasOpen() const;
     [[nodiscard]] bool hasEnded() const;
 
     // For proxies and servers.
     [[nodiscard]] std::size_t unsent() const;
-    void setHandlers(Handlers); ///< an accepted connection reads nothing before this
-    void setReading(bool); ///< while it is off, the sender's buffers fill
+    void setHandlers(Handlers); ///< an accepted connection reads nothing before this call
+    void setReading(bool); ///< while reading is off, the sender's buffers fill up
     void reset(); ///< closes at once with an RST; no handler is called
     [[nodiscard]] std::uint16_t remotePort() const;
 
@@ -184,7 +190,7 @@ class Acceptor
 public:
     using Accepted = std::function<void(std::unique_ptr<Connection>)>;
 
-    /// Port 0 lets the system choose.
+    /// Starts listening. With port 0, the operating system chooses the port.
     static Result<std::unique_ptr<Acceptor>> open(IoLoop&, std::uint16_t port, Accepted);
 
     Acceptor(const Acceptor&) = delete;
@@ -193,7 +199,7 @@ public:
 
     [[nodiscard]] std::uint16_t port() const;
 
-    /// While it is off, connections are refused. The port stays reserved.
+    /// While listening is off, connections are refused, but the port stays reserved.
     void setListening(bool);
 
 private:

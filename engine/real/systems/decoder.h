@@ -11,29 +11,30 @@
 
 namespace lightcone::real::systems {
 
-/// A direction of a connection. A message's sender is the member that wrote its bytes, whoever
-/// has dialled.
+/// One direction of a connection. The sender of a message is the member that wrote its bytes,
+/// regardless of which member dialled.
 enum class StreamDirection : std::uint8_t {
     FromDialler, ///< from the member that dialled
-    ToDialler, ///< to it
+    ToDialler, ///< to the member that dialled
 };
 
-/// A piece of a connection's bytes.
+/// A contiguous part of a connection's bytes, with the message that it holds, if any.
 struct Frame
 {
     Bytes bytes{};
 
-    /// Of the card's message shape. nullptr for headers, keep-alives and the rest of a long body:
-    /// these are never lost, and are no events.
+    /// The message, in the card's message shape. It is nullptr for headers, keep-alives and the
+    /// rest of a long body; such frames are never dropped, and produce no events.
     node::PayloadPtr message{};
 
-    bool understood = true; ///< if not, its bytes are counted as unknown
-    std::any memo{}; ///< for the decoder's own write()
+    bool understood = true; ///< if false, the frame's bytes are counted as unknown
+    std::any memo{}; ///< data that the decoder passes from read() to write()
 };
 
-/// Splits one connection between two members into frames. It has no socket and no clock. Its input
-/// is hostile: it limits what it buffers, and gives out what it cannot read as a frame that is not
-/// understood. While nothing is lost, the receiver must get the sender's bytes or their equal.
+/// Splits one connection between two members into frames. A decoder has no socket and no clock. Its
+/// input is untrusted, so it limits its buffers, and returns bytes that it cannot parse as a frame
+/// with `understood` false. As long as no message is lost, the receiver must get the sender's
+/// bytes, or equivalent bytes.
 class Decoder
 {
 public:
@@ -42,12 +43,13 @@ public:
     Decoder& operator=(const Decoder&) = delete;
     virtual ~Decoder() = default;
 
-    /// Takes the next bytes, cut anywhere, and appends the frames that are complete.
+    /// Consumes the next bytes, which may be split anywhere, and appends the complete frames.
     virtual void read(StreamDirection, BytesView, std::vector<Frame>&) = 0;
 
-    /// The bytes that the receiver gets for a frame. It is called once for each frame, in the order
-    /// of its way, perhaps long after read(). `lost`: its message must not arrive, which is asked
-    /// only of systems whose cuts lose. Returning nothing resets the connection.
+    /// Returns the bytes that the receiver gets for a frame, or nullopt to reset the connection. Is
+    /// called once for each frame, in the order of its direction, possibly long after read(). If
+    /// `lost` is true, the frame's message must not arrive; this happens only for systems with
+    /// CutBehaviour::Lose.
     virtual std::optional<Bytes> write(StreamDirection, Frame frame, bool lost)
     {
         return lost ? std::nullopt : std::optional(std::move(frame.bytes));

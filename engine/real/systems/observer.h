@@ -5,8 +5,8 @@
 
 namespace lightcone::real::systems {
 
-/// Completes the polled states of our own cluster with what only its messages show, such as a log,
-/// or a role that lasts a millisecond. There is one for each run.
+/// Completes the polled states of a cluster that Lightcone started with what only the messages
+/// show, such as a log, or a role that lasts a millisecond. Each run has one observer.
 class MessageObserver
 {
 public:
@@ -15,20 +15,21 @@ public:
     MessageObserver& operator=(const MessageObserver&) = delete;
     virtual ~MessageObserver() = default;
 
-    /// Sees the same events as a Checker. Returns the member whose state is to be recorded after
-    /// this one; none for most events.
+    /// Receives the same events as a Checker. Returns the member whose state should be recorded
+    /// after this event; for most events, returns no member.
     virtual NodeId onEvent(const trace::Event&) = 0;
 
-    /// The recorder calls it after see() of each event, once the event is in the trace.
+    /// Is called after onEvent() for each event, once the event is in the trace.
     virtual void onRecorded(EventId, const trace::Event&) { }
 
-    /// The cause of a Send that is about to be recorded, if it is known. None: it is guessed.
+    /// Returns the cause of a Send that is about to be recorded. If it returns no event, the cause
+    /// is guessed.
     [[nodiscard]] virtual EventId causeOf(const trace::Event& /*send*/) const { return {}; }
 
-    /// Takes a probe's state. `asked`: when the poll began, in the time of the events.
+    /// Receives a polled state. `asked` is when the poll began, on the clock of the events.
     virtual void onPoll(NodeId, const describe::Value& state, Instant asked) = 0;
 
-    /// Of the shape of the system's State.
+    /// Returns the member's completed state, in the shape of the system's State.
     [[nodiscard]] virtual describe::Value stateOf(NodeId) const = 0;
 };
 

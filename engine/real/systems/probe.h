@@ -16,49 +16,57 @@
 
 namespace lightcone::real::systems {
 
-/// The member that a system's own name stands for: etcd's id in hex, Redis' "host:port". None if it
-/// is unknown.
+/// Returns the member for one of the system's own identifiers, such as etcd's id in hex or Redis'
+/// "host:port". Returns no member if the identifier is unknown.
 using MemberResolver = std::function<NodeId(std::string_view identity)>;
 
-/// A member that a polled one knows of. Watching finds a cluster's members by it.
+/// A member that a polled member knows about. A watch discovers a cluster's members from these
+/// reports.
 struct ReportedMember
 {
-    std::string identity; ///< as the probe passes it to Resolve
+    std::string identity; ///< as the probe passes it to the MemberResolver
     std::string name{}; ///< empty if the system has no names
     std::string role{}; ///< as node::Member::role
-    Address address{}; ///< for clients; without a port if it is unknown
-    bool tls = false; ///< the system says that the address needs it
+    Address address{}; ///< the address for clients; has no port if it is unknown
+    bool tls = false; ///< true if the system says that the address needs TLS
 
-    /// Its state, if it cannot be asked itself and the polled member speaks for it.
+    /// The member's state, if the member cannot be polled itself and the polled member reports on
+    /// its behalf.
     describe::Value state{};
 };
 
-/// How often clients have changed a member's data. A write of ours counts once if it is done.
+/// How often clients have changed a member's data. Each successful write of Lightcone's clients
+/// counts once.
 struct ChangeCount
 {
     std::uint64_t count = 0;
     std::string series{}; ///< only counts of one series can be compared
-    bool onlyOfOthers = false; ///< it counts no write of ours
+    bool onlyOfOthers = false; ///< true if the count excludes the writes of Lightcone's clients
 };
 
-/// What a member has said of itself.
+/// What a member has reported in one poll.
 struct MemberStatus
 {
-    describe::Value state; ///< of the shape of the system's State
-    bool ready = false; ///< it has found its cluster; a scenario's lines begin when all have
+    describe::Value state; ///< in the shape of the system's State
+    /// True if the member has found its cluster; a scenario starts when all members are ready.
+    bool ready = false;
     ReportedMember self{};
     std::vector<ReportedMember> others{};
-    std::string instance{}; ///< of its process, if that can have several identities
-    std::optional<ChangeCount> changes{}; ///< of our own member, if no other one passes it writes
-    bool listsMembers = true; ///< otherwise one that is missing in `others` need not have left
-    std::any evidence{}; ///< for the system's checker; it is not recorded
+    std::string instance{}; ///< identifies the process, if a process can have several identities
+    /// Set for a member that Lightcone started, if no other member passes writes to it.
+    std::optional<ChangeCount> changes{};
+    /// If false, a member that is missing from `others` may still be in the cluster.
+    bool listsMembers = true;
+    std::any evidence{}; ///< for the system's checker; not recorded
 
-    /// For a watch. They have no node, and a peer may be the identity of one of `others`.
+    /// The symptoms for a watch. Their node is not set, and a peer may be the identity of one of
+    /// `others`.
     std::vector<trace::Symptom> symptoms{};
 };
 
-/// Asks one member for its status, of our own cluster or a foreign one. It only reads. It keeps its
-/// connection, and opens a new one after a failure. It finds out itself what kind of member it has.
+/// Polls one member for its status, in a cluster that Lightcone started or in a watched cluster. A
+/// probe only reads, and detects by itself what kind of member it polls. It keeps its connection
+/// open, and reconnects after a failure.
 class Probe
 {
 public:
@@ -67,8 +75,9 @@ public:
     Probe& operator=(const Probe&) = delete;
     virtual ~Probe() = default;
 
-    /// Calls `done` once, in a later turn of the loop and within `patience`, unless the probe is
-    /// destroyed. One poll at a time; `done` may begin the next.
+    /// Polls the member. Calls `done` once, in a later turn of the loop and within `timeout`,
+    /// unless the probe is destroyed first. Only one poll runs at a time; `done` may begin the
+    /// next.
     virtual void poll(Duration timeout, std::function<void(Result<MemberStatus>)> done) = 0;
 };
 

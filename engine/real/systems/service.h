@@ -13,7 +13,7 @@ namespace lightcone::real::systems {
 struct ClusterLayout;
 struct MemberSite;
 
-/// What the run gives to a Service. It outlives the service.
+/// The run's interface for a Service. The host outlives the service.
 class ServiceHost
 {
 public:
@@ -26,39 +26,42 @@ public:
     [[nodiscard]] virtual const ClusterLayout& layout() const = 0;
     [[nodiscard]] virtual const MemberSite& site() const = 0;
 
-    /// One for all services of the run. It survives their crashes.
+    /// Returns the storage that all services of the run share. It survives their crashes.
     [[nodiscard]] virtual std::any& shared() = 0;
 
-    /// The port on 127.0.0.1 by which this member reaches another one, through a proxy.
+    /// Returns the port on 127.0.0.1 through which this member reaches another member by a proxy.
     [[nodiscard]] virtual std::uint16_t portTo(NodeId) = 0;
 
-    /// Runs a step later: never after a crash, not during a pause, and only when the scenario's
-    /// lines have seen all events so far. So `until` and `crash` meet it between two steps.
+    /// Schedules a step. The step never runs after a crash or during a pause, and only once the
+    /// scenario's lines have seen all events so far. So `until` and `crash` take effect exactly
+    /// between two steps.
     virtual void scheduleStep(Duration, std::function<void()> step) = 0;
 
-    /// Records Service::state() now, and not only at the next poll.
+    /// Records Service::state() now, instead of waiting for the next poll.
     virtual void recordState() = 0;
 
-    /// Records that it has appended a record to its durable log. Of the card's write shape.
+    /// Records that the service has appended a record to its durable log. The record has the card's
+    /// write shape.
     virtual void recordWrite(node::PayloadPtr record, node::Sync) = 0;
 
-    /// The request of the present Service::ask().
+    /// Returns the request of the current call of Service::handleRequest().
     [[nodiscard]] virtual RequestId request() const = 0;
 
-    /// Records that a request fails because that member has not answered. No message shows a
-    /// connection that is refused.
+    /// Records that a request fails because that member has not responded. This is needed because
+    /// no message shows a refused connection.
     virtual void recordNoResponse(RequestId, NodeId) = 0;
 
-    /// A line of its own log.
+    /// Appends a line to the service's own log output.
     virtual void log(std::string_view line) = 0;
 };
 
-/// A member that is ours, such as a coordinator or a backend. It lives on the run's loop. A crash
-/// destroys it, and a restart makes a new one, which has only its folder.
+/// A member that Lightcone implements itself, such as a coordinator or a backend. A service lives
+/// on the run's loop. A crash destroys the object, and a restart creates a new object, which has
+/// only the member's folder.
 class Service
 {
 public:
-    /// As Client::Done.
+    /// See Client::Done.
     using Done = std::function<void(node::Answer, node::PayloadPtr)>;
 
     Service() = default;
@@ -66,11 +69,12 @@ public:
     Service& operator=(const Service&) = delete;
     virtual ~Service() = default;
 
-    /// Of the shape of the system's State.
+    /// Returns the state, in the shape of the system's State.
     [[nodiscard]] virtual describe::Value state() const = 0;
 
-    /// A client's request, in a step of its own. The payload lives until the run ends. `done` may
-    /// be called at any time, or never: the run answers for a member that is late or has crashed.
+    /// Handles a client's request, in a step of its own. The payload lives until the run ends.
+    /// `done` may be called at any time, or never: the run ends the request itself if the member is
+    /// late or has crashed.
     virtual void handleRequest(const node::Payload& request, Done done) = 0;
 };
 

@@ -23,23 +23,26 @@
 
 namespace lightcone::real::systems {
 
-/// Where a member lives. All ports are on 127.0.0.1, and stay the same when it restarts.
+/// The ports and the folder of a member. All ports are on 127.0.0.1, and stay the same when the
+/// member restarts.
 struct MemberSite
 {
     node::Member member;
-    std::uint16_t peerPort = 0; ///< where its process listens for other members
-    std::uint16_t clientPort = 0; ///< and for our clients and probes, which meet no fault
-    std::uint16_t proxyPort = 0; ///< what it announces, and what the others must dial
-    std::filesystem::path folder{}; ///< exists, is private, and is its working directory
-    std::vector<std::uint16_t> sparePorts{}; ///< SystemTraits::sparePorts of them
+    std::uint16_t peerPort = 0; ///< where the process listens for other members
+    /// Where it listens for Lightcone's clients and probes, which no fault affects.
+    std::uint16_t clientPort = 0;
+    /// The port that the member announces, and that the others must dial.
+    std::uint16_t proxyPort = 0;
+    std::filesystem::path folder{}; ///< the member's private working directory; it already exists
+    std::vector<std::uint16_t> sparePorts{}; ///< as many as SystemTraits::sparePorts
 };
 
-/// A cluster that we start.
+/// A cluster that Lightcone starts.
 struct ClusterLayout
 {
-    std::vector<MemberSite> sites; ///< of the members 1, 2, …
+    std::vector<MemberSite> sites; ///< for the members 1, 2, …
     describe::Value parameters; ///< for describe::fromValue<Parameters>()
-    std::string secret{}; ///< random letters, for passwords. No event may contain it
+    std::string secret{}; ///< random letters for passwords; no event may contain them
 
     [[nodiscard]] const MemberSite& siteOf(NodeId id) const { return sites[id.value - 1]; }
 };
@@ -47,14 +50,18 @@ struct ClusterLayout
 /// How a member is started, and restarted.
 struct LaunchSpec
 {
-    /// A name from SystemTraits::programs, then its arguments. Empty: the member is a Service.
+    /// A name from SystemTraits::programs, followed by its arguments. Empty if the member is a
+    /// Service.
     std::vector<std::string> command;
 
-    std::map<std::string, std::string> files{}; ///< written to its folder before the first start
-    std::vector<std::string> identities{}; ///< all that the probes' Resolve may get for it
+    /// Written to the member's folder before the first start.
+    std::map<std::string, std::string> files{};
+    /// Every identity that a probe may pass to the MemberResolver for this member.
+    std::vector<std::string> identities{};
 
-    /// Commands of /bin/sh that run before the program, in the member's folder and as part of the
-    /// member. They find SystemTraits::programs by name. The first that fails ends the member.
+    /// /bin/sh commands that run before the program, in the member's folder and as part of the
+    /// member. They can call SystemTraits::programs by name. The first command that fails ends the
+    /// member.
     std::string setupScript{};
 };
 
@@ -62,32 +69,38 @@ struct LaunchSpec
 struct RequiredProgram
 {
     std::string program; ///< "etcd"
-    std::string package; ///< of Debian: "etcd-server"
-    std::vector<std::string> substitutes{}; ///< programs that do as well, if it is missing
+    std::string package; ///< the Debian package: "etcd-server"
+    std::vector<std::string> substitutes{}; ///< programs to use instead if `program` is missing
 
-    /// Where to look after PATH. A step `*` stands for the highest version that has the program.
+    /// The folders to search after PATH. A path component `*` stands for the highest version that
+    /// has the program.
     std::vector<std::string> folders{};
 
-    /// It must be of the first program's version, so it is looked for only in that one's folder.
+    /// True if the program must have the same version as the first required program. It is then
+    /// searched only in that program's folder.
     bool besideFirst = false;
 };
 
 enum class CutBehaviour : std::uint8_t {
-    Lose, ///< whole messages; rules and `loss` work too
-    HoldBack, ///< all bytes, until the link heals or a member closes the connection
+    Lose, ///< a cut drops whole messages; rules and `loss` work too
+    /// A cut holds back all bytes, until the link heals or a member closes the connection.
+    HoldBack,
 };
 
 struct Endpoint;
 struct WatchPlan;
 
-/// How people tell the system's own client where a cluster is.
+/// How users tell the system's own client where a cluster is: URL schemes and environment
+/// variables.
 struct ClientConventions
 {
     std::string scheme{}; ///< "http"; empty if the system cannot be watched
     std::string tlsScheme{};
-    bool hasSentinels = false; ///< members that have a password of their own, and several groups
+    /// True if some members have their own password, and can monitor several groups.
+    bool hasSentinels = false;
 
-    // The names of environment variables; empty if it has none.
+    // The names of the client's environment variables. A name is empty if the client has no such
+    // variable.
     std::string addresses{};
     std::string caCertificate{};
     std::string certificate{};
@@ -95,19 +108,25 @@ struct ClientConventions
     std::string user{}; ///< "name" or "name:password"
     std::string password{};
 
-    bool hasResource = false; ///< a database or a page may follow the address: Contact::resource
-    bool hasSockets = false; ///< an address may be the path of a Unix socket
-    bool namesMembers = true; ///< its members name others, which can be asked too
-    std::string plainScheme{}; ///< of an address that speaks another protocol than `scheme`
-    std::string example{}; ///< of an address; empty: the scheme, 127.0.0.1 and the usual port
-    std::string group{}; ///< what Contact::group names, as the title of a field; empty if nothing
+    /// True if a database or a page may follow the address; see ConnectionConfig::resource.
+    bool hasResource = false;
+    bool hasSockets = false; ///< true if an address may be the path of a Unix socket
+    bool namesMembers = true; ///< true if members name other members, which can be polled too
+    /// The scheme of an address that speaks another protocol than `scheme`.
+    std::string plainScheme{};
+    /// An example address; if empty, the scheme, 127.0.0.1 and the default port.
+    std::string example{};
+    /// The title of the form field for ConnectionConfig::group; empty if there are no groups.
+    std::string group{};
     std::string groupHint{};
 
-    // For a client with a syntax of its own: readEndpoints(), and what replaces `addresses`.
+    // For a client with its own address syntax: `read` implements readEndpoints(), and
+    // `addressesIn` replaces the variable `addresses`.
     Result<std::vector<Endpoint>> (*read)(std::string_view) = nullptr;
     std::string (*addressesIn)(const std::function<std::string(const std::string&)>&) = nullptr;
 
-    /// Before the first poll: adds what else the client would take from its variables and files.
+    /// Is called before the first poll. Adds the other settings that the client would take from its
+    /// environment variables and files.
     Result<void> (*complete)(WatchPlan&, std::vector<Endpoint>&) = nullptr;
 };
 
@@ -115,20 +134,25 @@ struct SystemTraits
 {
     std::vector<RequiredProgram> programs;
     CutBehaviour cuts = CutBehaviour::HoldBack;
-    bool onePort = false; ///< Site::peerPort and Site::clientPort are the same
-    std::uint16_t defaultPort = 0; ///< for clients of a foreign cluster
+    bool onePort = false; ///< true if MemberSite::peerPort and MemberSite::clientPort are the same
+    std::uint16_t defaultPort = 0; ///< the default client port of a watched cluster
     ClientConventions conventions{};
-    std::vector<ClientConventions> forks{}; ///< their schemes and variables count too, after these
-    bool refusesRoot = false; ///< if we are root, its programs run as the user `nobody`
-    std::uint32_t sparePorts = 0; ///< for each member
+    /// The conventions of the system's forks, which apply after `conventions`.
+    std::vector<ClientConventions> forks{};
+    /// If true and Lightcone runs as root, the programs run as the user `nobody`.
+    bool refusesRoot = false;
+    std::uint32_t sparePorts = 0; ///< per member
 };
 
-/// One client's way to one member. It keeps its connection, and opens a new one after a failure.
+/// One client's connection to one member. The client keeps the connection open, and reconnects
+/// after a failure.
 class Client
 {
 public:
-    /// Done: with a payload of the card's reply shape. Refused: it is certain that the request has
-    /// no effect, now or later. Otherwise Unknown. Both with a node::Refusal that says why.
+    /// Receives the outcome of a request. Answer::Done comes with a payload of the card's reply
+    /// shape. Answer::Refused means that the request certainly has no effect, now or later. Any
+    /// other failure is Answer::Unknown. Both failures come with a node::Refusal that gives the
+    /// reason.
     using Done = std::function<void(node::Answer, node::PayloadPtr)>;
 
     Client() = default;
@@ -136,26 +160,29 @@ public:
     Client& operator=(const Client&) = delete;
     virtual ~Client() = default;
 
-    /// request: for node::payloadAs<Request>(); it lives until the answer. Sends it at most once.
-    /// Calls `done` once, in a later turn of the loop and within `patience`, unless the client is
-    /// destroyed. One request at a time; `done` may begin the next.
+    /// Sends the request at most once. Read `request` with node::payloadAs<Request>(); it lives
+    /// until the response. Calls `done` once, in a later turn of the loop and within `timeout`,
+    /// unless the client is destroyed first. Only one request runs at a time; `done` may begin the
+    /// next.
     virtual void sendRequest(const node::Payload& request, Duration timeout, Done done) = 0;
 
-    /// Names the request of the next ask().
+    /// Sets the id of the request that the next sendRequest() sends.
     virtual void setNextRequestId(RequestId) { }
 
-    /// What it knows of its last request besides the reply, for Checker::answered().
+    /// Returns what the client knows about its last request besides the reply, for
+    /// Checker::onResponse().
     [[nodiscard]] virtual std::any receipt() const { return {}; }
 };
 
-/// A random fault that only one system has, and that takes several acts, such as a failover.
+/// A random fault that is specific to one system and takes several actions, such as a failover.
 class FaultProcedure
 {
 public:
     struct Member
     {
         bool isUp = false;
-        describe::Value state{}; ///< without its age; exists only while it answers its polls
+        /// Without its age; exists only while the member responds to polls.
+        describe::Value state{};
     };
 
     FaultProcedure() = default;
@@ -163,14 +190,15 @@ public:
     FaultProcedure& operator=(const FaultProcedure&) = delete;
     virtual ~FaultProcedure() = default;
 
-    /// Called after each round of polls, with the members at id - 1. Returns the acts to perform
-    /// now, as lines of a scenario; nothing when it has ended and has left no fault behind.
+    /// Is called after each round of polls, with the members indexed by id - 1. Returns the actions
+    /// to perform now, as scenario lines. Returns nullopt when the procedure has ended and has left
+    /// no fault behind.
     virtual std::optional<std::vector<std::string>> next(std::span<const Member>) = 0;
 };
 
-/// Judges the card's invariants. It sees every event in order: Start, Restart and Crash of members;
-/// Send, Deliver and Drop, whose detail is a trace::Channel except for Drop; Request and Reply of
-/// clients; Write of services.
+/// Checks the card's invariants. A checker receives every event in order: Start, Restart and Crash
+/// of members; Send, Deliver and Drop; Request and Reply of clients; and Write of services. The
+/// detail of a Send or a Deliver is a trace::Channel.
 class Checker
 {
 public:
@@ -181,24 +209,26 @@ public:
 
     virtual void onEvent(EventId, const trace::Event&) = 0;
 
-    /// The client pool calls it after see() of each Reply, with that client's Client::receipt().
+    /// The client pool calls this function after onEvent() of each Reply, with that client's
+    /// Client::receipt().
     virtual void onResponse(EventId /*reply*/, const std::any& /*receipt*/) { }
 
-    /// The answer to a poll. The member has read its state after the event `asked`, and before any
-    /// event after `answered`.
+    /// Receives the response to a poll. The member read its state after the event `asked`, and
+    /// before any event later than `answered`.
     virtual void onPoll(NodeId, const MemberStatus&, EventId /*asked*/, EventId /*answered*/) { }
 
-    /// One for each invariant of the card, in its order. Asked a few times a second, and at the
-    /// end. Broken is final.
+    /// Returns one verdict for each invariant, in the card's order. Is called a few times a second,
+    /// and at the end of the run. A violation is final.
     [[nodiscard]] virtual std::vector<analysis::checkers::Verdict> verdicts() const = 0;
 };
 
-/// A write, as a request or an entry of a replicated log shows it.
+/// A write, as seen in a request or in an entry of a replicated log.
 struct LoggedWrite
 {
-    std::optional<std::string> key; ///< none: it may change any key
-    std::string effect; ///< equal for a request and its entry
-    std::pair<std::uint64_t, std::uint64_t> position{}; ///< of an entry: its epoch and its index
+    std::optional<std::string> key; ///< nullopt if the write may change any key
+    std::string effect; ///< the same for a request and its log entry
+    /// For a log entry, its epoch and its index.
+    std::pair<std::uint64_t, std::uint64_t> position{};
 };
 
 /// The types of a system, for System's constructor.
@@ -210,10 +240,12 @@ struct SystemTypes
     const describe::Layout* request;
     const describe::Layout* reply;
     node::BlankPayload (*blankRequest)();
-    const describe::Layout* write = nullptr; ///< of ServiceHost::wrote(), if that is used
+    /// The type of ServiceHost::recordWrite()'s records, if any.
+    const describe::Layout* write = nullptr;
 };
 
-/// Parameters and State are described structs, the others variants of such.
+/// Parameters and State must be described structs, and the other types variants of described
+/// structs.
 template <class Parameters, class State, class Message, class Request, class Reply>
 SystemTypes typesOf()
 {
@@ -222,8 +254,9 @@ SystemTypes typesOf()
             &describe::layoutOf<Reply>(),    &node::blankPayload<Request>};
 }
 
-/// A real system. There is one object of each, without state. It is a node::Protocol so that the
-/// scenario language can read its settings, requests and loads; the simulator cannot run it.
+/// A real system, such as etcd. Each system has one stateless object. System derives from
+/// node::Protocol so that the scenario language can parse its settings, requests and loads, but the
+/// simulator cannot run it.
 class System : public node::Protocol
 {
 public:
@@ -232,30 +265,30 @@ public:
 
     [[nodiscard]] const SystemTraits& traits() const { return m_traits; }
 
-    /// A probe's state with its age, which is a value of the card's state shape.
+    /// Returns a probe's state with the field `age` added. The result has the card's state shape.
     [[nodiscard]] describe::Value withAge(const describe::Value& state, Duration age) const;
 
-    /// With the ids 1, 2, …. The parameters are inside their ranges.
+    /// Returns the members, with the ids 1, 2, …. The parameters are within their ranges.
     [[nodiscard]] virtual Result<std::vector<node::Member>>
     members(const describe::Value& parameters) const = 0;
 
     [[nodiscard]] virtual LaunchSpec launchSpec(const ClusterLayout&, NodeId) const = 0;
 
-    /// For a restart. `newest` has the states of the members that answer, at id - 1. Nothing: as
-    /// before.
+    /// Returns the LaunchSpec for a restart, or nullopt to keep the previous one. `newest` has the
+    /// states of the members that respond, indexed by id - 1.
     [[nodiscard]] virtual std::optional<LaunchSpec>
     restartSpec(const ClusterLayout&, NodeId, std::span<const describe::Value> /*newest*/) const
     {
         return std::nullopt;
     }
 
-    /// For each start of a member whose launch has no words.
+    /// Creates the Service for each start of a member whose LaunchSpec::command is empty.
     [[nodiscard]] virtual Result<std::unique_ptr<Service>> service(ServiceHost&) const;
 
-    /// The Debian packages of libraries that it loads and cannot find.
+    /// Returns the Debian packages of the libraries that the system loads and cannot find.
     [[nodiscard]] virtual std::vector<std::string> missingLibraries() const { return {}; }
 
-    /// The names of its own random faults with these parameters.
+    /// Returns the names of the system's FaultProcedures for these parameters.
     [[nodiscard]] virtual std::vector<std::string> procedures(const describe::Value&) const
     {
         return {};
@@ -266,11 +299,11 @@ public:
         return nullptr;
     }
 
-    /// Adapts the card to a run that is only polled: its boards, and the words of its fields.
+    /// Adapts the card's boards and field texts to a run that is only polled.
     virtual void adaptToWatching(node::Card&) const { }
 
-    /// For a connection that one member has dialled to the proxy of another. The layout outlives
-    /// it.
+    /// Returns a decoder for a connection that one member has dialled to the proxy of another. The
+    /// layout outlives the decoder.
     [[nodiscard]] virtual std::unique_ptr<Decoder> decoder(const ClusterLayout&, NodeId dialler,
                                                            NodeId listener) const = 0;
 
@@ -279,28 +312,28 @@ public:
     [[nodiscard]] virtual std::unique_ptr<Probe> probe(IoLoop&, const ConnectionConfig&,
                                                        MemberResolver) const = 0;
 
-    // For a member that we have started: by default, client() and probe() at its clientPort. The
-    // layout outlives them.
+    // The client and the probe for a member that Lightcone has started. By default, they are
+    // client() and probe() at the member's clientPort. The layout outlives both.
     [[nodiscard]] virtual std::unique_ptr<Client> clientAt(IoLoop&, const ClusterLayout&,
                                                            NodeId) const;
     [[nodiscard]] virtual std::unique_ptr<Probe> probeAt(IoLoop&, const ClusterLayout&, NodeId,
                                                          MemberResolver) const;
 
-    /// nullptr if the card has no invariants. The layout outlives it.
+    /// Returns nullptr if the card has no invariants. The layout outlives the checker.
     [[nodiscard]] virtual std::unique_ptr<Checker> checker(const ClusterLayout&) const
     {
         return nullptr;
     }
 
-    /// nullptr if the polls tell the whole state. The layout outlives it.
+    /// Returns nullptr if the polls provide the whole state. The layout outlives the observer.
     [[nodiscard]] virtual std::unique_ptr<MessageObserver> observer(const ClusterLayout&) const
     {
         return nullptr;
     }
 
-    /// Completes a fresh reading with what only the others know, such as its lag. `newest` has each
-    /// member's newest completed state, without its age, at id - 1; one that is unknown does not
-    /// exist.
+    /// Completes a newly polled state with what only the other members know, such as the member's
+    /// lag. `newest` has each member's newest completed state, without its age, indexed by id - 1.
+    /// An unknown state does not exist().
     [[nodiscard]] virtual describe::Value
     completeState(const describe::Value& state, NodeId /*self*/,
                   std::span<const describe::Value> /*newest*/) const
@@ -308,36 +341,40 @@ public:
         return state;
     }
 
-    /// What a watch does not see of that member's peers; empty if nothing. `newest`: as above.
+    /// Describes the peers of a member that a watch does not see. The result is empty if there are
+    /// none. For `newest`, see completeState().
     [[nodiscard]] virtual std::string
     unwatchedPeers(NodeId, std::span<const describe::Value> /*newest*/) const
     {
         return {};
     }
 
-    /// Whom the cluster names to a client that may choose; none leaves it to serves(). In `newest`,
-    /// the states of members that do not answer do not exist either.
+    /// Returns the member to which the cluster directs a client that may choose. If it returns no
+    /// member, acceptsRequests() decides. In `newest`, the state of a member that does not respond
+    /// does not exist().
     [[nodiscard]] virtual NodeId entryPoint(std::span<const describe::Value> /*newest*/) const
     {
         return {};
     }
 
-    /// Whether a client that may choose should ask a member with this polled state.
+    /// Returns true if a client that may choose should use a member with this polled state.
     [[nodiscard]] virtual bool acceptsRequests(const describe::Value& /*state*/) const
     {
         return true;
     }
 
-    /// The writes in a request, or in the entries of a message. An entry without a request is
-    /// another client's. A system whose messages do not show each write has Reading::changes.
+    /// Returns the writes in a request, or in the log entries of a message. An entry without a
+    /// matching request comes from an outside client. If a system's messages do not show every
+    /// write, it provides MemberStatus::changes.
     [[nodiscard]] virtual std::vector<LoggedWrite> writesIn(const node::Payload&) const
     {
         return {};
     }
 
-    /// Whether a member may have sent a message because of an earlier one, or a client's request,
-    /// that it has received. `back`: it goes to the sender of that one. The newest that fits
-    /// becomes the cause, as a guess; without one the message has no cause.
+    /// Returns true if a member may have sent `sent` because it received `received`, which is an
+    /// earlier message or a client's request. `back` is true if `sent` goes to the sender of
+    /// `received`. The newest such message becomes the guessed cause; if there is none, `sent` has
+    /// no cause.
     [[nodiscard]] virtual bool mayCause(const node::Payload& /*received*/,
                                         const node::Payload& /*sent*/, bool /*back*/) const
     {
@@ -347,13 +384,13 @@ public:
     [[nodiscard]] const node::Card& card() const final { return m_card; }
     [[nodiscard]] Result<node::SetupPtr> setup(const describe::Value& parameters) const final;
 
-    /// Only for requests.
+    /// Supports only requests.
     [[nodiscard]] Result<node::PayloadPtr> payload(node::PayloadRole,
                                                    const describe::Value&) const final;
     [[nodiscard]] Result<node::PayloadPtr> payload(node::PayloadRole, BytesView) const final;
 
 private:
-    // A real system has no nodes that are values.
+    // The nodes of a real system are not values, so these functions are not supported.
     [[nodiscard]] std::unique_ptr<node::Node> makeNode(NodeId, const node::SetupPtr&) const final;
     [[nodiscard]] std::unique_ptr<node::Disk> makeDisk() const final;
     [[nodiscard]] std::vector<std::unique_ptr<node::Invariant>>
@@ -369,11 +406,11 @@ private:
     node::BlankPayload (*m_blankRequest)();
 };
 
-/// The systems of this build: one for each folder NAME whose system.cpp defines
-/// `const System& NAME::NAMESystem()`. CMake writes the list.
+/// Returns the systems of this build: one for each folder NAME whose system.cpp defines `const
+/// System& NAME::NAMESystem()`. CMake generates the list.
 std::span<const System* const> allSystems();
 
-/// nullptr if there is none with that id.
+/// Returns nullptr if no system has that id.
 const System* findSystem(std::string_view id);
 
 } // namespace lightcone::real::systems

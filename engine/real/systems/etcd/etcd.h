@@ -4,7 +4,7 @@
 
 namespace lightcone::real::systems::etcd {
 
-/// etcd 3.4 or later.
+/// Returns the System for etcd 3.4 or later.
 const System& etcdSystem();
 
 } // namespace lightcone::real::systems::etcd

@@ -9,23 +9,23 @@
 #include <string>
 #include <string_view>
 
-/// The JSON of etcd's gateway to its gRPC calls. It leaves out what is zero or empty, writes large
-/// numbers as texts, and bytes in base64. All of it may be hostile.
+/// Reads the JSON of etcd's gRPC gateway. The gateway omits zero and empty values, writes large
+/// numbers as strings, and encodes bytes in base64. All input is untrusted.
 namespace lightcone::real::systems::etcd {
 
-/// null if the text is no JSON.
+/// Returns a JSON null if the text is not JSON.
 boost::json::value parseJsonOrNull(std::string_view);
 
-/// An object's member; null if there is none.
+/// Returns an object's member, or a JSON null if the member is missing.
 const boost::json::value& jsonAt(const boost::json::value&, std::string_view name);
 
-/// Empty, 0 or false for a value of another kind.
+/// These accessors return an empty value, 0 or false if the JSON value has another type.
 const boost::json::array& jsonList(const boost::json::value&);
 std::string_view jsonString(const boost::json::value&);
 std::uint64_t jsonNumber(const boost::json::value&);
 bool jsonFlag(const boost::json::value&);
 
-/// What an answer that is not 200 says, as one short line.
+/// Returns the error in a response whose HTTP status is not 200, as one short line.
 std::string gatewayErrorText(unsigned status, std::string_view body);
 
 std::string toBase64(BytesView);

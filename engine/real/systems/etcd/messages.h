@@ -13,8 +13,8 @@
 #include <variant>
 #include <vector>
 
-/// What the members of etcd say to each other. Where Lightcone's Raft has the same message, names
-/// and fields are the same, so one query fits both. The comments give etcd's own names.
+/// The messages between etcd members. Where Lightcone's Raft has the same message, the names and
+/// fields are the same, so one query works for both. The comments give etcd's own names.
 namespace lightcone::real::systems::etcd {
 
 using Term = std::uint64_t;
@@ -27,7 +27,7 @@ struct NoOp
 };
 BOOST_DESCRIBE_STRUCT(NoOp, (), ())
 
-/// An entry that is no simple operation on one key: "add member", "lease grant".
+/// A log entry that is not a simple operation on one key: "add member", "lease grant".
 struct Chore
 {
     std::string what;
@@ -48,7 +48,7 @@ BOOST_DESCRIBE_STRUCT(Entry, (), (term, command))
 /// MsgPreVote
 struct RequestPreVote
 {
-    Term term = 0; ///< the one that the sender would begin
+    Term term = 0; ///< the term that the sender would begin
     Index lastLogIndex = 0;
     Term lastLogTerm = 0;
 };
@@ -57,7 +57,7 @@ BOOST_DESCRIBE_STRUCT(RequestPreVote, (), (term, lastLogIndex, lastLogTerm))
 /// MsgPreVoteResp
 struct PreVote
 {
-    Term term = 0; ///< granted: the requested one; otherwise the voter's own
+    Term term = 0; ///< the requested term if granted, otherwise the voter's own term
     bool granted = false;
 };
 BOOST_DESCRIBE_STRUCT(PreVote, (), (term, granted))
@@ -68,7 +68,7 @@ struct RequestVote
     Term term = 0;
     Index lastLogIndex = 0;
     Term lastLogTerm = 0;
-    bool transfer = false; ///< the leader asked for this election
+    bool transfer = false; ///< true if the leader asked for this election
 };
 BOOST_DESCRIBE_STRUCT(RequestVote, (), (term, lastLogIndex, lastLogTerm, transfer))
 
@@ -80,7 +80,7 @@ struct Vote
 };
 BOOST_DESCRIBE_STRUCT(Vote, (), (term, granted))
 
-/// MsgApp. Without entries it tells a new commit index, or probes the follower's log.
+/// MsgApp. Without entries, the message announces a new commit index or probes the follower's log.
 struct AppendEntries
 {
     Term term = 0;
@@ -91,13 +91,14 @@ struct AppendEntries
 };
 BOOST_DESCRIBE_STRUCT(AppendEntries, (), (term, prevLogIndex, prevLogTerm, entries, leaderCommit))
 
-/// MsgAppResp. A success at index 0 only tells a leader of an earlier term about this one.
+/// MsgAppResp. A success at index 0 only informs the leader of an earlier term about the current
+/// term.
 struct Appended
 {
     Term term = 0;
     bool success = false;
-    Index index = 0; ///< success: the logs match up to here; otherwise the refused prevLogIndex
-    Index hint = 0; ///< of a refusal: where the leader should try next
+    Index index = 0; ///< on success, the logs match up to here; otherwise the rejected prevLogIndex
+    Index hint = 0; ///< on failure, where the leader should try next
 };
 BOOST_DESCRIBE_STRUCT(Appended, (), (term, success, index, hint))
 
@@ -105,7 +106,7 @@ BOOST_DESCRIBE_STRUCT(Appended, (), (term, success, index, hint))
 struct Heartbeat
 {
     Term term = 0;
-    Index leaderCommit = 0; ///< at most what this follower is known to have
+    Index leaderCommit = 0; ///< capped at the last index that this follower is known to have
     bool confirmsRead = false;
 };
 BOOST_DESCRIBE_STRUCT(Heartbeat, (), (term, leaderCommit, confirmsRead))
@@ -118,7 +119,7 @@ struct HeartbeatReply
 };
 BOOST_DESCRIBE_STRUCT(HeartbeatReply, (), (term, confirmsRead))
 
-/// MsgSnap. The database follows it on its connection.
+/// MsgSnap. The database follows the message on the same connection.
 struct InstallSnapshot
 {
     Term term = 0;
@@ -134,14 +135,15 @@ struct TimeoutNow
 };
 BOOST_DESCRIBE_STRUCT(TimeoutNow, (), (term))
 
-/// MsgProp: a follower passes writes on to its leader. It has no term.
+/// MsgProp: a follower forwards writes to its leader. The message has no term.
 struct Propose
 {
     std::vector<Command> commands{};
 };
 BOOST_DESCRIBE_STRUCT(Propose, (), (commands))
 
-/// MsgReadIndex: a follower asks its leader how far it must be to answer a read. It has no term.
+/// MsgReadIndex: a follower asks its leader which index it must apply before it serves a read. The
+/// message has no term.
 struct ReadIndex
 {
 };
@@ -166,7 +168,7 @@ using Message = std::variant<RequestPreVote, PreVote, RequestVote, Vote, AppendE
                              Heartbeat, HeartbeatReply, InstallSnapshot, TimeoutNow, Propose,
                              ReadIndex, ReadIndexReply, OtherMessage>;
 
-/// A read that the member answers from its own copy, without asking its leader.
+/// A read that the member serves from its own replica, without asking its leader.
 struct GetSerializable
 {
     std::string key;

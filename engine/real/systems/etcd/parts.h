@@ -5,10 +5,10 @@
 #include <cstddef>
 #include <memory>
 
-/// The parts that system.cpp joins. Each has a source of its name.
+/// The parts that system.cpp assembles. Each part is defined in the source file of its name.
 namespace lightcone::real::systems::etcd {
 
-/// The log and the store in a state are cut to these sizes, because each state is recorded.
+/// A state's log and store are truncated to these sizes, because every state is recorded.
 constexpr std::size_t maxShownEntries = 32;
 constexpr std::size_t maxShownKeys = 16;
 

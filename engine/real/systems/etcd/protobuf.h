@@ -15,7 +15,8 @@ struct ProtoField
     BytesView bytes{};
 };
 
-/// Calls `see` for each field. Returns whether the bytes are a message; any input is safe.
+/// Calls `see` for each field. Returns false if the bytes are not a valid message. Any input is
+/// safe.
 template <class See>
 bool readProto(BytesView bytes, See see)
 {

@@ -7,10 +7,10 @@
 
 namespace lightcone::real::systems::etcd {
 
-/// A longer message passes, but is not understood.
+/// A longer message is forwarded, but not decoded.
 constexpr std::size_t longestMessage = std::size_t{16} << 20U;
 
-/// Reads a connection between two members of etcd.
+/// Returns a decoder for a connection between two etcd members.
 std::unique_ptr<Decoder> rafthttpDecoder();
 
 } // namespace lightcone::real::systems::etcd

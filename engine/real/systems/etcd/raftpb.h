@@ -9,13 +9,13 @@
 /// etcd's encoding of Raft's messages and of the commands in its log.
 namespace lightcone::real::systems::etcd {
 
-/// Keys and values are shown up to this length, and then end in "…".
+/// Longer keys and values are shown truncated to this length, followed by "…".
 constexpr std::size_t longestShownText = 256;
 
 /// etcd sends at most a megabyte of entries at once.
 constexpr std::size_t maxEntries = 100'000;
 
-/// A raftpb.Message. It refers to the bytes from which it was read.
+/// A raftpb.Message. Its views point into the bytes from which it was read.
 struct RaftPb
 {
     enum Type : std::uint8_t {
@@ -40,33 +40,33 @@ struct RaftPb
     Term term = 0;
     Term logTerm = 0;
     Index index = 0;
-    std::vector<BytesView> entries{}; ///< each a raftpb.Entry
+    std::vector<BytesView> entries{}; ///< each is an encoded raftpb.Entry
     Index commit = 0;
     BytesView snapshot{};
     bool reject = false;
     Index rejectHint = 0;
     BytesView context{};
 
-    /// It only keeps a stream open, and is no message of Raft.
+    /// Returns true if the message only keeps a stream open, and is not a Raft message.
     [[nodiscard]] bool isKeepAlive() const { return type == Beat && from == 0 && to == 0; }
 
-    /// The index of its last entry, or else `index`.
+    /// Returns the index of the last entry, or `index` if there are no entries.
     [[nodiscard]] Index lastIndex() const;
 };
 
-/// Nothing if the bytes are none.
+/// Returns nullopt if the bytes are not a raftpb.Message.
 std::optional<RaftPb> readRaftPb(BytesView);
 Bytes bytesOf(const RaftPb&);
 
 Message messageOf(const RaftPb&);
 
-/// What a raftpb.Entry does. It never has the content of a request about users, which can hold a
-/// password.
+/// Decodes a raftpb.Entry. The result never has the content of a request about users, because such
+/// a request can hold a password.
 Entry entryOf(BytesView);
 
 bool mayChangeKeys(const Chore&);
 
-/// The bytes, shortened if they are too long to show.
+/// Returns the bytes as text, truncated if they are too long to show.
 std::string truncatedText(BytesView);
 
 } // namespace lightcone::real::systems::etcd

@@ -41,7 +41,7 @@ constexpr auto tones(describe::Tag<Role>)
 
 using Store = std::map<std::string, std::string>;
 
-/// A member, in the words of Lightcone's Raft.
+/// The state of a member, with the field names of Lightcone's Raft.
 struct State
 {
     Role role = Role::Follower;
@@ -50,22 +50,24 @@ struct State
     NodeId leader{};
     Index commitIndex = 0;
     Index lastApplied = 0;
-    std::map<NodeId, Index> nextIndex{}; ///< of a leader
+    std::map<NodeId, Index> nextIndex{}; ///< only for a leader
     std::map<NodeId, Index> matchIndex{};
-    std::uint64_t lag = 0; ///< the entries that any member has committed and it has not applied
+    /// The entries that any member has committed and this member has not applied.
+    std::uint64_t lag = 0;
     std::string alarms{}; ///< "NOSPACE CORRUPT"
     std::optional<std::uint64_t> dbSize{}; ///< in bytes
     std::vector<std::string> members{};
     std::uint32_t quorum = 0;
     std::string version{};
-    std::string withheld{}; ///< what it does not tell us: "alarms", "members", "alarms and members"
+    /// What the member refuses to report: "alarms", "members", "alarms and members"
+    std::string withheld{};
 
-    // Only the messages tell these, so a foreign cluster has none.
+    // These fields come only from messages, so they are empty for a watched cluster.
     FlatSet<NodeId> votes{};
-    std::vector<Entry> log{}; ///< its newest entries
+    std::vector<Entry> log{}; ///< the newest entries
     Index logStart = 1;
 
-    std::optional<Store> store{}; ///< its oldest keys; only in our own clusters
+    std::optional<Store> store{}; ///< the oldest keys; only in clusters that Lightcone started
 };
 BOOST_DESCRIBE_STRUCT(State, (),
                       (role, term, votedFor, votes, log, commitIndex, lastApplied, leader,

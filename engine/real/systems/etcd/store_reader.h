@@ -6,25 +6,27 @@
 
 namespace lightcone::real::systems::etcd {
 
-/// Reads the oldest keys of a member's own copy, whoever has written them. Its questions are
-/// serializable, so they need no leader and cause no message.
+/// Reads the oldest keys of a member's own replica, whichever client wrote them. The reads are
+/// serializable, so they need no leader and cause no message between members.
 class StoreReader
 {
 public:
-    /// The body for /v3/kv/txn.
+    /// Returns the request body for /v3/kv/txn.
     [[nodiscard]] std::string requestBody() const;
 
-    /// Anything but an answer to it makes the store unknown.
+    /// Updates the store from the response to requestBody(). Any other value makes the store
+    /// unknown.
     void handleResponse(const boost::json::value& answer);
 
     [[nodiscard]] const std::optional<Store>& store() const { return m_store; }
 
-    /// It grows by one with each request that changes a key; 0 if it is unknown.
+    /// Returns etcd's revision, which increases by one with each request that changes a key.
+    /// Returns 0 if the revision is unknown.
     [[nodiscard]] std::uint64_t revision() const { return m_revision; }
 
 private:
     std::optional<Store> m_store;
-    std::vector<std::string> m_keys; ///< whole
+    std::vector<std::string> m_keys; ///< not truncated
     std::uint64_t m_revision = 0;
 };
 

@@ -8,7 +8,7 @@
 
 namespace lightcone::real::systems::etcd {
 
-/// A message as the decoder has read it.
+/// A decoded message, with the stream that it arrived on.
 class WireMessage final : public node::Payload
 {
 public:
@@ -16,8 +16,9 @@ public:
 
     [[nodiscard]] const Message& message() const { return m_message; }
 
-    /// Messages of one stream were sent in the order in which they are read. Nothing is known of
-    /// the order between streams. 0: it came in a request of its own.
+    /// Returns the number of the message's stream, or 0 if the message came in an HTTP request of
+    /// its own. Messages of one stream are read in the order in which they were sent. The order
+    /// between streams is unknown.
     [[nodiscard]] std::uint64_t stream() const { return m_stream; }
 
     [[nodiscard]] const describe::ShapePtr& shape() const override;
@@ -33,10 +34,10 @@ private:
 
 node::PayloadPtr wireMessage(Message, std::uint64_t stream);
 
-/// nullptr for any other payload.
+/// Returns nullptr if the payload is not a WireMessage.
 const WireMessage* wireMessageIn(const node::Payload*);
 
-/// The writes in the entries that a message between members carries.
+/// Returns the writes in the log entries that a message between members carries.
 std::vector<LoggedWrite> writesInPayload(const node::Payload&);
 
 /// See System::mayCause().

@@ -4,13 +4,14 @@
 
 #include <variant>
 
-/// What HAProxy and our backends say to each other, what clients ask, and what backends write.
+/// The messages between HAProxy and Lightcone's backends, the clients' requests, and the backends'
+/// writes.
 namespace lightcone::real::systems::haproxy {
 
-/// HAProxy passes a request on. A retry is the same message again.
+/// HAProxy forwards a request to a backend. A retry is the same message again.
 struct Forward
 {
-    RequestId request{}; ///< none if another client has sent it
+    RequestId request{}; ///< none if an outside client sent the request
     std::string key{}; ///< as in the request's target
     bool writes = false;
 };
@@ -21,7 +22,7 @@ struct Response
     RequestId request{};
     std::uint32_t status = 200;
     std::uint64_t value = 0;
-    Duration waited{}; ///< in the backend's queue
+    Duration waited{}; ///< the time in the backend's queue
 };
 BOOST_DESCRIBE_STRUCT(Response, (), (request, status, value, waited))
 
@@ -93,18 +94,19 @@ struct Served
 {
     NodeId backend{};
     std::uint64_t value = 0;
-    Duration waited{}; ///< until that backend began: in both queues, and in earlier attempts
+    /// The time until the backend began the request: in both queues, and in earlier attempts.
+    Duration waited{};
     std::uint32_t retries = 0;
 };
 BOOST_DESCRIBE_STRUCT(Served, (), (backend, value, waited, retries))
 
 struct Configured
 {
-    std::string change{}; ///< as HAProxy calls it: "weight 3 1 1"
+    std::string change{}; ///< in HAProxy's words: "weight 3 1 1"
 };
 BOOST_DESCRIBE_STRUCT(Configured, (), (change))
 
-/// The backend's condition from now on.
+/// The backend's slowdown factor and failure rate from now on.
 struct Condition
 {
     double times = 1;
@@ -114,13 +116,13 @@ BOOST_DESCRIBE_STRUCT(Condition, (), (times, failing))
 
 using Reply = std::variant<Served, Configured, Condition>;
 
-/// A backend has executed a write on the database that all of them share.
+/// A backend has executed a write on the database that all backends share.
 struct Incremented
 {
     RequestId request{};
     std::string key{};
     std::uint64_t value = 0;
-    bool again = false; ///< the request had been executed before
+    bool again = false; ///< true if the request had already been executed
 };
 BOOST_DESCRIBE_STRUCT(Incremented, (), (request, key, value, again))
 

@@ -3,7 +3,7 @@
 #include "engine/real/systems/haproxy/messages.h"
 #include "engine/real/systems/system.h"
 
-/// What the system is made of.
+/// The parts of the HAProxy system.
 namespace lightcone::real::systems::haproxy {
 
 /// HAProxy is the first member, and the backends follow.
@@ -11,7 +11,7 @@ constexpr NodeId balancerId{1};
 constexpr std::string_view balancerRole = "balancer";
 constexpr std::string_view backendRole = "backend";
 
-// In the configuration that we write.
+// Names in the configuration that Lightcone writes.
 constexpr std::string_view proxyName = "service";
 constexpr std::string_view socketName = "stats.sock";
 constexpr std::string_view masterSocketName = "master.sock";
@@ -25,13 +25,13 @@ void adaptCardToWatching(node::Card&);
 
 Result<std::vector<node::Member>> membersOf(const Parameters&);
 LaunchSpec launchOf(const ClusterLayout&, NodeId);
-std::string_view balanceKeyword(Algorithm); ///< its word in the configuration
+std::string_view balanceKeyword(Algorithm); ///< the algorithm's keyword in the configuration
 std::string configurationOf(const ClusterLayout&, const Parameters&);
 
 Result<std::unique_ptr<Service>> makeBackend(ServiceHost&);
 std::unique_ptr<Decoder> makeDecoder();
 
-/// layout: nullptr for an HAProxy that is not ours.
+/// `layout` is nullptr for an HAProxy that Lightcone has not started.
 std::unique_ptr<Client> makeClient(IoLoop&, const ConnectionConfig&, const ClusterLayout* layout);
 
 std::unique_ptr<Probe> makeProbe(IoLoop&, const ConnectionConfig&, MemberResolver);

@@ -13,8 +13,8 @@
 #include <string>
 #include <vector>
 
-/// The settings of a cluster, and the states of its members. Where our own load balancer has a word
-/// for the same thing, it is used here too.
+/// The settings of a cluster, and the states of its members. Names are the same as in Lightcone's
+/// own load balancer wherever it has the same concept.
 namespace lightcone::real::systems::haproxy {
 
 enum class Algorithm : std::uint8_t {
@@ -59,9 +59,9 @@ BOOST_DESCRIBE_STRUCT(Parameters, (),
 enum class Role : std::uint8_t {
     Backend,
     Balancer,
-    Degraded, ///< ours, and slow or failing
-    Full, ///< ours, and its queue is full
-    // Of a server that only a watched HAProxy tells of.
+    Degraded, ///< a Lightcone backend that is slow or failing
+    Full, ///< a Lightcone backend whose queue is full
+    // The roles of a server that is known only from a watched HAProxy.
     Suspect,
     Down,
     Drained,
@@ -72,33 +72,35 @@ BOOST_DESCRIBE_ENUM(Role, Backend, Balancer, Degraded, Full, Suspect, Down, Drai
 /// A server's status in HAProxy's statistics.
 enum class Standing : std::uint8_t {
     Up,
-    Suspect, ///< it has failed a check, and still gets requests
+    Suspect, ///< the server has failed a health check, but still gets requests
     Down,
     Drained,
     Maintenance,
-    Unchecked, ///< it has had no health check, or has a status that we do not know
+    Unchecked, ///< the server has had no health check, or its status is not recognised
 };
 BOOST_DESCRIBE_ENUM(Standing, Up, Suspect, Down, Drained, Maintenance, Unchecked)
 
-/// What HAProxy's statistics say of a server. The comments name the columns.
+/// A server's row in HAProxy's statistics. The comments name the columns.
 struct Upstream
 {
     Standing standing = Standing::Up; ///< status
     std::uint64_t weight = 0;
     std::uint64_t inFlight = 0; ///< scur
-    std::uint64_t queued = 0; ///< qcur: they wait in HAProxy for this very server
+    /// Qcur: the requests that wait in HAProxy for this particular server.
+    std::uint64_t queued = 0;
     std::uint64_t chosen = 0; ///< stot
     std::uint64_t errors = 0; ///< econ and eresp
-    double share = 0; ///< of about the newest hundred that `chosen` has counted
+    /// The server's fraction of about the newest hundred requests that `chosen` counted.
+    double share = 0;
     Duration meanTime{}; ///< rtime
     Duration peakTime{}; ///< rtime_max
-    std::string check{}; ///< check_status and check_code, if the last one has failed
+    std::string check{}; ///< check_status and check_code, if the last health check failed
 };
 BOOST_DESCRIBE_STRUCT(Upstream, (),
                       (standing, weight, inFlight, queued, chosen, errors, share, meanTime,
                        peakTime, check))
 
-/// A request at one of our backends.
+/// A request at one of Lightcone's backends.
 struct Job
 {
     RequestId request{};
@@ -110,10 +112,12 @@ BOOST_DESCRIBE_STRUCT(Job, (), (request, key, arrived))
 struct State
 {
     Role role = Role::Backend;
-    std::uint64_t queue = 0; ///< a backend's requests; those that wait in the balancer
+    /// The requests at a backend, or the requests that wait in the balancer.
+    std::uint64_t queue = 0;
 
-    // Of the balancer.
-    std::string algorithm{}; ///< algo, if it tells that and all its backends have the same
+    // The balancer's fields.
+    /// Algo, if HAProxy reports it and all its backends use the same algorithm.
+    std::string algorithm{};
     std::map<NodeId, Upstream> backends{};
     std::vector<NodeId> drained{};
     std::uint64_t requests = 0; ///< stot
@@ -122,15 +126,16 @@ struct State
     std::uint64_t redispatches = 0; ///< wredis
     std::vector<std::string> alarms{};
 
-    // Of a backend.
+    // A backend's fields.
     std::uint64_t atWork = 0;
     std::vector<Job> jobs{}; ///< the oldest first
     double slow = 1;
     double failing = 0;
-    std::uint64_t served = 0; ///< no detail: a request whose client has gone ends without an event
-    std::string wrote{}; ///< its newest write: "x=2"
+    /// Not a Facet::Detail, because a request whose client has gone ends without an event.
+    std::uint64_t served = 0;
+    std::string wrote{}; ///< the backend's newest write: "x=2"
 
-    // Of a server that only a watched HAProxy tells of.
+    // The fields of a server that is known only from a watched HAProxy.
     std::string server{}; ///< "web/s1"
     std::string check{};
 };

@@ -8,24 +8,25 @@
 #include <span>
 #include <string_view>
 
-/// HAProxy's statistics as CSV, from `show stat` or from its stats page. They are hostile.
+/// Parses HAProxy's CSV statistics, from `show stat` or from the stats page. The input is
+/// untrusted.
 namespace lightcone::real::systems::haproxy {
 
 struct ServerStatistics
 {
     std::string proxy;
     std::string name;
-    std::string address{}; ///< HAProxy tells it only to an operator, or with `stats show-legends`
-    Upstream metrics{}; ///< without the share
+    std::string address{}; ///< HAProxy reports it only to an operator, or with `stats show-legends`
+    Upstream metrics{}; ///< Upstream::share is not set
 
     [[nodiscard]] std::string identity() const { return proxy + "/" + name; }
 };
 
-/// The requests that a frontend, a backend or a server has ended since HAProxy started.
+/// The requests that a frontend, a backend or a server has completed since HAProxy started.
 struct ResponseCounts
 {
     std::uint64_t all = 0;
-    std::uint64_t failed = 0; ///< with 5xx; without HTTP, by an error of the connection
+    std::uint64_t failed = 0; ///< responses with 5xx or, without HTTP, connection errors
 };
 
 struct Statistics
@@ -33,19 +34,21 @@ struct Statistics
     static constexpr std::size_t maxServers = 256;
 
     State balancer{.role = Role::Balancer}; ///< without `backends`
-    std::vector<ServerStatistics> servers{}; ///< those in maintenance come last
+    std::vector<ServerStatistics> servers{}; ///< servers in maintenance come last
 
-    // Also of the servers beyond the limit.
+    // These members also cover the servers beyond maxServers.
     std::size_t serverCount = 0;
     std::vector<trace::Symptom> symptoms{};
-    std::map<std::string, ResponseCounts> responses{}; ///< by proxy, or by a server's identity
+    /// Keyed by the proxy's name or the server's identity.
+    std::map<std::string, ResponseCounts> responses{};
 };
 
-/// Columns are found by name, and a missing one counts as empty. proxy: the only backend that
-/// counts; empty for all. The error has no subject, and repeats nothing of the text.
+/// Parses the CSV. Columns are found by name, and a missing column counts as empty. `proxy` selects
+/// one backend; if it is empty, all backends count. The error text has no grammatical subject, and
+/// never quotes the input.
 Result<Statistics> readStatistics(std::string_view csv, std::string_view proxy = {});
 
-/// Each server's share of the newest requests, from the counters of successive polls.
+/// Computes each server's share of the newest requests from the counters of successive polls.
 class RecentShares
 {
 public:
@@ -58,10 +61,11 @@ private:
         std::map<std::string, std::uint64_t> counts{};
     };
 
-    std::deque<Sample> m_samples{Sample{}}; ///< the oldest first; each has a higher total
+    std::deque<Sample> m_samples{Sample{}}; ///< the oldest first; the totals increase
 };
 
-/// Finds where requests fail, from the counters of successive polls. Only newer requests end that.
+/// Finds the proxies and servers whose requests are failing, from the counters of successive polls.
+/// Only newer requests clear a failure; time alone does not.
 class RecentFailures
 {
 public:
@@ -70,16 +74,16 @@ public:
 private:
     struct Window
     {
-        std::deque<std::pair<Instant, ResponseCounts>>
-            samples{}; ///< each has more than the one before
+        /// Each sample has more requests than the previous one.
+        std::deque<std::pair<Instant, ResponseCounts>> samples{};
         bool fails = false;
     };
 
     std::map<std::string, Window> m_windows;
 };
 
-/// The state of a server that cannot be asked, as one or more balancers see it. The first one's
-/// health checks count.
+/// Returns the state of a server that cannot be polled itself, as seen by one or more balancers.
+/// The health checks of the first balancer are used.
 State serverState(std::string identity, std::span<const Upstream> views);
 
 } // namespace lightcone::real::systems::haproxy

@@ -4,22 +4,24 @@
 
 namespace lightcone::real::systems::haproxy {
 
-/// HAProxy's stats socket. It takes one line of commands on each connection, and then closes it.
+/// A client of HAProxy's stats socket. HAProxy accepts one line of commands per connection, and
+/// then closes the connection.
 class StatsSocket
 {
 public:
     struct CommandResponse
     {
-        std::string text{}; ///< each command's answer ends with an empty line
-        Error end{}; ///< how the connection has ended, which matters if the text is incomplete
+        std::string text{}; ///< the response to each command ends with an empty line
+        Error end{}; ///< how the connection ended, which matters if the text is incomplete
         bool wasSent = true;
     };
     using Done = std::function<void(const CommandResponse&)>;
 
     StatsSocket(IoLoop&, ConnectionConfig);
 
-    /// Calls `done` once, in a later turn of the loop and within `patience`, unless this object is
-    /// gone. `done` may send the next line, or destroy this object.
+    /// Sends one line of commands. Calls `done` once, in a later turn of the loop and within
+    /// `timeout`, unless this object is destroyed first. `done` may send the next line, or destroy
+    /// this object.
     void send(const std::string& line, Duration timeout, Done done);
 
 private:

@@ -5,43 +5,48 @@
 #include <optional>
 #include <string_view>
 
-/// The HTTP of our clients and backends. All that they say is in a message's head.
+/// The HTTP messages of Lightcone's clients and backends. All their content is in the head of a
+/// message.
 namespace lightcone::real::systems::haproxy {
 
-/// Of a target, without its slash. A backend reads no more of it.
+/// The max length of a request target without its slash. A backend ignores the rest.
 constexpr std::size_t longestKey = 200;
 
-/// 0 unless the text begins with a number that fits.
+/// Returns the number at the start of the text, or 0 if there is none or it is too large.
 std::uint64_t leadingNumber(std::string_view);
 
-/// "/x", with percent-escapes.
+/// Returns the request target for a key, such as "/x", with percent-escapes.
 std::string targetOf(std::string_view key);
 
-/// The header that names a request, with its line end. It is also the idempotency key.
+/// Returns the header line that identifies a request, with its line end. The id is also the
+/// idempotency key.
 std::string requestHeader(RequestId);
 
-/// OPTIONS is a Check. Any other method is a Forward, which writes if it is POST.
+/// Parses a request's head. OPTIONS is a Check. Any other method is a Forward, which is a write if
+/// the method is POST.
 Message requestIn(std::string_view head);
 
 std::string responseText(const Response&);
 
-/// Without the request, which only the connection knows.
+/// Parses a response's head. Response::request is not set, because only the connection knows the
+/// request.
 Response responseIn(std::string_view head);
 
-/// What HAProxy tells the client of each request, in the header X-Balancer.
+/// How HAProxy routed a request, as it reports to the client in the header X-Balancer.
 struct Routing
 {
-    static constexpr std::string_view format = "%s %Tw %rc"; ///< for the configuration
+    /// The header's format in the configuration.
+    static constexpr std::string_view format = "%s %Tw %rc";
 
     std::string server{};
-    Duration waited{}; ///< until its last attempt
+    Duration waited{}; ///< the wait until the last attempt
     std::uint32_t retries = 0;
 };
 
-/// Nothing if the head has no such header.
+/// Returns nullopt if the head has no X-Balancer header.
 std::optional<Routing> routingIn(std::string_view head);
 
-/// Whether one of our backends has written this head, and not HAProxy.
+/// Returns true if one of Lightcone's backends wrote this head, and false if HAProxy did.
 bool isFromBackend(std::string_view head);
 
 } // namespace lightcone::real::systems::haproxy

@@ -8,26 +8,26 @@
 
 namespace lightcone::real::systems {
 
-/// HTTP/1.1 to one server, one request at a time. It keeps its connection, and opens a new one
-/// after a failure. Only http_client.cpp includes Boost.Beast.
+/// An HTTP/1.1 client for one server, with one request at a time. The client keeps its connection
+/// open, and reconnects after a failure. Only http_client.cpp includes Boost.Beast.
 class HttpClient
 {
 public:
     struct Request
     {
         std::string target; ///< "/debug/vars"
-        std::string body{}; ///< JSON, for a POST; empty: a GET
+        std::string body{}; ///< JSON for a POST; empty for a GET
         std::string authorization{};
-        std::string method{}; ///< empty: as the body says
-        std::string headers{}; ///< more of them, each with its line end
+        std::string method{}; ///< if empty, POST with a body and GET without
+        std::string headers{}; ///< further headers, each with its line end
     };
 
     struct Response
     {
-        unsigned status = 0; ///< 0: none came
+        unsigned status = 0; ///< 0 if no response arrived
         std::string body{};
-        Error failure{}; ///< why none came
-        bool wasSent = true; ///< the server may have got the request
+        Error failure{}; ///< why no response arrived
+        bool wasSent = true; ///< true if the server may have received the request
         std::string head{}; ///< the headers, for headerIn()
     };
 
@@ -35,14 +35,15 @@ public:
 
     static constexpr std::size_t longestBody = std::size_t{8} << 20U;
 
-    /// expected: what should be at the address, for the error if that does not speak HTTP.
+    /// `expected` names the kind of server that should be at the address. The error uses it if the
+    /// server does not speak HTTP.
     HttpClient(IoLoop&, ConnectionConfig, std::string expected = "a web server");
     HttpClient(const HttpClient&) = delete;
     HttpClient& operator=(const HttpClient&) = delete;
     ~HttpClient();
 
-    /// Calls `done` once, in a later turn of the loop and within `patience`, unless this object is
-    /// gone. `done` may send the next request, or destroy this object.
+    /// Sends a request. Calls `done` once, in a later turn of the loop and within `timeout`, unless
+    /// this object is destroyed first. `done` may send the next request, or destroy this object.
     void send(const Request&, Duration timeout, Done);
 
     [[nodiscard]] const ConnectionConfig& contact() const { return m_contact; }

@@ -9,17 +9,17 @@
 
 namespace lightcone::real::systems {
 
-/// Finds the parts of HTTP/1.1 in one direction of a connection. Each byte belongs to exactly one
-/// part, so a proxy can pass on what it got, which a parser would not allow.
+/// Splits one direction of an HTTP/1.1 connection into parts. Unlike with a parser, each byte
+/// belongs to exactly one part, so a proxy can forward exactly what it received.
 class HttpFramer
 {
 public:
     enum class Part : std::uint8_t {
         Head, ///< the first line and the headers
-        Data, ///< of the body
-        Framing, ///< of a chunk
+        Data, ///< bytes of the body
+        Framing, ///< the framing of a chunk
         End, ///< the last chunk and the trailers; empty for a body with a length
-        Unknown, ///< no HTTP, or a body without a length; all that follows is unknown too
+        Unknown, ///< not HTTP, or a body without a length; all later bytes are unknown too
     };
     using PartHandler = std::function<void(Part, BytesView)>;
 
@@ -27,7 +27,7 @@ public:
 
     void read(BytesView, const PartHandler&);
 
-    /// Whether the newest head announced chunks.
+    /// Returns true if the newest head announced a chunked body.
     [[nodiscard]] bool isChunked() const { return m_chunked; }
 
 private:
@@ -46,15 +46,16 @@ private:
     void stopParsing(const PartHandler&);
 
     ParseState m_at = ParseState::Head;
-    Bytes m_lines; ///< that are not given out yet
-    std::uint64_t m_left = 0; ///< of the body or the chunk
+    Bytes m_lines; ///< the lines that have not been passed to the handler yet
+    std::uint64_t m_left = 0; ///< the remaining bytes of the body or the chunk
     bool m_chunked = false;
 };
 
-/// The value of a header, whose name is given in lower case; empty if there is none.
+/// Returns the value of a header, or an empty view if the header is missing. `name` must be in
+/// lower case.
 std::string_view headerIn(std::string_view head, std::string_view name);
 
-/// The bytes as one chunk.
+/// Encodes the bytes as one chunk.
 Bytes chunkOf(BytesView);
 
 } // namespace lightcone::real::systems

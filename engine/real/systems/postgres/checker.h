@@ -4,7 +4,8 @@
 
 namespace lightcone::real::systems::postgres {
 
-/// Judges lost writes, atomicity and the sum of the money, by what the servers' tables hold.
+/// Returns a checker for lost writes, atomicity and the sum of the balances. The checker uses the
+/// contents of the servers' tables.
 std::unique_ptr<Checker> tableChecker(const ClusterLayout&);
 
 } // namespace lightcone::real::systems::postgres

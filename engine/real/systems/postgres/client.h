@@ -4,8 +4,8 @@
 
 namespace lightcone::real::systems::postgres {
 
-/// What the checker gets for an acknowledged write. The server keeps the number of each session's
-/// newest write, and commits a session's writes in their order.
+/// What the checker receives for an acknowledged write. The server stores the number of each
+/// session's newest write, and commits a session's writes in order.
 struct WriteReceipt
 {
     std::int64_t session = 0;
@@ -13,10 +13,10 @@ struct WriteReceipt
     std::uint64_t timeline = 0;
 };
 
-/// For put, get, delete and cas on a server with our tables.
+/// Returns a client for put, get, delete and cas on a server that has Lightcone's tables.
 std::unique_ptr<Client> dataClient(IoLoop&, const ConnectionConfig&);
 
-/// Also for an operator's requests.
+/// Like dataClient(), but the client also handles an operator's requests.
 std::unique_ptr<Client> memberClient(IoLoop&, const ClusterLayout&, NodeId);
 
 } // namespace lightcone::real::systems::postgres

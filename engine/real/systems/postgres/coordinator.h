@@ -6,8 +6,8 @@
 
 namespace lightcone::real::systems::postgres {
 
-/// Two-phase commit with presumed abort (Mohan, Lindsay, Obermarck 1986). It recovers from the log
-/// in its folder.
+/// Starts a coordinator of two-phase commit with presumed abort (Mohan, Lindsay, Obermarck 1986).
+/// The coordinator recovers from the log in its folder.
 Result<std::unique_ptr<Service>> startCoordinator(ServiceHost&);
 
 } // namespace lightcone::real::systems::postgres

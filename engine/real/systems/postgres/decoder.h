@@ -6,7 +6,8 @@
 
 namespace lightcone::real::systems::postgres {
 
-/// For a connection of protocol version 3. All bytes pass at once and unchanged.
+/// Returns a decoder for a connection of protocol version 3. All bytes are forwarded at once and
+/// unchanged.
 std::unique_ptr<Decoder> wireDecoder();
 
 /// See System::mayCause().

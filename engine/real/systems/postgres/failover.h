@@ -4,7 +4,8 @@
 
 namespace lightcone::real::systems::postgres {
 
-/// Crashes the primary, promotes the standby with the most WAL, and lets the others follow it.
+/// Returns a procedure that crashes the primary, promotes the standby with the most WAL, and makes
+/// the other standbys follow it.
 std::unique_ptr<FaultProcedure> failoverProcedure(const ClusterLayout&);
 
 } // namespace lightcone::real::systems::postgres

@@ -4,15 +4,16 @@
 #include "engine/real/systems/postgres/libpq.h"
 #include "engine/real/systems/watch/watch.h"
 
-/// The parameters with which each server is dialled.
+/// The libpq parameters for connecting to each server.
 namespace lightcone::real::systems::postgres {
 
-/// Replaces what readConnections() has returned by an endpoint for each server. Its options come
-/// from the text, then the plan, the service file and the variables. The plan loses its
-/// credentials, and the files that only libpq is to judge.
+/// Replaces the result of readConnections() with one endpoint for each server. An endpoint's
+/// options come from the connection string, then the plan, the service file and the environment
+/// variables. Removes from the plan its credentials, and the files that only libpq should validate.
 Result<void> resolveConnections(WatchPlan&, std::vector<Endpoint>&);
 
-/// Whether an address that a server names may be dialled with that server's login.
+/// Returns true if the login of the server `from` may also be used for an address that this server
+/// has named.
 bool mayReuseLogin(const ConnectionConfig& from, const Address& named);
 
 Keywords keywordsOf(const ConnectionConfig&);

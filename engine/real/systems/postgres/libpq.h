@@ -9,7 +9,7 @@
 
 namespace lightcone::real::systems::postgres {
 
-/// The part of libpq's interface that is used. Each libpq from version 10 on has it.
+/// The part of libpq's interface that Lightcone uses. Every libpq since version 10 provides it.
 struct Libpq
 {
     template <class Function>
@@ -39,7 +39,7 @@ struct Libpq
     static constexpr int inFailedTransaction = 3;
     using Receiver = void(void*, const void*);
 
-    /// A PQconninfoOption. A list of them ends with one that has no keyword.
+    /// A PQconninfoOption. A list of options ends with an option that has no keyword.
     struct Option
     {
         const char* keyword;
@@ -79,38 +79,40 @@ struct Libpq
     Symbol<void(void*)> clear{"PQclear"};
 };
 
-/// Loads libpq at the first call. Nothing links it, so everything else works without it.
+/// Loads libpq on the first call, and returns true if it is available. Nothing links to libpq, so
+/// all other features work without it.
 bool hasLibpq();
 
-/// It and the functions below need hasLibpq().
+/// This function and those below require hasLibpq().
 const Libpq& pq();
 
-/// Of a text of libpq or a server, as UTF-8 of a limited length.
+/// Returns the first line of a text from libpq or a server, as UTF-8 of limited length.
 std::string firstLineOf(const char* text);
 
-/// The parameters of a connection. For one that is missing, libpq asks the service file and then
-/// the variable. For one that is empty, it does not.
+/// The parameters of a connection. libpq looks up a missing parameter in the service file and then
+/// in the environment. It does not look up a parameter that is present but empty.
 using Keywords = std::map<std::string, std::string>;
 
-/// Empty if it is missing.
+/// Returns an empty string if the keyword is missing.
 std::string valueOf(const Keywords&, const std::string& keyword);
 
 bool isSecret(const std::string& keyword);
 
-/// What a URI or a text of keyword=value says. libpq's error is dropped, as it repeats the text.
+/// Parses a URI or a keyword=value string. libpq's error message is discarded, because it quotes
+/// the text.
 std::optional<Keywords> parseKeywords(const std::string& text);
 
-/// Each keyword that the environment may change, with the value that it has otherwise.
+/// Returns each keyword that the environment can change, with its built-in default.
 Keywords builtInKeywords();
 
-/// Adds what the service file, the variables and libpq's defaults say, and dials no server. There
-/// is a `dbname` only if one of them names it.
+/// Adds the values from the service file, the environment and libpq's defaults, without connecting
+/// to a server. The result has a `dbname` only if one of these sources names it.
 Result<Keywords> withDefaults(const Keywords&);
 
-/// What an empty host stands for: usually the folder of the machine's sockets.
+/// Returns the host that an empty host stands for, which is usually the machine's socket folder.
 std::string defaultHost(Keywords);
 
-/// A PGconn that begins to connect; nullptr without memory.
+/// Returns a PGconn that has begun to connect, or nullptr if memory is exhausted.
 void* startSession(const Keywords&);
 
 } // namespace lightcone::real::systems::postgres

@@ -5,17 +5,18 @@
 
 #include <variant>
 
-/// What servers and the coordinator say to each other, and what clients ask. Where our own
-/// replication or two-phase commit has a name for the same thing, it is used here too.
+/// The messages between servers and the coordinator, and the clients' requests. Names are the same
+/// as in Lightcone's own replication and two-phase commit wherever these have the same concept.
 namespace lightcone::real::systems::postgres {
 
-/// The start-up packet, without its fields. Passwords are no messages.
+/// The start-up packet, without its fields. Passwords never become messages.
 struct Login
 {
 };
 BOOST_DESCRIBE_STRUCT(Login, (), ())
 
-/// A statement that has no type here. Its text may be secret, so only its first word is kept.
+/// A statement that has no message type of its own. Its text may be secret, so only the first word
+/// is kept.
 struct Query
 {
     std::string command{};
@@ -31,7 +32,7 @@ BOOST_DESCRIBE_STRUCT(Ready, (), ())
 /// An error.
 struct Refused
 {
-    std::string code{}; ///< its SQLSTATE
+    std::string code{}; ///< the error's SQLSTATE
 };
 BOOST_DESCRIBE_STRUCT(Refused, (), (code))
 
@@ -58,14 +59,14 @@ BOOST_DESCRIBE_STRUCT(AskStream, (), (offset, epoch))
 
 using Entry = std::variant<kv::Put, kv::Delete>;
 
-/// XLogData. It counts the records that end in it.
+/// XLogData. The counts cover the WAL records that end in this message.
 struct Ship
 {
-    std::uint64_t offset = 0; ///< of its end
+    std::uint64_t offset = 0; ///< the WAL position of the message's end
     std::uint64_t bytes = 0;
     std::uint32_t records = 0;
     std::uint32_t commits = 0;
-    std::vector<Entry> entries{}; ///< the first changes of the table kv
+    std::vector<Entry> entries{}; ///< the first few changes to the table kv
 };
 BOOST_DESCRIBE_STRUCT(Ship, (), (offset, bytes, records, commits, entries))
 
@@ -81,7 +82,7 @@ struct Ack
     std::uint64_t written = 0;
     std::uint64_t flushed = 0;
     std::uint64_t replayed = 0;
-    bool news = false; ///< it has flushed a commit since its last one
+    bool news = false; ///< true if the standby has flushed a commit since its previous Ack
 };
 BOOST_DESCRIBE_STRUCT(Ack, (), (written, flushed, replayed, news))
 
@@ -140,11 +141,11 @@ struct Abort
 };
 BOOST_DESCRIBE_STRUCT(Abort, (), (transaction))
 
-/// The answer to either.
+/// The response to Commit or Abort.
 struct Confirm
 {
     TransactionId transaction = 0;
-    std::optional<Outcome> outcome{}; ///< none: the shard no longer has the transaction
+    std::optional<Outcome> outcome{}; ///< nullopt if the shard no longer has the transaction
 };
 BOOST_DESCRIBE_STRUCT(Confirm, (), (transaction, outcome))
 
@@ -164,14 +165,14 @@ using Message = std::variant<Login, Query, Ready, Refused, AskSnapshot, Snapshot
                              Keepalive, Ack, Work, Worked, WorkFailed, Prepare, VoteYes, VoteNo,
                              Commit, Abort, Confirm, AskPrepared, Prepared>;
 
-/// The coordinator's decision. It logs no abort.
+/// The coordinator's log record of a decision to commit. Aborts are not logged.
 struct CommitRecord
 {
     TransactionId transaction = 0;
 };
 BOOST_DESCRIBE_STRUCT(CommitRecord, (), (transaction))
 
-/// All shards have confirmed.
+/// The coordinator's log record that all shards have confirmed the decision.
 struct EndRecord
 {
     TransactionId transaction = 0;
@@ -227,7 +228,7 @@ struct Aborted
 };
 BOOST_DESCRIBE_STRUCT(Aborted, (), (transaction, reason))
 
-/// Success with a warning, as of a cancelled commit that no standby may have.
+/// Success with a warning, for example for a cancelled commit that may have reached no standby.
 struct Unconfirmed
 {
     std::string warning{};

@@ -9,18 +9,19 @@
 
 namespace lightcone::real::systems::postgres {
 
-/// Reading::evidence of our own primary.
+/// The MemberStatus::evidence of a primary that Lightcone started.
 struct PrimaryEvidence
 {
     std::uint64_t timeline = 0;
-    std::map<std::int64_t, std::int64_t> writes{}; ///< the newest number of each session
+    std::map<std::int64_t, std::int64_t> writes{}; ///< the number of each session's newest write
 };
 
-/// Reading::evidence of a shard. `prepared` was read before the rest, which is of one snapshot.
+/// The MemberStatus::evidence of a shard. `prepared` is read first, and the other members come from
+/// one later snapshot.
 struct ShardEvidence
 {
     std::set<TransactionId> prepared{};
-    std::vector<TransactionId> committed{}; ///< at least those since the last poll
+    std::vector<TransactionId> committed{}; ///< at least the commits since the last poll
     std::int64_t money = 0;
     std::int64_t accounts = 0;
 };
@@ -29,11 +30,11 @@ enum class ProbeTarget : std::uint8_t { Foreign, Replica, Shard };
 
 std::unique_ptr<Probe> serverProbe(IoLoop&, const ConnectionConfig&, MemberResolver, ProbeTarget);
 
-/// See System::unwatched().
+/// See System::unwatchedPeers().
 std::string unwatchedStreams(NodeId, std::span<const describe::Value> newest);
 
-/// Sets what only the others know: its sources, its lag, and whether it strays. See
-/// System::among().
+/// Sets the fields that depend on the other members' states: `sources`, the lag and `strays`. See
+/// System::completeState().
 void completeFromPeers(State&, std::span<const describe::Value> newest);
 
 } // namespace lightcone::real::systems::postgres

@@ -9,26 +9,26 @@
 
 namespace lightcone::real::systems::postgres {
 
-/// The result of a statement. NULL is an empty text.
+/// A row of a statement's result. NULL is an empty string.
 using SqlRow = std::vector<std::string>;
 using SqlRows = std::vector<SqlRow>;
 
 struct SqlResult
 {
-    std::vector<SqlRows> results{}; ///< of the statements that return rows
-    std::string tag{}; ///< of the last statement: "COMMIT PREPARED"
+    std::vector<SqlRows> results{}; ///< one for each statement that returns rows
+    std::string tag{}; ///< the command tag of the last statement: "COMMIT PREPARED"
     std::string warning{};
     std::string error{}; ///< empty if all statements have run
     std::string code{}; ///< the SQLSTATE, if the server has refused a statement
 
-    /// There is an error, but the statements may have run or may still run.
+    /// True if there is an error, but the statements may have run or may still run.
     bool isUncertain = false;
 
-    /// Of the first result; empty if it has no such cell.
+    /// Returns a cell of the first result, or an empty string if there is no such cell.
     [[nodiscard]] std::string cell(std::size_t column = 0) const;
 };
 
-/// A session of libpq on the loop. It connects when it is needed, and again after a failure.
+/// A libpq session on the IoLoop. It connects on demand, and reconnects after a failure.
 class SqlConnection
 {
 public:
@@ -39,14 +39,15 @@ public:
     SqlConnection& operator=(const SqlConnection&) = delete;
     ~SqlConnection();
 
-    /// Sends statements as one simple query, at most once. Calls `done` in a later turn and within
-    /// `patience`; `done` may begin the next call, or destroy this object.
+    /// Sends the statements as one simple query, at most once. Calls `done` in a later turn of the
+    /// loop and within `timeout`. `done` may begin the next call, or destroy this object.
     void execute(std::string sql, Duration timeout, Done done);
 
-    /// Whether the next call goes to the session of the last one, as far as is known now.
+    /// Returns true if, as far as is known now, the next call will use the same session as the last
+    /// call.
     [[nodiscard]] bool isOpen();
 
-    /// Whether its session has an open transaction, also a failed one.
+    /// Returns true if the session has an open transaction, even a failed one.
     [[nodiscard]] bool isInTransaction() const;
 
     void close();
@@ -68,17 +69,18 @@ private:
     DescriptorWatcher m_readiness;
     OneShotTimer m_alarm;
     void* m_session = nullptr; ///< a PGconn
-    std::string m_passwordFromFile; ///< no caller knows it, so it is taken out of errors here
+    /// No caller knows this password, so this class removes it from errors.
+    std::string m_passwordFromFile;
     std::string m_sql;
     SqlResult m_result;
     Done m_done;
     bool m_sent = false;
 };
 
-/// A string constant of SQL. The text must have no zero byte.
+/// Returns the text as an SQL string literal. The text must not contain a zero byte.
 std::string literalOf(std::string_view);
 
-/// 0 if the text is no whole number.
+/// Parses an integer. Returns 0 if the text is not an integer.
 std::int64_t integerIn(std::string_view);
 
 } // namespace lightcone::real::systems::postgres

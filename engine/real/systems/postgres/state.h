@@ -14,8 +14,8 @@
 #include <string>
 #include <vector>
 
-/// The settings of a cluster, and what a member says of itself. A position in the WAL is a number
-/// of bytes, as `lsn - '0/0'` gives it.
+/// The settings of a cluster, and the state that a member reports. A position in the WAL is a
+/// number of bytes, as `lsn - '0/0'` gives it.
 namespace lightcone::real::systems::postgres {
 
 enum class SynchronousCommit : std::uint8_t { Off, Local, RemoteWrite, On, RemoteApply };
@@ -67,8 +67,8 @@ struct Standby
     std::string state{}; ///< "streaming", "catchup", "backup"
     std::string sync{}; ///< "async", "potential", "sync", "quorum"
     std::uint64_t flushed = 0;
-    std::uint64_t lagBytes = 0; ///< that it has not replayed
-    Duration lagTime{}; ///< of its replay, in whole milliseconds
+    std::uint64_t lagBytes = 0; ///< the bytes that the standby has not replayed
+    Duration lagTime{}; ///< the replay lag, in whole milliseconds
 };
 BOOST_DESCRIBE_STRUCT(Standby, (), (state, sync, flushed, lagBytes, lagTime))
 
@@ -100,7 +100,7 @@ BOOST_DESCRIBE_ENUM(Outcome, Committed, Aborted)
 struct Branch
 {
     bool prepared = false;
-    Instant since{}; ///< of its vote; without one, of the poll
+    Instant since{}; ///< the time of the shard's vote or, without a vote, of the poll
 };
 BOOST_DESCRIBE_STRUCT(Branch, (), (prepared, since))
 
@@ -116,7 +116,7 @@ BOOST_DESCRIBE_STRUCT(RowLock, (), (transaction, key, waits))
 enum class Phase : std::uint8_t { Working, Collecting, Committing, Aborting };
 BOOST_DESCRIBE_ENUM(Phase, Working, Collecting, Committing, Aborting)
 
-/// What the coordinator knows of a shard's part.
+/// What the coordinator knows about one shard's part of a transaction.
 struct Part
 {
     bool agreed = false;
@@ -137,36 +137,42 @@ struct State
 {
     Role role = Role::Backup;
     std::uint64_t epoch = 0; ///< the timeline; 0 for shards and the coordinator
-    NodeId primary{}; ///< whom a standby follows
+    NodeId primary{}; ///< the member that a standby follows
     std::optional<Link> link{};
     std::vector<std::string> alarms{};
 
     std::vector<NodeId> members{}; ///< a primary, then the members that stream from it
-    std::uint64_t offset = 0; ///< a primary has written the WAL up to here, a standby replayed it
-    std::uint64_t received = 0; ///< by a standby
-    std::uint64_t lagBytes = 0; ///< of a standby
-    bool strays = false; ///< it has, or writes, WAL that the newest primary will never have
+    /// The WAL position that a primary has written, or a standby has replayed.
+    std::uint64_t offset = 0;
+    std::uint64_t received = 0; ///< the WAL position that a standby has received
+    std::uint64_t lagBytes = 0; ///< only for a standby
+    /// True if the member has or writes WAL that the newest primary will never have.
+    bool strays = false;
     std::uint32_t waiting = 0; ///< commits that have waited for a standby for 200 ms
     std::map<std::string, Standby> standbys{};
     std::map<std::string, Slot> slots{};
-    std::uint64_t standbyLag = 0; ///< the most bytes that one of `standbys` lags
-    std::uint64_t slotBytes = 0; ///< the most WAL that a slot retains
+    std::uint64_t standbyLag = 0; ///< the max lag of the `standbys`, in bytes
+    std::uint64_t slotBytes = 0; ///< the max WAL that any slot retains
     std::string database{}; ///< the system identifier, which a primary shares with its standbys
-    std::map<std::uint64_t, std::uint64_t> forks{}; ///< where each earlier timeline has ended
-    std::optional<Store> store{}; ///< only in our own clusters, while there are few keys
+    /// The WAL position at which each earlier timeline ended.
+    std::map<std::uint64_t, std::uint64_t> forks{};
+    /// Only in clusters that Lightcone started, while there are few keys.
+    std::optional<Store> store{};
 
-    std::uint32_t inDoubt = 0; ///< prepared transactions
-    Duration doubtTime{}; ///< of the oldest one, in whole seconds
-    std::map<std::string, PreparedTransaction> prepared{}; ///< the oldest ones, by their names
+    std::uint32_t inDoubt = 0; ///< the number of prepared transactions
+    Duration doubtTime{}; ///< the age of the oldest prepared transaction, in whole seconds
+    /// The oldest prepared transactions, by name.
+    std::map<std::string, PreparedTransaction> prepared{};
     std::map<TransactionId, Branch> branches{};
     std::vector<RowLock> locks{};
-    std::map<TransactionId, Outcome> outcomes{}; ///< the newest ones
+    std::map<TransactionId, Outcome> outcomes{}; ///< only the newest outcomes
     std::optional<std::int64_t> money{}; ///< the sum of a shard's balances
 
-    std::map<TransactionId, Coordinated> transactions{}; ///< of the coordinator
+    std::map<TransactionId, Coordinated> transactions{}; ///< only for the coordinator
 
-    std::vector<std::string> subscribed{}; ///< the slots from which its subscriptions stream
-    std::vector<NodeId> sources{}; ///< the members from which it streams
+    /// The slots from which the member's subscriptions stream.
+    std::vector<std::string> subscribed{};
+    std::vector<NodeId> sources{}; ///< the members from which this member streams
 };
 BOOST_DESCRIBE_STRUCT(State, (),
                       (role, epoch, primary, link, alarms, members, offset, received, lagBytes,

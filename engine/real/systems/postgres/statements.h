@@ -4,8 +4,8 @@
 
 #include <string_view>
 
-/// The coordinator's statements. The decoder reads them on the wire, and the probe in
-/// pg_stat_activity.
+/// Returns the SQL for one of the coordinator's messages. The decoder recognises these statements
+/// on the wire, and the probe in pg_stat_activity.
 namespace lightcone::real::systems::postgres {
 
 std::string sqlOf(const Work&);
@@ -14,22 +14,24 @@ std::string sqlOf(Commit);
 std::string sqlOf(Abort, bool isPrepared);
 std::string sqlOf(AskPrepared);
 
-/// Any other text is a Query.
+/// Parses a statement that sqlOf() has written. Any other text becomes a Query.
 Message messageOfSql(std::string_view);
 
-/// 0 if a prepared transaction with that name is not the coordinator's.
+/// Returns the id of the prepared transaction named `gid`, or 0 if the transaction is not the
+/// coordinator's.
 TransactionId transactionNamed(std::string_view gid);
 
-/// Reads "0/1A2B3C4"; 0 for any other text.
+/// Parses an LSN such as "0/1A2B3C4". Returns 0 for any other text.
 std::uint64_t parseLsn(std::string_view);
 
-/// Letters, digits and '_', so it needs no quoting.
+/// Returns true if the name has only letters, digits and '_', and so needs no quoting.
 bool isAccountName(std::string_view);
 
-/// A few words for an SQLSTATE that the workloads expect; empty for any other.
+/// Returns a short description of an SQLSTATE that the workloads expect, or an empty string for any
+/// other code.
 std::string knownReasonOf(std::string_view code);
 
-/// A few words for any SQLSTATE.
+/// Returns a short description of any SQLSTATE.
 std::string reasonOf(std::string_view code);
 
 /// The SQLSTATE for a prepared transaction that does not exist.

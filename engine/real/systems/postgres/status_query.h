@@ -7,23 +7,24 @@
 #include <algorithm>
 #include <set>
 
-/// All that a foreign server is asked. pg_monitor may read it, from version 12 on.
+/// The only queries that are sent to a watched server. The role pg_monitor may run them, from
+/// PostgreSQL 12 on.
 namespace lightcone::real::systems::postgres {
 
-/// The functions and views of the status that a role may not use.
+/// The functions and views of the status query that a database role may not use.
 using DeniedObjects = std::set<std::string, std::less<>>;
 
-/// Its results are the status, the standbys, the slots, the subscriptions and the prepared
-/// transactions. What is denied gives NULL, or no rows.
+/// Returns the status query. Its results are the status, the standbys, the slots, the subscriptions
+/// and the prepared transactions. A denied object yields NULL, or no rows.
 std::string statusSql(const DeniedObjects&, bool listsAllPrepared);
 
 std::string deniedSql();
 DeniedObjects deniedIn(const SqlRows&);
 
-/// Whether the status has the rows of that view.
+/// Returns true if the status query includes the rows of that view.
 bool mayRead(const DeniedObjects&, std::string_view view);
 
-/// A row of a server that may be hostile: a cell that is missing is empty.
+/// Reads a row from an untrusted server. A missing cell reads as empty.
 class RowReader
 {
 public:

@@ -20,27 +20,27 @@ struct RequestCounts
     std::uint64_t unknown = 0;
 };
 
-/// The clients of a run. Each has one request at a time, and sends it once. It stays with a member
-/// as long as that serves it.
+/// The clients of a run. Each client has one request at a time, and never retries it. A client
+/// keeps using the same member as long as that member serves it.
 class ClientPool
 {
 public:
     using MakeClient = std::function<std::unique_ptr<Client>(NodeId)>;
 
-    /// All must outlive it.
+    /// All referenced objects must outlive the pool.
     ClientPool(IoLoop&, const System&, const ClusterLayout&, const sim::Settings&, Recorder&,
                MakeClient);
 
     void request(const sim::Request&, EventId act);
 
-    /// Replaces the load that runs.
+    /// Starts a load, which replaces the current load.
     void load(const sim::Load&, EventId act);
     void stopLoad();
 
-    /// Call it when the life of a member has changed.
+    /// Call this function when a member's trace::Life has changed.
     void onLifeChanged();
 
-    /// How many requests are open or wait.
+    /// Returns the number of requests that are in progress or queued.
     [[nodiscard]] std::size_t pendingCount() const;
     [[nodiscard]] const RequestCounts& counts() const { return m_counts; }
 
@@ -62,13 +62,14 @@ private:
 
         NodeId id;
         OneShotTimer alarm;
-        NodeId member{}; ///< whom it asks when it may choose
-        bool moves = false; ///< that one has failed it
+        NodeId member{}; ///< the member to use for requests that name no receiver
+        /// True if the last request did not succeed, so the client tries another member.
+        bool moves = false;
         std::uint32_t sequence = 0;
         std::deque<QueuedRequest> queue{};
-        Instant next{}; ///< of the load's requests, the earliest time
+        Instant next{}; ///< the earliest time for the load's next request
         bool loaded = false;
-        EventId request{}; ///< the open one
+        EventId request{}; ///< the pending request
         EventId delivered{};
         std::map<NodeId, std::unique_ptr<Client>> clients{};
     };
@@ -87,14 +88,15 @@ private:
     Recorder* m_recorder;
     MakeClient m_makeClient;
     std::deque<PooledClient> m_clients;
-    std::list<EventId> m_unread; ///< the Sends of requests to paused members
+    std::list<EventId> m_unread; ///< the Send events of requests to paused members
     RequestCounts m_counts;
 
     sim::Load m_load;
     EventId m_loadAct{};
     Instant m_loadEnd{};
-    std::uint64_t m_number = 0; ///< of the next request; loads go on counting, so values are new
-    std::deque<QueuedRequest> m_openLoopQueue; ///< of an open loop
+    /// The number of the next request; it keeps counting across loads, so values are new.
+    std::uint64_t m_number = 0;
+    std::deque<QueuedRequest> m_openLoopQueue;
     Instant m_arrival{};
     OneShotTimer m_arrivals;
 };

@@ -10,50 +10,54 @@
 
 namespace lightcone::real::systems {
 
-/// Finds writes of clients that are not ours, such as etcdctl: an entry that none of our requests
-/// explains, or more changes than they can have made. Doubt hides one, and never invents one.
+/// Detects writes by outside clients, such as etcdctl. The evidence is a log entry that none of
+/// Lightcone's requests explains, or more changes than these requests can have made. When in doubt,
+/// the detector reports nothing, so it may miss a write but never invents one.
 class OutsideWriteDetector
 {
 public:
     struct OutsideWrite
     {
         NodeId member;
-        std::optional<std::string> key; ///< none: any key
-        EventId after; ///< it has taken effect after this event, if at all
+        std::optional<std::string> key; ///< nullopt if any key may have been written
+        EventId after; ///< the write took effect after this event, if at all
     };
 
     explicit OutsideWriteDetector(const System&);
 
-    /// Sees the same events as a Checker. It tells each key once, and nothing after any key.
+    /// Receives the same events as a Checker, and returns the outside writes that the event
+    /// reveals. Reports each key once. After a write to an unknown key, reports nothing more.
     std::vector<OutsideWrite> onEvent(EventId, const trace::Event&);
 
-    /// A poll begins. last: the newest event.
+    /// Notes the start of a poll. `last` is the newest event.
     void onPollStarted(NodeId, EventId last);
 
-    /// Takes that poll's Reading::changes.
+    /// Checks the MemberStatus::changes of that poll, and returns an outside write if they reveal
+    /// one.
     std::optional<OutsideWrite> onPoll(NodeId, const std::optional<ChangeCount>&);
 
-    /// Whether a poll could find a write that no message shows.
+    /// Returns true if a poll of the member could reveal a write that no message shows.
     [[nodiscard]] bool dependsOnPollsOf(NodeId) const;
 
 private:
     using Effect = std::pair<std::optional<std::string>, std::string>;
 
-    /// Counts of our writes to one process.
+    /// Counts of Lightcone's writes to one process.
     struct WriteCounts
     {
-        std::int64_t possible = 0; ///< all but those that have certainly changed nothing
+        std::int64_t possible = 0; ///< all writes except those that certainly changed nothing
         std::int64_t done = 0;
         std::int64_t doneWhenAsked = 0;
         EventId asked{};
         std::optional<std::string> series{};
-        std::int64_t surplus = 0; ///< at most so many changes of the series were not ours
-        EventId surplusAt{}; ///< at the poll that began here
+        /// An upper bound on the changes in the series that Lightcone did not make.
+        std::int64_t surplus = 0;
+        EventId surplusAt{}; ///< `surplus` is from the poll that began at this event
     };
 
     struct OpenWrite
     {
-        NodeId member; ///< none once that process has ended
+        NodeId member; ///< none once the member's process has ended
         std::vector<LoggedWrite> logged;
     };
 
@@ -64,8 +68,9 @@ private:
 
     const System* m_system;
     std::map<EventId, OpenWrite> m_open;
-    std::multiset<Effect> m_unlogged; ///< our writes that no entry has shown yet
-    std::set<std::pair<std::uint64_t, std::uint64_t>> m_positions; ///< of the entries so far
+    std::multiset<Effect> m_unlogged; ///< Lightcone's writes that no log entry has shown yet
+    /// The positions of the log entries so far.
+    std::set<std::pair<std::uint64_t, std::uint64_t>> m_positions;
     std::map<NodeId, WriteCounts> m_accounts;
     std::set<std::string> m_reportedKeys;
     bool m_reportedAnyKey = false;

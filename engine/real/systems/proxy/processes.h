@@ -12,12 +12,13 @@
 
 namespace lightcone::real::systems {
 
-/// The processes of a cluster, their ports and their folders. All go with this object, with the
-/// thread that has started them, and when our process is killed.
+/// The processes of a cluster, with their ports and folders. They are all cleaned up when this
+/// object is destroyed, when the thread that started them ends, or when Lightcone's process is
+/// killed.
 class Processes
 {
 public:
-    /// Makes the folders and reserves the ports. proxyPorts: one for each member.
+    /// Creates the folders and reserves the ports. `proxyPorts` has one port for each member.
     static Result<std::unique_ptr<Processes>> prepare(const RunPlan&,
                                                       const std::vector<std::uint16_t>& proxyPorts);
 
@@ -27,7 +28,7 @@ public:
 
     [[nodiscard]] const ClusterLayout& layout() const { return m_layout; }
 
-    /// The member of which this is one of LaunchSpec::identities; none if there is no such member.
+    /// Returns the member whose LaunchSpec::identities contain `identity`, or no member.
     [[nodiscard]] NodeId resolve(std::string_view identity) const;
 
     [[nodiscard]] bool isService(NodeId id) const
@@ -35,7 +36,7 @@ public:
         return m_members[id.value - 1].launch.command.empty();
     }
 
-    /// Replaces the member's launch for its next starts.
+    /// Replaces the member's LaunchSpec for its next starts.
     void setLaunchSpec(NodeId id, LaunchSpec launch)
     {
         m_members[id.value - 1].launch = std::move(launch);
@@ -46,21 +47,21 @@ public:
     void pause(NodeId id) const { m_members[id.value - 1].process->pause(); }
     void resume(NodeId id) const { m_members[id.value - 1].process->resume(); }
 
-    /// The member that has dialled from one port to another. None for any other process; nothing
-    /// if the socket is closed already.
+    /// Returns the member whose process has connected from port `from` to port `to`. Returns NodeId
+    /// {} if the process is not a member, and nullopt if the socket is already closed.
     [[nodiscard]] std::optional<NodeId> diallerOf(std::uint16_t from, std::uint16_t to) const;
 
     struct Exit
     {
         NodeId node;
-        std::string how; ///< "with exit status 1: " and its last lines
+        std::string how; ///< "with exit status 1: " and the program's last lines
     };
 
-    /// Reads what the programs have written into `output`, and returns those that have ended by
+    /// Reads the programs' output into `output`, and returns the programs that have exited by
     /// themselves.
     std::vector<Exit> collectExits(Instant now, session::ProgramOutput& output);
 
-    /// Only reads what one program has written.
+    /// Reads the output of one program, without checking whether it has exited.
     void readOutput(NodeId, Instant now, session::ProgramOutput&);
 
 private:
@@ -79,10 +80,12 @@ private:
 
     const RunPlan* m_plan;
     std::string m_folder;
-    support::process::Watchdog m_watchdog; ///< before the processes, so that it ends after them
-    support::process::Descriptor m_lock; ///< on the folder: it is in use
+    /// Declared before the processes, so that it is destroyed after them.
+    support::process::Watchdog m_watchdog;
+    support::process::Descriptor m_lock; ///< a lock on the folder, which marks it as in use
     std::vector<support::process::Descriptor> m_ports;
-    std::optional<support::process::User> m_user; ///< of the programs, if that is not ours
+    /// The user that runs the programs, if that is not Lightcone's user.
+    std::optional<support::process::User> m_user;
     ClusterLayout m_layout;
     std::vector<Member> m_members;
 };

@@ -19,40 +19,45 @@ struct TrafficCounts
     std::uint64_t messages = 0;
     std::uint64_t lost = 0;
     std::uint64_t bytes = 0;
-    std::uint64_t unknownBytes = 0; ///< that no decoder has understood; they have passed unchanged
+    /// Bytes that no decoder understood; they were forwarded unchanged.
+    std::uint64_t unknownBytes = 0;
 };
 
-/// A proxy before each member. Each connection's bytes are decoded, recorded, and passed on when
-/// the network lets them.
+/// One proxy in front of each member. The bytes of each connection are decoded, recorded, and
+/// forwarded when the simulated network allows it.
 class Proxies
 {
 public:
     /// See Processes::diallerOf().
     using DiallerOf = std::function<std::optional<NodeId>(std::uint16_t from, std::uint16_t to)>;
 
-    /// All must outlive it.
+    /// All arguments must outlive this object.
     Proxies(IoLoop&, const System&, faults::network::Network&, Recorder&);
     Proxies(const Proxies&) = delete;
     Proxies& operator=(const Proxies&) = delete;
     ~Proxies();
 
-    /// Returns the ports for that many members. The loop must not turn before serve().
+    /// Opens a proxy for each member, and returns their ports. The loop must not run before serve()
+    /// is called.
     Result<std::vector<std::uint16_t>> listen(std::size_t members);
     void serve(const ClusterLayout&, DiallerOf);
 
-    /// A proxy before `listener` that only `dialler` uses; 0 if there is no port for it.
+    /// Returns the port of a proxy in front of `listener` that only `dialler` uses, or 0 if no port
+    /// is available.
     std::uint16_t portBetween(NodeId dialler, NodeId listener);
 
-    /// Call it when the network or the life of a member has changed. released: the id of a rule
-    /// that holds no more.
+    /// Call this function when the network or a member's trace::Life has changed. `released` is the
+    /// id of a rule that no longer holds messages back.
     void reapplyFaults(std::uint32_t released = 0);
 
-    /// Resets the connections between two members; without `other`, all of the first.
+    /// Resets the connections between two members. If `other` is none, resets all connections of
+    /// `one`.
     void reset(NodeId one, NodeId other);
 
     [[nodiscard]] const TrafficCounts& traffic() const { return m_traffic; }
 
-    /// What one direction of a connection buffers before its sender has to wait.
+    /// The number of bytes that one direction of a connection buffers before its sender has to
+    /// wait.
     static constexpr std::size_t maxQueued = std::size_t{4} << 20;
 
 private:

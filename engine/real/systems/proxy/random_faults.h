@@ -8,12 +8,12 @@
 
 namespace lightcone::real::systems {
 
-/// Begins and ends faults in turn. The seed decides their kinds, places and times.
+/// Injects and repairs random faults in turn. The seed determines their kinds, targets and times.
 class RandomFaultInjector
 {
 public:
-    /// cause: does a fault if it can be done, and returns whether it could. beginProcedure: no
-    /// other fault is drawn until goOn().
+    /// `cause` injects a fault if possible, and returns whether it did. After a call of
+    /// `beginProcedure`, no other fault is chosen until resume().
     RandomFaultInjector(IoLoop&, RandomFaults, std::vector<NodeId>, const Dice&,
                         std::function<bool(const sim::Action&)> cause,
                         std::function<void(const std::string&)> beginProcedure = {});
@@ -21,7 +21,7 @@ public:
     void begin();
     void resume() { scheduleNext(); }
 
-    /// Ends the present fault, and draws no other.
+    /// Ends the current fault, and injects no more faults.
     void end();
 
 private:

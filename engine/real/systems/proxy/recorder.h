@@ -15,10 +15,11 @@ namespace lightcone::real::systems {
 /// How often each member is polled.
 constexpr Duration pollInterval = std::chrono::milliseconds(100);
 
-/// The age of a state as it is shown: 0 while the polls are answered, and then in steps.
+/// Returns the age to show for a state: 0 while the member responds to polls, and otherwise the age
+/// rounded down to a step.
 Duration shownAge(Duration);
 
-/// Writes a run: its events with their causes, and the members' states. It shows the events to the
+/// Records a run: the events with their causes, and the members' states. Passes the events to the
 /// system's checker and observer.
 class Recorder
 {
@@ -29,7 +30,7 @@ public:
     void startChecking(const ClusterLayout&);
     void stopChecking();
 
-    /// Records the event now.
+    /// Records the event at the current time.
     EventId add(trace::Event);
     EventId addText(trace::Kind, NodeId, EventId cause, std::string text, std::uint16_t tag = 0,
                     std::uint8_t detail = 0);
@@ -37,57 +38,58 @@ public:
     /// Records a message between members, with the cause that the system guesses.
     EventId send(NodeId from, NodeId to, const node::PayloadPtr&);
 
-    // The end of the message with that Send.
+    // These functions record the delivery or loss of the message whose Send event is `sent`.
     EventId deliver(EventId sent);
     void drop(EventId sent, trace::DropReason);
 
-    /// A service has appended a record to its log.
+    /// Records that a service has appended a record to its log.
     void recordWrite(NodeId, node::PayloadPtr record, node::Sync);
 
-    /// The cause that the observer knows for a Send or a Write; none if it knows none.
+    /// Returns the cause that the observer knows for a Send or a Write, or no event.
     [[nodiscard]] EventId knownCauseOf(const trace::Event& send) const
     {
         return m_observer ? m_observer->causeOf(send) : EventId{};
     }
 
-    /// nullptr if the system has none.
+    /// Returns nullptr if the system has no checker.
     [[nodiscard]] Checker* checker() const { return m_checker.get(); }
 
-    /// A poll begins.
     void onPollStarted(NodeId id) { m_outside.onPollStarted(id, last()); }
 
-    /// Takes the answer to a poll that began at `asked`.
+    /// Records the response to a poll that began at `asked`.
     void onPoll(NodeId, describe::Value state, Instant asked,
                 const std::optional<ChangeCount>& changes = {});
 
-    /// Whether only a poll of this member would show a write of another client.
+    /// Returns true if only a poll of this member would reveal a write by an outside client.
     [[nodiscard]] bool mayHideWrites(NodeId id) const
     {
         return lifeOf(id) == trace::Life::Up && m_outside.dependsOnPollsOf(id);
     }
 
-    /// The newest note about such a write; none if there is none.
+    /// Returns the newest note about a write by an outside client, or no event.
     [[nodiscard]] EventId lastOutsideWrite() const { return m_lastOutsideWrite; }
 
-    /// Call it once for each round of polls. It updates the ages.
+    /// Updates the ages of the states. Call it once for each round of polls.
     void tick();
 
     [[nodiscard]] trace::Life lifeOf(NodeId id) const { return m_members[id.value - 1].life; }
 
-    /// Without its age; it does not exist() before the first poll.
+    /// Returns the member's state without its age. Before the first poll, the value does not
+    /// exist().
     [[nodiscard]] const describe::Value& stateOf(NodeId id) const
     {
         return m_members[id.value - 1].state;
     }
     [[nodiscard]] bool isFresh(NodeId) const;
 
-    /// At id - 1. Those of members that do not answer do not exist.
+    /// Returns the members' states, indexed by id - 1. For a member that does not respond, the
+    /// value does not exist().
     [[nodiscard]] std::vector<describe::Value> freshStates() const;
 
-    /// One for each invariant of the card.
+    /// Returns one verdict for each invariant of the card.
     [[nodiscard]] std::vector<analysis::checkers::Verdict> verdicts() const;
 
-    /// With the present time.
+    /// Returns the journal, with its clock set to the current time.
     support::hosting::Journal& journal();
     [[nodiscard]] EventId last() const { return m_journal.last(); }
     [[nodiscard]] Instant now() const { return m_clock(); }
@@ -99,11 +101,11 @@ private:
     {
         trace::Life life = trace::Life::NotStarted;
         describe::Value state{};
-        Instant answered{}; ///< its newest poll
-        Duration age{}; ///< as it is recorded
+        Instant answered{}; ///< the time of the newest poll with a response
+        Duration age{}; ///< the age as recorded
         std::deque<EventId> received{}; ///< the newest first
-        EventId waitsFor{}; ///< the event that will show a change of its state
-        std::string change{}; ///< that one, in words
+        EventId waitsFor{}; ///< the event that will show a change of the member's state
+        std::string change{}; ///< the description of that change
     };
 
     EventId addWithCause(trace::Event);

@@ -18,15 +18,15 @@
 
 namespace lightcone::real::systems {
 
-/// What is known of a run besides its events.
+/// What is known about a run besides its events.
 struct RunReport
 {
     struct Member
     {
         trace::Life life = trace::Life::NotStarted;
-        Address address{}; ///< for clients
-        std::string pollError{}; ///< why its last poll has failed; empty if it has not
-        bool ready = false; ///< once
+        Address address{}; ///< the address for clients
+        std::string pollError{}; ///< why the last poll failed; empty if it succeeded
+        bool ready = false; ///< true if the member has ever been ready
         friend bool operator==(const Member&, const Member&) = default;
     };
 
@@ -36,27 +36,28 @@ struct RunReport
         std::string line;
     };
 
-    std::shared_ptr<const trace::LoggedStates> states; ///< with the trace
-    bool began = false; ///< all members were ready
-    bool over = false; ///< the processes are gone
-    std::string problem{}; ///< why it did not begin or has ended early; a member that has died
+    std::shared_ptr<const trace::LoggedStates> states; ///< also holds the trace
+    bool began = false; ///< true if all members became ready
+    bool over = false; ///< true if the processes have ended
+    std::string problem{}; ///< why the run did not begin or ended early, or which member has died
     std::vector<Member> members{};
     std::vector<scenario::interpreter::LineReport> lines{};
     std::vector<scenario::interpreter::RunWarning> remarks{};
-    std::vector<PerformedAct> acts{}; ///< all acts, with the nodes that they have met
-    EventId scriptEnd{}; ///< the last event when the lines had ended
-    std::vector<analysis::checkers::Verdict> verdicts{}; ///< by the card's invariants
-    bool hasUnexpectedViolation = false; ///< an invariant is broken, and no line expects that
+    std::vector<PerformedAct> acts{}; ///< all actions, with the nodes that they affected
+    EventId scriptEnd{}; ///< the newest event when the scenario's lines had ended
+    std::vector<analysis::checkers::Verdict> verdicts{}; ///< one for each invariant of the card
+    /// True if an invariant is violated, and no scenario line expects that.
+    bool hasUnexpectedViolation = false;
     RequestCounts requests{};
     TrafficCounts traffic{};
-    session::LinearizabilityPtr history{}; ///< of the whole run, from runToEnd()
+    session::LinearizabilityPtr history{}; ///< the check of the whole run, from runToEnd()
     std::shared_ptr<session::ProgramOutput> output = std::make_shared<session::ProgramOutput>();
 
     [[nodiscard]] bool passed() const;
 };
 
-/// A cluster of a real system, from the start of its processes to their end. One thread makes all
-/// calls from start() on, and must live until the run is over; any thread may post to the loop.
+/// A cluster of a real system, from the start of its processes to their end. One thread must make
+/// all calls from start() on, and must live until the run is over. Any thread may post to the loop.
 class SystemRun final
 {
 public:
@@ -67,16 +68,17 @@ public:
 
     void start();
 
-    /// Waits at most that long, and does what is due.
+    /// Waits up to `maximum`, and does the work that is due.
     void runOnce(Duration maximum);
 
-    /// The lines of the scenario have ended. The cluster goes on until stop().
+    /// Returns true if the scenario's lines have ended. The cluster keeps running until stop().
     [[nodiscard]] bool scriptIsOver() const { return static_cast<bool>(m_report.scriptEnd); }
 
     /// Ends the random faults and the load.
     void stopFaultsAndLoad();
 
-    /// Records the last verdicts, and ends the processes. problem: why it is too early.
+    /// Records the final verdicts, and stops the processes. If the run ends early, `problem` says
+    /// why.
     void stop(std::string problem = {});
     [[nodiscard]] bool isOver() const { return m_report.over; }
 
@@ -90,10 +92,11 @@ public:
     }
     [[nodiscard]] bool hasOpenRequests() const { return m_script.openRequests() > 0; }
 
-    /// Whether the polls have shown what other clients had written by then.
+    /// Returns true if the polls have revealed all writes by outside clients up to that time.
     [[nodiscard]] bool knowsWritesUpTo(Instant) const;
 
-    /// Nothing while the operations up to that event are being judged.
+    /// Returns the linearizability verdict for the operations up to that event, or nullopt while
+    /// the check is running.
     std::optional<analysis::checkers::Verdict> checkHistory(EventId);
 
 private:
@@ -101,7 +104,7 @@ private:
     {
         std::unique_ptr<Probe> probe{};
         bool waits = false;
-        Instant asked{}; ///< the beginning of its newest poll that has ended
+        Instant asked{}; ///< the start of the newest completed poll
     };
     struct ActionApplier;
 
@@ -148,7 +151,7 @@ private:
     [[nodiscard]] ServiceRunner* serviceOf(NodeId);
     void poll(NodeId);
     void awaitReadiness();
-    void serveScript(); ///< if it has anything to do
+    void serveScript(); ///< runs the script if it has work to do
     void endScript();
     void recordVerdicts();
 
@@ -158,11 +161,12 @@ private:
 
     PlanPtr m_plan;
     IoLoop m_loop;
-    std::unique_ptr<Processes> m_processes; ///< its layout outlives those who read it
+    /// Its layout must outlive the members below that read it.
+    std::unique_ptr<Processes> m_processes;
     Recorder m_recorder;
     faults::network::Network m_network;
     std::optional<Proxies> m_proxies;
-    std::any m_shared; ///< by the services
+    std::any m_shared; ///< shared by the services
     std::map<NodeId, ServiceRunner> m_services;
     std::optional<ClientPool> m_clients;
     std::vector<Poller> m_pollers;
@@ -171,21 +175,21 @@ private:
     Script m_script;
     OneShotTimer m_tick;
     RunReport m_report;
-    std::shared_ptr<const trace::LoggedStates>
-        m_queried; ///< our own, so that it never waits for a reader
+    /// The run's own copy, so that the run never waits for a reader.
+    std::shared_ptr<const trace::LoggedStates> m_queried;
     std::unique_ptr<session::LinearizabilityChecker> m_checker;
-    std::vector<analysis::checkers::VerdictStatus> m_recorded; ///< by invariant
+    std::vector<analysis::checkers::VerdictStatus> m_recorded; ///< indexed by invariant
     Instant m_begin{};
     EventId m_served{}; ///< the newest event that the script has seen
     EventId m_ticked{};
     std::uint64_t m_ticks = 0;
-    bool m_stops = false; ///< `stop` was given
+    bool m_stops = false; ///< true if the scenario has reached `stop`
 };
 
 std::string unknownBytesText(std::uint64_t bytes);
 
-/// Runs the lines of the scenario, waits for the open requests, and judges the history. It ends
-/// early when stopped() says so.
+/// Runs the scenario's lines, waits for the pending requests, and checks the history. Ends early
+/// when stopped() returns true.
 RunReport runToEnd(const PlanPtr&, const std::function<bool()>& stopped);
 
 } // namespace lightcone::real::systems

@@ -13,7 +13,7 @@ namespace lightcone::real::systems {
 class ServiceRunner final : public ServiceHost
 {
 public:
-    /// All must outlive it.
+    /// All referenced objects must outlive the runner.
     struct Dependencies
     {
         IoLoop& loop;
@@ -31,13 +31,13 @@ public:
     Result<void> start();
     void crash();
 
-    /// When its next step is due; never while it is paused or down.
+    /// Returns when the next step is due, or Instant::max() while the member is paused or down.
     [[nodiscard]] Instant due() const;
 
     /// Runs one step, if one is due.
     bool step();
 
-    /// It must not outlive this object.
+    /// Returns a client of the service. The client must not outlive this object.
     [[nodiscard]] std::unique_ptr<Client> client();
 
     [[nodiscard]] IoLoop& loop() override { return m_dependencies.loop; }

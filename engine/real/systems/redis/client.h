@@ -6,7 +6,7 @@
 
 namespace lightcone::real::systems::redis {
 
-/// put is SET, get is GET, delete is DEL, and cas is a script.
+/// Returns a client that sends put as SET, get as GET, delete as DEL, and cas as a script.
 std::unique_ptr<Client> makeClient(IoLoop&, const ConnectionConfig&);
 
 } // namespace lightcone::real::systems::redis

@@ -9,22 +9,22 @@
 
 namespace lightcone::real::systems::redis {
 
-/// Sends commands to one server and collects their answers. It keeps its connection, logs in on
-/// each new one, and never repeats a command.
+/// Sends commands to one server, and collects the responses. Keeps its connection open, logs in on
+/// each new connection, and never repeats a command.
 class CommandConnection
 {
 public:
     using Responses = std::vector<RespValue>;
 
-    /// It may destroy the caller, or call again.
+    /// The callback may destroy the CommandConnection, or begin the next call.
     using Done = std::function<void(Result<Responses>)>;
 
     CommandConnection(IoLoop&, ConnectionConfig);
 
-    /// `commands` are `count` commands in RESP. One call at a time.
+    /// Sends `commands`, which holds `count` commands in RESP. Only one call may be in progress.
     void call(BytesView commands, std::size_t count, Duration timeout, Done);
 
-    /// After an error: whether the server may have got the commands.
+    /// After an error, returns true if the server may have received the commands.
     [[nodiscard]] bool mayHaveArrived() const { return m_mayHaveArrived; }
 
     [[nodiscard]] const Address& address() const { return m_contact.address; }
@@ -39,7 +39,7 @@ private:
     ConnectionConfig m_contact;
     std::unique_ptr<Connection> m_connection;
     RespReader m_reader;
-    bool m_logsIn = false; ///< the next answer is that to AUTH
+    bool m_logsIn = false; ///< true if the next response belongs to AUTH
     bool m_mayHaveArrived = false;
     std::size_t m_count = 0;
     Responses m_responses;

@@ -6,8 +6,8 @@
 
 namespace lightcone::real::systems::redis {
 
-/// Reads any connection between servers and Sentinels. It holds no byte back: a message is in the
-/// frame with its last byte.
+/// Returns a decoder for any connection between servers and Sentinels. The decoder holds no byte
+/// back: a message belongs to the frame that has its last byte.
 std::unique_ptr<Decoder> makeDecoder(const ClusterLayout&, NodeId dialler, NodeId listener);
 
 /// See System::mayCause.

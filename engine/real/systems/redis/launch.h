@@ -12,17 +12,18 @@ namespace lightcone::real::systems::redis {
 constexpr std::string_view sentinelRole = "monitor";
 constexpr std::string_view serverProgram = "redis-server";
 
-/// The servers n1, n2, …, of which n1 begins as the primary; then the Sentinels s1, s2, ….
+/// Returns the servers n1, n2, …, of which n1 starts as the primary, and then the Sentinels s1, s2,
+/// ….
 Result<std::vector<node::Member>> membersOf(const Parameters&);
 
 LaunchSpec launchOf(const ClusterLayout&, NodeId);
 
 Parameters parametersOf(const ClusterLayout&);
 
-/// The member whose proxy has that port; none if there is none.
+/// Returns the member whose proxy has that port, or no member.
 NodeId memberAtPort(const ClusterLayout&, std::string_view port);
 
-/// The Sentinel that we gave this run id; none if there is none.
+/// Returns the Sentinel to which Lightcone assigned this run id, or no member.
 NodeId sentinelWithId(const ClusterLayout&, std::string_view runId);
 
 } // namespace lightcone::real::systems::redis

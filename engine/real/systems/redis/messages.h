@@ -15,11 +15,12 @@
 #include <variant>
 #include <vector>
 
-/// What Redis servers and Sentinels say to each other. A *history* is a replication id, and an
+/// The messages between Redis servers and Sentinels. A *history* is a replication id, and an
 /// *offset* counts the bytes of that history's stream.
 namespace lightcone::real::systems::redis {
 
-/// A command that has no type here. Its arguments may be secret, so only its name is kept.
+/// A command that has no message type of its own. Its arguments may be secret, so only its name is
+/// kept.
 struct Command
 {
     std::string name{};
@@ -27,7 +28,7 @@ struct Command
 };
 BOOST_DESCRIBE_STRUCT(Command, (), (name))
 
-/// An error, by its first word: "LOADING".
+/// An error, reduced to its first word: "LOADING".
 struct Refused
 {
     std::string code{};
@@ -50,22 +51,22 @@ struct Login
 };
 BOOST_DESCRIBE_STRUCT(Login, (), ())
 
-/// REPLCONF before a sync: a replica tells its port, its address or what it can do.
+/// REPLCONF before a sync: a replica reports its port, its address or its capabilities.
 struct Handshake
 {
     std::string option{};
 };
 BOOST_DESCRIBE_STRUCT(Handshake, (), (option))
 
-/// PSYNC: what a replica has.
+/// PSYNC: a replica asks for a sync, and states the history and offset that it has.
 struct AskSync
 {
-    std::string history{}; ///< empty: nothing
+    std::string history{}; ///< empty if the replica has no history
     std::uint64_t offset = 0;
 };
 BOOST_DESCRIBE_STRUCT(AskSync, (), (history, offset))
 
-/// +CONTINUE: the stream goes on after the replica's offset.
+/// +CONTINUE: the stream continues after the replica's offset.
 struct PartialSync
 {
     std::string history{};
@@ -81,7 +82,7 @@ struct FullSync
 };
 BOOST_DESCRIBE_STRUCT(FullSync, (), (history, offset))
 
-/// The end of that snapshot.
+/// The end of the snapshot that FullSync has announced.
 struct Snapshot
 {
     std::uint64_t offset = 0;
@@ -91,20 +92,21 @@ BOOST_DESCRIBE_STRUCT(Snapshot, (), (offset, bytes))
 
 using Entry = std::variant<kv::Put, kv::Delete, Command>;
 
-/// A stretch of the replication stream. Without entries it is a heartbeat.
+/// A part of the replication stream. Without entries, the message is a heartbeat.
 struct Ship
 {
     std::vector<Entry> entries{};
-    std::uint64_t after = 0; ///< the offset before its first byte
-    std::uint64_t offset = 0; ///< of its last byte
+    std::uint64_t after = 0; ///< the offset before the first byte
+    std::uint64_t offset = 0; ///< the offset of the last byte
 };
 BOOST_DESCRIBE_STRUCT(Ship, (), (entries, after, offset))
 
-/// REPLCONF ACK, which a replica sends each second. The primary answers its clients without it.
+/// REPLCONF ACK, which a replica sends every second. The primary responds to its clients without
+/// waiting for an Ack.
 struct Ack
 {
     std::uint64_t offset = 0;
-    bool news = false; ///< it covers a write that the one before did not
+    bool news = false; ///< true if this Ack covers a write that the previous Ack did not
 };
 BOOST_DESCRIBE_STRUCT(Ack, (), (offset, news))
 
@@ -117,19 +119,20 @@ BOOST_DESCRIBE_STRUCT(AskInfo, (), ())
 struct Info
 {
     bool isPrimary = false;
-    NodeId primary{}; ///< whom a replica follows
+    NodeId primary{}; ///< the member that a replica follows
     std::uint64_t offset = 0;
 };
 BOOST_DESCRIBE_STRUCT(Info, (), (isPrimary, primary, offset))
 
-/// A Sentinel's belief. It sends it to all, and servers pass it on to the other Sentinels.
+/// A Sentinel's view of the current primary. The Sentinel sends it to all members, and servers
+/// forward it to the other Sentinels.
 struct Hello
 {
     NodeId sentinel{};
     std::uint64_t epoch = 0;
     NodeId primary{};
-    std::uint64_t primaryEpoch = 0; ///< in which that primary was promoted
-    bool news = false; ///< the first between two Sentinels that names this primary
+    std::uint64_t primaryEpoch = 0; ///< the epoch in which `primary` was promoted
+    bool news = false; ///< true for the first Hello between two Sentinels that names this primary
 };
 BOOST_DESCRIBE_STRUCT(Hello, (), (sentinel, epoch, primary, primaryEpoch, news))
 
@@ -148,7 +151,7 @@ struct Opinion
 };
 BOOST_DESCRIBE_STRUCT(Opinion, (), (primary, down))
 
-/// The same command with a candidate: the sender wants to lead the failover.
+/// SENTINEL is-master-down-by-addr with a candidate: the sender wants to lead the failover.
 struct RequestVote
 {
     NodeId primary{};
@@ -178,7 +181,7 @@ struct Follow
 };
 BOOST_DESCRIBE_STRUCT(Follow, (), (primary))
 
-/// The answer to either.
+/// The response to Promote or Follow.
 struct Obeyed
 {
     bool isPrimary = false;
@@ -192,7 +195,7 @@ using Message = std::variant<Ship, Ack, Ping, Pong, Login, Handshake, AskSync, P
 using Request = kv::Operation;
 using Reply = std::variant<kv::Result>;
 
-/// The beginning of a key or a value, as messages and states keep it.
+/// Truncates a key or a value to the length that messages and states keep.
 inline std::string clipped(std::string_view text)
 {
     constexpr std::size_t longest = 256;
@@ -203,7 +206,8 @@ inline std::string clipped(std::string_view text)
     return kept;
 }
 
-/// What the stream carries if the request succeeds; none for a read.
+/// Returns the entry that the replication stream carries if the request succeeds, or nullopt for a
+/// read.
 inline std::optional<Entry> entryOf(const Request& request)
 {
     if (const auto* put = std::get_if<kv::Put>(&request)) {
@@ -223,7 +227,8 @@ bool isAnyOf(const Message& message)
     return (std::holds_alternative<Types>(message) || ...);
 }
 
-/// The first eight of a replication id's 40 digits; empty for "?" and for Redis' id of zeros.
+/// Returns the first eight of a replication id's 40 digits. The result is empty for "?" and for
+/// Redis' all-zero id.
 inline std::string shortReplicationId(std::string_view id)
 {
     const bool isId = id.size() == 40 && id.find_first_not_of('0') != std::string_view::npos

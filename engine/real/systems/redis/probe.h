@@ -6,8 +6,8 @@
 
 namespace lightcone::real::systems::redis {
 
-/// Asks a server or a Sentinel for INFO, and a Sentinel also about its group. Only a server of our
-/// own is asked for its data.
+/// Returns a probe that asks a server or a Sentinel for INFO, and a Sentinel also about its group.
+/// The probe reads data only from servers that Lightcone started.
 std::unique_ptr<Probe> makeProbe(IoLoop&, const ConnectionConfig&, MemberResolver);
 
 } // namespace lightcone::real::systems::redis

@@ -9,24 +9,25 @@
 
 namespace lightcone::real::systems::redis {
 
-/// The command's name if it looks like one; otherwise "?".
+/// Returns the command's name, or "?" if its first word does not look like a name.
 std::string commandNameOf(const RespValue& command);
 
-/// Reads what a primary sends after its answer to PSYNC: perhaps a snapshot, then the stream of
-/// commands, in which every byte counts for the offset.
+/// Parses what a primary sends after its response to PSYNC: an optional snapshot, and then the
+/// stream of commands. Every byte of that stream advances the offset.
 class ReplicationReader
 {
 public:
-    /// chatter: a stretch with nothing but Sentinels' hellos is a message too.
+    /// If `chatter` is true, a part of the stream that has only Sentinels' hellos also becomes a
+    /// message.
     ReplicationReader(std::uint64_t offset, bool hasSnapshot, bool chatter);
 
-    /// Takes bytes from the front, up to the end of the next Snapshot or Ship. It takes none only
-    /// if it is broken.
+    /// Consumes bytes from the front, up to the end of the next Snapshot or Ship. Consumes nothing
+    /// only if hasFailed().
     std::optional<Message> read(BytesView&);
 
     [[nodiscard]] bool hasFailed() const { return m_failed || m_reader.hasFailed(); }
 
-    /// The offset at the end of the newest write; 0 before the first.
+    /// Returns the offset at the end of the newest write, or 0 before the first write.
     [[nodiscard]] std::uint64_t lastWrite() const { return m_lastWrite; }
 
 private:
@@ -41,12 +42,12 @@ private:
     bool m_chatter;
     bool m_failed = false;
     RespReader m_reader{{.text = 1024, .texts = 65'536, .elements = 256}};
-    std::uint64_t m_offset; ///< of the newest whole command
-    std::uint64_t m_begun = 0; ///< bytes of the next one
+    std::uint64_t m_offset; ///< the offset after the newest complete command
+    std::uint64_t m_begun = 0; ///< the bytes of the next command so far
     std::uint64_t m_lastWrite = 0;
-    std::string m_tail; ///< the header so far; then the last bytes, in which the mark may begin
+    std::string m_tail; ///< the header so far; later the last bytes, in which m_eofMarker may begin
     std::string m_eofMarker; ///< ends a snapshot whose size was not known
-    std::uint64_t m_size = 0; ///< of any other snapshot
+    std::uint64_t m_size = 0; ///< the size of a snapshot without m_eofMarker
     std::uint64_t m_received = 0;
 };
 

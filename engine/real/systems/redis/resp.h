@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-/// RESP2, in which Redis' clients, replicas and Sentinels all speak.
+/// RESP2, the protocol of Redis' clients, replicas and Sentinels.
 namespace lightcone::real::systems::redis {
 
 struct RespValue
@@ -17,30 +17,32 @@ struct RespValue
     enum class Kind : std::uint8_t { Null, Status, Error, Integer, Text, List };
 
     Kind kind = Kind::Null;
-    std::string text{}; ///< of a Status, an Error or a Text
-    std::int64_t number = 0; ///< an Integer; the true size of a Text or a List
+    std::string text{}; ///< for a Status, an Error or a Text
+    /// The value of an Integer, or the untruncated size of a Text or a List.
+    std::int64_t number = 0;
     std::vector<RespValue> elements{};
 
-    /// Null if there is no such element.
+    /// Returns a Null value if there is no such element.
     [[nodiscard]] const RespValue& operator[](std::size_t) const;
 
-    /// Whether its text is this word, in either case.
+    /// Returns true if the value's text equals the word, ignoring case.
     [[nodiscard]] bool is(std::string_view word) const;
 
-    /// In a list of names and values in turn: the text after the name; empty if there is none.
+    /// In a list of alternating names and values, returns the text after `name`. The result is
+    /// empty if the name is missing.
     [[nodiscard]] std::string_view valueOf(std::string_view name) const;
 };
 
-/// How much of one value is kept. The rest is read and left out, so a value of any size takes
-/// little memory and the next one is still found.
+/// How much of one value is kept. The rest is read and discarded, so a value of any size takes
+/// little memory and the next value is still found.
 struct RespLimits
 {
     std::size_t text = std::size_t{1} << 20; ///< bytes of each text
     std::size_t texts = std::size_t{4} << 20; ///< bytes of all texts
-    std::size_t elements = 16'384; ///< of all lists
+    std::size_t elements = 16'384; ///< elements of all lists
 };
 
-/// Reads values from bytes that arrive in pieces, and looks at each byte once.
+/// Parses RESP values incrementally, from bytes that arrive in pieces. Each byte is read once.
 class RespReader
 {
 public:
@@ -49,14 +51,14 @@ public:
     {
     }
 
-    /// Takes bytes from the front, up to the end of the next value. None: all bytes were taken and
-    /// it needs more, or it is broken.
+    /// Consumes bytes from the front, up to the end of the next value. Returns nullopt if all bytes
+    /// were consumed and the value is incomplete, or if hasFailed().
     std::optional<RespValue> read(BytesView& bytes);
 
-    /// The bytes were no RESP. It takes nothing more.
+    /// Returns true if the bytes were not valid RESP. The reader then consumes nothing more.
     [[nodiscard]] bool hasFailed() const { return m_failed; }
 
-    /// Whether it has taken a part of a value.
+    /// Returns true if the reader has consumed part of a value.
     [[nodiscard]] bool hasPartialValue() const
     {
         return !m_line.empty() || m_text || !m_lists.empty();
@@ -66,7 +68,8 @@ private:
     struct OpenValue
     {
         RespValue value;
-        std::int64_t left = 0; ///< elements; or bytes, with those that end the line
+        /// The remaining elements, or the remaining bytes including the line end.
+        std::int64_t left = 0;
     };
 
     std::optional<RespValue> readLine(BytesView&);
@@ -83,22 +86,26 @@ private:
     bool m_failed = false;
 };
 
-/// A command as a client sends it.
+/// Encodes a command as a client sends it.
 Bytes commandOf(const std::vector<std::string_view>& words);
 
-/// The first word of an error, such as "LOADING". The rest may quote a password.
+/// Returns the first word of an error, such as "LOADING". The rest of the error may quote a
+/// password.
 std::string errorCodeOf(std::string_view error);
 
-/// An offset, an epoch or a count: 0 unless the text is a number that is not negative.
+/// Parses an offset, an epoch or a count. Returns 0 unless the text is a non-negative number.
 std::uint64_t countIn(std::string_view);
 
-/// Removes and returns what stands before the first separator, or all if there is none.
+/// Removes and returns the text before the first separator, or the whole text if there is no
+/// separator.
 std::string_view takeUntil(std::string_view& text, char separator);
 
-/// The value of the line `name:value` in an answer to INFO; empty if there is none.
+/// Returns the value of the line `name:value` in a response to INFO, or an empty view if the line
+/// is missing.
 std::string_view infoValue(std::string_view info, std::string_view name);
 
-/// The value of `name=value` in a value of INFO that has several, between commas.
+/// Returns the value of `name=value` within an INFO value that is a comma-separated list of such
+/// pairs.
 std::string_view infoPart(std::string_view value, std::string_view name);
 
 } // namespace lightcone::real::systems::redis

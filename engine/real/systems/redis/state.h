@@ -14,8 +14,8 @@
 #include <string>
 #include <vector>
 
-/// The settings of a cluster, and what a member says of itself. Where our own replication has a
-/// word for the same thing, it is used here too.
+/// The settings of a cluster, and the state that a member reports. Names are the same as in
+/// Lightcone's own replication wherever it has the same concept.
 namespace lightcone::real::systems::redis {
 
 struct Parameters
@@ -36,7 +36,7 @@ BOOST_DESCRIBE_STRUCT(Parameters, (),
                        minReplicas, maxLag, appendOnly, chatter))
 
 enum class Role : std::uint8_t {
-    Joining, ///< a replica that gets a snapshot
+    Joining, ///< a replica that is receiving a snapshot
     Backup, ///< any other replica
     Primary,
     Monitor, ///< a Sentinel
@@ -52,23 +52,23 @@ constexpr auto tones(describe::Tag<Role>)
                       EnumeratorTone{"Monitor", Tone::Neutral}};
 }
 
-/// What a Sentinel or a replica thinks of its link to the primary.
+/// How a Sentinel or a replica sees its link to the primary.
 enum class Link : std::uint8_t {
     Up,
-    Suspect, ///< Sentinel's SDOWN: this one misses the answers
-    Down, ///< Sentinel's ODOWN: a quorum does; a replica has no connection
+    Suspect, ///< Sentinel's SDOWN: this Sentinel gets no responses from the primary
+    Down, ///< Sentinel's ODOWN: a quorum gets no responses; for a replica: no connection
 };
 BOOST_DESCRIBE_ENUM(Link, Up, Suspect, Down)
 
-/// How far a Sentinel has come with a failover that it began.
+/// The phase of a failover that a Sentinel has begun.
 enum class Failover : std::uint8_t { Electing, Promoting, Redirecting };
 BOOST_DESCRIBE_ENUM(Failover, Electing, Promoting, Redirecting)
 
-/// What a node of Redis Cluster says of the whole cluster.
+/// What a Redis Cluster node reports about the whole cluster.
 enum class ClusterHealth : std::uint8_t {
-    Unknown, ///< it refuses to tell
+    Unknown, ///< the node refuses to report it
     Ok,
-    Down, ///< it answers CLUSTERDOWN
+    Down, ///< the node responds with CLUSTERDOWN
 };
 BOOST_DESCRIBE_ENUM(ClusterHealth, Unknown, Ok, Down)
 
@@ -78,35 +78,40 @@ struct State
 {
     Role role = Role::Joining;
 
-    /// A Sentinel's configuration epoch. A server knows none, so it has the epoch in which the
-    /// Sentinels named the primary of its history. In Redis Cluster, that of its shard.
+    /// A Sentinel's configuration epoch. A server has no epoch of its own, so it gets the epoch in
+    /// which the Sentinels named the primary of its history. In Redis Cluster, this is the epoch of
+    /// the node's shard.
     std::uint64_t epoch = 0;
-    NodeId primary{}; ///< whom it follows, or names to clients
+    NodeId primary{}; ///< the primary that a replica follows, or that a Sentinel names to clients
     std::optional<Link> link{};
     std::vector<std::string> alarms{};
 
-    // A server.
+    // A server's fields.
     std::vector<NodeId> members{}; ///< a primary, then its replicas that are online
     std::uint64_t offset = 0;
-    std::uint64_t lagBytes = 0; ///< behind the primary of its history
-    Duration lagTime{}; ///< since a replica that lags has heard from it, in whole seconds
-    bool strays = false; ///< its stream has bytes that the newest primary will never have
+    std::uint64_t lagBytes = 0; ///< how far the server is behind the primary of its history
+    /// The time since a lagging replica last heard from its primary, in whole seconds.
+    Duration lagTime{};
+    /// True if the server's stream has bytes that the newest primary will never have.
+    bool strays = false;
     std::uint64_t keys = 0;
-    std::optional<Store> store{}; ///< only in our own clusters, while there are few keys
-    std::map<NodeId, std::uint64_t> acknowledged{}; ///< the offsets of its replicas
+    /// Only in clusters that Lightcone started, while there are few keys.
+    std::optional<Store> store{};
+    /// The offset that each replica has acknowledged.
+    std::map<NodeId, std::uint64_t> acknowledged{};
     std::string history{};
-    std::string formerHistory{}; ///< from which `history` has branched off
-    std::uint64_t branchedAt = 0; ///< the last offset that both share
+    std::string formerHistory{}; ///< the history from which `history` has branched off
+    std::uint64_t branchedAt = 0; ///< the last offset that both histories share
 
-    // A Sentinel.
-    std::string group{}; ///< its name for the primary and the replicas
+    // A Sentinel's fields.
+    std::string group{}; ///< the Sentinel's name for the primary and its replicas
     std::uint32_t quorum = 0;
-    std::vector<NodeId> suspects{}; ///< also of a node of Redis Cluster
+    std::vector<NodeId> suspects{}; ///< also set for a Redis Cluster node
     std::optional<Failover> failover{};
 
-    // A node of Redis Cluster.
+    // The fields of a Redis Cluster node.
     std::optional<ClusterHealth> cluster{};
-    std::optional<std::uint32_t> slots{}; ///< how many it serves
+    std::optional<std::uint32_t> slots{}; ///< the number of hash slots that the node serves
 };
 BOOST_DESCRIBE_STRUCT(State, (),
                       (role, epoch, primary, link, alarms, members, offset, lagBytes, lagTime,

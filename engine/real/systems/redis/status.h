@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-/// From a member's answers to its state, without a socket. The answers are hostile.
+/// Converts a member's responses to its state, without any I/O. The responses are untrusted.
 namespace lightcone::real::systems::redis {
 
 struct ParsedStatus
@@ -20,29 +20,31 @@ struct ParsedStatus
     std::optional<ChangeCount> changes{};
 };
 
-/// From a server's INFO.
+/// Parses a server's response to INFO.
 ParsedStatus serverStatus(std::string_view info, NodeId self, const MemberResolver&);
 
-/// Whether a server's INFO is that of a node of Redis Cluster.
+/// Returns true if the response to INFO comes from a Redis Cluster node.
 bool isClusterNode(std::string_view info);
 
-/// Adds its answers to CLUSTER INFO and CLUSTER NODES. Either may be an error.
+/// Adds the node's responses to CLUSTER INFO and CLUSTER NODES to the status. Either response may
+/// be an error.
 void addCluster(ParsedStatus&, const RespValue& info, const RespValue& nodes,
                 const MemberResolver&);
 
-/// Of the groups in a Sentinel's INFO, the first by name whose primary is a known member; or else
-/// the first of all. Empty if it watches none.
+/// Picks a group from a Sentinel's INFO: the first by name whose primary is a known member, or else
+/// the first of all. The result is empty if the Sentinel monitors no group.
 std::string groupIn(std::string_view info, const MemberResolver&);
 
-/// What a Sentinel is asked about a group, as four commands.
+/// Returns the four commands that ask a Sentinel about a group.
 Bytes sentinelQueries(std::string_view group);
 
-/// From a Sentinel's INFO and its answers to those; none if it has no group.
+/// Parses a Sentinel's INFO and its responses to sentinelQueries(). `answers` is empty if the
+/// Sentinel has no group.
 ParsedStatus sentinelStatus(std::string_view info, std::span<const RespValue> answers,
                             const MemberResolver&);
 
-/// Adds what a server cannot know alone: its epoch, its lag, and whether it strays. `newest` has a
-/// place for each member, and in that of `self` its state before.
+/// Adds what a server cannot know by itself: its epoch, its lag, and State::strays. `newest` has an
+/// element for each member; the element of `self` is that server's previous state.
 void completeFromPeers(State&, NodeId self, std::span<const std::optional<State>> newest);
 
 } // namespace lightcone::real::systems::redis

@@ -12,10 +12,10 @@
 
 namespace lightcone::real::systems::redis {
 
-/// Follows each client's write to the servers that may have it, and tells how one got lost.
+/// Tracks which servers may have each client's write, and explains how a write was lost.
 ///
-/// A server counts as having a write from the moment in which it may have got it, until it has
-/// confirmed a snapshot without it. So doubt hides a loss, and never invents one.
+/// A server counts as having a write from the moment when it may have received the write, until it
+/// confirms a snapshot without the write. So the tracker may miss a loss, but never invents one.
 class WriteTracker final : public Checker
 {
 public:
@@ -44,11 +44,12 @@ private:
         NodeId acknowledgedBy{};
         EventId acknowledged{};
         Instant acknowledgedAt{};
-        std::optional<std::size_t> passedOverIn{}; ///< the promotion of a server without it
-        bool isOver = false; ///< it was refused, or its loss has been told
+        /// The index of the promotion of a server that lacked the write.
+        std::optional<std::size_t> passedOverIn{};
+        bool isOver = false; ///< true if the write was refused, or its loss has been reported
     };
 
-    /// A snapshot on its way to a replica.
+    /// A snapshot in flight to a replica.
     struct SnapshotTransfer
     {
         NodeId source{};
@@ -65,7 +66,8 @@ private:
     void addHolder(const Entry&, NodeId sender, NodeId receiver);
     void promote(const Promotion&);
 
-    /// The server has given up all writes that `source` lacks; all if there is no source.
+    /// Records that the server has discarded all writes that `source` does not have, or all writes
+    /// if `source` is none.
     void discard(EventId, NodeId server, NodeId source);
     void reportLoss(EventId, std::size_t writes, std::string how);
     [[nodiscard]] std::string describeLoss(const Write&) const;
@@ -76,15 +78,16 @@ private:
     std::vector<Write> m_writes;
     std::map<std::string, std::vector<std::size_t>> m_byKey;
     std::map<std::pair<std::string, std::optional<std::string>>, std::vector<std::size_t>> m_equal;
-    std::map<EventId, std::pair<node::PayloadPtr, std::size_t>> m_open; ///< requests; their writes
+    /// The pending requests, each with the index of its write.
+    std::map<EventId, std::pair<node::PayloadPtr, std::size_t>> m_open;
     std::map<EventId, node::PayloadPtr> m_inFlight; ///< messages that carry writes
     std::map<NodeId, SnapshotTransfer> m_copies; ///< by replica
     std::vector<Promotion> m_promotions;
-    std::map<std::size_t, EventId> m_doubts; ///< acknowledged writes that were passed over
-    analysis::checkers::Verdict m_loss; ///< the newest
+    std::map<std::size_t, EventId> m_doubts; ///< acknowledged writes that a promoted server lacked
+    analysis::checkers::Verdict m_loss; ///< the newest loss
     bool m_othersWrite = false;
-    std::size_t m_lost = 0; ///< writes
-    std::uint64_t m_acknowledged = 0; ///< writes
+    std::size_t m_lost = 0; ///< the number of lost writes
+    std::uint64_t m_acknowledged = 0; ///< the number of acknowledged writes
 };
 
 } // namespace lightcone::real::systems::redis

@@ -11,8 +11,8 @@
 
 namespace lightcone::real::systems {
 
-/// A real system that we have started. It runs on a thread of its own and never waits, so playback
-/// only moves the end that is shown.
+/// The session source for a real system that Lightcone has started. The system runs on its own
+/// thread and never waits, so playback only moves the last event that is shown.
 class SystemSource final : public session::Source
 {
 public:
@@ -35,7 +35,7 @@ public:
     [[nodiscard]] Result<Fork> fork(EventId, const std::string& name,
                                     const std::string& parent) const override;
 
-    // system_view.cpp
+    // Defined in system_view.cpp.
     [[nodiscard]] session::SourceViewPtr view(const session::Playback*) override;
     void fillSnapshot(session::Snapshot&) const override;
 
@@ -46,7 +46,7 @@ private:
     struct PublishedReport
     {
         ReportPtr report;
-        EventId last{}; ///< the report knows all events up to here
+        EventId last{}; ///< the report covers all events up to this one
     };
 
     void threadMain();
@@ -59,19 +59,20 @@ private:
     [[nodiscard]] session::Status status(const session::Snapshot&) const;
 
     PlanPtr m_plan;
-    SystemRun m_run; ///< only for its thread, but for its loop
+    SystemRun m_run; ///< only for m_thread, except that any thread may post to its loop
 
     std::mutex m_mutex;
     PublishedReport m_published;
-    std::vector<std::string> m_refusals; ///< of acts; empty for one that was done
+    /// Why each action was refused; empty for an action that was performed.
+    std::vector<std::string> m_refusals;
     std::atomic<bool> m_closing = false;
 
     PublishedReport m_known;
     EventId m_head{};
     Instant m_now{};
     bool m_follows = true;
-    bool m_acted = false; ///< by hand
-    analysis::checkers::RecordedChecks m_checks; ///< up to the head
+    bool m_acted = false; ///< true once the user has performed an action
+    analysis::checkers::RecordedChecks m_checks; ///< the checks up to m_head
 
     std::thread m_thread; ///< last, because it uses the members above
 };

@@ -10,90 +10,98 @@
 
 namespace lightcone::real::systems {
 
-/// What was learned of a member at one instant.
+/// What was learned about a member at one instant.
 struct PollResult
 {
     enum class Kind : std::uint8_t {
         Responded,
-        Overdue, ///< its state is the last one, which gets older
-        Unreachable, ///< only when it begins, and when it has another reason
-        Left, ///< it is silent, and no member names it any longer
+        Overdue, ///< the response is late; `state` is the last state, and its age grows
+        Unreachable, ///< reported only when the member becomes unreachable, or the reason changes
+        Left, ///< the member does not respond, and no other member names it any longer
     };
     Kind kind = Kind::Responded;
     Instant at{};
     node::Member member{};
     describe::Value state{};
-    Duration age{}; ///< of the state: the time since it was asked for
-    std::string text{}; ///< Answer: its address. Silence: why
-    std::string reporter{}; ///< Answer: the member that speaks for it; empty if it was asked itself
+    Duration age{}; ///< the time since the state was requested
+    std::string text{}; ///< for Responded, the member's address; for Unreachable, the reason
+    /// For Responded, the member that reported the state; empty if the member was polled itself.
+    std::string reporter{};
 };
 
-/// Finds the members of a cluster from the given addresses on, and keeps a poller for each.
+/// Discovers the members of a cluster, starting from the given addresses, and keeps a Poller for
+/// each member.
 class Discovery
 {
 public:
     using MakeProbe =
         std::function<std::unique_ptr<Probe>(const ConnectionConfig&, MemberResolver)>;
 
-    /// models: members of a usual cluster; the first of each role gives names and tiers.
+    /// `models` are the members of a typical cluster. The first model of each role provides the
+    /// names and the tier for that role.
     Discovery(IoLoop&, WatchPlan, std::vector<node::Member> models, MakeProbe);
     Discovery(const Discovery&) = delete;
     Discovery& operator=(const Discovery&) = delete;
     ~Discovery() = default;
 
-    /// Which credentials an address gets.
+    /// Which credentials are tried for an address.
     enum class LoginPolicy : std::uint8_t {
-        Several, ///< its own, those of the plan, and then none: members differ in what they want
-        One, ///< its own, completed by the plan: any other login would be another user
+        /// The address's own, the plan's, and then none, because members need different logins.
+        Several,
+        /// The address's own, completed from the plan, because any other login would be another
+        /// user.
+        One,
     };
 
-    /// The error is about a file for TLS.
+    /// Starts polling the endpoints. Fails only if a TLS file cannot be used.
     Result<void> begin(const std::vector<Endpoint>&, LoginPolicy = LoginPolicy::Several);
 
-    /// Whether each address has answered or failed.
+    /// Returns true if every address has responded or failed.
     [[nodiscard]] bool isSettled() const;
     [[nodiscard]] bool anyResponds() const;
 
-    /// Numbers the members that are known so far in the order of their names, and returns them.
+    /// Assigns ids to the members known so far, in the order of their names, and returns the
+    /// members.
     std::vector<node::Member> numberMembers();
 
-    /// Reports the members that are silent, asks all again, and reports all that is seen from now
-    /// on. Call open() first.
+    /// Reports the unreachable members, polls all members again, and reports every result from now
+    /// on. Call numberMembers() first.
     void startReporting(std::function<void(const PollResult&)>);
 
-    /// The members, then the addresses whose member is not known.
+    /// Returns the members, followed by the addresses whose member is unknown.
     [[nodiscard]] std::vector<session::LiveNode> nodes() const;
 
-    /// What the members have last reported, those that are silent, and what has no lane.
+    /// Returns the symptoms that the members last reported, a symptom for each unreachable member,
+    /// and a symptom if members were left out.
     [[nodiscard]] std::vector<trace::Symptom> symptoms() const;
 
-    /// Whether members were left out, because there are more than mostMembers.
+    /// Returns true if members were left out because there are more than maxMembers.
     [[nodiscard]] bool isFull() const { return m_full; }
     static constexpr std::size_t maxMembers = 64;
 
 private:
     struct TrackedMember
     {
-        ReportedMember firstReport; ///< when it was first heard of
-        node::Member member{}; ///< without an id until the survey is open
+        ReportedMember firstReport; ///< the report that first named the member
+        node::Member member{}; ///< has no id until numberMembers()
         std::string instance{};
-        std::set<std::string> named{}; ///< the identities in its last answer
+        std::set<std::string> named{}; ///< the identities in the member's last response
         describe::Value state{};
         Instant asked{};
         bool responds = false;
-        const TrackedMember* reporter = nullptr; ///< its state is what that member has said of it
+        const TrackedMember* reporter = nullptr; ///< if set, the member that reported `state`
         bool left = false;
-        std::string why{}; ///< it is silent
+        std::string why{}; ///< why the member is unreachable
         std::vector<trace::Symptom> symptoms{};
     };
 
     struct PolledAddress
     {
-        bool isFromUser = false; ///< by the user
+        bool isFromUser = false;
         TrackedMember* known = nullptr;
         std::optional<ReportedMember> expected{};
         bool settled = false;
-        bool closed = false; ///< it is removed in the next turn
+        bool closed = false; ///< true if the address is removed in the next turn of the loop
         std::string why{};
         std::unique_ptr<Poller> poller{};
     };
@@ -125,7 +133,8 @@ private:
     MakeProbe m_makeProbe;
     LoginPolicy m_logins = LoginPolicy::Several;
     TlsPtr m_tls;
-    bool m_insistsOnTls = false; ///< a given address has it, so no found one may do without
+    /// True if a given address uses TLS, so all discovered addresses must too.
+    bool m_insistsOnTls = false;
     std::list<TrackedMember> m_known;
     std::map<std::string, TrackedMember*, std::less<>> m_identities;
     std::uint32_t m_numbered = 0;

@@ -11,29 +11,32 @@
 
 namespace lightcone::real::systems {
 
-/// The text without the passwords. A server may repeat one in its error, whole or cut off.
+/// Returns the text with the passwords removed. A server may quote a password in its error, whole
+/// or truncated.
 std::string withoutSecrets(std::string text, const std::vector<Credentials>&);
 
-/// Polls one address again and again, and waits for no other.
+/// Polls one address repeatedly, independently of all other addresses.
 class Poller
 {
 public:
     using MakeProbe = std::function<std::unique_ptr<Probe>(const ConnectionConfig&)>;
 
-    /// They must not destroy the poller.
+    /// The handlers must not destroy the poller.
     struct Handlers
     {
-        /// asked: when the poll began.
+        /// `asked` is when the poll began.
         std::function<void(MemberStatus, Instant asked)> answered;
         std::function<void(const std::string& why)> failed;
-        std::function<void()> overdue; ///< the next poll is due, and the last one has no answer yet
+        /// The next poll is due, but the last poll has no response yet.
+        std::function<void()> overdue;
     };
 
-    /// tries: are tried in turn, until a poll succeeds. The first poll begins in the next turn.
+    /// The credentials in `tries` are tried in turn until a poll succeeds. The first poll begins in
+    /// the next turn of the loop.
     Poller(IoLoop&, const WatchPlan&, ConnectionConfig, std::vector<Credentials> tries, MakeProbe,
            Handlers);
 
-    /// The next poll is due now.
+    /// Makes the next poll due now.
     void pollNow();
 
     [[nodiscard]] const ConnectionConfig& contact() const { return m_contact; }
@@ -53,9 +56,9 @@ private:
     MakeProbe m_makeProbe;
     Handlers m_handlers;
     std::size_t m_try = 0;
-    std::string m_errors; ///< of this round of tries
+    std::string m_errors; ///< the errors of this round of tries
     bool m_waits = false;
-    std::optional<std::size_t> m_probeTry; ///< the credentials that m_probe has
+    std::optional<std::size_t> m_probeTry; ///< the index of the credentials that m_probe uses
     bool m_hasAnswered = false;
     std::unique_ptr<Probe> m_probe;
     OneShotTimer m_next;

@@ -8,8 +8,9 @@
 
 namespace lightcone::real::systems {
 
-/// Notes on what has changed between two polled states of a member: its role, its epoch, whom it
-/// follows, and badges such as alarms. `before` does not exist after a silence.
+/// Returns notes on what has changed between two polled states of a member: its role, its epoch,
+/// whom it follows, and badges such as alarms. If the member was unreachable, `before` does not
+/// exist().
 std::vector<std::string> describeStateChanges(const trace::RunInfo&, const describe::Value& before,
                                               const describe::Value& after);
 

@@ -14,7 +14,7 @@
 #include <string_view>
 #include <vector>
 
-/// Watching a cluster that runs elsewhere. It is only asked for its status.
+/// Watching a cluster that runs elsewhere. Lightcone only asks the cluster for its status.
 namespace lightcone::real::systems {
 
 struct Credentials
@@ -24,20 +24,20 @@ struct Credentials
     friend bool operator==(const Credentials&, const Credentials&) = default;
 };
 
-/// An address as a system's own client takes it.
+/// An address in the form that a system's own client accepts.
 struct Endpoint
 {
     std::string host;
     std::uint16_t port = 0;
-    std::optional<bool> tls{}; ///< as its scheme says; nothing if it has none
+    std::optional<bool> tls{}; ///< according to the scheme; nullopt if the address has no scheme
     Credentials credentials{};
     std::string displayText{}; ///< without the credentials, for titles and for the settings
     std::string scheme{};
-    std::string resource{}; ///< what follows the address and a slash: a database, a page
-    std::map<std::string, std::string> options{}; ///< what follows a '?', without the credentials
+    std::string resource{}; ///< the part after the address and a slash: a database or a page
+    std::map<std::string, std::string> options{}; ///< the part after a '?', without the credentials
 };
 
-/// What a person has said about a cluster. It holds secrets, so it is never stored.
+/// The user's settings for watching a cluster. The plan holds secrets, so it is never stored.
 struct WatchPlan
 {
     std::string system{}; ///< "etcd"
@@ -46,16 +46,17 @@ struct WatchPlan
     std::string certificate{};
     std::string key{};
     std::string passphrase{};
-    std::string serverName{}; ///< that the certificates must have; empty: each member's host
+    /// The name that the certificates must have; if empty, each member's host.
+    std::string serverName{};
     Credentials credentials{};
-    std::string otherPassword{}; ///< of members that have their own, such as Sentinels
-    std::string group{}; ///< that Sentinels watch; empty: their first
-    bool findsMembers = true; ///< it also asks those that the members name
+    std::string otherPassword{}; ///< for members that have their own password, such as Sentinels
+    std::string group{}; ///< the group that the Sentinels monitor; if empty, their first group
+    bool findsMembers = true; ///< if true, the members that other members name are polled too
 
     Duration interval = std::chrono::milliseconds(500);
-    Duration timeout = std::chrono::seconds(3); ///< for each answer
+    Duration timeout = std::chrono::seconds(3); ///< for each response
 
-    /// Each event has a state, so fewer are held than of real nodes.
+    /// Each event has a state, so fewer events are kept than for real nodes.
     session::WatchSettings watch{.maxEvents = 200'000, .eventsPerPart = 20'000};
 };
 
@@ -64,13 +65,15 @@ struct WatchableSystem
 {
     std::string id;
     std::string title;
-    std::string example; ///< of an address
+    std::string example; ///< an example address
 
-    /// What the environment tells the system's own client, and the variables that are set.
+    /// The settings that the system's own client would take from the environment, and the names of
+    /// the variables that are set.
     WatchPlan fromEnvironment{};
     std::vector<std::string> variables{};
 
-    /// A field that only some systems have. It has no title if this one has not.
+    /// A form field that only some systems have. The title is empty if this system does not have
+    /// the field.
     struct Field
     {
         std::string title{};
@@ -78,21 +81,21 @@ struct WatchableSystem
     };
     Field otherPassword{};
     Field group{};
-    bool namesMembers = true; ///< its members name others, which can be asked too
+    bool namesMembers = true; ///< true if members name other members, which can be polled too
 };
 
-/// The value of an environment variable; empty if it has none.
+/// Returns the value of an environment variable, or an empty string if it is not set.
 using Environment = std::function<std::string(const std::string& name)>;
 
 std::vector<WatchableSystem> watchableSystems(const Environment&);
 
-/// Addresses between commas or blanks: "host", "host:port" or "scheme://user:password@host:port".
-/// Some systems also take a path, or "/resource?option=value" after that.
-/// The error never repeats a part of the text, which may be a password.
+/// Parses addresses separated by commas or blanks: "host", "host:port" or
+/// "scheme://user:password@host:port". Some systems also accept a path, or "/resource?option=value"
+/// after the address. The error never quotes the text, which may contain a password.
 Result<std::vector<Endpoint>> readEndpoints(std::string_view system, std::string_view text);
 
-/// Waits for the first member that answers. The error gives the reason for each address. The
-/// session is also a LiveWatch.
+/// Starts watching, and waits until the first member responds. The error gives the reason for each
+/// address. The session is also a LiveWatch.
 Result<std::unique_ptr<session::Session>> watchSystem(const WatchPlan&, const Progress&);
 
 } // namespace lightcone::real::systems

@@ -34,8 +34,8 @@ void adaptWindow(Feed& feed, const FeedLimits& limits, const Unanswered& answere
     const auto took = now - answered.sentAt;
     feed.quickest = std::min(took, feed.quickest.value_or(took));
     const auto waited = took - *feed.quickest;
-    const bool isMin = feed.window == Feed::leastWindow && answered.load == answered.bytes;
-    if (waited > limits.heartbeat && !isMin) {
+    const bool isMinWindow = feed.window == Feed::leastWindow && answered.load == answered.bytes;
+    if (waited > limits.heartbeat && !isMinWindow) {
         considerShrinking(feed, limits, answered, now);
         return;
     }

@@ -291,11 +291,11 @@ void DiskBackups::stopMember(const RecoveryPort& port, Slot slot, std::string wh
 std::string DiskBackups::refusalOf(const MemberView& view, Slot from, Slot to) const
 {
     const auto name = view.nameOf(view.idOf(from));
-    const auto& checker = m_members[to].stored;
-    const auto known = checker.counts.find(from);
-    const auto why = !m_comparesCounts ? checker.guard.whyRefused(
+    const auto& peerGuard = m_members[to].stored;
+    const auto known = peerGuard.counts.find(from);
+    const auto why = !m_comparesCounts ? peerGuard.guard.whyRefused(
                          name, view.idOf(from), m_members[from].stored.guard.ownAncestry())
-        : known != checker.counts.end()
+        : known != peerGuard.counts.end()
         ? faults::disk_guard::whyOutdated(name, known->second, countsOf(from))
         : std::string();
     return why.empty() ? why

@@ -256,10 +256,10 @@ private:
 
     [[nodiscard]] std::string sectionOf(const Episode& episode, const std::string& pictures) const
     {
-        const auto formatter = explain::episodes::formatEpisode(episode, m_about, m_vocabulary);
-        auto out = "<section>\n<h2>" + escaped(formatter.title) + element("time", timeOf(episode))
-            + "</h2>\n";
-        for (const auto& line : formatter.lines) {
+        const auto text = explain::episodes::formatEpisode(episode, m_about, m_vocabulary);
+        auto out =
+            "<section>\n<h2>" + escaped(text.title) + element("time", timeOf(episode)) + "</h2>\n";
+        for (const auto& line : text.lines) {
             out += element("p", line);
         }
         return out + evidenceOf(episode) + pictures + "</section>\n";

@@ -96,20 +96,20 @@ Result<std::vector<ListedLesson>> lessonsOf(const SiteOptions& options)
     }
     std::vector<ListedLesson> lessons;
     for (const auto& path : session::learningPaths(options.scenarios)) {
-        auto formatter = PageTranslations::load(sourceOf(options, {}), path.id).value();
+        auto translations = PageTranslations::load(sourceOf(options, {}), path.id).value();
         const auto* protocol = node::findProtocol(path.id);
         const auto title = !path.title.empty()
             ? (*paths)(path.title)
-            : formatter.translate(protocol != nullptr ? protocol->card().title : path.id);
+            : translations.translate(protocol != nullptr ? protocol->card().title : path.id);
         for (auto entry : path.lessons) {
             auto narration =
                 scenario::parser::ScenarioTranslation::loadFor(entry.file, options.language);
             if (!narration) {
                 return narration.error();
             }
-            formatter.narration = std::move(*narration);
-            const auto english = std::exchange(entry.title, formatter.translate(entry.title));
-            entry.summary = formatter.translate(entry.summary);
+            translations.narration = std::move(*narration);
+            const auto english = std::exchange(entry.title, translations.translate(entry.title));
+            entry.summary = translations.translate(entry.summary);
             entry.pathSummary = (*paths)(path.summary);
             const auto terms = options.play && entry.folder == path.id
                 ? searchTermsOf({entry.topics,
@@ -156,9 +156,9 @@ std::string pageOfPlayground(const std::string& protocol)
 
 std::string titleOfPlayground(const SiteOptions& options, const std::string& protocol)
 {
-    const auto formatter = PageTranslations::load(sourceOf(options, {}), protocol).value();
-    return formatter.pageTexts("Playground: "
-                               + formatter.translate(node::findProtocol(protocol)->card().title));
+    const auto translations = PageTranslations::load(sourceOf(options, {}), protocol).value();
+    return translations.pageTexts(
+        "Playground: " + translations.translate(node::findProtocol(protocol)->card().title));
 }
 
 /// The lessons of one path, and the playgrounds of the protocols that have not been listed yet.
@@ -296,13 +296,14 @@ Result<void> writePlayground(const SiteOptions& options, const std::filesystem::
 Result<std::size_t> writeSite(const SiteOptions& options, const std::filesystem::path& folder,
                               const Progress& progress)
 {
-    const auto formatter = PageTranslations::load(sourceOf(options, {}), {});
-    auto lessons = formatter ? lessonsOf(options) : formatter.error();
+    const auto translations = PageTranslations::load(sourceOf(options, {}), {});
+    auto lessons = translations ? lessonsOf(options) : translations.error();
     if (!lessons) {
         return lessons.error();
     }
     for (const auto& protocol : playedProtocols(options, *lessons)) {
-        if (const auto written = writePlayground(options, folder, protocol, *formatter); !written) {
+        if (const auto written = writePlayground(options, folder, protocol, *translations);
+            !written) {
             return written.error();
         }
     }
@@ -328,9 +329,10 @@ Result<std::size_t> writeSite(const SiteOptions& options, const std::filesystem:
             return error;
         }
     }
-    const auto index = indexOf(options, *lessons, *formatter);
-    const auto written = put(folder / "index.html",
-                             index ? html(*index, *formatter, options.resources) : index.error());
+    const auto index = indexOf(options, *lessons, *translations);
+    const auto written =
+        put(folder / "index.html",
+            index ? html(*index, *translations, options.resources) : index.error());
     return written ? Result<std::size_t>(lessons->size()) : written.error();
 }
 

@@ -191,33 +191,33 @@ std::optional<session::Recording> lessonBehind(const session::Recording& recordi
 
 void addClosing(Storyboard& storyboard, const scenario::parser::Scenario& scenario, bool solutions)
 {
-    const auto& formatter = storyboard.translations;
+    const auto& translations = storyboard.translations;
     for (const auto& text : scenario.learned) {
-        storyboard.learned.push_back(formatter.translate(text));
+        storyboard.learned.push_back(translations.translate(text));
     }
     const auto add = [&](std::string text) { storyboard.suggestions.push_back({std::move(text)}); };
     const auto detail = [&](std::string_view name, const std::string& text) {
         if (!text.empty()) {
-            storyboard.suggestions.back().details.emplace_back(formatter.pageTexts(name),
-                                                               formatter.translate(text));
+            storyboard.suggestions.back().details.emplace_back(translations.pageTexts(name),
+                                                               translations.translate(text));
         }
     };
     for (const auto& each : scenario.exercises.tries) {
-        add(formatter.translate(each.text));
+        add(translations.translate(each.text));
         detail("What happens", each.outcomeText);
     }
     for (const auto& task : scenario.exercises.tasks) {
-        add(formatter.pageTexts("Task: " + formatter.translate(task.text)));
+        add(translations.pageTexts("Task: " + translations.translate(task.text)));
         detail("Hint", task.hint);
         detail("Solution", solutions ? fmt::to_string(fmt::join(task.solution, "\n")) : "");
     }
     for (const auto& control : scenario.exercises.controls) {
         std::vector<std::string> choices;
         for (const auto& choice : control.choices) {
-            choices.push_back(formatter.translate(choice.label));
+            choices.push_back(translations.translate(choice.label));
         }
-        add(formatter.pageTexts(fmt::format("Choose “{}”: {}", formatter.translate(control.label),
-                                            fmt::join(choices, " · "))));
+        add(translations.pageTexts(fmt::format(
+            "Choose “{}”: {}", translations.translate(control.label), fmt::join(choices, " · "))));
     }
 }
 
@@ -225,15 +225,15 @@ void addClosing(Storyboard& storyboard, const scenario::parser::Scenario& scenar
 void addLesson(Storyboard& storyboard, const session::Recording& lesson, EventId last,
                bool solutions)
 {
-    const auto& formatter = storyboard.translations;
+    const auto& translations = storyboard.translations;
     auto texts = lessons::scheduleOf(lesson).texts;
     const bool ends = texts.empty() || texts.back().at <= last;
     for (auto& step : texts) {
         if (step.at > storyboard.from && step.at <= last) {
-            step.text = formatter.translate(step.text);
-            step.answer = formatter.translate(step.answer);
+            step.text = translations.translate(step.text);
+            step.answer = translations.translate(step.answer);
             for (auto& choice : step.choices) {
-                choice = formatter.translate(choice);
+                choice = translations.translate(choice);
             }
             storyboard.steps.push_back(std::move(step));
         }
@@ -284,11 +284,11 @@ Result<Storyboard> singleStepStoryboardOf(const ExportSource& source)
     if (!last || source.first > last) {
         return fail("there is nothing to show: this part of the run has no events");
     }
-    auto formatter = PageTranslations::load(source, about.card.id);
-    if (!formatter) {
-        return formatter.error();
+    auto translations = PageTranslations::load(source, about.card.id);
+    if (!translations) {
+        return translations.error();
     }
-    Storyboard storyboard{source.recording, std::move(*formatter)};
+    Storyboard storyboard{source.recording, std::move(*translations)};
     storyboard.from = EventId(source.first ? source.first.value - 1 : 0);
     storyboard.steps.push_back({Step::Kind::Text, "", last});
     if (const auto scenario = scenario::parser::parseScenario(about.scenario, about.origin)) {

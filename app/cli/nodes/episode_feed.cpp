@@ -69,7 +69,7 @@ void EpisodeFeed::printUpdates(const explain::episodes::EpisodeLog& episodeLog,
 void EpisodeFeed::printEpisode(const explain::episodes::Episode& episode, const trace::Trace& trace,
                                const std::string& key, PrintedLines& printedLines)
 {
-    const auto formatter = explain::episodes::formatEpisode(episode, trace.about(), {});
+    const auto description = explain::episodes::formatEpisode(episode, trace.about(), {});
     const bool isNew = printedLines.printed.empty();
     const auto before = std::exchange(printedLines.waiting, {});
     const auto isDue = [&](const std::string& text) {
@@ -83,14 +83,14 @@ void EpisodeFeed::printEpisode(const explain::episodes::Episode& episode, const 
     // In a log, the title names the winner, which is news at once.
     const bool isUrgent = episode.kind == explain::episodes::EpisodeKind::Election
         && trace::capabilitiesOf(trace.about()).readsLines
-        && !printedLines.printed.contains(formatter.title);
-    const bool hasNewTitle = isDue(formatter.title) || isNew || isUrgent;
+        && !printedLines.printed.contains(description.title);
+    const bool hasNewTitle = isDue(description.title) || isNew || isUrgent;
     std::vector<std::string> lines;
-    std::ranges::copy_if(formatter.lines, std::back_inserter(lines), isDue);
+    std::ranges::copy_if(description.lines, std::back_inserter(lines), isDue);
     if (!hasNewTitle && lines.empty()) {
         return;
     }
-    printedLines.printed.insert(formatter.title);
+    printedLines.printed.insert(description.title);
     const auto time = feedTime(trace, episode.from);
     if (m_asJson) {
         m_out << boost::json::serialize(
@@ -99,7 +99,7 @@ void EpisodeFeed::printEpisode(const explain::episodes::Episode& episode, const 
         return;
     }
     if (std::exchange(m_newest, key) != key || hasNewTitle) {
-        m_out << fmt::format("{:>9}  {}{}\n", shortFeedTime(time), formatter.title,
+        m_out << fmt::format("{:>9}  {}{}\n", shortFeedTime(time), description.title,
                              isNew ? "" : " (continued)");
     }
     for (const auto& line : lines) {

@@ -51,11 +51,11 @@ boost::json::value loggedJson(const explain::episodes::LoggedEpisode& logged,
 
 std::string episodeText(const explain::episodes::Episode& episode, const trace::RunInfo& about)
 {
-    const auto formatter = explain::episodes::formatEpisode(episode, about, {});
+    const auto description = explain::episodes::formatEpisode(episode, about, {});
     auto when = explain::episodes::instantText(episode.from, about);
     when = when.empty() ? fmt::format("#{}", episode.event.value) : when;
-    auto text = fmt::format("{:>9}  {}\n", when, describe::printableLine(formatter.title));
-    for (const auto& line : formatter.lines) {
+    auto text = fmt::format("{:>9}  {}\n", when, describe::printableLine(description.title));
+    for (const auto& line : description.lines) {
         text += fmt::format("{:13}{}\n", "", describe::printableLine(line));
     }
     return text;
@@ -64,7 +64,7 @@ std::string episodeText(const explain::episodes::Episode& episode, const trace::
 boost::json::object episodeJson(const explain::episodes::Episode& episode,
                                 const trace::RunInfo& about)
 {
-    const auto formatter = explain::episodes::formatEpisode(episode, about, {});
+    const auto text = explain::episodes::formatEpisode(episode, about, {});
     boost::json::array reasons;
     for (const auto& reason : episode.reasons) {
         reasons.emplace_back(causeJson(reason.cause, about));
@@ -80,8 +80,8 @@ boost::json::object episodeJson(const explain::episodes::Episode& episode,
     const auto& cost = episode.impact;
     return {{"kind", explain::episodes::toText(episode.kind)},
             {"name", episode.name()},
-            {"title", formatter.title},
-            {"lines", boost::json::value_from(formatter.lines)},
+            {"title", text.title},
+            {"lines", boost::json::value_from(text.lines)},
             {"from", episode.from.time_since_epoch().count()},
             {"to", episode.to.time_since_epoch().count()},
             {"open", episode.open},

@@ -85,11 +85,11 @@ boost::json::object requestExplanationJson(const explain::episodes::RequestExpla
                                            const explain::episodes::RequestText& formatter,
                                            const trace::RunInfo& about)
 {
-    boost::json::array stages;
+    boost::json::array groups;
     for (std::size_t i = 0; i < story.segmentGroups.size(); ++i) {
         const auto& each = story.segmentGroups[i];
         const bool isRoutine = each.kind == explain::episodes::SegmentGroup::Kind::Routine;
-        stages.emplace_back(
+        groups.emplace_back(
             boost::json::object{{"kind", explain::episodes::toText(each.kind)},
                                 {"from", each.from.time_since_epoch().count()},
                                 {"to", each.to.time_since_epoch().count()},
@@ -106,7 +106,7 @@ boost::json::object requestExplanationJson(const explain::episodes::RequestExpla
             {"slow", story.isSlow},
             {"stale", story.isStale},
             {"whyFailed", causeJson(story.failure, about)},
-            {"passages", std::move(stages)},
+            {"passages", std::move(groups)},
             {"alike", story.similarCount},
             {"events", eventNumbersJson(story.shown.events)}};
 }
@@ -116,13 +116,13 @@ void printRequestExplanation(const explain::episodes::RequestExplanation& story,
 {
     using Row = render::SequenceDiagram::Row;
     const auto& about = trace.about();
-    const auto formatter = explain::episodes::formatRequest(story, trace, {});
+    const auto text = explain::episodes::formatRequest(story, trace, {});
     if (asJson) {
-        std::cout << prettyJson(requestExplanationJson(story, formatter, about));
+        std::cout << prettyJson(requestExplanationJson(story, text, about));
         return;
     }
-    auto lines = formatter.lines();
-    lines.insert(lines.begin(), formatter.title);
+    auto lines = text.lines();
+    lines.insert(lines.begin(), text.title);
     lines.emplace_back();
     for (const auto& row : render::sequenceDiagramOf(trace, story.diagramEvents, {}).rows) {
         const auto who = row.peer ? about.nameOf(row.node) + " → " + about.nameOf(row.peer) + ": "

@@ -223,9 +223,9 @@ void writeSvg(std::ostream& out, const session::Recording& recording,
         out << render::toSvg(drawing, palette, card.title);
         return;
     }
-    const auto formatter = required(web::PageTranslations::load(source, card.id));
+    const auto translations = required(web::PageTranslations::load(source, card.id));
     render::SvgOptions options;
-    options.timelineOptions.vocabulary = formatter.pictures;
+    options.timelineOptions.vocabulary = translations.pictures;
     options.palette = palette;
     options.first = excerpt.first.value > 1 ? excerpt.first : EventId{};
     options.last = excerpt.last;
@@ -234,7 +234,7 @@ void writeSvg(std::ostream& out, const session::Recording& recording,
         const EventId last(recording.trace->size());
         const auto story = explain::episodes::episodeLogOf(recording.trace, recording.states, last,
                                                            (*recording.trace)[last].at);
-        options.overview = {.vocabulary = formatter.pictures};
+        options.overview = {.vocabulary = translations.pictures};
         showInOverview(story, recording.trace->about(), *options.overview);
     }
     out << required(render::timelineSvg(recording.trace, options));

@@ -528,7 +528,7 @@ void CardEpisodeTracker::sampleRow(std::size_t number, NodeId node, EventId id, 
     const auto& row = m_rows[number];
     const auto condition = fieldPathOf(*row.card, "state");
     std::map<NodeId, Episode> found;
-    const auto checker = [&](const Value& value, NodeId subject) {
+    const auto checkValue = [&](const Value& value, NodeId subject) {
         if (value.exists() && ValueFormatter(m_cluster->about(), &value, node).holds(condition)) {
             found.emplace(subject, episodeOf(row, id, at, subject, &value));
         }
@@ -536,13 +536,13 @@ void CardEpisodeTracker::sampleRow(std::size_t number, NodeId node, EventId id, 
     if (const auto each = fieldPathOf(*row.card, "each"); each.empty()) {
         auto terms = splitAt(condition, " and ");
         terms.insert(terms.end(), row.paths.begin(), row.paths.end());
-        checker(partOfState(fields, node, terms), node);
+        checkValue(partOfState(fields, node, terms), node);
     } else {
         const auto map = fields.field(node, each);
         const auto& pairs = render::elementsOf(map.exists() ? &map : nullptr);
         for (std::size_t i = 0; i + 1 < pairs.size(); i += 2) {
             if (pairs[i].exists() && pairs[i].kind() == describe::ShapeKind::Node) {
-                checker(pairs[i + 1], pairs[i].asNode());
+                checkValue(pairs[i + 1], pairs[i].asNode());
             }
         }
     }

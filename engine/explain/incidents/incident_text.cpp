@@ -217,10 +217,10 @@ private:
         }
         const auto& episode = line.episode;
         const EpisodeFormatter narrator(episode, m_about, m_vocabulary);
-        auto formatter = narrator.formatWithoutCauses(true);
-        IncidentText::Row row{.text = std::move(formatter.title), .tone = formatter.tone};
+        auto text = narrator.formatWithoutCauses(true);
+        IncidentText::Row row{.text = std::move(text.title), .tone = text.tone};
         if (line.kind == IncidentEvent::Kind::Change) {
-            row.details = std::move(formatter.lines);
+            row.details = std::move(text.lines);
         } else if (episode.is(EpisodeType::Divergence)) { // samples of states do not know the exact
                                                           // figures
             row.text = narrator.formatPattern(

@@ -63,8 +63,9 @@ Index Committer::safeIndex() const
 
 void Committer::advanceCommit(const Moment& moment, Out& out)
 {
-    const bool checkers = isMember(self()) && (isChain() ? back() == self() : front() == self());
-    if (checkers && holdsLease(moment) && m_confirmed) {
+    const bool decidesCommits =
+        isMember(self()) && (isChain() ? back() == self() : front() == self());
+    if (decidesCommits && holdsLease(moment) && m_confirmed) {
         auto safe = safeIndex();
         for (const auto node : awaitedJoiners(moment)) {
             safe = std::min(safe, m_followers.at(node).match);
@@ -87,7 +88,7 @@ void Committer::advanceCommit(const Moment& moment, Out& out)
         m_waitsFor.insert(successor());
         return;
     }
-    if (!checkers) {
+    if (!decidesCommits) {
         return;
     }
     const bool wantsMore = waitsForMembers();

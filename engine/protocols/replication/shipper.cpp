@@ -206,7 +206,8 @@ void Shipper::onMessage(const Moment& moment, NodeId from, const Missing& missin
         index = m_starts.find(epochAt(index - 1))->second;
     }
     const bool needsSnapshot = missing.from == 0 || index < m_logStart;
-    if (admitResend(moment, from, missing, needsSnapshot ? m_logStart - 1 : index, needsSnapshot)) {
+    if (refusesResend(moment, from, missing, needsSnapshot ? m_logStart - 1 : index,
+                      needsSnapshot)) {
         out.applies("holdsAnswer");
         out.ignoresBecause("it has just sent that again");
     } else if (needsSnapshot) {
@@ -221,8 +222,8 @@ void Shipper::onMessage(const Moment& moment, NodeId from, const Missing& missin
 /// Returns true if this Missing must be ignored; otherwise records the resend and returns false.
 /// Several Missing messages for the same gap may be in flight. Each response can cause another one,
 /// so only one of them gets a response.
-bool Shipper::admitResend(const Moment& moment, NodeId from, const Missing& missing, Index gap,
-                          bool needsSnapshot)
+bool Shipper::refusesResend(const Moment& moment, NodeId from, const Missing& missing, Index gap,
+                            bool needsSnapshot)
 {
     auto& follower = m_followers[from];
     const bool goesOn =

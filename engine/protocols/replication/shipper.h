@@ -24,8 +24,8 @@ private:
     void watchCongestion(const Moment&, const Follower&, Out&);
     void openFeeds();
     void updateFeed(const Moment&, NodeId from, const Follower&);
-    [[nodiscard]] bool admitResend(const Moment&, NodeId from, const Missing&, Index gap,
-                                   bool needsSnapshot);
+    [[nodiscard]] bool refusesResend(const Moment&, NodeId from, const Missing&, Index gap,
+                                     bool needsSnapshot);
     void sendSnapshotPiece(const Moment&, NodeId to, const Missing&, Out&);
 
     kv::ImageReader& m_imageReader = m_node.m_imageReader;

@@ -263,10 +263,11 @@ std::string stateSummary(const Value& state, const describe::NodeNames& names,
         const auto& value = state.children()[i];
         const auto& held = value.held();
         const auto facet = fields[i].facet;
-        const bool message = facet == Facet::Badge || facet == Facet::WaitingFor
+        const bool isShownAsText = facet == Facet::Badge || facet == Facet::WaitingFor
             || facet == Facet::Peer || (facet == Facet::Level && isContainer(held));
-        if (!message || !stagingOf(vocabulary).showsField(fields[i].name) || value.isEmptyOptional()
-            || isEmpty(held) || std::ranges::find(without, fields[i].name) != without.end()) {
+        if (!isShownAsText || !stagingOf(vocabulary).showsField(fields[i].name)
+            || value.isEmptyOptional() || isEmpty(held)
+            || std::ranges::find(without, fields[i].name) != without.end()) {
             continue;
         }
         auto part = versionsSummary(held, names);

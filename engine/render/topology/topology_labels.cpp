@@ -38,7 +38,7 @@ void move(Rect& rect, Point by, double share)
 } // namespace
 
 std::vector<Rect> resolveLabelOverlaps(const std::vector<MovingLabel>& labels,
-                                       const std::vector<Rect>& rootCauses, double width,
+                                       const std::vector<Rect>& occupied, double width,
                                        double height)
 {
     std::vector<Rect> rects;
@@ -60,10 +60,10 @@ std::vector<Rect> resolveLabelOverlaps(const std::vector<MovingLabel>& labels,
         }
         for (std::size_t i = 0; i < rects.size(); ++i) {
             auto& rect = rects[i];
-            for (const auto& rootCause : rootCauses) {
-                const auto centre = rootCause.centre();
+            for (const auto& other : occupied) {
+                const auto centre = other.centre();
                 const auto out = separationOffset(
-                    rootCause, rect, 0, {labels[i].goal.x - centre.x, labels[i].goal.y - centre.y});
+                    other, rect, 0, {labels[i].goal.x - centre.x, labels[i].goal.y - centre.y});
                 moved = moved || out.x != 0 || out.y != 0;
                 move(rect, out, 1);
             }

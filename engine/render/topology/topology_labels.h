@@ -19,7 +19,7 @@ struct MovingLabel
 /// small move of the labels changes the result only a little, so that the eye can follow them.
 /// Labels may still overlap if space is short.
 std::vector<Rect> resolveLabelOverlaps(const std::vector<MovingLabel>&,
-                                       const std::vector<Rect>& rootCauses, double width,
+                                       const std::vector<Rect>& occupied, double width,
                                        double height);
 
 } // namespace lightcone::render

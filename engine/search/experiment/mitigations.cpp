@@ -501,7 +501,7 @@ private:
         sampleUpTo(firstFreshSeed + m_result.freshSeeds, m_share + 0.1);
         keepGaining(firstFreshSeed);
         rejectDrawbacks();
-        const auto checker = [&](MitigationCandidate& trial) {
+        const auto evaluate = [&](MitigationCandidate& trial) {
             const auto test = signTest(gainsOf(trial, firstFreshSeed), chance);
             trial.mitigation.wins = test.wins;
             trial.mitigation.losses = test.losses;
@@ -514,8 +514,8 @@ private:
             }
             trial.mitigation.meanImpact = harm / std::max(static_cast<double>(test.pairs), 1.0);
         };
-        checker(m_baseline);
-        std::ranges::for_each(m_candidates, checker);
+        evaluate(m_baseline);
+        std::ranges::for_each(m_candidates, evaluate);
     }
 
     const TimedRun& m_run;

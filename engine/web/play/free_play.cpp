@@ -202,10 +202,10 @@ private:
 
     void add(const explain::episodes::Episode& episode)
     {
-        const auto formatter = formatEpisode(episode, m_about, m_page.translations.pictures);
+        const auto text = formatEpisode(episode, m_about, m_page.translations.pictures);
         const auto focus = explain::episodes::focusOf(episode, *m_session.branch().trace);
-        addHeadline(episode.from, formatter.title, formatter.tone,
-                    focus.event ? focus.event : episode.event, formatter.lines);
+        addHeadline(episode.from, text.title, text.tone, focus.event ? focus.event : episode.event,
+                    text.lines);
     }
 
     void add(const explain::incidents::Incident& incident)

@@ -103,23 +103,23 @@ void HealthDialog::refresh()
     if (m_verdict->styleSheet() != style) {
         m_verdict->setStyleSheet(style);
     }
-    const auto message = [&](const std::string& text) {
+    const auto translated = [&](const std::string& text) {
         return common::run::ProtocolTranslations::text(health.protocol, text);
     };
     QStringList problems;
     for (const auto& problem : health.problems) {
-        problems << message(problem);
+        problems << translated(problem);
     }
     for (const auto& warning : health.warnings) {
-        problems << tr("Warning: %1").arg(message(warning));
+        problems << tr("Warning: %1").arg(translated(warning));
     }
     for (const auto& each : health.symptoms) {
         if (each.level == trace::Symptom::Level::Unwatched) {
-            problems << tr("Not monitored: %1").arg(message(each.text));
+            problems << tr("Not monitored: %1").arg(translated(each.text));
         }
     }
     for (const auto& check : health.unchecked) {
-        problems << tr("Not checked: %1").arg(message(check));
+        problems << tr("Not checked: %1").arg(translated(check));
     }
     m_problems->setText(problems.join(u'\n'));
     m_problems->setHidden(problems.isEmpty());

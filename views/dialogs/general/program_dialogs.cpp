@@ -170,15 +170,16 @@ ProgramDialog::ProgramDialog(const QString& last, const QString& samples, QWidge
 
 QLayout* ProgramDialog::makeTask()
 {
-    const auto message = [](const std::string& text) {
+    const auto translated = [](const std::string& text) {
         return common::run::ProtocolTranslations::text("program", text);
     };
-    setWindowTitle(tr("Challenge %1: %2").arg(q(m_challenge->id), message(m_challenge->title)));
-    auto* title = paragraphOf(message(m_challenge->text), this);
+    setWindowTitle(tr("Challenge %1: %2").arg(q(m_challenge->id), translated(m_challenge->title)));
+    auto* title = paragraphOf(translated(m_challenge->text), this);
     title->setProperty("kind", "lessonText");
     QStringList targets{tr("Targets:")};
     for (const auto& target : m_challenge->targets) {
-        targets << QStringLiteral("• ") + message(real::programs::targetDisplayText(target.text));
+        targets << QStringLiteral("• ")
+                + translated(real::programs::targetDisplayText(target.text));
     }
     auto* flags =
         paragraphOf(tr("Equivalent Maelstrom options: %1").arg(q(m_challenge->flags)), this);

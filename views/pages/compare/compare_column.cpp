@@ -285,24 +285,24 @@ void CompareColumn::addEpisodes()
 void CompareColumn::addEpisode(const explain::episodes::Episode& episode, std::size_t side,
                                const char* group, const explain::episodes::Episode* inOther)
 {
-    const auto formatter = explain::episodes::formatEpisode(
+    const auto text = explain::episodes::formatEpisode(
         episode, m_compared->run(side).trace().about(), m_vocabularies.at(side));
     const auto time = instantText(episode.from, side);
     QStringList lines;
     if (inOther == nullptr) {
-        std::ranges::transform(formatter.lines, std::back_inserter(lines), q);
+        std::ranges::transform(text.lines, std::back_inserter(lines), q);
     } else {
         const auto when = instantText(inOther->from, 1);
         const auto title = explain::episodes::formatEpisode(
                                *inOther, m_compared->run(1).trace().about(), m_vocabularies[1])
                                .title;
-        if (title != formatter.title) {
+        if (title != text.title) {
             lines << tr("In “%1” at %2: %3").arg(m_compared->names[1], when, q(title));
         } else if (when != time) {
             lines << tr("In “%1” at %2.").arg(m_compared->names[1], when);
         }
     }
-    addEntry(formatter.tone, q(formatter.title), time, lines.join(QLatin1Char('\n')), episode.from)
+    addEntry(text.tone, q(text.title), time, lines.join(QLatin1Char('\n')), episode.from)
         ->setObjectName(group);
 }
 

@@ -90,12 +90,11 @@ void RunOverview::reportSummary(const explain::episodes::EpisodeLog& episodeLog)
         const bool isPast = !episode.open && episode.from < fork && episode.to <= fork;
         if ((episode.kind != explain::episodes::EpisodeKind::Start && !isPast)
             || episodeLog.episodes.size() == 1) {
-            const auto formatter =
-                explain::episodes::formatEpisode(episode, m_trace->about(), words);
+            const auto text = explain::episodes::formatEpisode(episode, m_trace->about(), words);
             QStringList lines;
-            std::ranges::transform(formatter.lines, std::back_inserter(lines), q);
-            parts << (lines.isEmpty() ? q(formatter.title)
-                                      : tr("%1: %2").arg(q(formatter.title), lines.join(u' ')));
+            std::ranges::transform(text.lines, std::back_inserter(lines), q);
+            parts << (lines.isEmpty() ? q(text.title)
+                                      : tr("%1: %2").arg(q(text.title), lines.join(u' ')));
         }
     }
     emit summaryReady(parts.join(QStringLiteral(" · ")));

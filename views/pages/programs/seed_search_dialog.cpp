@@ -142,18 +142,18 @@ void SeedSearchDialog::startSearch()
 
 QString SeedSearchDialog::summaryOf(const real::programs::ShrinkResult& shrunk, bool wasRepeated)
 {
-    const auto message = [](const std::string& text) {
+    const auto translated = [](const std::string& text) {
         return common::run::ProtocolTranslations::text("program", text);
     };
     if (wasRepeated && shrunk.repeats > 0) {
         return tr("Shrunk from %1 to %2. Failed reruns at the time of the search: %3 of %4.")
-            .arg(message(shrunk.before.text()), message(shrunk.after.text()))
+            .arg(translated(shrunk.before.text()), translated(shrunk.after.text()))
             .arg(shrunk.failed)
             .arg(shrunk.repeats);
     }
     return tr("Shrunk from %1 to %2. %3")
-        .arg(message(shrunk.before.text()), message(shrunk.after.text()),
-             message(shrunk.failureRateText()));
+        .arg(translated(shrunk.before.text()), translated(shrunk.after.text()),
+             translated(shrunk.failureRateText()));
 }
 
 void SeedSearchDialog::finishSearch(const Result<real::programs::SeedSearchResult>& result)

@@ -43,9 +43,9 @@ protected:
         painter.setPen(Qt::NoPen);
         const double room = width() - minimum * static_cast<double>(story->segmentGroups.size());
         double x = 0;
-        for (const auto& stage : story->segmentGroups) {
-            const double part = minimum + room * stage.length() / story->latency;
-            painter.setBrush(m_theme.colorOf(explain::episodes::colorOf(stage), 0.6));
+        for (const auto& group : story->segmentGroups) {
+            const double part = minimum + room * group.length() / story->latency;
+            painter.setBrush(m_theme.colorOf(explain::episodes::colorOf(group), 0.6));
             painter.drawRoundedRect(QRectF(x, 0, part - 1, height()), 2, 2);
             x += part;
         }
@@ -149,14 +149,14 @@ QString RequestDetails::segmentsHtml() const
     const auto now = m_run.cursor().instant();
     QString rows;
     for (std::size_t i = 0; i < m_request->segmentGroups.size(); ++i) {
-        const auto& stage = m_request->segmentGroups[i];
+        const auto& group = m_request->segmentGroups[i];
         const auto& part = m_requestText.segmentGroups[i];
-        const double shade = now >= stage.from && now < stage.to ? 0.12 : 0;
+        const double shade = now >= group.from && now < group.to ? 0.12 : 0;
         rows += QStringLiteral("<tr bgcolor=\"%1\"><td align=right style=\"white-space:nowrap\">%2"
                                "</td><td width=\"100%\">%3</td></tr>")
                     .arg(m_theme.colorOf(ColorRole::Calm, shade).name(QColor::HexArgb),
                          link(QStringLiteral("passage:%1").arg(i), q(part.time),
-                              explain::episodes::colorOf(stage)),
+                              explain::episodes::colorOf(group)),
                          htmlOf(part));
     }
     return QStringLiteral("<table cellspacing=0 cellpadding=4>%1</table>").arg(rows);

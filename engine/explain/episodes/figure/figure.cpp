@@ -76,9 +76,9 @@ std::optional<RequestSelector> witnessOf(const Episode& episode, const trace::Tr
 Figure figureOf(const RequestExplanation& story, const trace::Trace& trace,
                 const render::Vocabulary& vocabulary)
 {
-    const auto formatter = formatRequest(story, trace, vocabulary);
-    Figure figure{formatter.title,
-                  {{formatter.outcome, {}, formatter.color}, {formatter.remarks}},
+    const auto text = formatRequest(story, trace, vocabulary);
+    Figure figure{text.title,
+                  {{text.outcome, {}, text.color}, {text.remarks}},
                   render::sequenceDiagramOf(trace, story.diagramEvents, vocabulary)};
     std::set<EventId> linked;
     const auto add = [&](RequestText::Paragraph part, render::ColorRole color) {
@@ -88,11 +88,11 @@ Figure figureOf(const RequestExplanation& story, const trace::Trace& trace,
         figure.lines.push_back({part.text, part.time, color});
     };
     addFaultsOfProtocol(figure.diagram, story, trace, vocabulary);
-    add(formatter.failure, render::ColorRole::Text);
-    for (std::size_t i = 0; i < formatter.segmentGroups.size(); ++i) {
-        add(formatter.segmentGroups[i], colorOf(story.segmentGroups.at(i)));
+    add(text.failure, render::ColorRole::Text);
+    for (std::size_t i = 0; i < text.segmentGroups.size(); ++i) {
+        add(text.segmentGroups[i], colorOf(story.segmentGroups.at(i)));
     }
-    figure.lines.push_back({formatter.similar});
+    figure.lines.push_back({text.similar});
     return withKeyOfGuesses(std::move(figure), vocabulary);
 }
 
@@ -102,14 +102,14 @@ Figure figureOf(const Episode& episode, const EpisodeFinder& finder, const trace
     const auto& about = trace.about();
     const auto pick = witnessOf(episode, trace);
     const auto witness = pick ? finder.explainRequest(*pick, now) : nullptr;
-    const auto formatter = formatEpisode(episode, about, vocabulary);
+    const auto text = formatEpisode(episode, about, vocabulary);
     const auto when = boost::replace_all_copy(instantText(episode.from, about), " ", "\u00A0");
     Figure figure{
-        formatter.title + (when.empty() ? "" : " · " + when),
+        text.title + (when.empty() ? "" : " · " + when),
         {},
         render::sequenceDiagramOf(
             trace, sequenceEventsOf(episode, witness.get(), trace, finder.size()), vocabulary)};
-    for (const auto& line : formatter.lines) {
+    for (const auto& line : text.lines) {
         figure.lines.push_back({line});
     }
     if (witness) {

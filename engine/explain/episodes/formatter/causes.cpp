@@ -155,8 +155,8 @@ std::string EpisodeFormatter::causeClause(const analysis::requests::CauseChain& 
     for (const auto* list : {&cause.waits, &cause.beliefs}) {
         for (auto each : *list) {
             std::erase(each.peers, waits.empty() ? NodeId{} : waits.back().node);
-            const auto isText = [&](const RootCause& one) { return one.evidence == each.step; };
-            if (cause.isOperatorAction(each) && std::erase_if(rootCauses, isText) > 0) {
+            const auto isOfStep = [&](const RootCause& one) { return one.evidence == each.step; };
+            if (cause.isOperatorAction(each) && std::erase_if(rootCauses, isOfStep) > 0) {
                 extend(why, "{one}, and {other}", causeClause(each));
             } else if (list == &cause.beliefs && !each.peers.empty()) {
                 extend(beliefs, "{one}, {other}", std::exchange(lastBelief, causeClause(each)));

@@ -189,26 +189,26 @@ EpisodeText EpisodeFormatter::formatWithoutCauses(bool isNested) const
 
 EpisodeText EpisodeFormatter::formatWithCauses() const
 {
-    auto formatter = formatWithoutCauses(false);
+    auto text = formatWithoutCauses(false);
     if (auto why = triggerText(); !why.empty()) {
-        formatter.lines.insert(formatter.lines.begin(), std::move(why));
-        return formatter;
+        text.lines.insert(text.lines.begin(), std::move(why));
+        return text;
     }
     const auto line = reasonSentence();
     const bool needsCause = m_episode.kind == EpisodeKind::Election
         ? !m_episode.logged && !is(EpisodeType::Rival)
             && (m_episode.formerLeader || is(EpisodeType::StepDown))
         : m_episode.kind == EpisodeKind::LostWrite || is(EpisodeType::Lag)
-            || (m_episode.kind == EpisodeKind::Outage && formatter.lines.empty());
+            || (m_episode.kind == EpisodeKind::Outage && text.lines.empty());
     if (!line.empty()) {
-        formatter.lines.push_back(line);
+        text.lines.push_back(line);
     }
     if (!m_episode.timeByNode.empty()) {
-        formatter.lines.push_back(timeByNodeText());
+        text.lines.push_back(timeByNodeText());
     } else if (line.empty() && needsCause && !m_episode.follows && valueOf("cause").empty()) {
-        formatter.lines.push_back(formatPattern("The cause is not known."));
+        text.lines.push_back(formatPattern("The cause is not known."));
     }
-    return formatter;
+    return text;
 }
 
 std::vector<std::string> EpisodeFormatter::nestedLines(const Episode& parent) const
@@ -221,15 +221,15 @@ std::vector<std::string> EpisodeFormatter::nestedLines(const Episode& parent) co
         || (is(EpisodeType::Backlog) && !m_episode.open && has(EpisodeType::Slow))) {
         return {};
     }
-    auto formatter = formatWithoutCauses(true);
-    auto lines = std::move(formatter.lines);
+    auto text = formatWithoutCauses(true);
+    auto lines = std::move(text.lines);
     const bool hasFailed = failuresIn(m_episode.impact) > 0 && !is(EpisodeType::Outage);
     // The first answer's reason need not be that of most, and their cause follows.
     if (hasFailed && m_episode.count > 1 && m_episode.follows
         && !m_about.card.pictures.waits.empty()) {
         lines.clear();
     }
-    lines.insert(lines.begin(), asSentence(formatter.title));
+    lines.insert(lines.begin(), asSentence(text.title));
     if (hasFailed && m_episode.impact.latency > Duration::zero()) {
         lines.front() = formatPattern(
             m_episode.count == 1 ? "{sentence} The request took {time}."

@@ -34,34 +34,35 @@ EpisodeText EpisodeFormatter::formatFault() const
                 {},
                 describe::Tone::Bad};
     }
-    auto formatter = is(EpisodeType::Partition) || is(EpisodeType::Cut) ? formatCut()
+    auto description = is(EpisodeType::Partition) || is(EpisodeType::Cut) ? formatCut()
         : m_episode.is(EpisodeType::Link, EpisodeType::Network, EpisodeType::Clock,
                        EpisodeType::Disk, EpisodeType::Cpu, EpisodeType::Rule)
         ? formatCondition()
         : EpisodeText{lifecycleTitle()};
     if (!m_episode.text.empty() && m_episode.text != trace::silentNote
         && (is(EpisodeType::Silence) || is(EpisodeType::Crash) || is(EpisodeType::Pause))) {
-        formatter.lines.push_back(is(EpisodeType::Silence) ? asSentence(render::noteWithNodeName(
-                                      m_about, hasOneNode() ? m_episode.nodes.front() : NodeId{},
-                                      m_episode.text, formatPattern("{text}")))
-                                                           : formatPattern("From its log: {text}"));
+        description.lines.push_back(
+            is(EpisodeType::Silence) ? asSentence(
+                render::noteWithNodeName(m_about, hasOneNode() ? m_episode.nodes.front() : NodeId{},
+                                         m_episode.text, formatPattern("{text}")))
+                                     : formatPattern("From its log: {text}"));
     }
     if (!valueOf("within").empty()) {
-        formatter.lines.push_back(formatPattern("The actual time may be up to {within} later."));
+        description.lines.push_back(formatPattern("The actual time may be up to {within} later."));
     }
     if (is(EpisodeType::Stop) && !m_episode.text.empty()
         && !trace::capabilitiesOf(m_about).readsLines) {
-        formatter.lines.push_back(asSentence(formatPattern("The reason: {text}")));
+        description.lines.push_back(asSentence(formatPattern("The reason: {text}")));
     }
     if (const auto& healed = m_episode.healed; !healed.empty()) {
-        formatter.lines.push_back(formatPattern(
+        description.lines.push_back(formatPattern(
             healed.size() == 1 ? "This also healed the link between {who}."
                                : "This also healed {number} cut links.",
             {{"who", joinNodeNames(std::array{healed.front().first, healed.front().second})},
              {"number", render::withThousandsSeparators(healed.size())}}));
     }
-    formatter.tone = describe::Tone::Bad;
-    return formatter;
+    description.tone = describe::Tone::Bad;
+    return description;
 }
 
 std::string EpisodeFormatter::lifecycleTitle() const

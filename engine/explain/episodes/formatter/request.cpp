@@ -34,47 +34,47 @@ public:
     [[nodiscard]] RequestText formatAll() const
     {
         using render::ColorRole;
-        RequestText formatter{analysis::requests::nameOf(m_request.id, m_about) + ": "
-                                  + render::labelOf(m_trace, m_request.begin, m_vocabulary).text,
-                              outcome(),
-                              m_explanation.wentWrong()  ? ColorRole::Bad
-                                  : m_explanation.isSlow ? ColorRole::Cursor
-                                  : m_request.isOpen()   ? ColorRole::Muted
-                                                         : ColorRole::Good,
-                              remarks()};
+        RequestText text{analysis::requests::nameOf(m_request.id, m_about) + ": "
+                             + render::labelOf(m_trace, m_request.begin, m_vocabulary).text,
+                         outcome(),
+                         m_explanation.wentWrong()  ? ColorRole::Bad
+                             : m_explanation.isSlow ? ColorRole::Cursor
+                             : m_request.isOpen()   ? ColorRole::Muted
+                                                    : ColorRole::Good,
+                         remarks()};
         if (m_explanation.wentWrong()) {
             const auto why = clause(m_explanation.failure);
             // Why its client asked that node, and did not wait longer, is not known.
             const bool wasGivenUp = m_request.outcome == analysis::requests::Outcome::Unknown;
-            formatter.failure = {{},
-                                 formatPattern(why.empty()      ? "The cause is not known."
-                                                   : wasGivenUp ? "Meanwhile, {text}."
-                                                                : "The cause: {text}.",
-                                               {{"text", why}}),
-                                 linksTo(m_explanation.failure ? m_explanation.failure->faults
-                                                               : analysis::requests::FaultIds{})};
-            addSequel(formatter.failure);
-            addRefusal(formatter.failure);
+            text.failure = {{},
+                            formatPattern(why.empty()      ? "The cause is not known."
+                                              : wasGivenUp ? "Meanwhile, {text}."
+                                                           : "The cause: {text}.",
+                                          {{"text", why}}),
+                            linksTo(m_explanation.failure ? m_explanation.failure->faults
+                                                          : analysis::requests::FaultIds{})};
+            addSequel(text.failure);
+            addRefusal(text.failure);
         }
         analysis::requests::FaultIds linked;
-        for (const auto& stage : m_explanation.segmentGroups) {
-            auto faults = stage.faults;
+        for (const auto& group : m_explanation.segmentGroups) {
+            auto faults = group.faults;
             std::erase_if(faults,
                           [&](EventId each) { return std::ranges::count(linked, each) > 0; });
             analysis::requests::addFaults(linked, faults);
-            formatter.segmentGroups.push_back(
-                {trace::durationText(stage.length()), textOf(stage), linksTo(faults)});
+            text.segmentGroups.push_back(
+                {trace::durationText(group.length()), textOf(group), linksTo(faults)});
         }
         if (m_explanation.similarCount > 0) {
-            formatter.similar = formatPattern(
+            text.similar = formatPattern(
                 m_explanation.sequel ? "{number} more timed out after the same waits."
                     : m_explanation.similarCount == 1 ? "1 more request ended like this."
                                                       : "{number} more requests ended like this.",
                 {{"number", render::withThousandsSeparators(m_explanation.similarCount)}});
         }
-        formatter.mainFault =
+        text.mainFault =
             m_explanation.faults.empty() ? "" : titleOf(m_explanation.faults.front().second);
-        return formatter;
+        return text;
     }
 
 private:

@@ -145,9 +145,9 @@ void addAhead(RequestQueueWait& stay, const trace::Trace& trace, EventId last)
 void nameFaults(RequestExplanation& story, const std::vector<Episode>& findings)
 {
     std::map<EventId, Duration> weights;
-    for (const auto& stage : story.segmentGroups) {
-        for (const auto fault : stage.faults) {
-            weights[fault] += stage.length();
+    for (const auto& group : story.segmentGroups) {
+        for (const auto fault : group.faults) {
+            weights[fault] += group.length();
         }
     }
     for (const auto fault :
@@ -244,8 +244,8 @@ void setIdleTriesAside(render::SequenceEvents& diagram, const RequestExplanation
         }
     }
     // A try that the story blames is no idle one.
-    for (const auto& stage : story.segmentGroups) {
-        if (const auto& cause = stage.main.cause; cause && !cause->waits.empty()) {
+    for (const auto& group : story.segmentGroups) {
+        if (const auto& cause = group.main.cause; cause && !cause->waits.empty()) {
             idle.erase(cause->waits.front().step);
         }
     }
@@ -266,12 +266,12 @@ render::SequenceEvents diagramEventsOfRequest(const RequestExplanation& story,
         return trace[id].kind == EventKind::Note || trace[id].kind == EventKind::Deliver;
     });
     setIdleTriesAside(diagram, story, trace);
-    for (const auto& stage : story.segmentGroups) {
-        const auto& cause = stage.main.cause;
-        if (stage.kind != SegmentGroup::Kind::Routine) {
-            diagram.waits.push_back({stage.from, stage.to, colorOf(stage)});
+    for (const auto& group : story.segmentGroups) {
+        const auto& cause = group.main.cause;
+        if (group.kind != SegmentGroup::Kind::Routine) {
+            diagram.waits.push_back({group.from, group.to, colorOf(group)});
         }
-        if (stage.kind == SegmentGroup::Kind::Hindered) {
+        if (group.kind == SegmentGroup::Kind::Hindered) {
             for (const auto& rootCause : cause->rootCauses) {
                 addNode(diagram.nodes, rootCause.peer ? NodeId{} : rootCause.node);
             }

@@ -45,13 +45,13 @@ node::PayloadPtr payloadOf(const LoggedEpisode& logged, const trace::RunInfo& ab
                                  describe::shapeOf<trace::Logged>(), describe::Facet::Detail});
         return std::make_shared<const describe::Shape>(std::move(record));
     }();
-    auto formatter = formatEpisode(episodeOfLines(logged), about, {});
-    for (const auto& sentence : formatter.lines) {
-        formatter.title += "\n" + sentence;
+    auto text = formatEpisode(episodeOfLines(logged), about, {});
+    for (const auto& sentence : text.lines) {
+        text.title += "\n" + sentence;
     }
     Bytes bytes;
     ByteWriter writer(bytes);
-    describe::encode(formatter.title, writer);
+    describe::encode(text.title, writer);
     describe::encode(logged, writer);
     describe::encode(line, writer);
     return node::recordedPayload(shape, std::move(bytes)).value();

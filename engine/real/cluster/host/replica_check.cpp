@@ -223,10 +223,10 @@ std::string ReplicaCheck::whyOutvoted(const node::Node& node) const
         for (const auto& digest : peer.differing) {
             const auto voters = node::rescueOf(*m_protocol).positionOf(node, false).members;
             std::vector<std::string> agreeing;
-            for (const auto& [other, text] : m_peers) {
+            for (const auto& [other, peerReport] : m_peers) {
                 if (std::ranges::count(voters, other) != 0
-                    && std::ranges::count(text.differing, digest) != 0) {
-                    agreeing.push_back(text.name);
+                    && std::ranges::count(peerReport.differing, digest) != 0) {
+                    agreeing.push_back(peerReport.name);
                 }
             }
             if (2 * agreeing.size() > voters.size()) {

@@ -55,8 +55,8 @@ bool LiveSource::updatePolls(bool isLookedAt)
         handleMonitorReport();
     }
     const auto lag = replayLag();
-    if (const Duration text = std::chrono::floor<std::chrono::seconds>(lag);
-        std::exchange(m_following.lag, text) != text) {
+    if (const Duration shownLag = std::chrono::floor<std::chrono::seconds>(lag);
+        std::exchange(m_following.lag, shownLag) != shownLag) {
         invalidate();
     }
     if (m_pollingFallback && (m_polled || !isLookedAt)) {

@@ -136,24 +136,24 @@ public:
     {
         auto& member = of(id);
         auto& state = member.state;
-        auto text = describe::fromValue<State>(value).value();
+        auto reported = describe::fromValue<State>(value).value();
         const bool isNewer =
-            text.term > state.term || (text.term == state.term && asked > member.changedAt);
+            reported.term > state.term || (reported.term == state.term && asked > member.changedAt);
         if (!isNewer) {
-            text.role = state.role;
-            text.term = state.term;
-            text.votedFor = state.votedFor;
-            text.leader = state.leader;
+            reported.role = state.role;
+            reported.term = state.term;
+            reported.votedFor = state.votedFor;
+            reported.leader = state.leader;
         }
-        if (text.role == state.role && text.term == state.term) {
-            text.votes = state.votes;
-        } else if (text.role == Role::Candidate || text.role == Role::PreCandidate) {
-            text.votes = {id};
+        if (reported.role == state.role && reported.term == state.term) {
+            reported.votes = state.votes;
+        } else if (reported.role == Role::Candidate || reported.role == Role::PreCandidate) {
+            reported.votes = {id};
         }
-        member.led = text.role == Role::Leader ? text.term : member.led;
-        mergeProgress(text, state);
-        text.commitIndex = std::max(text.commitIndex, state.commitIndex);
-        state = std::move(text);
+        member.led = reported.role == Role::Leader ? reported.term : member.led;
+        mergeProgress(reported, state);
+        reported.commitIndex = std::max(reported.commitIndex, state.commitIndex);
+        state = std::move(reported);
         if (isMember(state.leader) && state.leader != id
             && of(state.leader).state.term == state.term) {
             copyLog(member, of(state.leader), state.commitIndex);

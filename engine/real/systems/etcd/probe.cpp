@@ -147,9 +147,9 @@ private:
             finish(answer.failure);
             return;
         }
-        auto text = parseJsonOrNull(answer.body);
-        if (answer.status == 200 && jsonAt(text, "header").is_object()) {
-            keep(which, std::move(text));
+        auto body = parseJsonOrNull(answer.body);
+        if (answer.status == 200 && jsonAt(body, "header").is_object()) {
+            keep(which, std::move(body));
         } else if (errorContainsAny(
                        answer,
                        {"user name is empty", "invalid auth token", "revision of auth store"})
@@ -211,8 +211,8 @@ private:
 
     void takeToken(Call which, const HttpClient::Response& answer)
     {
-        const auto text = parseJsonOrNull(answer.body);
-        const auto token = jsonString(jsonAt(text, "token"));
+        const auto body = parseJsonOrNull(answer.body);
+        const auto token = jsonString(jsonAt(body, "token"));
         const bool fitsAHeader = !token.empty()
             && std::ranges::all_of(token, [](char c) { return c > ' ' && c <= '~'; });
         const bool isUndecided = answer.status == 0 || answer.status >= 500;

@@ -45,10 +45,10 @@ std::optional<std::uint64_t> inodeByNetlink(std::uint16_t from, std::uint16_t to
         nlmsghdr head;
         inet_diag_msg body;
     } answer{};
-    const bool reported = link.isOpen() && ::send(link.number(), &request, sizeof request, 0) > 0
+    const bool isSent = link.isOpen() && ::send(link.number(), &request, sizeof request, 0) > 0
         && ::recv(link.number(), &answer, sizeof answer, MSG_DONTWAIT) == sizeof answer
         && answer.head.nlmsg_type == SOCK_DIAG_BY_FAMILY;
-    return reported ? std::optional<std::uint64_t>(answer.body.idiag_inode) : std::nullopt;
+    return isSent ? std::optional<std::uint64_t>(answer.body.idiag_inode) : std::nullopt;
 }
 
 /// Reads the table of all sockets, which takes milliseconds.

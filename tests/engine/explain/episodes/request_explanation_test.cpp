@@ -94,8 +94,8 @@ TEST_P(RequestStories, AddUpAndNameTheFaultsThatTheAnalysisBlames)
         SCOPED_TRACE(run.text(story));
         EXPECT_LE(story.segmentGroups.size(), maxSegmentGroups);
         auto reached = request.submittedAt;
-        for (const auto& stage : story.segmentGroups) {
-            EXPECT_EQ(stage.from, std::exchange(reached, stage.to));
+        for (const auto& group : story.segmentGroups) {
+            EXPECT_EQ(group.from, std::exchange(reached, group.to));
         }
         EXPECT_EQ(reached, request.ended);
         for (const auto fault : facts.impactOf(request, {}).faults()) {
@@ -444,9 +444,9 @@ TEST(AStoryOfNewRun, TellsWhatWasBelievedWhenItJoinedAnOldQueue)
 {
     const NewRunStories run("load_balancer", {"cut lb1 b4", "crash b1", "heal", "restart b1"});
     const auto story = run.tell({.name = "c37#2"});
-    for (const auto& stage : story.segmentGroups) {
-        if (stage.kind == SegmentGroup::Kind::Hindered) {
-            EXPECT_THAT(causeText(*stage.main.cause, run.trace->about(), {}),
+    for (const auto& group : story.segmentGroups) {
+        if (group.kind == SegmentGroup::Kind::Hindered) {
+            EXPECT_THAT(causeText(*group.main.cause, run.trace->about(), {}),
                         HasSubstr("b1 and b4 had been marked down"));
         }
     }

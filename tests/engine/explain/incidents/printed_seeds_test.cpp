@@ -69,10 +69,10 @@ std::size_t wordsOfStory(const ReportedRun& run)
                             fmt::join(formatClusterStatus(run.story, about, {}), " "));
     for (const auto& entry : run.outline.entries) {
         const auto* episode = std::get_if<episodes::Episode>(&entry);
-        const auto formatter = episode != nullptr
+        const auto description = episode != nullptr
             ? formatEpisode(*episode, about, {})
             : episodes::EpisodeText{run.printed(std::get<Incident>(entry), nullptr, false)};
-        text += fmt::format(" {} {}", formatter.title, fmt::join(formatter.lines, " "));
+        text += fmt::format(" {} {}", description.title, fmt::join(description.lines, " "));
     }
     static const std::regex time("\n +[0-9.]+ s  ");
     return wordsIn(std::regex_replace(text, time, " "));

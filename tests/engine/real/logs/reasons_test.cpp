@@ -249,9 +249,8 @@ TEST(ElectionReasons, TheStoryTellsEachSummaryOnceInTheSameWords)
     for (const auto& each :
          explain::episodes::episodeLogOf(trace, etcd.run.states, EventId(trace->size()), {})
              .episodes) {
-        const auto formatter = explain::episodes::formatEpisode(each, trace->about(), {});
-        reported.push_back(
-            fmt::format("{}\n{}", formatter.title, fmt::join(formatter.lines, "\n")));
+        const auto text = explain::episodes::formatEpisode(each, trace->about(), {});
+        reported.push_back(fmt::format("{}\n{}", text.title, fmt::join(text.lines, "\n")));
     }
     EXPECT_EQ(reported.size(), 2U);
     EXPECT_EQ(reported, etcd.summaries());

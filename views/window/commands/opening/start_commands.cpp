@@ -31,20 +31,20 @@ pages::start::LessonPathInfo pathOfChallenges(const Settings& settings)
     if (!module) {
         return path;
     }
-    const auto message = [](const std::string& text) {
+    const auto translated = [](const std::string& text) {
         return common::run::ProtocolTranslations::text("program", text);
     };
     for (const auto& each : (*module)->challenges()) {
         const auto id = q(each.id);
-        path.lessons.push_back({id + QStringLiteral(" · ") + message(each.title),
-                                message(each.text),
+        path.lessons.push_back({id + QStringLiteral(" · ") + translated(each.title),
+                                translated(each.text),
                                 challengeMark + id,
                                 0,
                                 settings.hasSolved(id),
                                 false,
                                 {},
                                 q(each.title),
-                                message(each.text)});
+                                translated(each.text)});
     }
     return path;
 }

@@ -8,7 +8,7 @@ std::string whyNotDone(const OperationResult& result)
     if (const auto* refusal = node::payloadIf<node::Refusal>(result.body.get())) {
         return printable(refusal->reason);
     }
-    return result.by ? "the node has sent it to another one" : "no node answered in time";
+    return result.by ? "the node redirected the request" : "no node responded in time";
 }
 
 } // namespace lightcone::real::cluster

@@ -3,14 +3,20 @@
 #include "tests/views/window/real_window.h"
 #include "views/common/run/error_text.h"
 #include "views/common/run/protocol_translations.h"
+#include "views/dialogs/connect/connect_dialog.h"
 #include "views/pages/start/new_run_dialog.h"
 #include "views/panels/editor/scenario_pane.h"
+#include "views/panels/topology/topology.h"
 #include "views/window/stage/filter_bar.h"
 
+#include <QApplication>
+#include <QFormLayout>
+#include <QInputDialog>
 #include <QListWidget>
 #include <QPlainTextEdit>
 #include <QSignalSpy>
 #include <QTest>
+#include <QTimer>
 
 #include <gmock/gmock.h>
 
@@ -74,6 +80,50 @@ TEST_F(ChineseErrorsInTheWindow, NewRunShowsTheRangeAtTheField)
     EXPECT_THAT(dialog.settingsTable().item(1, 2)->text().toStdString(), HasSubstr("应为：时长"));
     EXPECT_EQ(dialog.settingsTable().currentRow(), 1);
     EXPECT_EQ(expected.count(), 0);
+}
+
+TEST_F(ChineseErrorsInTheWindow, TheRequestPromptStaysOpen)
+{
+    const QSignalSpy banners(&run(), &common::run::RunView::actFailed);
+    QString error;
+    QTimer typist;
+    QObject::connect(&typist, &QTimer::timeout, &typist, [&] {
+        if (auto* dialog = qobject_cast<QInputDialog*>(QApplication::activeModalWidget())) {
+            dialog->setTextValue("ptu x 1");
+            dialog->accept();
+            EXPECT_TRUE(dialog->isVisible());
+            const auto* label = dialog->findChild<QLabel*>("fieldError");
+            error = label != nullptr ? label->text() : QString();
+            dialog->reject();
+        }
+    });
+    typist.start(1);
+    emit window().findChild<panels::topology::Topology*>()->requestDialogRequested(NodeId(1));
+    EXPECT_THAT(error.toStdString(), HasSubstr("“ptu”"));
+    EXPECT_EQ(banners.count(), 0);
+}
+
+TEST_F(ChineseErrorsInTheWindow, TheConnectDialogShowsThemAtTheField)
+{
+    window().actions()["connect"]->trigger();
+    const auto* dialog = window().findChild<dialogs::connect::ConnectDialog*>();
+    ASSERT_NE(dialog, nullptr);
+    auto* addresses = dialog->findChild<QLineEdit*>("addresses");
+    addresses->setText("127.0.0.1:99999");
+    EXPECT_THAT(addresses->accessibleDescription().toStdString(), HasSubstr("应为："));
+
+    // The file's field shares its row with a button, and the error belongs below that row.
+    auto* file = dialog->findChild<QLineEdit*>("file");
+    file->setText("/nowhere/cluster.toml");
+    EXPECT_FALSE(addresses->property("wrong").toBool());
+    const auto* form = qobject_cast<QFormLayout*>(addresses->parentWidget()->layout());
+    const auto* label = dialog->findChild<QLabel*>("fieldError");
+    ASSERT_NE(label, nullptr);
+    EXPECT_EQ(form->itemAt(1, QFormLayout::FieldRole)->widget(), label);
+
+    file->clear();
+    addresses->setText("127.0.0.1:7201");
+    EXPECT_EQ(dialog->findChild<QLabel*>("fieldError"), nullptr);
 }
 
 TEST_F(ChineseErrorsInTheWindow, TheFilterShowsThem)

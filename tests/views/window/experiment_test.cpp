@@ -117,7 +117,7 @@ TEST_F(Experiments, AreChangedSavedAndOpened)
     QTest::keyClicks(values, ",");
     QTest::keyClick(values, Qt::Key_Return);
     ASSERT_TRUE(waitUntil([&] { return page()->isUpToDate(); }));
-    EXPECT_THAT(text("alarm"), HasSubstr("expected comma-separated values"));
+    EXPECT_THAT(text("fieldError"), HasSubstr("expected comma-separated values"));
 
     window().open(folder.filePath("b.scenario"));
     stopAfter(64);

@@ -297,7 +297,7 @@ TEST_F(RealNodes, ATriggerKeepsAFileAndACrashIsOfferedAgain)
         dialog->findChild<QPushButton*>("set")->click();
     };
     set("n1.trem > 0");
-    EXPECT_TRUE(dialog->findChild<QLabel*>("status")->text().contains("trem"));
+    EXPECT_TRUE(dialog->findChild<QLabel*>("fieldError")->text().contains("trem"));
     set("n1.term > 0");
     const auto* watch = dialogs::connect::watchOf(run);
     ASSERT_TRUE(

@@ -4,6 +4,7 @@
 #include "views/common/run/error_text.h"
 
 #include <QBoxLayout>
+#include <QComboBox>
 #include <QFormLayout>
 #include <QInputDialog>
 #include <QLabel>
@@ -37,13 +38,24 @@ QLabel* addErrorLabel(QWidget& field)
     label->setMinimumWidth(1); // a very long word must not widen the form
     QObject::connect(&field, &QObject::destroyed, label, &QObject::deleteLater);
     auto* layout = layoutContaining(field);
+    int index = layout != nullptr ? layout->indexOf(&field) : 0;
+    // If the field shares a row with a button, the label goes below that row.
+    if (auto* line = qobject_cast<QHBoxLayout*>(layout)) {
+        if (auto* outer = qobject_cast<QLayout*>(line->parent())) {
+            layout = outer;
+            index = outer->indexOf(line);
+        } else {
+            layout = layoutContaining(*line->parentWidget());
+            index = layout != nullptr ? layout->indexOf(line->parentWidget()) : 0;
+        }
+    }
     if (auto* form = qobject_cast<QFormLayout*>(layout)) {
         int row = 0;
         QFormLayout::ItemRole role{};
-        form->getWidgetPosition(&field, &row, &role);
+        form->getItemPosition(index, &row, &role);
         form->insertRow(row + 1, QString(), label);
     } else if (auto* column = qobject_cast<QBoxLayout*>(layout)) {
-        column->insertWidget(column->indexOf(&field) + 1, label);
+        column->insertWidget(index + 1, label);
     }
     label->show();
     return label;
@@ -61,8 +73,9 @@ void removeErrorLabel(QLabel* label)
 class ValidatingInputDialog final : public QInputDialog
 {
 public:
-    ValidatingInputDialog(QWidget* parent, TextCheck check)
+    ValidatingInputDialog(QWidget* parent, std::string protocol, TextCheck check)
         : QInputDialog(parent)
+        , m_protocol(std::move(protocol))
         , m_check(std::move(check))
     {
     }
@@ -73,15 +86,36 @@ public:
         const auto error = result == Accepted && !text.empty() ? m_check(text) : std::nullopt;
         if (!error) {
             QInputDialog::done(result);
-        } else if (auto* field = findChild<QLineEdit*>()) {
-            setFieldError(*field, errorMessage(*error));
+        } else if (auto* field = inputField()) {
+            setFieldError(*field, errorMessage(*error, m_protocol));
             field->setFocus();
         }
     }
 
 private:
+    [[nodiscard]] QWidget* inputField() const
+    {
+        if (comboBoxItems().isEmpty()) {
+            return findChild<QLineEdit*>();
+        }
+        return findChild<QComboBox*>();
+    }
+
+    std::string m_protocol;
     TextCheck m_check;
 };
+
+/// Runs and deletes the dialog. The parent, and the dialog with it, may be deleted meanwhile.
+QString acceptedText(const QPointer<QInputDialog>& dialog, const QString& title,
+                     const QString& label)
+{
+    dialog->setWindowTitle(title);
+    dialog->setLabelText(label);
+    const bool accepted = dialog->exec() == QDialog::Accepted;
+    auto text = accepted && dialog ? dialog->textValue().trimmed() : QString();
+    delete dialog.data();
+    return text;
+}
 
 } // namespace
 
@@ -108,15 +142,22 @@ void setFieldError(QWidget& field, const QString& message)
 QString askValidText(QWidget* parent, const QString& title, const QString& label,
                      const QString& proposal, const TextCheck& check)
 {
-    // The parent, and the dialog with it, may be deleted while the dialog is open.
-    const QPointer<QInputDialog> dialog = new ValidatingInputDialog(parent, check);
-    dialog->setWindowTitle(title);
-    dialog->setLabelText(label);
+    auto* dialog = new ValidatingInputDialog(parent, {}, check);
     dialog->setTextValue(proposal);
-    const bool accepted = dialog->exec() == QDialog::Accepted;
-    auto text = accepted && dialog ? dialog->textValue().trimmed() : QString();
-    delete dialog.data();
-    return text;
+    return acceptedText(dialog, title, label);
+}
+
+QString askValidItem(QWidget* parent, const QString& title, const QString& label,
+                     const QStringList& proposals, const std::string& protocol,
+                     const TextCheck& check)
+{
+    auto* dialog = new ValidatingInputDialog(parent, protocol, check);
+    if (!proposals.isEmpty()) {
+        dialog->setComboBoxItems(proposals);
+        dialog->setComboBoxEditable(true);
+    }
+    dialog->setTextValue(proposals.value(0));
+    return acceptedText(dialog, title, label);
 }
 
 QString askDuration(QWidget* parent, const QString& title, const QString& label,

@@ -3,6 +3,7 @@
 #include "engine/core/error.h"
 
 #include <QString>
+#include <QStringList>
 
 #include <functional>
 #include <optional>
@@ -29,6 +30,11 @@ std::optional<Error> errorOf(const Result<T>& result)
 /// text. Returns the trimmed text, which is empty if the user cancels.
 QString askValidText(QWidget* parent, const QString& title, const QString& label,
                      const QString& proposal, const TextCheck& check);
+
+/// Like askValidText(), with a list of proposals. `protocol` adds that protocol's translations.
+QString askValidItem(QWidget* parent, const QString& title, const QString& label,
+                     const QStringList& proposals, const std::string& protocol,
+                     const TextCheck& check);
 
 /// Calls askValidText() for a duration such as 20ms.
 QString askDuration(QWidget* parent, const QString& title, const QString& label,

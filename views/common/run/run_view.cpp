@@ -424,16 +424,23 @@ std::optional<std::string> RunView::whyCannotAct(const std::string& line, EventI
 
 void RunView::act(const std::string& line, EventId at)
 {
-    if (!m_session) {
-        return;
-    }
-    if (const auto done = m_session->act(line, at); !done) {
+    if (const auto done = tryAct(line, at); !done) {
         emit actFailed(
             errorMessage(done.error(), trace() ? trace()->about().card.id : std::string()));
-    } else {
+    }
+}
+
+Result<void> RunView::tryAct(const std::string& line, EventId at)
+{
+    if (!m_session) {
+        return {};
+    }
+    auto done = m_session->act(line, at);
+    if (done) {
         emit actAccepted();
     }
     pollSoon();
+    return done;
 }
 
 void RunView::act(const std::string& line)

@@ -169,6 +169,9 @@ public:
     /// The same at the end of the current branch.
     void act(const std::string& line);
 
+    /// Like act() at an event, but returns the error instead of emitting actFailed().
+    Result<void> tryAct(const std::string& line, EventId at);
+
     /// Checks for changes now instead of at the next tick.
     void pollSoon();
 

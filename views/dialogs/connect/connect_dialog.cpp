@@ -2,6 +2,7 @@
 
 #include "engine/modules/modules.h"
 #include "views/common/run/error_text.h"
+#include "views/common/run/field_error.h"
 #include "views/common/run/protocol_translations.h"
 #include "views/common/theme/dialog_size.h"
 #include "views/common/theme/text.h"
@@ -155,30 +156,37 @@ ConnectionSettings ConnectDialog::connectionSettings() const
 
 QString ConnectDialog::inputError() const
 {
+    return firstError().message;
+}
+
+InputError ConnectDialog::firstError() const
+{
     if (const auto* watch = chosenWatch()) {
         return watch->inputError();
     }
     const auto now = connectionSettings();
     if (!now.file.isEmpty()) {
-        return FormFields::missingFileError({now.file});
+        return FormFields::missingFileError({m_file});
     }
     const auto addresses = addressesIn(now.addresses);
     if (addresses.isEmpty()) {
-        return tr("Choose a cluster file, or enter the address of a node's control port.");
+        return {tr("Choose a cluster file, or enter the address of a node's control port.")};
     }
     for (const auto& address : addresses) {
         const auto why =
             modules::loaded<real::cluster::Module>().addressError(address.toStdString());
         if (!why.empty()) {
-            return q(why);
+            return {common::run::errorMessage(fail(why)), m_addresses};
         }
     }
     const int given = static_cast<int>(!now.caCertificate.isEmpty())
         + static_cast<int>(!now.certificate.isEmpty()) + static_cast<int>(!now.key.isEmpty());
     if (given != 0 && given != 3) {
-        return tr("TLS needs a CA certificate, a certificate and its key. Enter all three.");
+        auto* missing = now.certificate.isEmpty() ? m_certificate : m_key;
+        return {tr("TLS needs a CA certificate, a certificate and its key. Enter all three."),
+                now.caCertificate.isEmpty() ? m_caCertificate : missing};
     }
-    return FormFields::missingFileError({now.caCertificate, now.certificate, now.key});
+    return FormFields::missingFileError({m_caCertificate, m_certificate, m_key});
 }
 
 void ConnectDialog::validateInput()
@@ -191,10 +199,13 @@ void ConnectDialog::validateInput()
     for (auto* each : {m_addresses, m_caCertificate, m_certificate, m_key, m_token}) {
         each->setEnabled(!file);
     }
-    const auto why = inputError();
-    m_error->setText(why);
+    const auto error = firstError();
+    for (auto* each : findChildren<QLineEdit*>()) {
+        common::run::setFieldError(*each, each == error.field ? error.message : QString());
+    }
+    m_error->setText(error.field == nullptr ? error.message : QString());
     common::theme::growToFitContents(*this);
-    m_connectButton->setEnabled(why.isEmpty());
+    m_connectButton->setEnabled(error.message.isEmpty());
 }
 
 real::cluster::ConnectPlan ConnectDialog::plan() const
@@ -220,7 +231,7 @@ void ConnectDialog::requestConnection()
     if (const auto file = m_file->text().trimmed(); !file.isEmpty()) {
         auto read = modules::loaded<real::cluster::Module>().readConnectPlan(file.toStdString());
         if (!read) {
-            m_error->setText(common::run::errorText(read.error()));
+            common::run::setFieldError(*m_file, common::run::errorText(read.error()));
             common::theme::growToFitContents(*this);
             return;
         }

@@ -58,6 +58,7 @@ private:
 
     /// nullptr while Lightcone's own nodes are chosen.
     [[nodiscard]] WatchForm* chosenWatch() const;
+    [[nodiscard]] InputError firstError() const;
     void validateInput();
     void requestConnection();
     [[nodiscard]] real::cluster::ConnectPlan plan() const;

@@ -78,11 +78,12 @@ QLineEdit* FormFields::addPemFileField(QFormLayout& form, const QString& title, 
                         name);
 }
 
-QString FormFields::missingFileError(const QStringList& paths)
+InputError FormFields::missingFileError(std::initializer_list<QLineEdit*> paths)
 {
-    for (const auto& path : paths) {
+    for (auto* field : paths) {
+        const auto path = field->text().trimmed();
         if (!path.isEmpty() && !QFileInfo(path).isFile()) {
-            return tr("The file %1 does not exist.").arg(path);
+            return {tr("The file %1 does not exist.").arg(path), field};
         }
     }
     return {};

@@ -6,6 +6,13 @@
 
 namespace lightcone::dialogs::connect {
 
+/// An error in a form's input. The message is empty if the input is valid.
+struct InputError
+{
+    QString message{};
+    QLineEdit* field = nullptr; ///< nullptr if the message only asks for missing input
+};
+
 /// Adds rows to a form that has a widget. `name` becomes the field's object name.
 class FormFields
 {
@@ -28,7 +35,7 @@ public:
     static QLineEdit* addPemFileField(QFormLayout&, const QString& title, const char* name);
 
     /// Empty if each of the paths is a file, or is empty.
-    static QString missingFileError(const QStringList& paths);
+    static InputError missingFileError(std::initializer_list<QLineEdit*> paths);
 };
 
 } // namespace lightcone::dialogs::connect

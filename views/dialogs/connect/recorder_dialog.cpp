@@ -3,6 +3,7 @@
 #include "engine/session/live_watch.h"
 #include "engine/trace/index.h"
 #include "views/common/run/error_text.h"
+#include "views/common/run/field_error.h"
 #include "views/common/theme/text.h"
 #include "views/common/theme/theme.h"
 
@@ -120,7 +121,9 @@ void RecorderDialog::setTrigger()
         const auto done = watch->setTrigger({m_query->text().trimmed().toStdString(),
                                              std::chrono::seconds(m_before->value()),
                                              std::chrono::seconds(m_after->value())});
-        m_error = done ? QString() : common::run::errorText(done.error());
+        m_error.clear();
+        common::run::setFieldError(*m_query,
+                                   done ? QString() : common::run::errorText(done.error()));
         refresh();
     }
 }

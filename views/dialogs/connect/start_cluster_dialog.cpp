@@ -2,6 +2,7 @@
 
 #include "engine/modules/modules.h"
 #include "engine/real/cluster/module.h"
+#include "views/common/run/field_error.h"
 #include "views/common/run/protocol_translations.h"
 #include "views/common/theme/dialog_size.h"
 #include "views/common/theme/text.h"
@@ -246,10 +247,14 @@ void StartClusterDialog::validateInput()
     const bool again = !full && hasFiles(directory);
     m_nodes->setEnabled(requested.nodes != 0);
     const bool absolute = QDir::isAbsolutePath(directory);
-    m_note->setText(
-        again      ? tr("The cluster in this directory is restarted with its data.")
-            : full ? tr("This directory contains other files. Choose an empty or new directory.")
-            : !absolute ? tr("Choose a directory.")
+    const auto error = full
+        ? tr("This directory contains other files. Choose an empty or new directory.")
+        : !absolute ? tr("Choose a directory.")
+                    : QString();
+    common::run::setFieldError(*m_directory, error);
+    m_note->setText(!error.isEmpty() ? QString()
+                        : again
+                        ? tr("The cluster in this directory is restarted with its data.")
                         : tr("The nodes' certificates and data will be stored in this directory."));
     common::theme::growToFitContents(*this);
     m_startButton->setEnabled(absolute && !full && !m_protocols.empty());

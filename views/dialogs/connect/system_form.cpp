@@ -3,6 +3,7 @@
 #include "engine/describe/text.h"
 #include "engine/modules/modules.h"
 #include "views/common/run/error_text.h"
+#include "views/common/run/field_error.h"
 #include "views/common/run/protocol_translations.h"
 #include "views/common/run/system_formatter.h"
 #include "views/common/theme/text.h"
@@ -104,6 +105,7 @@ void SystemForm::validateInput()
     const auto plan =
         read ? modules::loaded<real::systems::Module>().planSystem(*read) : read.error();
     m_plan = plan ? std::optional(*plan) : std::nullopt;
+    QString settingsError;
     if (plan) {
         m_note = tr("This starts %1.").arg(joinedNames(plan->files, QStringLiteral(", "))) + u'\n'
             + common::run::SystemFormatter::cutDescription(m_offer.cutsDropMessages);
@@ -113,7 +115,11 @@ void SystemForm::validateInput()
                           joinedNames(m_offer.missingPackages, QStringLiteral(" ")));
     } else {
         m_note = common::run::errorMessage(plan.error(), card.id);
+        if (!m_more->text().trimmed().isEmpty()) {
+            std::swap(settingsError, m_note);
+        }
     }
+    common::run::setFieldError(*m_more, settingsError);
     emit changed();
 }
 

@@ -140,19 +140,20 @@ WatchFormSettings WatchForm::watchSettings() const
             now.findsMembers};
 }
 
-QString WatchForm::inputError() const
+InputError WatchForm::inputError() const
 {
     const auto now = plan();
     if (now.addresses.empty()) {
-        return tr("Enter the client address of at least one member.");
+        return {tr("Enter the client address of at least one member.")};
     }
     if (const auto endpoints = endpointsIn(m_system.id, m_addresses->text()); !endpoints) {
-        return common::run::errorMessage(endpoints.error(), m_system.id);
+        return {common::run::errorMessage(endpoints.error(), m_system.id), m_addresses};
     }
     if (now.certificate.empty() != now.key.empty()) {
-        return tr("Enter both the certificate and its key.");
+        return {tr("Enter both the certificate and its key."),
+                now.key.empty() ? m_key : m_certificate};
     }
-    return FormFields::missingFileError({q(now.caCertificate), q(now.certificate), q(now.key)});
+    return FormFields::missingFileError({m_caCertificate, m_certificate, m_key});
 }
 
 bool WatchForm::adoptAddresses(const QString& addresses)

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/real/systems/module.h"
+#include "views/dialogs/connect/form_fields.h"
 
 #include <QCheckBox>
 #include <QLineEdit>
@@ -36,7 +37,7 @@ public:
     [[nodiscard]] WatchFormSettings watchSettings() const;
 
     /// What is wrong with the input; empty if it can be used.
-    [[nodiscard]] QString inputError() const;
+    [[nodiscard]] InputError inputError() const;
 
     /// Goes on with addresses that were typed elsewhere, if they have a scheme of this system.
     bool adoptAddresses(const QString& addresses);

@@ -3,6 +3,7 @@
 #include "engine/core/output_file.h"
 #include "engine/modules/modules.h"
 #include "views/common/run/error_text.h"
+#include "views/common/run/field_error.h"
 #include "views/common/theme/text.h"
 #include "views/dialogs/exports/ask_save_path.h"
 #include "views/dialogs/general/program_dialogs.h"
@@ -90,11 +91,13 @@ void LogsDialog::validate()
         sourceList().toStdString(), m_folder.toStdString());
     m_plan = plan ? *plan : real::logs::FollowPlan{};
     m_problem->clear();
+    QString error;
     if (!plan && !sourceList().trimmed().isEmpty()) {
         const auto why = common::run::errorMessage(plan.error());
         const auto line = plan.error().line;
-        m_problem->setText(line == 0 ? why : tr("Line %1: %2").arg(line).arg(why));
+        error = line == 0 ? why : tr("Line %1: %2").arg(line).arg(why);
     }
+    common::run::setFieldError(*m_list, error);
     m_save->setEnabled(plan.has_value());
     m_follow->setEnabled(plan.has_value());
     m_read->setEnabled(plan && plan->commands.empty());

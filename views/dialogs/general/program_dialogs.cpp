@@ -3,7 +3,9 @@
 #include "engine/describe/words.h"
 #include "engine/modules/modules.h"
 #include "views/common/run/error_text.h"
+#include "views/common/run/field_error.h"
 #include "views/common/run/protocol_translations.h"
+#include "views/common/theme/dialog_size.h"
 #include "views/common/theme/text.h"
 #include "views/common/theme/theme.h"
 
@@ -17,6 +19,7 @@
 
 #include <limits>
 #include <map>
+#include <utility>
 
 namespace lightcone::dialogs::general {
 
@@ -48,6 +51,19 @@ QString sampleFor(const real::programs::Challenge& challenge)
         {'4', "python3 counter.py"}, {'5', "python3 logs.py"}, {'6', "python3 registers.py"}};
     const auto sample = samples.find(challenge.id.front());
     return sample != samples.end() ? QString::fromLatin1(sample->second) : QString();
+}
+
+/// Returns the key of the setting at the error's position, or nothing if the error has no position.
+std::string settingAt(const scenario::parser::ClusterLine& cluster, const Error& error)
+{
+    // A program that cannot be found is reported at the beginning of the line.
+    std::string key = error.line != 0 ? "command" : "";
+    for (const auto& setting : cluster.settings) {
+        if (setting.position.line == error.line && setting.position.column <= error.column) {
+            key = setting.key;
+        }
+    }
+    return key;
 }
 
 } // namespace
@@ -330,8 +346,20 @@ void ProgramDialog::refresh()
     const auto plan =
         read ? modules::loaded<real::programs::Module>().planPrograms(*read) : read.error();
     m_plan = plan ? std::optional(*plan) : std::nullopt;
-    m_found->setPlainText(plan ? ConsentDialog::describe(*plan)
-                               : common::run::errorMessage(plan.error(), "program"));
+    auto text =
+        plan ? ConsentDialog::describe(*plan) : common::run::errorMessage(plan.error(), "program");
+    const auto wrongKey = read && !plan ? settingAt(read->cluster, plan.error()) : std::string();
+    const std::map<std::string, QWidget*> fields{
+        {"command", m_command}, {"folder", m_folder}, {"consistencyModels", m_model},
+        {"nodes", m_nodes},     {"rate", m_rate},     {"time", m_time},
+        {"latency", m_latency}};
+    for (const auto& [key, field] : fields) {
+        common::run::setFieldError(*field, key == wrongKey ? std::exchange(text, {}) : QString());
+    }
+    m_found->setPlainText(text);
+    if (isVisible()) {
+        common::theme::growToFitContents(*this);
+    }
     m_start->setEnabled(plan.has_value());
 }
 

@@ -269,6 +269,35 @@ void DesignForm::markErrors()
     }
 }
 
+bool DesignForm::showError(const Error& error)
+{
+    // The error has no position, so each field is tried without the others.
+    const auto reproduces = [&](const QString& line) {
+        auto alone = m_design;
+        alone.variations.clear();
+        alone.measure = {};
+        std::erase_if(alone.lines, [](const auto& each) { return each.condition.has_value(); });
+        auto found = line.isEmpty()
+            ? std::nullopt
+            : common::run::errorOf(m_context.engine.addLine(alone, line.toStdString()));
+        found = found ? found : common::run::errorOf(m_context.engine.prepare(std::move(alone)));
+        return found && found->message == error.message;
+    };
+    const auto mark = [&](QLineEdit& field, const QString& line) {
+        if (field.isHidden() || !reproduces(line)) {
+            return false;
+        }
+        common::run::setFieldError(
+            field,
+            common::run::errorMessage(fail(m_context.language(error.message)),
+                                      m_cluster->about.card.id));
+        return true;
+    };
+    const auto markRow = [&](const VariationRow& row) { return mark(*row.values, varyLine(row)); };
+    return !reproduces({})
+        && (std::ranges::any_of(m_rows, markRow) || mark(*m_query, measureLine()));
+}
+
 Result<search::experiment::ExperimentDesign> DesignForm::design() const
 {
     auto made = m_design;

@@ -22,6 +22,10 @@ public:
     [[nodiscard]] Result<search::experiment::ExperimentDesign> design() const;
     void setSeeds(std::size_t seeds) { m_design.seeds = seeds; }
 
+    /// Shows an error of the design below the field that causes it. Returns false if no single
+    /// field does.
+    bool showError(const Error& error);
+
 signals:
     void changed();
 

@@ -76,7 +76,9 @@ ExperimentPage::ExperimentPage(ExperimentContext context,
         emit resultsChanged(grown);
     });
     connect(&m_runner, &ExperimentRunner::failed, this, [this](const QString& why) {
-        m_problem = common::run::errorMessage(fail(m_context.language(why.toStdString())));
+        if (!m_form->showError(fail(why.toStdString()))) {
+            m_problem = common::run::errorMessage(fail(m_context.language(why.toStdString())));
+        }
         m_isRunning = false;
         refresh();
     });
@@ -300,6 +302,16 @@ void ExperimentPage::showSummary()
     std::ranges::transform(reported.remarks, std::back_inserter(remarks), q);
     if (m_results) {
         m_cluster->setText(q(reported.cluster));
+        // The remarks quote why a case cannot run, and their translator has no error templates.
+        const auto& experiment = m_results->experiment;
+        for (const auto& each : experiment.cases) {
+            if (!each.plan && !each.whyNot.message.empty()) {
+                const auto why = m_context.language(each.whyNot.message);
+                remarks.replaceInStrings(
+                    q(why),
+                    common::run::errorMessage(fail(why), experiment.cluster->about.card.id));
+            }
+        }
     }
     showIfAny(*m_alarm, isBroken && m_problem.isEmpty() ? q(reported.checks) : m_problem);
     showIfAny(*m_result,

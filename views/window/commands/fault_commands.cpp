@@ -14,7 +14,6 @@
 #include "views/dialogs/general/message_rule_dialog.h"
 
 #include <QCursor>
-#include <QInputDialog>
 #include <QPointer>
 
 #include <algorithm>
@@ -367,22 +366,19 @@ void FaultCommands::askRequestOf(NodeId node)
     for (const auto& request : about.card.requests) {
         samples << q(request.sample);
     }
-    bool accepted = false;
     const bool sends = isClient(node);
     const auto title = sends ? tr("Send a request from %1") : tr("Send a request to %1");
     const auto label = sends ? tr("Request (the client chooses the node):")
                              : tr("Request (sent only to this node):");
-    const auto text =
-        QInputDialog::getItem(&m_window, title.arg(name), label, samples, 0, true, &accepted)
-            .trimmed();
-    if (!accepted || text.isEmpty()) {
-        return;
-    }
-    const auto typed = QStringLiteral("request ") + text;
-    const auto whole =
-        QStringLiteral("%1 %2 %3").arg(typed, QLatin1String(sends ? "from" : "to"), name);
-    // If the words name that side themselves, as those of a hint may, they decide.
-    act(scenario::parser::parseLine(whole.toStdString()) ? whole : typed);
+    // Only the session can check a request, so the prompt sends it before it closes.
+    const auto send = [&](const std::string& text) {
+        const auto typed = "request " + text;
+        const auto whole = typed + (sends ? " from " : " to ") + name.toStdString();
+        // If the words name that side themselves, as those of a hint may, they decide.
+        return common::run::errorOf(m_shared.run.tryAct(
+            scenario::parser::parseLine(whole) ? whole : typed, m_shared.cursor.event()));
+    };
+    common::run::askValidItem(&m_window, title.arg(name), label, samples, about.card.id, send);
 }
 
 void FaultCommands::askLine()

@@ -2,7 +2,7 @@
 <mime-info xmlns="http://www.freedesktop.org/standards/shared-mime-info">
   <mime-type type="application/x-lightcone-trace">
     <comment>Lightcone trace</comment>
-    <comment xml:lang="zh_CN">Lightcone 运行记录</comment>
+    <comment xml:lang="zh_CN">Lightcone 跟踪记录</comment>
     <icon name="application-x-lightcone-trace"/>
     <magic priority="60">
       <match type="string" offset="0" value="\x89LCONE\r\n"/>

@@ -70,7 +70,7 @@
     <name>lightcone::panels::charts::ChartsView</name>
     <message>
         <source>Timeline&apos;s range</source>
-        <translation>随时间线</translation>
+        <translation>时间线范围</translation>
     </message>
     <message>
         <source>Log</source>
@@ -90,7 +90,7 @@
     </message>
     <message>
         <source>Shows the timeline&apos;s range instead of the whole run (T)</source>
-        <translation>显示时间线所显示的那段时间，而不是整个运行 (T)</translation>
+        <translation>显示时间线的时间段，而不是整个运行 (T)</translation>
     </message>
     <message>
         <source>Uses a logarithmic scale (L)</source>
@@ -199,7 +199,7 @@
     </message>
     <message>
         <source>answered</source>
-        <translation>已答复</translation>
+        <translation>已响应</translation>
     </message>
     <message>
         <source>steps</source>
@@ -269,7 +269,7 @@
     </message>
     <message>
         <source>Bytes by type</source>
-        <translation>各类型的字节</translation>
+        <translation>各类型的字节数</translation>
     </message>
     <message>
         <source>Work per node</source>
@@ -281,7 +281,7 @@
     </message>
     <message>
         <source>Forced writes per node</source>
-        <translation>每个节点的强制写入</translation>
+        <translation>每个节点的强制写盘次数</translation>
     </message>
     <message>
         <source>The share of completed requests with at most this latency</source>
@@ -293,7 +293,7 @@
     </message>
     <message>
         <source>How far each node is behind the most advanced one</source>
-        <translation>每个节点落后于最前者多少</translation>
+        <translation>每个节点比进度最快的节点落后多少</translation>
     </message>
     <message>
         <source>Each node&apos;s share, according to the other nodes&apos; states</source>
@@ -369,11 +369,11 @@
     </message>
     <message>
         <source>most</source>
-        <translation>最长</translation>
+        <translation>最大</translation>
     </message>
     <message>
         <source>done</source>
-        <translation>完成</translation>
+        <translation>已完成</translation>
     </message>
     <message>
         <source>unknown</source>
@@ -381,7 +381,7 @@
     </message>
     <message>
         <source>in line</source>
-        <translation>排队</translation>
+        <translation>排队中</translation>
     </message>
     <message>
         <source>under way</source>
@@ -752,7 +752,7 @@
     </message>
     <message>
         <source>The cluster in this directory is restarted with its data.</source>
-        <translation>将重新启动那里已有的集群，并沿用其数据。</translation>
+        <translation>将重启此目录中的集群，并沿用其数据。</translation>
     </message>
     <message>
         <source>This directory contains other files. Choose an empty or new directory.</source>
@@ -845,15 +845,15 @@
     </message>
     <message>
         <source>… and this</source>
-        <translation>……并且它</translation>
+        <translation>…且满足此条件</translation>
     </message>
     <message>
         <source>… or this</source>
-        <translation>……或者它</translation>
+        <translation>…或满足此条件</translation>
     </message>
     <message>
         <source>… and not this</source>
-        <translation>……并且不是它</translation>
+        <translation>…且不满足此条件</translation>
     </message>
     <message>
         <source>Show all events</source>
@@ -869,18 +869,18 @@
     </message>
     <message>
         <source>Go to its inferred cause</source>
-        <translation>转到推测的原因</translation>
+        <translation>转到推断的原因</translation>
     </message>
     <message>
         <source>Go to its cause</source>
-        <translation>转到它的原因</translation>
+        <translation>转到其原因</translation>
     </message>
 </context>
 <context>
     <name>lightcone::dialogs::exports::ExportDialog</name>
     <message>
         <source>Include the solutions to tasks</source>
-        <translation>包含任务的解答</translation>
+        <translation>包含任务的解法</translation>
     </message>
     <message>
         <source>Export</source>
@@ -896,7 +896,7 @@
     </message>
     <message>
         <source>The whole run</source>
-        <translation>整个运行过程</translation>
+        <translation>整个运行</translation>
     </message>
     <message>
         <source>The timeline&apos;s visible range</source>
@@ -1047,7 +1047,7 @@
     </message>
     <message>
         <source>Exported as a replay, because a browser cannot run this protocol.</source>
-        <translation>已导出为回放，因为浏览器无法运行此协议。</translation>
+        <translation>已导出为重放，因为浏览器无法运行此协议。</translation>
     </message>
     <message>
         <source>Exported, but a line of the lesson failed: %1</source>
@@ -1075,7 +1075,7 @@
     </message>
     <message>
         <source>One file that replays this run in a browser.</source>
-        <translation>单个文件，可在浏览器中回放此次运行。</translation>
+        <translation>单个文件，可在浏览器中重放此次运行。</translation>
     </message>
     <message>
         <source>Slides</source>
@@ -1194,7 +1194,7 @@
     <name>lightcone::panels::inspector::CheckModel</name>
     <message>
         <source>Expected by line %1 of the scenario</source>
-        <translation>场景第 %1 行的期望</translation>
+        <translation>场景第 %1 行的预期</translation>
     </message>
     <message>
         <source>Line %1: %2</source>
@@ -1218,7 +1218,7 @@
     </message>
     <message>
         <source>violated at event %1</source>
-        <translation>在事件 %1 被违反</translation>
+        <translation>在事件 %1 处被违反</translation>
     </message>
     <message>
         <source>violated</source>
@@ -1794,7 +1794,7 @@
     </message>
     <message>
         <source>Real nodes run in real time; recorded events can be replayed at any speed</source>
-        <translation>真实节点实时运行；已记录的事件可以按任意速度回放</translation>
+        <translation>真实节点实时运行；已记录的事件可以按任意速度重放</translation>
     </message>
     <message>
         <source>manual stepping</source>
@@ -2166,7 +2166,7 @@
     </message>
     <message>
         <source>Load…</source>
-        <translation>载入…</translation>
+        <translation>加载…</translation>
     </message>
     <message>
         <source>Save…</source>
@@ -2214,7 +2214,7 @@
     </message>
     <message>
         <source>Load a mapping</source>
-        <translation>载入映射</translation>
+        <translation>加载映射</translation>
     </message>
     <message>
         <source>Mappings (*.mapping);;All files (*)</source>
@@ -2370,7 +2370,7 @@
     </message>
     <message>
         <source>cut</source>
-        <translation>已切断</translation>
+        <translation>切断</translation>
     </message>
     <message>
         <source>heal</source>
@@ -2410,7 +2410,7 @@
     </message>
     <message>
         <source>expect</source>
-        <translation>期望</translation>
+        <translation>预期</translation>
     </message>
     <message>
         <source>violation</source>
@@ -2618,7 +2618,7 @@
     </message>
     <message>
         <source>Paused: events are still recorded</source>
-        <translation>已暂停：其间发生的事仍在记录</translation>
+        <translation>已暂停：事件仍在记录</translation>
     </message>
     <message>
         <source>Manual stepping: pick the next event</source>
@@ -2781,7 +2781,7 @@
     </message>
     <message>
         <source>arrived %1 (%2 later)</source>
-        <translation>到达于 %1(%2 之后)</translation>
+        <translation>到达于 %1（%2 之后）</translation>
     </message>
     <message>
         <source>in flight</source>
@@ -2819,11 +2819,11 @@
     </message>
     <message>
         <source>%1 to %2; double-click to zoom in</source>
-        <translation>%1 到 %2；双击可以看得更细</translation>
+        <translation>%1 到 %2；双击可放大</translation>
     </message>
     <message>
         <source>Click to switch between one lane per client and one shared lane (G)</source>
-        <translation>点击：每个客户端一条泳道，或全部共用一条（G）</translation>
+        <translation>单击：每个客户端一条泳道，或全部共用一条（G）</translation>
     </message>
     <message>
         <source>Click the name to expand</source>
@@ -2955,7 +2955,7 @@
     <name>lightcone::panels::timeline::Minimap</name>
     <message>
         <source>The whole run</source>
-        <translation>整个运行过程</translation>
+        <translation>整个运行</translation>
     </message>
     <message>
         <source>The whole run: drag to scroll the timeline</source>
@@ -3017,7 +3017,7 @@
     </message>
     <message>
         <source>Overview</source>
-        <translation>总览</translation>
+        <translation>概览</translation>
     </message>
     <message>
         <source>Messages</source>
@@ -3190,7 +3190,7 @@
     </message>
     <message>
         <source>In the timeline: a message whose cause is inferred. In the causal cone it is dotted.</source>
-        <translation>时间线中：原因为推测所得的消息。在因果锥中以点线显示。</translation>
+        <translation>时间线中：原因为推断所得的消息。在因果锥中以点线显示。</translation>
     </message>
     <message>
         <source>Highlighted by the lesson</source>
@@ -3198,7 +3198,7 @@
     </message>
     <message>
         <source>Hidden until you have answered the question</source>
-        <translation>回答问题之前先遮住</translation>
+        <translation>回答问题后才显示</translation>
     </message>
 </context>
 <context>
@@ -3285,7 +3285,7 @@
     </message>
     <message>
         <source>Reset the nodes&apos; positions</source>
-        <translation>节点恢复原来的排列</translation>
+        <translation>重置节点位置</translation>
     </message>
     <message>
         <source>Show the whole picture</source>
@@ -3297,7 +3297,7 @@
     </message>
     <message>
         <source>Topology, selected: %1</source>
-        <translation>拓扑，已选中：%1</translation>
+        <translation>拓扑图，已选中：%1</translation>
     </message>
     <message>
         <source>Topology</source>
@@ -3499,7 +3499,7 @@
     </message>
     <message>
         <source>Only an operator can end them</source>
-        <translation>只有操作员才能结束它们</translation>
+        <translation>只有运维人员才能结束它们</translation>
     </message>
     <message>
         <source>Ending the faults…</source>
@@ -3834,7 +3834,7 @@
     </message>
     <message>
         <source>ONLY IN THE ORIGINAL</source>
-        <translation>仅在原始运行中</translation>
+        <translation>仅在原运行中</translation>
     </message>
     <message>
         <source>ONLY IN THE WHAT-IF</source>
@@ -3877,7 +3877,7 @@
     <name>lightcone::window::CompareCommands</name>
     <message>
         <source>expected a setting such as seed=7, found &apos;%1&apos;</source>
-        <translation>应为 seed=7 这样的设置，却是“%1”</translation>
+        <translation>应为 seed=7 这样的设置，实际为“%1”</translation>
     </message>
     <message>
         <source>Timeline</source>
@@ -4198,7 +4198,7 @@
     </message>
     <message>
         <source>%1 cannot be written as a picture: its name must end in .png, .pdf or .svg.</source>
-        <translation>无法写成图片 %1：文件名须以 .png、.pdf 或 .svg 结尾。</translation>
+        <translation>无法将 %1 保存为图片：文件名须以 .png、.pdf 或 .svg 结尾。</translation>
     </message>
 </context>
 <context>
@@ -4428,7 +4428,7 @@
     </message>
     <message>
         <source>Play or pause both runs</source>
-        <translation>播放或暂停两个运行</translation>
+        <translation>播放或暂停两次运行</translation>
     </message>
     <message>
         <source>Close</source>
@@ -4663,7 +4663,7 @@
     </message>
     <message>
         <source>Click a dot to see its run.</source>
-        <translation>点击一个点，查看那次运行。</translation>
+        <translation>单击一个点，查看那次运行。</translation>
     </message>
     <message>
         <source>The worst run. %1</source>
@@ -4785,7 +4785,7 @@
     </message>
     <message>
         <source>Run a scenario &amp;line…</source>
-        <translation>执行一行场景语句(&amp;D)…</translation>
+        <translation>执行一行场景语句(&amp;L)…</translation>
     </message>
     <message>
         <source>&amp;Undo</source>
@@ -4843,7 +4843,7 @@
     </message>
     <message>
         <source>Repair the disk of %1</source>
-        <translation>让 %1 的磁盘恢复正常</translation>
+        <translation>修复 %1 的磁盘</translation>
     </message>
     <message>
         <source>Clock and disk faults are available only in simulations.</source>
@@ -4859,7 +4859,7 @@
     </message>
     <message>
         <source>Start</source>
-        <translation>开始时间</translation>
+        <translation>启动</translation>
     </message>
     <message>
         <source>Resume node</source>
@@ -4887,7 +4887,7 @@
     </message>
     <message>
         <source>Resume %1</source>
-        <translation>让 %1 继续运行</translation>
+        <translation>恢复 %1</translation>
     </message>
     <message>
         <source>Skew the clock of %1</source>
@@ -5227,7 +5227,7 @@
     </message>
     <message>
         <source>Continue as &amp;simulation</source>
-        <translation>继续作为模拟(&amp;S)</translation>
+        <translation>以模拟继续(&amp;S)</translation>
     </message>
     <message>
         <source>Cannot connect to %1</source>
@@ -5333,7 +5333,7 @@
     </message>
     <message>
         <source>what if %1</source>
-        <translation>假如 %1</translation>
+        <translation>假设 %1</translation>
     </message>
     <message>
         <source>Name of the new branch after event %1:</source>
@@ -5464,7 +5464,7 @@
     </message>
     <message>
         <source>&amp;Query language</source>
-        <translation>查询语言(&amp;L)</translation>
+        <translation>查询语言(&amp;Q)</translation>
     </message>
     <message>
         <source>&amp;About Lightcone</source>
@@ -5638,11 +5638,11 @@
     </message>
     <message>
         <source>&amp;Manual stepping</source>
-        <translation>手动单步(&amp;H)</translation>
+        <translation>手动单步(&amp;M)</translation>
     </message>
     <message>
         <source>Run &amp;until…</source>
-        <translation>运行到…(&amp;U)</translation>
+        <translation>运行到(&amp;U)…</translation>
     </message>
     <message>
         <source>Run &amp;for a duration…</source>
@@ -5654,7 +5654,7 @@
     </message>
     <message>
         <source>Shrink this failing run</source>
-        <translation>缩减这次失败的运行</translation>
+        <translation>缩减这次未通过的运行</translation>
     </message>
     <message>
         <source>Enter a re&amp;quest</source>
@@ -5670,7 +5670,7 @@
     </message>
     <message>
         <source>Virtual time, such as 200ms or 5s:</source>
-        <translation>虚拟时间，例如 200ms 或 5s:</translation>
+        <translation>虚拟时间，例如 200ms 或 5s：</translation>
     </message>
     <message>
         <source>search result</source>
@@ -5828,7 +5828,7 @@
     </message>
     <message>
         <source>Queries filter events, stop a run, and define a scenario&apos;s expectations.</source>
-        <translation>查询可用于筛选事件、停止运行，以及定义场景的期望。</translation>
+        <translation>查询可用于筛选事件、停止运行，以及定义场景的预期。</translation>
     </message>
     <message>
         <source>A message was lost</source>
@@ -5848,7 +5848,7 @@
     </message>
     <message>
         <source>The number of matching nodes</source>
-        <translation>符合条件的节点有多少个</translation>
+        <translation>符合条件的节点数</translation>
     </message>
     <message>
         <source>Sends with a crash in their causal past</source>
@@ -6053,7 +6053,7 @@
     </message>
     <message>
         <source>The run gets as many clients as this rate needs.</source>
-        <translation>运行会得到这个速率所需数量的客户端。</translation>
+        <translation>客户端数量按此速率自动确定。</translation>
     </message>
     <message>
         <source> per second</source>
@@ -6080,7 +6080,7 @@
     <name>lightcone::pages::start::LessonPathCard</name>
     <message>
         <source>%1 %2 of %3 challenges solved.</source>
-        <translation>%1 已解决 %3 个挑战中的 %2 个。</translation>
+        <translation>%1 已完成 %3 个挑战中的 %2 个。</translation>
     </message>
     <message>
         <source>%1 %2 of %3 lessons finished.</source>
@@ -6319,7 +6319,7 @@
     <name>lightcone::pages::programs::FollowValuePanel</name>
     <message>
         <source>Inferred: %1</source>
-        <translation>推测：%1</translation>
+        <translation>推断：%1</translation>
     </message>
     <message>
         <source>History of the value</source>
@@ -6370,11 +6370,11 @@
     </message>
     <message>
         <source>Not solved yet: %1.</source>
-        <translation>尚未解决：%1。</translation>
+        <translation>尚未完成：%1。</translation>
     </message>
     <message>
         <source>Not solved yet.</source>
-        <translation>尚未解决。</translation>
+        <translation>尚未完成。</translation>
     </message>
     <message>
         <source>All targets are met, but not with the challenge&apos;s settings.</source>
@@ -6468,11 +6468,11 @@
     </message>
     <message>
         <source>Shrink this failing run</source>
-        <translation>缩减这次失败的运行</translation>
+        <translation>缩减这次未通过的运行</translation>
     </message>
     <message>
         <source>Find a run that fails</source>
-        <translation>寻找会失败的运行</translation>
+        <translation>查找未通过的运行</translation>
     </message>
     <message>
         <source>Reruns the program with fewer nodes, requests and faults, for as long as the same check fails.</source>
@@ -7003,7 +7003,7 @@
     </message>
     <message>
         <source>Lost messages</source>
-        <translation>消息丢失</translation>
+        <translation>丢失的消息</translation>
     </message>
     <message>
         <source>Duplicated messages</source>
@@ -7015,7 +7015,7 @@
     </message>
     <message>
         <source>Reordered messages</source>
-        <translation>消息乱序</translation>
+        <translation>乱序的消息</translation>
     </message>
     <message>
         <source>Slow or full disks</source>
@@ -7227,7 +7227,7 @@
     </message>
     <message>
         <source>&amp;Heal and check now</source>
-        <translation>恢复并立即检查(&amp;J)</translation>
+        <translation>恢复并立即检查(&amp;H)</translation>
     </message>
     <message>
         <source>Repeating the shrunk run…</source>
@@ -7301,7 +7301,7 @@
     </message>
     <message>
         <source>Start</source>
-        <translation>开始时间</translation>
+        <translation>启动</translation>
     </message>
     <message>
         <source>Challenge %1: %2</source>
@@ -7400,7 +7400,7 @@
     </message>
     <message>
         <source>Duplicate them</source>
-        <translation>重复</translation>
+        <translation>复制</translation>
     </message>
     <message>
         <source>Reorder them (delay some)</source>

@@ -22,9 +22,9 @@ const Terms paperTerms{
     {"abort", "中止"},      {"append", "追加"},    {"ballot", "提案编号"}, {"commit", "提交"},
     {"compensat", "补偿"},  {"elect", "选举"},     {"epoch", "纪元"},      {"fenc", "隔离"},
     {"hash", "哈希"},       {"heartbeat", "心跳"}, {"hint", "提示"},       {"in doubt", "存疑"},
-    {"lease", "租约"},      {"log", "日志"},       {"no-op", "空操作"},    {"pivot", "转折点"},
+    {"lease", "租约"},      {"log", "日志"},       {"no-op", "空操作"},    {"pivot", "枢轴"},
     {"pre-vote", "预投票"}, {"prepar", "准备"},    {"promis", "承诺"},     {"quorum", "法定人数"},
-    {"seal", "封存"},       {"shard", "分片"},     {"sibling", "兄弟"},    {"slot", "槽"},
+    {"seal", "封存"},       {"shard", "分片"},     {"sibling", "并存"},    {"slot", "槽"},
     {"snapshot", "快照"},   {"view", "视图"},      {"vot", "票"},          {"voter", "投票者"},
     {"weight", "权重"}};
 

@@ -58,7 +58,7 @@ TEST_F(GlossaryTest, TranslatesNotesAndKeepsTheTrace)
     const auto broken = add(trace, Kind::Violation, "n1 leads term 2, and so did n3");
     const auto act = add(trace, Kind::Act, "crash leader");
     EXPECT_EQ(EventFormatter::sentence(trace, note), QStringLiteral("n1 成为任期 3 的领导者"));
-    EXPECT_EQ(EventFormatter::sentence(trace, other), QStringLiteral("n1 · n2 没有回应"));
+    EXPECT_EQ(EventFormatter::sentence(trace, other), QStringLiteral("n1 · n2 没有响应"));
     EXPECT_TRUE(EventFormatter::sentence(trace, broken).contains(QStringLiteral("选举安全性")));
     EXPECT_TRUE(EventFormatter::sentence(trace, broken).contains(QStringLiteral("n3 也是")));
     EXPECT_EQ(EventFormatter::payloadText(trace.about(), trace[act]),

@@ -11,14 +11,14 @@
 
 namespace lightcone::common::run {
 
-/// Finds the episodes of the branch that is shown, and the figure of what is selected, on a thread
-/// of its own.
+/// Finds the episodes of the shown branch, and builds the figure of the selected request or
+/// episode, on a separate thread.
 class EpisodeWorker
 {
 public:
     EpisodeWorker();
 
-    /// The branch has the events and the time that are shown.
+    /// Sets the branch to read. Its event count and time must be those that the views show.
     void setBranch(const session::Branch& branch);
 
     struct EpisodeResults
@@ -27,7 +27,8 @@ public:
         std::shared_ptr<const explain::incidents::RunOutline> outline{};
     };
 
-    /// The newest of the last look()'s trace; nullptr if there is none yet.
+    /// Returns the newest results for the branch that setBranch() received last. Both pointers are
+    /// nullptr if there are no results yet.
     [[nodiscard]] EpisodeResults newest() const;
     [[nodiscard]] bool isUpToDate() const { return m_worker.idle(); }
 
@@ -36,20 +37,23 @@ public:
     struct FigureResult
     {
         std::shared_ptr<const explain::episodes::RequestExplanation> request{};
-        std::shared_ptr<const explain::episodes::Figure> figure{}; ///< nullptr: no request fits
+        /// Nullptr if no request matches.
+        std::shared_ptr<const explain::episodes::Figure> figure{};
     };
 
-    /// Asks about the last look()'s branch, in the window's language; nothing: ends the question.
+    /// Requests a figure, in the window's language, for the branch that setBranch() received last.
+    /// nullopt cancels the request.
     void requestFigure(std::optional<FigureTopic> topic);
 
-    /// Nothing while it is being found. A request is told anew until it ends.
+    /// Returns the requested figure, or nullopt while it is being built. The figure of a pending
+    /// client request is rebuilt until that request ends.
     [[nodiscard]] std::optional<FigureResult> figureResult() const;
 
 private:
     struct FigureQuery
     {
         FigureTopic topic;
-        std::uint64_t events = 0; ///< that must be read first
+        std::uint64_t events = 0; ///< the number of events to read first
         render::Vocabulary vocabulary{};
         std::optional<FigureResult> answer{}; ///< guarded by m_mutex
     };
@@ -62,8 +66,8 @@ private:
     bool runJob(const EpisodeJob& order);
     void buildFigure(FigureQuery& question, const trace::Trace& trace, Instant now);
 
-    EpisodeJob m_lastJob; ///< for the window's thread
-    explain::episodes::EpisodeLogReader m_reader; ///< for the worker's thread
+    EpisodeJob m_lastJob; ///< used only by the GUI thread
+    explain::episodes::EpisodeLogReader m_reader; ///< used only by the worker's thread
     mutable std::mutex m_mutex; ///< guards the next two members
     trace::TracePtr m_trace;
     EpisodeResults m_results;

@@ -13,25 +13,27 @@
 
 namespace lightcone::common::run {
 
-/// Texts for events, states and messages in the window's language. What a protocol says is
-/// translated by its Glossary. Messages, requests and lines of scenarios stay as people write them.
+/// Formats events, states and messages in the window's language. A protocol's own texts are
+/// translated by ProtocolTranslations. Messages, requests and scenario lines keep the syntax in
+/// which users write them.
 class EventFormatter
 {
     Q_DECLARE_TR_FUNCTIONS(lightcone::common::run::EventFormatter)
 
 public:
-    /// Translates the words of pictures, and what that protocol says in them.
+    /// Translates the labels that drawings use, including the texts of the given protocol.
     static void translateVocabulary(render::Vocabulary& vocabulary,
                                     const std::string& protocol = {});
 
-    /// A text or a name of the protocol: a note, an invariant, a reason, a role, a timer.
+    /// Translates a text or a name of the protocol: a note, an invariant, a reason, a role, a
+    /// timer.
     static QString protocolText(const trace::RunInfo& about, const std::string& text);
 
-    /// The same for the text of a say. That of a found run begins with a sentence for each node
-    /// that has come to lead, or whose role has changed.
+    /// Translates the text of a scenario's `say` line. In a run that a search has found, the text
+    /// begins with one sentence for each node that has become leader or changed its role.
     static QString narration(const trace::RunInfo& about, const std::string& text);
 
-    /// What the session does, for the status bar.
+    /// Returns what the session is doing, for the status bar.
     static QString statusText(const session::Snapshot& snapshot);
 
     static QString kindName(trace::Kind kind);
@@ -42,20 +44,23 @@ public:
     /// A short description of an event's payload: "RequestVote 3", "put x=7", or a note's text.
     static QString payloadText(const trace::RunInfo& about, const trace::Event& event);
 
-    /// What pictures write on a message, with the reason if its receiver refused or ignored it:
-    /// "asks for votes · refused: its log is longer". For another step only such a reason.
+    /// Returns the label that drawings put on a message, with the reason if the receiver refused or
+    /// ignored the message: "asks for votes · refused: its log is longer". For a step without a
+    /// message, returns only such a reason.
     static QString messageLabel(const trace::Trace& trace, EventId id);
 
-    /// A complete sentence: "n4 becomes leader of term 3", "n1 → n3: AppendEntries".
-    /// `plain`: a message has the words of the pictures in place of its type and fields.
+    /// Describes an event in a sentence: "n4 becomes leader of term 3", "n1 → n3: AppendEntries".
+    /// If `plain` is true, a message is named by its label in the drawings instead of its type and
+    /// fields.
     static QString sentence(const trace::Trace& trace, EventId id, bool plain = false);
 
-    /// The plain sentence in the words of a picture, with a lesson's names. nullptr: not plain.
+    /// Describes an event with the message labels of `vocabulary` and a lesson's node names. If
+    /// `vocabulary` is nullptr, a message is named by its type and fields.
     static QString plainSentence(const render::Vocabulary* vocabulary, const trace::Trace& trace,
                                  EventId id);
 
-    /// The reason of a step, a crash or a pause: "Vote{term 3, granted} from n5", "the election
-    /// timer ran out".
+    /// Returns the cause of a step, a crash or a pause: "Vote{term 3, granted} from n5", "the
+    /// election timer ran out".
     static QString causeText(const trace::Trace& trace, EventId step);
 
     static QString instantText(Instant instant) { return QString::fromStdString(toText(instant)); }
@@ -64,10 +69,10 @@ public:
         return QString::fromStdString(trace::durationText(time));
     }
 
-    /// "1,284", formatted for the window's language.
+    /// Formats a number for the window's language: "1,284".
     static QString countText(std::uint64_t number);
 
-    /// The tone of the message's type.
+    /// Returns the tone of the message's type, which selects its colour.
     static describe::Tone toneOf(const node::PayloadPtr& payload);
 };
 

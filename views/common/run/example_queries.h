@@ -6,7 +6,7 @@
 
 namespace lightcone::common::run {
 
-/// Queries that work in a run, with its own names of nodes and roles. Hints show them.
+/// Example queries for hints. They use the run's own node and role names, so they work as shown.
 struct ExampleQueries
 {
     QString event = QStringLiteral("kind == drop"); ///< "kind == drop and to == n1"

@@ -17,7 +17,7 @@ namespace lightcone::common::run {
 /// An empty message removes both. The field must be in a form layout or a vertical layout.
 void setFieldError(QWidget& field, const QString& message);
 
-/// Returns the error in a text that the user has typed; nothing if the text is valid.
+/// Returns the error in a text that the user has typed, or nullopt if the text is valid.
 using TextCheck = std::function<std::optional<Error>(const std::string& text)>;
 
 template <class T>

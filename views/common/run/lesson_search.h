@@ -7,7 +7,7 @@
 
 namespace lightcone::common::run {
 
-/// What a search reads of a lesson.
+/// The properties of a lesson that the search looks at.
 struct SearchableLesson
 {
     QString title{};
@@ -17,7 +17,7 @@ struct SearchableLesson
     bool core = false;
     QString file{};
 
-    /// From any type that has these members.
+    /// Copies the properties from any type that has members with the same names.
     static SearchableLesson fromLesson(const auto& lesson, const QString& file)
     {
         return {lesson.title,  lesson.englishTitle, lesson.summary,
@@ -25,7 +25,8 @@ struct SearchableLesson
     }
 };
 
-/// lessons::rankOf() for a lesson of the path with that title. It reads each file once.
+/// Returns lessons::rankOf() of the typed text for a lesson. `path` is the title of the lesson's
+/// learning path. Each lesson file is read only once.
 int searchRank(const QString& typed, const SearchableLesson& lesson, const QString& path);
 
 /// Whether the text has Chinese characters.

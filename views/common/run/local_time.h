@@ -6,13 +6,15 @@
 
 namespace lightcone::common::run {
 
-/// "14:05:09.250" in this machine's time zone; empty unless the run is one of real nodes.
+/// Returns the time of day in this machine's time zone: "14:05:09.250". Empty unless the run comes
+/// from real nodes.
 QString localTime(const trace::Trace& trace, Instant at);
 
-/// The run's time; "step 17" if it was read from a log without times.
+/// Returns the time since the run's start, or a text such as "step 17" for a log without
+/// timestamps.
 QString runTimeText(const trace::Trace& trace, Instant at);
 
-/// The run's time, with the time of day beside it if there is one.
+/// Returns runTimeText(), followed by the time of day if the run has one.
 QString runAndLocalTimeText(const trace::Trace& trace, Instant at);
 
 } // namespace lightcone::common::run

@@ -14,8 +14,8 @@
 
 namespace lightcone::common::run {
 
-/// Playing and stepping. At the end of a run the engine continues it; before the end, the cursor
-/// moves through the recorded events at the same speed.
+/// Plays the run and steps through it. At the end of the run, the engine produces new events;
+/// before the end, the cursor moves through the recorded events at the same speed.
 class PlaybackController final : public QObject
 {
     Q_OBJECT
@@ -23,38 +23,41 @@ class PlaybackController final : public QObject
 public:
     PlaybackController(theme::Cursor& cursor, RunView& run, QObject* parent = nullptr);
 
-    /// The speeds range from 1/1000 to as fast as possible. The pace of lessons stands among them.
+    /// The number of playback speeds. They range from 1/1000 to as fast as possible, and include
+    /// the pace of lessons.
     static constexpr int paceCount = 15;
-    static constexpr int defaultPace = 4; ///< that of lessons
-    static constexpr int realPace = 10; ///< ×1
+    static constexpr int defaultPace = 4; ///< the index of the lessons' pace
+    static constexpr int realPace = 10; ///< the index of real time (×1)
     static session::Pace paceAt(int place);
     static QString paceText(int place);
 
-    /// The instant that recorded runs reach at a speed when `wall` has passed; at most `end`.
+    /// Returns the instant that recorded runs reach when they play from `now` for the wall-clock
+    /// time `wall`, at the speed with index `place`. The result is at most `end`.
     static Instant replayedInstant(int place, const std::vector<trace::TracePtr>&, Instant now,
                                    Instant end, Duration wall);
 
     [[nodiscard]] int pace() const { return m_pace; }
     void setPace(int place);
 
-    /// Replaces the default speed until another run is opened. Any other speed stays.
+    /// Replaces the default speed until another run is opened. Does nothing if the user has chosen
+    /// a different speed.
     void proposePace(int place);
     [[nodiscard]] int chosenPace() const { return m_isProposed ? defaultPace : m_pace; }
 
     [[nodiscard]] bool isManual() const { return m_manual; }
     void setManual(bool byHand);
 
-    /// Whether time is passing, in the engine or for the cursor.
+    /// Whether the engine is running or the cursor is moving through recorded events.
     [[nodiscard]] bool isPlaying() const;
     [[nodiscard]] bool atEnd() const;
 
-    /// Whether the end of a live run is shown, which has no adjustable speed.
+    /// Whether the cursor follows the end of a live run, whose speed cannot be adjusted.
     [[nodiscard]] bool followsRealNodes() const;
 
-    /// Why nothing can be played; empty if it can.
+    /// Returns why the run cannot be played, or an empty string if it can.
     [[nodiscard]] QString whyCannotPlay() const;
 
-    /// Why requests cannot be sent; empty if they can.
+    /// Returns why requests cannot be sent, or an empty string if they can.
     [[nodiscard]] QString whyCannotRequest() const;
 
     void playPause();
@@ -71,9 +74,9 @@ public:
     void goToPreviousOfNode();
 
 signals:
-    /// The user starts to play.
+    /// The user has started playback.
     void started();
-    /// Playing, speed or by-hand mode has changed.
+    /// The playback state, the speed or manual stepping has changed.
     void changed();
 
 private:
@@ -87,10 +90,11 @@ private:
     RunView& m_run;
     int m_pace = defaultPace;
     bool m_manual = false;
-    bool m_acted = false; ///< the result of an act has not been shown yet
-    bool m_isStepping = false; ///< the events of the newest step have not come yet
-    bool m_isProposed = false; ///< m_pace
-    /// A step of the engine makes several events. From and to, so that a step back undoes it.
+    bool m_acted = false; ///< true until the result of an action is shown
+    bool m_isStepping = false; ///< true until the newest step's events arrive
+    bool m_isProposed = false; ///< true if proposePace() has set m_pace
+    /// Maps the event before each engine step to the step's last event. One step produces several
+    /// events, and stepping back must skip all of them.
     TraceScoped<std::map<EventId, EventId>> m_steps{m_run};
     QTimer m_replay;
     QElapsedTimer m_since;

@@ -18,17 +18,19 @@ public:
     /// texts stay in English.
     static void setFolder(const QString& folder);
 
-    /// The translations for a protocol, read once for each language; nullptr if there are none.
+    /// Returns a protocol's translations, or nullptr if there are none. They are read once for each
+    /// language.
     static std::shared_ptr<const language::Phrases> forProtocol(const std::string& protocol);
 
-    /// As of(), with the templates of errors.LANGUAGE.txt. Views use them through errorText().
+    /// Like forProtocol(), but adds the templates of errors.LANGUAGE.txt. Views use the templates
+    /// through errorText().
     static std::shared_ptr<const language::Phrases> withErrors(const std::string& protocol);
 
-    /// The translation of a text or a name, or the text itself.
+    /// Returns the translation of a text or a name, or the text itself if there is none.
     static QString text(const std::string& protocol, const std::string& text);
 
-    /// A field of a state where it is shown as words: "queue.depth" becomes "队列 · 深度".
-    /// Unchanged if a part of it has no translation.
+    /// Translates the path of a state's field for use as a label: "queue.depth" becomes "队列 ·
+    /// 深度". Returns the path unchanged if any part has no translation.
     static QString fieldLabel(const std::string& protocol, const std::string& path);
 };
 

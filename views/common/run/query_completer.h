@@ -9,8 +9,8 @@
 
 namespace lightcone::common::run {
 
-/// Completes the word at the cursor of a query's field, with the words of the open run. The field
-/// owns it.
+/// Completes the word at the text cursor of a query field with names from the open run. The field
+/// owns the completer.
 class QueryCompleter final : public QCompleter
 {
 public:

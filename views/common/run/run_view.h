@@ -33,12 +33,12 @@ class Selection;
 class StagedRun;
 class EpisodeWorker;
 
-/// The open run for all views. It is the only object that polls the session, at most 60 times per
-/// second, and that requests states. The window never waits for the engine.
+/// The open run, shared by all views. It is the only object that polls the session (at most 60
+/// times per second) and that requests states. The window never waits for the engine.
 ///
-/// The trace, the states and the cursor always belong together: when the branch or its past
-/// changes, all of them change before the first signal. Views keep what they derive from the trace
-/// in an TraceScoped.
+/// The trace, the states and the cursor are always consistent: when the branch or its past changes,
+/// all three change before the first signal. Views keep what they derive from the trace in a
+/// TraceScoped.
 class RunView final : public QObject
 {
     Q_OBJECT
@@ -62,23 +62,24 @@ public:
     /// Whether the user can act on the cluster. False for a recording that cannot continue.
     [[nodiscard]] bool acceptsActs() const;
 
-    /// Whether the current branch is a recording. Its end cannot be extended; an act or a fork
-    /// continues on a new branch.
+    /// Whether the current branch is a recording. A recording cannot be extended; an action or a
+    /// fork continues on a new branch.
     [[nodiscard]] bool isRecorded() const { return !abilities().grow; }
 
     /// Whether the current branch shows real nodes, not a simulation that continues from them.
     [[nodiscard]] bool showsRealNodes() const { return !abilities().fork; }
 
-    /// Only allowed while isOpen(). Call soon() after an act.
+    /// Requires isOpen(). Call pollSoon() after executing an action on the session.
     [[nodiscard]] session::Session& session() const { return *m_session; }
 
-    /// The newest snapshot; without a branch while no run is open.
+    /// Returns the session's newest snapshot, which has no branch while no run is open.
     [[nodiscard]] const session::Snapshot& snapshot() const { return m_snapshot; }
 
     /// The current branch's trace; nullptr while no run is open.
     [[nodiscard]] const trace::TracePtr& trace() const { return m_shown.trace; }
 
-    /// The states at any event of trace(), for callers that need many; nullptr if unknown.
+    /// Returns the source of the states at any event of trace(), for callers that need many states.
+    /// nullptr if the states are unknown.
     [[nodiscard]] std::shared_ptr<const trace::StateSource> states() const
     {
         return trace() ? m_snapshot.branch().states : nullptr;
@@ -87,13 +88,15 @@ public:
     /// How many events of the current branch views may read.
     [[nodiscard]] std::uint64_t eventCount() const { return m_shown.events; }
 
-    /// An event that a view has kept may be gone, because an undo or a new run arrives at any time.
+    /// Whether the event exists in the shown trace. An event id that a view has stored can become
+    /// invalid at any time, through an undo or a new run.
     [[nodiscard]] bool hasEvent(EventId event) const
     {
         return event && event.value <= eventCount();
     }
 
-    /// The time of an event; the start for none, and now() for one that is gone.
+    /// Returns the time of an event: the run's start for EventId{}, and now() for an event that no
+    /// longer exists.
     [[nodiscard]] Instant timeOf(EventId event) const
     {
         return hasEvent(event) ? (*trace())[event].at : event ? now() : Instant{};
@@ -102,55 +105,59 @@ public:
     /// The current branch's virtual time.
     [[nodiscard]] Instant now() const { return m_shown.now; }
 
-    /// Shows the current branch only up to this event and instant, although it has more: the rest
-    /// has not been told yet. Another branch is shown whole.
+    /// Hides the part of the current branch after this event and instant, which the narration has
+    /// not reached yet. Any other branch is shown in full.
     void hideAfter(EventId event, Instant instant);
     void showAllEvents();
 
-    /// Requests the state after an event of the current branch; stateChanged() announces it.
-    /// EventId{} is before the first.
+    /// Requests the state after an event of the current branch; stateChanged() announces the
+    /// result. EventId{} means before the first event.
     void requestState(EventId event);
 
-    /// Requests another state for comparison; the one of lookAt() comes first.
+    /// Requests a second state for comparison. requestState() has priority.
     void requestBeforeState(EventId event);
 
     /// Requests one state of any branch, with the lowest priority.
     void fetchState(session::BranchId branch, EventId event,
                     std::function<void(const session::StatePtr&)> done);
 
-    /// The state for lookAt(); while it is being found, another one of this trace or
-    /// nullptr.
+    /// Returns the state that requestState() asked for. While that state is being computed, returns
+    /// another state of this trace, or nullptr.
     [[nodiscard]] const session::StatePtr& state() const { return m_shown.state; }
 
-    /// The state for compareWith(); nullptr while it is being found.
+    /// Returns the state that requestBeforeState() asked for, or nullptr while it is being
+    /// computed.
     [[nodiscard]] const session::StatePtr& beforeState() const { return m_shown.before; }
     [[nodiscard]] EventId beforeEvent() const { return m_shown.beforeEvent; }
 
-    /// Whether the current branch's client operations are linearizable; nullptr while no run is
-    /// open.
+    /// Returns the result of the linearizability check of the current branch's client operations,
+    /// or nullptr while no run is open.
     [[nodiscard]] const session::LinearizabilityPtr& linearizability() const
     {
         return m_shown.linearizability;
     }
 
-    /// What has happened on the current branch, as far as it has been read; nullptr before that.
+    /// Returns the episodes of the current branch, as far as the worker has read the trace. nullptr
+    /// before the first result.
     [[nodiscard]] const std::shared_ptr<const explain::episodes::EpisodeLog>& episodeLog() const
     {
         return m_shown.episodeLog;
     }
-    /// The incidents of story(), with the episodes outside of them; nullptr like story().
+    /// Returns the incidents of episodeLog(), and the episodes outside any incident. nullptr
+    /// whenever episodeLog() is nullptr.
     [[nodiscard]] const std::shared_ptr<const explain::incidents::RunOutline>& outline() const
     {
         return m_shown.outline;
     }
 
-    /// Whether linearizability() and story() cover all events.
+    /// Whether linearizability() and episodeLog() cover all events.
     [[nodiscard]] bool isFullyChecked() const;
 
     /// The request or the episode that the user has selected.
     [[nodiscard]] Selection& selection() const { return *m_selection; }
 
-    /// What a lesson shows at the cursor, for render::Words::staged(); nullptr: everything.
+    /// Returns what a lesson shows at the cursor, for render::Vocabulary::withStaging(). nullptr
+    /// means that everything is shown.
     [[nodiscard]] const std::shared_ptr<const render::Staging>& staging() const
     {
         return m_staging;
@@ -158,15 +165,15 @@ public:
     /// The source of staging(), and of the lesson's gauges.
     [[nodiscard]] StagedRun& staged() const { return *m_staged; }
 
-    /// Why the user cannot execute this line at an event; nothing if it is possible. Before the
-    /// end of the run, only missing rights are known.
+    /// Returns why the user cannot execute this scenario line at an event, or nullopt if the line
+    /// can be executed. Before the end of the run, only missing rights are detected.
     [[nodiscard]] std::optional<std::string> whyCannotAct(const std::string& line,
                                                           EventId at) const;
 
-    /// Executes a line of the scenario language at an event. failed() reports syntax errors.
+    /// Executes a line of the scenario language at an event. actFailed() reports syntax errors.
     void act(const std::string& line, EventId at);
 
-    /// The same at the end of the current branch.
+    /// Executes a scenario line at the end of the current branch.
     void act(const std::string& line);
 
     /// Like act() at an event, but returns the error instead of emitting actFailed().
@@ -175,23 +182,23 @@ public:
     /// Checks for changes now instead of at the next tick.
     void pollSoon();
 
-    /// Shows another scenario as a new branch. False if the session cannot have one.
+    /// Shows another scenario as a new branch. Returns false if the session cannot add a branch.
     bool addBranch(const std::string& scenario, const QString& name);
 
-    /// Checks for changes only twice a second, because nobody seems to look.
+    /// Polls the session only twice a second. Used while the user seems to be away.
     void setSlowPolling(bool seldom);
 
-    /// Once a second, because the window is minimised or covered.
+    /// Polls the session only once a second. Used while the window is minimised or covered.
     void setHidden(bool hidden);
 
-    /// The time between two pictures of a run that plays, in milliseconds.
+    /// Returns the time between two frames during playback, in milliseconds.
     [[nodiscard]] int frameInterval() const;
     static constexpr int playingInterval = 33;
 
 signals:
     /// Another run was opened, or the run was closed.
     void opened();
-    /// The current branch or its past has changed: start over.
+    /// The current branch or its past has changed, so views must rebuild their content.
     void branchChanged();
     /// The current branch has new events.
     void eventsAppended(quint64 from, quint64 to);
@@ -199,23 +206,23 @@ signals:
     void changed();
     /// state() has changed.
     void stateChanged();
-    /// before() has changed.
+    /// beforeState() has changed.
     void beforeStateChanged();
     /// linearizability() has changed.
     void linearizabilityChanged();
-    /// story() has changed.
+    /// episodeLog() has changed.
     void episodeLogChanged();
-    /// selection() has changed, or more is known of it.
+    /// selection() has changed, or more details of the selected item have arrived.
     void selectionChanged();
-    /// The user has picked a request, maybe the selected one again.
+    /// The user has picked a request, which may be the one that was already selected.
     void requestPicked();
     /// staging() has changed.
     void stagingChanged();
-    /// An act was accepted. grew() or branchChanged() announces its results.
+    /// An action was accepted. eventsAppended() or branchChanged() announces its results.
     void actAccepted();
-    /// An act has a syntax error.
+    /// An action has a syntax error.
     void actFailed(const QString& sentence);
-    /// A signal has one more receiver. Tests use this to paint between any two receivers.
+    /// A receiver was connected to a signal. Tests use this to paint between any two receivers.
     void receiverAdded(const QMetaMethod& signal);
 
 protected:
@@ -225,7 +232,7 @@ private:
     friend class Selection;
     friend class StagedRun;
 
-    /// One trace, and everything that names its events.
+    /// A trace, with all data that refers to its events.
     struct ShownTrace
     {
         session::BranchId branchId{};
@@ -255,7 +262,7 @@ private:
     session::Snapshot m_snapshot;
     ShownTrace m_shown;
     theme::Cursor m_cursor;
-    std::optional<std::pair<EventId, Instant>> m_limit; ///< of hideAfter()
+    std::optional<std::pair<EventId, Instant>> m_limit; ///< set by hideAfter()
     QTimer m_timer;
     bool m_slowPolling = false;
     bool m_hidden = false;
@@ -268,8 +275,8 @@ private:
         std::function<void(const session::StatePtr&)> done;
     };
     std::deque<StateFetch> m_fetches;
-    std::uint64_t m_generation = 0; ///< increases with each change of branch, to ignore outdated
-                                    ///< answers
+    /// Increases with each change of branch, so that outdated results are ignored.
+    std::uint64_t m_generation = 0;
     std::unique_ptr<session::LinearizabilityChecker>
         m_linearizabilityChecker; ///< exists while a run is open
     std::shared_ptr<EpisodeWorker> m_episodeWorker; ///< exists while a run is open

@@ -9,8 +9,8 @@
 
 namespace lightcone::common::run {
 
-/// The real nodes from which nothing is heard at the cursor. In logs, these are the leaders that
-/// were replaced after their last line.
+/// Returns the real nodes that send no data at the cursor's time. In imported logs, these are the
+/// leaders that were replaced after their last log line.
 inline std::vector<NodeId> silentNodes(RunView& run)
 {
     using State = session::LiveNode::State;

@@ -10,7 +10,7 @@ namespace lightcone::common::run {
 
 class RunView;
 
-/// Keeps RunView::staging() at the cursor while a lesson is told.
+/// Keeps RunView::staging() in step with the cursor while a lesson is narrated.
 class StagedRun
 {
 public:
@@ -18,17 +18,19 @@ public:
 
     void setTranslate(scenario::parser::StageDirector::Translate translate);
 
-    /// Stage lines apply only while their lesson is told. `finished`: its last text has been read.
+    /// Sets whether a lesson is being narrated; its `stage` lines apply only then. `finished` is
+    /// true once the lesson's last text has been read.
     void setNarrating(bool telling, bool finished);
 
-    /// Whether a lesson with stage lines is told, even if everything is shown.
+    /// Whether a lesson with `stage` lines is being narrated, even if showsEverything() is true.
     [[nodiscard]] bool hasStage() const { return m_hasStage; }
 
-    /// The reader's choice. It lasts until another run opens.
+    /// Whether the user has chosen to see everything that the lesson hides. The choice lasts until
+    /// another run opens.
     [[nodiscard]] bool showsEverything() const { return m_showsEverything; }
     void showEverything(bool everything);
 
-    /// What the lesson draws at the cursor.
+    /// Returns the gauges that the lesson shows at the cursor.
     [[nodiscard]] std::vector<render::Gauge> gauges();
 
     /// Called before a lesson changes its stage, while the views still show the old one.
@@ -37,13 +39,13 @@ public:
 private:
     friend class RunView;
 
-    /// Returns whether the views must hear of it.
+    /// Updates the staging. Returns true if the views must be notified.
     bool update();
     void notifyViews();
 
     RunView& m_run;
     scenario::parser::StageDirector::Translate m_translate;
-    trace::TracePtr m_trace; ///< of m_director
+    trace::TracePtr m_trace; ///< the trace that m_director reads
     std::optional<scenario::parser::StageDirector> m_director;
     bool m_narrating = false;
     bool m_finished = false;

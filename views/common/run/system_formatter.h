@@ -10,19 +10,21 @@
 
 namespace lightcone::common::run {
 
-/// What the window says about a real system, such as etcd, beyond its nodes and events.
+/// Formats the information that is specific to a real system, such as etcd.
 class SystemFormatter
 {
     Q_DECLARE_TR_FUNCTIONS(lightcone::common::run::SystemFormatter)
 
 public:
-    /// What a cut does, in one sentence.
+    /// Returns one sentence on what a cut link does: it drops messages if `loses` is true, and
+    /// otherwise buffers them.
     static QString cutDescription(bool loses);
 
-    /// The same for the system of a run; empty for any other run.
+    /// Returns the description of a cut for the run's real system. Empty for any other kind of run.
     static QString cutDescription(const trace::RunInfo&);
 
-    /// How old a node's polled state was at its event; nothing if it is not polled.
+    /// Returns how old a node's polled state was at its event, or nullopt if the state is not
+    /// polled.
     static std::optional<Duration> polledStateAge(const trace::NodeState&);
 };
 

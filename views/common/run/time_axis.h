@@ -8,12 +8,12 @@
 
 namespace lightcone::common::run {
 
-/// The scale on which the overview and the strip show the whole run.
+/// Returns the time scale on which the overview and the fault strip show the whole run.
 inline render::TimeScale wholeRunScale(const RunView& run, render::TimeScale scale)
 {
     const auto end = std::max(run.now(), Instant(std::chrono::milliseconds(1)));
     auto length = static_cast<double>(end.time_since_epoch().count());
-    // A growing run gets its room in steps, so that the picture stands still between them.
+    // The axis of a growing run grows in steps, so that the picture does not move in between.
     if (!run.isRecorded()) {
         constexpr double step = 1.15;
         length = std::max(length, run.showsRealNodes() ? 10e9 : 0.0);

@@ -7,11 +7,11 @@
 
 namespace lightcone::common::run {
 
-/// What a view has derived from the trace that is shown: event numbers, states, pictures, a
-/// worker's results. It belongs to that trace. While another one is shown, it reads as `Value{}`.
+/// Holds a value that a view has derived from the shown trace: event numbers, states, drawings, a
+/// worker's results. While a different trace is shown, the value reads as `Value{}`.
 ///
-/// Views hear of a new trace one by one, and Qt may paint any of them in between. So a view must
-/// not rely on a signal to forget such values.
+/// Views are notified of a new trace one after another, and Qt may paint any view in between. So a
+/// view must not rely on a signal to discard such values.
 template <class Value>
 class TraceScoped
 {
@@ -27,7 +27,7 @@ public:
         return isCurrent() ? m_value : empty;
     }
 
-    /// Drops the value of another trace first.
+    /// Returns the value, after resetting it if it belongs to another trace.
     [[nodiscard]] Value& operator*()
     {
         if (!isCurrent()) {
@@ -40,8 +40,8 @@ public:
     const Value* operator->() const { return &**this; }
     Value* operator->() { return &**this; }
 
-    /// Takes a result that took time to find, unless its trace is no longer shown. Returns whether
-    /// it was taken.
+    /// Stores a result that was computed asynchronously from `source`, unless that trace is no
+    /// longer shown. Returns true if the result was stored.
     bool setIfCurrent(const trace::TracePtr& source, Value value)
     {
         if (source != m_run.trace()) {
@@ -52,7 +52,8 @@ public:
     }
 
 private:
-    /// Compares owners, because a new trace can have the address of one that is gone.
+    /// Compares owners instead of addresses, because a new trace can have the address of a deleted
+    /// one.
     [[nodiscard]] bool isCurrent() const
     {
         return !m_trace.owner_before(m_run.trace()) && !m_run.trace().owner_before(m_trace);
@@ -63,8 +64,8 @@ private:
     Value m_value{};
 };
 
-/// For a menu entry that names events of the trace that is shown now. The command does nothing if
-/// another trace has arrived while the menu was open.
+/// Wraps the command of a menu entry that refers to events of the shown trace. The wrapped command
+/// does nothing if the trace was replaced while the menu was open.
 template <class Command>
 auto guardedByTrace(const RunView& run, Command command)
 {

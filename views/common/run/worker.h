@@ -9,13 +9,13 @@
 
 namespace lightcone::common::run {
 
-/// A thread that executes the newest order. A newer order replaces one that has not started. An
-/// order with remaining work continues until a newer one arrives.
+/// A thread that executes the newest job. A newer job replaces one that has not started. A job with
+/// remaining work continues until a newer one arrives.
 template <class Order>
 class Worker
 {
 public:
-    /// Executes part of an order on the worker's thread. Returns whether work remains.
+    /// Executes part of a job on the worker's thread. Returns true if work remains.
     using Work = std::function<bool(Order&)>;
 
     explicit Worker(Work work)
@@ -48,14 +48,15 @@ public:
         m_wake.notify_one();
     }
 
-    /// Whether there is no order and no remaining work.
+    /// Whether no job is waiting or in progress.
     [[nodiscard]] bool idle() const
     {
         const std::scoped_lock lock(m_mutex);
         return !m_busy && !m_next;
     }
 
-    /// Whether a newer order is waiting or the worker should end. Long work should then stop.
+    /// Whether a newer job is waiting or the worker is being destroyed. A long job should then
+    /// stop.
     [[nodiscard]] bool isSuperseded() const
     {
         const std::scoped_lock lock(m_mutex);
@@ -73,7 +74,7 @@ private:
         }
     }
 
-    /// Waits for an order; nothing when the worker should end.
+    /// Waits for the next job. Returns nullopt when the worker is being destroyed.
     std::optional<Order> waitForJob(std::optional<Order> again)
     {
         std::unique_lock lock(m_mutex);

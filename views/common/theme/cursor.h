@@ -24,18 +24,18 @@ public:
     {
     }
 
-    /// The event whose result is shown; none before the first.
+    /// event() returns the event whose result is shown, or EventId{} before the first event.
     using QObject::event;
     [[nodiscard]] EventId event() const { return m_event; }
 
-    /// The displayed instant: at or after event(), before the next one.
+    /// The displayed instant: at or after event(), and before the next event.
     [[nodiscard]] Instant instant() const { return m_instant; }
 
     /// The selected node or client.
     [[nodiscard]] NodeId node() const { return m_node; }
 
-    /// A message that was picked on its way: its Send or Duplicate. setEvent() and setNode()
-    /// clear it; it stays while time passes.
+    /// Returns the Send or Duplicate event of the message that the user has picked in flight.
+    /// setEvent() and setNode() clear the message; playback keeps it.
     [[nodiscard]] EventId message() const;
     void setMessage(EventId message);
 
@@ -48,7 +48,7 @@ public:
     /// Selects an event of the current branch, which happened at `at`. Stops following the end.
     void setEvent(EventId event, Instant at);
 
-    /// Sets an instant between two events, while time passes. Does not change followsEnd().
+    /// Moves to an instant between two events during playback. Does not change followsEnd().
     void setInstant(EventId lastEvent, Instant now);
 
     void setNode(NodeId node);
@@ -65,14 +65,14 @@ signals:
     /// Timelines should show this range.
     void rangeRequested(Instant first, Instant last);
 
-    /// A signal has one more receiver. Tests use this to paint between any two receivers.
+    /// A receiver was connected to a signal. Tests use this to paint between any two receivers.
     void receiverAdded(const QMetaMethod& signal);
 
 protected:
     void connectNotify(const QMetaMethod& signal) override { emit receiverAdded(signal); }
 
 private:
-    friend class run::RunView; // moves it together with the trace, before anybody hears of either
+    friend class run::RunView; // changes cursor and trace together, before any signal
 
     EventId m_message{};
     EventId m_event{};

@@ -7,10 +7,11 @@
 /// Most frames of a playing run change few items. Only their pixels need to be painted again.
 namespace lightcone::common::theme {
 
-/// Contains all pixels in which two drawings differ. If many items do, it is the whole area.
+/// Returns a region that contains all pixels in which two drawings differ. If many items differ,
+/// the region is the whole area.
 QRegion damageBetween(const render::Drawing& before, const render::Drawing& after);
 
-/// Contains all pixels of the shape.
+/// Returns a rectangle that contains all pixels of the shape.
 QRect boundsOf(const render::Shape& shape);
 
 } // namespace lightcone::common::theme

@@ -6,8 +6,8 @@
 
 namespace lightcone::common::theme {
 
-/// An SVG that uses `currentColor`, rendered in the given colour at any size and scale. Empty if
-/// the file cannot be read.
+/// Returns an icon that renders an SVG file at any size and scale, with `colour` as its
+/// `currentColor`. The icon is empty if the file cannot be read.
 QIcon tintedIcon(const QString& path, const QColor& colour, const QColor& disabled);
 
 } // namespace lightcone::common::theme

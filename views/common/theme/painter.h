@@ -17,8 +17,8 @@ class QWidget;
 
 namespace lightcone::common::theme {
 
-/// Paints a drawing with the theme's colours and fonts at the time of construction. Used by one
-/// thread at a time.
+/// Paints drawings with the colours and fonts that the theme had when the painter was constructed.
+/// Only one thread may use a painter at a time.
 class Painter
 {
 public:
@@ -27,21 +27,21 @@ public:
     /// Paints the drawing at its own size.
     void paint(QPainter& painter, const render::Drawing& drawing);
 
-    /// The same without the items that lie outside a region. The caller clips to it.
+    /// Paints only the items that touch `region`. The caller must clip to the region.
     void paint(QPainter& painter, const render::Drawing& drawing, const QRegion& region);
 
-    /// Renders the drawing on the background colour, with `scale` pixels per unit.
+    /// Renders the drawing on the background colour, with `pixelRatio` pixels per unit.
     [[nodiscard]] QImage renderImage(const render::Drawing& drawing, double pixelRatio);
 
-    /// The same for a frame of an animation: turns the image of `before` into that of `drawing`.
-    /// The image is null, or comes from this function.
+    /// Renders the next frame of an animation: updates `frame`, which shows `before`, so that it
+    /// shows `drawing`. `frame` must be null or come from this function.
     void repaint(QImage& frame, const render::Drawing& before, const render::Drawing& drawing,
                  double pixelRatio);
 
     [[nodiscard]] QColor colorOf(render::ColorRole color, double opacity = 1) const;
 
 private:
-    /// Lines with the same appearance are drawn at once.
+    /// Lines with the same style are drawn in one call.
     using LineStyleKey = std::tuple<render::ColorRole, double, render::Dash, double>;
     /// The key of a cached disc: fill, opacity, radius, stroke, stroke width, scale.
     using DiscCacheKey = std::tuple<int, double, double, int, double, double>;
@@ -65,7 +65,7 @@ private:
     std::array<QFont, 3> m_faces;
     double m_pointsPerPixel = 0.75;
     std::map<std::pair<render::Typeface, double>, QFont> m_fonts;
-    /// The key of a cached symbol: mark, ink, size, opacity, scale.
+    /// The key of a cached icon: kind, colour role, size, opacity, scale.
     using SymbolCacheKey = std::tuple<render::IconKind, render::ColorRole, double, double, double>;
     /// The key of a cached rounded box: the colours of fill and stroke, width, radius, scale.
     using BoxCacheKey = std::tuple<QRgb, QRgb, double, double, double>;
@@ -74,7 +74,8 @@ private:
     std::map<SymbolCacheKey, QImage> m_marks;
 };
 
-/// Frames a widget that has the focus. The frame is faint until somebody uses Tab in its window.
+/// Paints a frame around a widget that has the focus. The frame is faint until the user presses Tab
+/// in the widget's window.
 void paintFocusFrame(QPainter& painter, const QWidget& widget, const Theme& theme);
 
 } // namespace lightcone::common::theme

@@ -19,10 +19,10 @@ using PaintFunction = std::function<void(QPainter&)>;
 /// error lists the extensions or says why the file cannot be written.
 Result<void> writePicture(const QString& path, QSizeF size, const PaintFunction& paint);
 
-/// Writes a PDF with a page of that size for each picture.
+/// Writes a PDF with one page of the given size for each picture.
 Result<void> writePdf(const QString& path, QSizeF size, const std::vector<PaintFunction>& pages);
 
-/// "svg", "png", "pdf".
+/// Returns true for "svg", "png" and "pdf".
 bool isPictureExtension(const QString& ending);
 
 } // namespace lightcone::common::theme

@@ -13,13 +13,15 @@ inline QString q(const std::string& text)
     return QString::fromStdString(text);
 }
 
-/// A tooltip that shows the text as it is. Qt would take one with tags for HTML.
+/// Returns a tooltip that shows the text literally. Qt would otherwise interpret a text with tags
+/// as HTML.
 inline QString plainTooltip(const QString& text)
 {
     return Qt::mightBeRichText(text) ? Qt::convertFromPlainText(text, Qt::WhiteSpaceNormal) : text;
 }
 
-/// The text of a menu entry or a button. Qt would take an ampersand for a mnemonic.
+/// Escapes the text of a menu entry or a button. Qt would otherwise interpret an ampersand as a
+/// mnemonic.
 inline QString escapeMnemonics(QString text)
 {
     return text.replace(u'&', QStringLiteral("&&"));

@@ -19,7 +19,7 @@ class QApplication;
 
 namespace lightcone::common::theme {
 
-/// The user's choice.
+/// The colour scheme that the user has chosen. System follows the desktop.
 enum class ThemeMode : std::uint8_t { System, Dark, Light };
 
 /// Font sizes in pixels.
@@ -54,7 +54,7 @@ public:
     [[nodiscard]] ThemeMode mode() const { return m_mode; }
     void setMode(ThemeMode mode);
 
-    /// What Mode::System selects.
+    /// Sets the scheme that ThemeMode::System selects.
     void setSystemColorScheme(ColorScheme shade);
 
     /// The colour scheme that the mode currently selects.
@@ -67,12 +67,12 @@ public:
     [[nodiscard]] QColor colorOf(render::ColorRole color) const;
     [[nodiscard]] QColor colorOf(render::ColorRole color, double opacity) const;
 
-    /// A font with that size in pixels and a Chinese font as fallback. Code and small text are
-    /// drawn without ligatures.
+    /// Returns a font of the given size in pixels, with a Chinese font as fallback. Code and small
+    /// text are drawn without ligatures.
     [[nodiscard]] QFont font(render::Typeface face, double pixels) const;
 
-    /// resources/icons/NAME.svg in that colour, sharp at any scale, grey if disabled. An empty icon
-    /// if there is no such file.
+    /// Returns resources/icons/NAME.svg in the given colour, sharp at any scale, and grey if
+    /// disabled. The icon is empty if there is no such file.
     [[nodiscard]] QIcon icon(const QString& name,
                              render::ColorRole color = render::ColorRole::Text) const;
 
@@ -94,11 +94,11 @@ private:
     ColorScheme m_systemColorScheme = ColorScheme::Dark;
     bool m_reducedMotion = false;
     std::array<Palette, 2> m_palettes;
-    std::array<QStringList, 2> m_families; ///< for the interface and for data
+    std::array<QStringList, 2> m_families; ///< font families for the interface and for data
     QApplication* m_application = nullptr;
 };
 
-/// Measures with the theme's fonts. Thread-safe.
+/// Measures text with the theme's fonts. Thread-safe.
 class FontMeasure final : public render::TextMeasure
 {
 public:

@@ -3,7 +3,8 @@
 #include <QFileInfo>
 #include <QStringList>
 
-/// Files that are opened together stand where one path does: in the title and among recent files.
+/// Joins the paths of files that are opened together into one string, which can be used in place of
+/// a single path: in the window title and among the recent files.
 namespace lightcone::common::run {
 
 inline QString fileSetOf(const QStringList& paths)
@@ -16,7 +17,7 @@ inline QStringList pathsIn(const QString& set)
     return QFileInfo::exists(set) ? QStringList{set} : set.split(u'\n');
 }
 
-/// "n1.log +2"
+/// Returns the first file's name and the number of other files: "n1.log +2".
 inline QString nameOfFileSet(const QString& set)
 {
     const auto paths = pathsIn(set);

@@ -15,15 +15,16 @@ class FileWatch final : public QObject
 public:
     explicit FileWatch(QObject* parent = nullptr);
 
-    /// Takes the file's present text as known. An empty path ends the watch.
+    /// Starts to watch the file; its current text does not count as a change. An empty path stops
+    /// watching.
     void watch(const QString& path);
     [[nodiscard]] const QString& path() const { return m_path; }
 
-    /// Reports the file once more, a little later.
+    /// Emits fileChanged() for the file once more, after a short delay.
     void retry();
 
 signals:
-    /// Not while a dialog is open.
+    /// The file's text has changed. The signal is delayed while a modal dialog is open.
     void fileChanged(const QString& text);
 
 private:

@@ -26,12 +26,12 @@ struct ConnectionSettings
     QString key{};
     bool fromOldest = true;
 
-    QString system{}; ///< "etcd"; empty: Lightcone's own nodes
+    QString system{}; ///< "etcd"; empty for Lightcone's own nodes
     std::map<QString, WatchFormSettings> watches{}; ///< by system
 };
 
 /// Asks for the nodes' addresses and credentials: a cluster file, or addresses with certificates or
-/// a token. For a real system it asks with a WatchForm.
+/// a token. For a real system, the dialog shows a WatchForm instead.
 class ConnectDialog final : public QDialog
 {
     Q_OBJECT
@@ -42,13 +42,14 @@ public:
 
     [[nodiscard]] ConnectionSettings connectionSettings() const;
 
-    /// What is wrong with the input; empty if it can be used.
+    /// Returns what is wrong with the input, or an empty string if the input is valid.
     [[nodiscard]] QString inputError() const;
 
 signals:
     void connectRequested(const real::cluster::ConnectPlan& plan);
 
-    /// The form stays open until the receiver accepts it.
+    /// The user wants to watch a real system. The dialog stays open until the receiver calls
+    /// accept().
     void watchRequested(const real::systems::WatchPlan& plan);
 
 private:
@@ -56,7 +57,8 @@ private:
     void makeWatchForms(const ConnectionSettings& last);
     void selectSystemByScheme(const QString& addresses);
 
-    /// nullptr while Lightcone's own nodes are chosen.
+    /// Returns the form of the selected system, or nullptr while Lightcone's own nodes are
+    /// selected.
     [[nodiscard]] WatchForm* chosenWatch() const;
     [[nodiscard]] InputError firstError() const;
     void validateInput();

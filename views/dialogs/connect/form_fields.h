@@ -13,28 +13,30 @@ struct InputError
     QLineEdit* field = nullptr; ///< nullptr if the message only asks for missing input
 };
 
-/// Adds rows to a form that has a widget. `name` becomes the field's object name.
+/// Adds rows to a form layout that is installed on a widget. `name` becomes the field's object
+/// name.
 class FormFields
 {
     Q_DECLARE_TR_FUNCTIONS(lightcone::dialogs::connect::FormFields)
 
 public:
-    /// A form without margins that fills the widget.
+    /// Creates a form layout without margins that fills the widget.
     static QFormLayout* makeForm(QWidget& widget);
 
-    /// The translation of a title that a system gives, with a mnemonic that is not in `taken` yet.
+    /// Translates a field title that a system provides, and adds a mnemonic that is not in `taken`
+    /// yet.
     static QString mnemonicTitle(const std::string& system, const std::string& title,
                                  QString& taken);
 
     static QLineEdit* addTextField(QFormLayout&, const QString& title, const QString& hint,
                                    const char* name);
 
-    /// With a button that opens a dialog for files.
+    /// Adds a text field with a button that opens a file dialog.
     static QLineEdit* addFileField(QFormLayout&, const QString& title, const QString& filter,
                                    const char* name);
     static QLineEdit* addPemFileField(QFormLayout&, const QString& title, const char* name);
 
-    /// Empty if each of the paths is a file, or is empty.
+    /// Returns an error for the first non-empty path that is not a file; otherwise an empty error.
     static InputError missingFileError(std::initializer_list<QLineEdit*> paths);
 };
 

@@ -11,7 +11,8 @@
 
 namespace lightcone::dialogs::connect {
 
-/// A cluster's health at a glance, and a line for requests. It deletes itself when it is closed.
+/// Shows a summary of a cluster's health, and a field for sending requests. The dialog deletes
+/// itself when it is closed.
 class HealthDialog final : public QDialog
 {
     Q_OBJECT

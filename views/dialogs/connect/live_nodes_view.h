@@ -12,8 +12,8 @@ namespace lightcone::dialogs::connect {
 
 class ProgramLog;
 
-/// The panel of real nodes: which are connected, and why others are not. Programs that were
-/// started here have their logs beside that.
+/// The panel that shows which real nodes are connected, and why the others are not. It also shows
+/// the logs of programs that Lightcone has started.
 class LiveNodesView final : public QWidget
 {
     Q_OBJECT

@@ -20,7 +20,7 @@ public:
 
     explicit NodeModel(const common::theme::Theme& theme, QObject* parent = nullptr);
 
-    /// ages: of the nodes' polled states.
+    /// `ages` has the age of each node's polled state.
     void setNodes(const std::vector<session::LiveNode>& nodes,
                   std::map<NodeId, Duration> ages = {});
     [[nodiscard]] int connectedCount() const;

@@ -12,8 +12,8 @@
 
 namespace lightcone::dialogs::connect {
 
-/// What a started program has written to its own log. It shows the selected node's lines as they
-/// come, and marks the last one before the cursor while that is in the past.
+/// Shows the log of a program that Lightcone has started. The selected node's lines appear as they
+/// arrive. While the cursor is in the past, the last line before the cursor is marked.
 class ProgramLog final : public QWidget
 {
     Q_OBJECT
@@ -38,12 +38,12 @@ private:
     QComboBox* m_node;
     QLineEdit* m_filter;
     QPlainTextEdit* m_text;
-    QTimer m_timer; ///< lines come without an event
+    QTimer m_timer; ///< polls, because new lines arrive without a trace event
     std::shared_ptr<const session::ProgramOutput> m_output;
-    std::deque<Instant> m_times; ///< of the rows of the text
-    std::uint64_t m_read = 0; ///< the number of the newest line that was looked at
-    NodeId m_selected{}; ///< in the cursor, when it was last looked at
-    std::optional<Instant> m_marked; ///< nothing while the cursor follows the end
+    std::deque<Instant> m_times; ///< the time of each row of m_text
+    std::uint64_t m_read = 0; ///< the number of the newest line that was read
+    NodeId m_selected{}; ///< the cursor's node at the last update
+    std::optional<Instant> m_marked; ///< nullopt while the cursor follows the end
 };
 
 } // namespace lightcone::dialogs::connect

@@ -12,14 +12,14 @@
 
 namespace lightcone::dialogs::connect {
 
-/// nullptr unless the open run is one of real nodes.
+/// Returns the open run's LiveWatch, or nullptr unless the run comes from real nodes.
 session::LiveWatch* watchOf(const common::run::RunView& run);
 
-/// When the file was last written, in local time.
+/// Returns when the file was last written, in local time.
 QString writtenAt(const session::FlightRecordingFile& entry);
 
-/// The files of the flight recorder, and the trigger of the open run. It deletes itself when it is
-/// closed.
+/// Shows the flight recorder's files, and the trigger of the open run. The dialog deletes itself
+/// when it is closed.
 class RecorderDialog final : public QDialog
 {
     Q_OBJECT

@@ -19,7 +19,7 @@ struct ClusterProtocol
 {
     QString id; ///< "raft"
     QString title; ///< "Raft"
-    bool hasNodeCount = true; ///< whether it has the parameter `nodes`
+    bool hasNodeCount = true; ///< true if the protocol has the parameter `nodes`
 };
 
 /// A cluster to start on this machine.
@@ -28,12 +28,12 @@ struct StartPlan
     QString protocol{};
     int nodes = 3; ///< 0: the protocol's default
     QString directory{};
-    QString system{}; ///< the cluster line of a real system, if that is wanted instead
+    QString system{}; ///< the cluster line of a real system to start instead
 };
 
-/// Asks which cluster to start on this machine. A directory keeps the cluster that it has, so the
-/// choice follows the directory, and another choice gets a directory beside it. A real system
-/// has a SystemForm, and no directory.
+/// Asks which cluster to start on this machine. A directory stays with the cluster that it
+/// contains: choosing such a directory selects its cluster, and choosing a different cluster
+/// selects a sibling directory. A real system has a SystemForm, and no directory.
 class StartClusterDialog final : public QDialog
 {
     Q_OBJECT
@@ -54,7 +54,7 @@ private:
     void makeSystemForms(const std::vector<real::systems::SupportedSystem>&, const QString& last);
     void start();
 
-    /// nullptr while a protocol is chosen.
+    /// Returns the form of the selected real system, or nullptr while a protocol is selected.
     [[nodiscard]] SystemForm* chosenSystem() const;
     void followChoice();
     void followDirectory();

@@ -11,22 +11,23 @@
 
 namespace lightcone::dialogs::connect {
 
-/// Asks for the cluster of a real system, such as etcd, that is to start on this machine.
+/// Asks for the settings of a real system's cluster, such as etcd's, to start on this machine.
 class SystemForm final : public QWidget
 {
     Q_OBJECT
 
 public:
-    /// last: a cluster line; it is ignored if it is another system's.
+    /// `last` is the cluster line to start from. A line for another system is ignored.
     SystemForm(real::systems::SupportedSystem offer, const QString& last, QWidget* parent);
 
-    /// The choices as the first line of a scenario.
+    /// Returns the form's settings as the first line of a scenario.
     [[nodiscard]] QString clusterLine() const;
 
-    /// Nothing while the choices cannot run.
+    /// Returns the plan for the current settings, or nullopt if they cannot run.
     [[nodiscard]] const std::optional<real::systems::SystemPlan>& plan() const { return m_plan; }
 
-    /// The programs that will start and what a cut does; or why they cannot start.
+    /// Returns a text that names the programs to start and explains what a cut does, or that says
+    /// why the programs cannot start.
     [[nodiscard]] const QString& note() const { return m_note; }
 
 signals:
@@ -37,7 +38,7 @@ private:
     void validateInput();
 
     real::systems::SupportedSystem m_offer;
-    std::vector<QSpinBox*> m_counts; ///< each has the name of its parameter
+    std::vector<QSpinBox*> m_counts; ///< each spin box is named after its parameter
     QLineEdit* m_more = nullptr;
     std::optional<real::systems::SystemPlan> m_plan;
     QString m_note;

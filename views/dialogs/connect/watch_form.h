@@ -9,7 +9,7 @@
 
 namespace lightcone::dialogs::connect {
 
-/// What is remembered of a watched system. It contains no secrets.
+/// The remembered settings for watching a real system. They contain no secrets.
 struct WatchFormSettings
 {
     QString addresses{};
@@ -22,8 +22,8 @@ struct WatchFormSettings
     bool findsMembers = true;
 };
 
-/// Asks where a cluster of a real system is. What the environment says comes before what was
-/// remembered.
+/// Asks for the addresses of a real system's cluster. Environment variables take precedence over
+/// the remembered settings.
 class WatchForm final : public QWidget
 {
     Q_OBJECT
@@ -36,10 +36,11 @@ public:
     [[nodiscard]] real::systems::WatchPlan plan() const;
     [[nodiscard]] WatchFormSettings watchSettings() const;
 
-    /// What is wrong with the input; empty if it can be used.
+    /// Returns what is wrong with the input, or an empty error if the input is valid.
     [[nodiscard]] InputError inputError() const;
 
-    /// Goes on with addresses that were typed elsewhere, if they have a scheme of this system.
+    /// Copies addresses that were typed in another form, if they have a URL scheme of this system.
+    /// Returns true if they were copied.
     bool adoptAddresses(const QString& addresses);
 
 signals:

@@ -22,27 +22,28 @@ namespace lightcone::dialogs::exports {
 
 class ExportPreview;
 
-/// Lists offers by their purpose, shows a preview of the chosen one, and writes or copies it.
+/// Lists the available exports by category, shows a preview of the selected one, and writes it to a
+/// file or copies it to the clipboard.
 class ExportDialog final : public QDialog
 {
     Q_OBJECT
 
 public:
-    /// `offers`: at least one. `visible`: the time that the timeline shows.
+    /// `offers` must not be empty. `visible` is the time range that the timeline shows.
     ExportDialog(const common::theme::Theme& theme, common::run::RunView& run,
                  std::vector<ExportOffer> offers,
                  std::optional<std::pair<Instant, Instant>> visible, QWidget* parent);
 
-    /// Adds to the ends of their groups, and goes to the first that is suggested.
+    /// Appends offers to their categories, and selects the first suggested one.
     void addOffers(std::vector<ExportOffer> offers);
-    /// Goes to the offer with that title.
+    /// Selects the offer with the given title.
     void selectOffer(const QString& title);
 
-    /// The suggested file name without its extension.
+    /// Sets the suggested file name, without its extension.
     void suggestFileName(const QString& path);
     void suggestFilter(const QString& query) { m_filter->setText(query); }
 
-    /// Asks, if the file exists.
+    /// Returns true if the file does not exist, or if the user agrees to replace it.
     static bool confirmOverwrite(QWidget* parent, const QString& title, const QString& path);
 
 signals:
@@ -59,14 +60,14 @@ private:
     void browse();
     void write();
     void copy();
-    /// `use` gets the product on this thread.
+    /// Runs the job in the background. `use` receives the output on the GUI thread.
     void startJob(ExportJob job, std::function<void(const ExportOutput&)> use);
     void setBusy(bool busy);
     void finish(const Result<void>& result, const QString& path, const QString& warning = {});
     [[nodiscard]] const ExportOffer& selectedOffer() const { return m_offers.at(m_chosen); }
     [[nodiscard]] const FileFormat& format() const;
     [[nodiscard]] Result<ExportOptions> exportOptions() const;
-    /// It fails if the choice is wrong.
+    /// Returns the job for the selected offer. The job fails if the options are invalid.
     [[nodiscard]] ExportJob makeJob(const QString& path = {}) const;
     void showError(const QString& sentence);
 

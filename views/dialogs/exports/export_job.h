@@ -14,19 +14,20 @@
 
 namespace lightcone::dialogs::exports {
 
-/// What an export has made. It is empty if the job has written the file itself.
+/// The output of an export job. It is empty if the job has written the file itself.
 struct ExportOutput
 {
     std::vector<render::Drawing> pages{};
     std::string text{};
     QString warning{};
-    QImage image{}; ///< see painted()
+    QImage image{}; ///< set by withPreviewImage()
 };
 
-/// Runs on another thread, so it owns all that it reads.
+/// A job runs on another thread, so it must own all data that it reads.
 using ExportJob = std::function<Result<ExportOutput>(const Progress&)>;
 
-/// The job, which also paints its first pages below each other, at most that many pixels wide.
+/// Wraps the job so that it also paints its first pages, one below the other, into an image that is
+/// at most `width` pixels wide.
 ExportJob withPreviewImage(ExportJob job, const common::theme::Theme& theme, double width = 8000);
 
 /// Puts the image on the clipboard, or else the text as a Mermaid block of Markdown.
@@ -36,12 +37,12 @@ void copyToClipboard(const ExportOutput& product);
 Result<void> writeExportOutput(const ExportOutput& product, const common::theme::Theme& theme,
                                const QString& path);
 
-/// A job on its own thread. It deletes itself when it is done, and only its parent ever waits for
-/// it. So a dialog closes at once, also in the middle of a long job.
+/// Runs a job on its own thread, and deletes itself when the job is done. Only the parent ever
+/// waits for the thread, so a dialog closes at once, even during a long job.
 class BackgroundJob final : public QObject
 {
 public:
-    /// The end of `receiver` cancels the job. `done` is not called then.
+    /// Destroying `receiver` cancels the job. `done` is not called in that case.
     BackgroundJob(ExportJob job, QObject& parent, QObject& receiver,
                   std::function<void(const Result<ExportOutput>&)> done);
     ~BackgroundJob() override;

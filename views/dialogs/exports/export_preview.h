@@ -11,17 +11,17 @@ class QScrollArea;
 
 namespace lightcone::dialogs::exports {
 
-/// Shows what a job makes: its picture, its text, or why it fails. One job runs at a time.
+/// Shows the output of an export job: its picture, its text, or its error. One job runs at a time.
 class ExportPreview final : public QStackedWidget
 {
     Q_OBJECT
 
 public:
-    /// `keeper` is the parent of its errands. `prepare`: see Offer.
+    /// `keeper` becomes the parent of the background jobs. For `prepare`, see ExportOffer::prepare.
     ExportPreview(const common::theme::Theme& theme, QObject& keeper,
                   std::function<ExportJob()> prepare, QWidget* parent);
 
-    /// Forgets what it shows, and asks for a new job when the choice has come to rest.
+    /// Discards the preview, and starts a new job once the options have stopped changing.
     void invalidate();
     [[nodiscard]] bool isUpToDate() const
     {

@@ -10,7 +10,7 @@
 
 namespace lightcone::dialogs::exports {
 
-/// The groups of the dialog, in its order.
+/// The groups of the export dialog, in display order.
 enum class ExportCategory { Ticket, Picture, Teaching, Data };
 
 struct FileFormat
@@ -25,10 +25,10 @@ struct ExportOptions
     FileFormat format{};
     EventId first{};
     EventId last{};
-    bool isWhole = true; ///< the range is the whole run
+    bool isWhole = true; ///< true if the range is the whole run
     std::string filter{}; ///< a query; empty: all events
     bool solutions = true;
-    std::string path{}; ///< empty for a preview, which may be only the beginning
+    std::string path{}; ///< empty for a preview, which may contain only the beginning
 };
 
 /// One thing that can be exported.
@@ -36,17 +36,19 @@ struct ExportOffer
 {
     ExportCategory purpose = ExportCategory::Picture;
     QString title{};
-    QString text{}; ///< what people get
+    QString text{}; ///< describes the result to the user
     std::vector<FileFormat> formats{};
     bool takesRange = false;
     bool takesFilter = false;
     bool takesSolutions = false;
     bool canBeCopied = false;
-    bool isSuggested = false; ///< the dialog goes to it when it is offered
+    bool isSuggested = false; ///< true if the dialog selects the offer when it is added
 
-    /// Reads the window, and returns the rest of the work. An empty job: ask again soon.
+    /// Captures the window's data, and returns the job that does the rest of the work. An empty job
+    /// means that the data is not ready, and the caller should retry soon.
     std::function<ExportJob(const ExportOptions&)> prepare{};
-    /// For what only the window's thread can write. `prepare` then makes only the preview.
+    /// Set for exports that only the GUI thread can write. `prepare` then produces only the
+    /// preview.
     std::function<Result<void>(const QString& path)> write{};
 };
 
@@ -55,11 +57,11 @@ struct ExportableView
 {
     QString title;
     std::function<render::Drawing()> draw;
-    /// For a timeline, which is drawn anew for the chosen range and filter.
+    /// Set for a timeline, which is drawn again for the chosen range and filter.
     std::optional<render::SvgOptions> timeline{};
 };
 
-/// Makes the offers for the open run. They may outlive this object.
+/// Creates the export offers for the open run. The offers may outlive the factory.
 class ExportOfferFactory
 {
     Q_DECLARE_TR_FUNCTIONS(lightcone::dialogs::exports::ExportOfferFactory)
@@ -73,10 +75,11 @@ public:
     {
     }
 
-    /// The request, episode or incident that is selected now; nothing without one.
+    /// Returns the offer for the selected request, episode or incident, or nullopt if none is
+    /// selected.
     [[nodiscard]] std::optional<ExportOffer> selectionOffer() const;
     [[nodiscard]] ExportOffer allEpisodesOffer() const;
-    /// The figure that the command line names with one of the two.
+    /// Returns the job for a figure that the command line names, by either `request` or `episode`.
     [[nodiscard]] ExportJob namedFigureJob(const std::string& request,
                                            const std::string& episode) const;
 
@@ -84,11 +87,12 @@ public:
     [[nodiscard]] ExportOffer eventsOffer() const;
     [[nodiscard]] ExportOffer recordingOffer(Write write) const;
 
-    /// `grab` brings the chart into view. Its image is null until the run is measured.
+    /// Returns the offer for a chart. `grab` brings the chart into view and returns its image,
+    /// which is null until the run has been measured.
     static ExportOffer chartOffer(const QString& title, std::function<QImage()> grab, Write write);
 
-    /// What the module `web` writes. `resources` is the folder with the player and the
-    /// translations; `file` is that of the run, and may be empty.
+    /// Returns the offers that the module `web` writes. `resources` is the folder with the player
+    /// and the translations. `file` is the run's file, and may be empty.
     [[nodiscard]] std::vector<ExportOffer> webPageOffers(const QString& resources,
                                                          const QString& file) const;
 
@@ -100,7 +104,8 @@ private:
     common::run::RunView& m_run;
 };
 
-/// The scenario that repeats the run with its acts; empty if there is none.
+/// Returns the scenario that reproduces the run with its actions, or an empty string if there is
+/// none.
 std::string scenarioOf(common::run::RunView& run);
 
 } // namespace lightcone::dialogs::exports

@@ -4,8 +4,8 @@
 
 namespace lightcone::dialogs::general {
 
-/// Keeps every dialog of the program within its screen. One that cannot shrink enough scrolls above
-/// its buttons, and a message with many lines moves them to its details.
+/// Keeps every dialog of the program within its screen. A dialog that cannot shrink enough gets a
+/// scroll area above its buttons, and a message box with many lines moves them to its details.
 class DialogScreenFitter final : public QObject
 {
 public:

@@ -37,7 +37,7 @@ private:
     QPushButton* m_okButton = nullptr;
 };
 
-/// The settings of a link for a `link` or `network` line.
+/// Asks for the settings of a link, for a `link` or `network` line.
 class LinkDialog final : public QDialog
 {
     Q_OBJECT

@@ -21,8 +21,8 @@
 
 namespace lightcone::dialogs::general {
 
-/// Searches for a run in which a promise breaks or a condition holds. The search begins with the
-/// open run and the user's actions in it, as they are when the dialog opens.
+/// Searches for a run in which an invariant is violated or a condition holds. The search starts
+/// from the open run, with the user's actions up to the time when the dialog opens.
 class FindRunDialog final : public QDialog
 {
     Q_OBJECT
@@ -64,7 +64,7 @@ private:
     QPushButton* m_start = nullptr;
     QPushButton* m_watch = nullptr;
     QTimer m_tick;
-    Result<search::find::Findings> m_findings; ///< belongs to the thread while there is one
+    Result<search::find::Findings> m_findings; ///< owned by m_thread while that thread exists
     std::atomic<bool> m_cancelled = false;
     std::atomic<double> m_share = 0;
     std::unique_ptr<QThread> m_thread;

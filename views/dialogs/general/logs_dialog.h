@@ -18,7 +18,7 @@ public:
     /// Results of exec(), besides Rejected.
     enum OpenMode { ReadOnce = Accepted, Follow };
 
-    /// list: as in a .follow file in that folder.
+    /// `list` has the syntax of a .follow file that is stored in `folder`.
     LogsDialog(const QString& list, QString folder, QWidget* parent);
 
     void addPaths(const QStringList& paths);

@@ -19,7 +19,8 @@ class ManualViewer final : public QDialog
 public:
     ManualViewer(QString folder, QWidget& window);
 
-    /// Shows a page such as "reference/cli.md#find". False if the file or the heading is missing.
+    /// Shows a page such as "reference/cli.md#find". Returns false if the file or the heading is
+    /// missing.
     bool showPage(const QString& page);
 
 private:
@@ -39,7 +40,7 @@ private:
     QTextBrowser* m_text;
     QPushButton* m_back;
     QUrl m_url;
-    std::vector<HistoryEntry> m_history; ///< the way back
+    std::vector<HistoryEntry> m_history; ///< the pages that Back returns to
 };
 
 /// Shows a page of the manual in `folder`, beside the window. A window has one viewer.

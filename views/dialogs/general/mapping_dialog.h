@@ -18,14 +18,14 @@
 
 namespace lightcone::dialogs::general {
 
-/// Lets people say how a log is read. They mark words in sample lines, or edit the mapping's text,
-/// and the timeline of the first lines follows each change.
+/// Lets the user define how a log is parsed, by marking words in sample lines or by editing the
+/// mapping's text. A timeline of the log's first lines is updated after each change.
 class MappingDialog final : public QDialog
 {
     Q_OBJECT
 
 public:
-    /// file: where the mapping is saved unless the person says otherwise.
+    /// `file` is the default path for saving the mapping.
     MappingDialog(const common::theme::Theme& theme, const real::logs::Module& module,
                   panels::logs::InputsPtr inputs, const QString& mapping, QString file,
                   QWidget* parent);
@@ -33,7 +33,8 @@ public:
     /// The mapping as it would be saved.
     [[nodiscard]] QString text() const { return m_source->toPlainText(); }
 
-    /// The run of the first lines; closed while the mapping reads none.
+    /// Returns the run that was parsed from the log's first lines. It is closed while the mapping
+    /// matches no line.
     [[nodiscard]] const common::run::RunView& preview() const { return m_preview; }
 
     void accept() override;
@@ -62,7 +63,7 @@ private:
     const real::logs::Module& m_module;
     panels::logs::InputsPtr m_inputs;
     QString m_file;
-    std::optional<real::logs::Mapping> m_mapping; ///< nothing while the text has an error
+    std::optional<real::logs::Mapping> m_mapping; ///< nullopt while the text has an error
     std::vector<real::logs::SampleLine> m_samples; ///< one for each row of m_lines
     std::pair<std::string, std::uint64_t>
         m_lastMarkedLine; ///< the file and line that was marked last

@@ -12,7 +12,7 @@
 
 namespace lightcone::dialogs::general {
 
-/// Asks what happens to the messages of a type, or which rule is to end.
+/// Asks for a fault rule for one message type, or for an existing rule to end.
 class MessageRuleDialog final : public QDialog
 {
     Q_OBJECT
@@ -20,7 +20,7 @@ class MessageRuleDialog final : public QDialog
 public:
     MessageRuleDialog(const common::run::RunView& run, QWidget* parent);
 
-    /// The answer as a line of a scenario.
+    /// Returns the user's choice as a scenario line.
     [[nodiscard]] QString scenarioLine() const;
 
 private:
@@ -39,7 +39,7 @@ private:
     QSpinBox* m_share;
     QLabel* m_preview;
     QPushButton* m_add = nullptr;
-    int m_ended = 0; ///< the number of the rule that is to end
+    int m_ended = 0; ///< the number of the rule to end
 };
 
 } // namespace lightcone::dialogs::general

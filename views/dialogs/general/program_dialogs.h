@@ -14,7 +14,8 @@
 
 namespace lightcone::dialogs::general {
 
-/// In quotes, with codes for characters that show nothing or turn the text around.
+/// Returns the text in quotes, with escape codes for invisible characters and for characters that
+/// change the text direction.
 QString quotedWithEscapes(const std::string& text);
 
 /// Asks whether a file may start its program. The answer is not remembered.
@@ -26,31 +27,32 @@ public:
     ConsentDialog(const QString& request, const QString& programs, QWidget* parent);
     ConsentDialog(const QString& file, const real::programs::ProgramPlan& plan, QWidget* parent);
 
-    /// The program, each argument and the folder on a line of its own, with nothing invisible.
+    /// Returns the program, each argument and the folder on separate lines, with invisible
+    /// characters escaped.
     static QString describe(const real::programs::ProgramPlan& plan);
 };
 
-/// Asks for a person's own program and its workload.
+/// Asks for the user's own program and its workload.
 class ProgramDialog final : public QDialog
 {
     Q_OBJECT
 
 public:
-    /// last: the cluster line to begin with; if it is empty, a sample in that folder.
-    /// A challenge brings all other settings.
+    /// `last` is the initial cluster line; if it is empty, the dialog starts with a sample from the
+    /// folder `samples`. A challenge provides all settings except the program.
     ProgramDialog(const QString& last, const QString& samples, QWidget* parent,
                   const real::programs::Challenge* challenge = nullptr);
 
-    /// Whether the run is to start again when the program changes.
+    /// Whether the run should restart when the program changes.
     [[nodiscard]] bool restartsOnChange() const
     {
         return m_challenge != nullptr && m_watch->isChecked();
     }
 
-    /// The choices as the first line of a scenario.
+    /// Returns the dialog's settings as the first line of a scenario.
     [[nodiscard]] QString clusterLine() const;
 
-    /// What the dialog shows; nothing while that cannot run.
+    /// Returns the plan for the current settings, or nullopt if they cannot run.
     [[nodiscard]] const std::optional<real::programs::ProgramPlan>& plan() const { return m_plan; }
 
 signals:
@@ -69,7 +71,7 @@ private:
     QLineEdit* m_command;
     QLineEdit* m_folder;
     QComboBox* m_workload;
-    QComboBox* m_model; ///< of transactions
+    QComboBox* m_model; ///< the consistency model of transactions
     QSpinBox* m_nodes;
     QSpinBox* m_rate;
     QLineEdit* m_time;

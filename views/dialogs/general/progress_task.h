@@ -26,8 +26,8 @@ public:
     {
     }
 
-    /// Returns when the work is done and the dialog is gone. The window keeps redrawing meanwhile,
-    /// but takes no command: that could end the run which the work uses.
+    /// Returns when the work is done and the dialog has closed. Meanwhile the window repaints but
+    /// accepts no commands, because a command could close the run that the work uses.
     void run(const std::function<void(const Progress&)>& work)
     {
         constexpr int untilShown = 400; // milliseconds

@@ -13,8 +13,8 @@
 
 namespace lightcone::dialogs::general {
 
-/// Asks for a condition and runs until it holds, or finds in the recorded part when it began to
-/// hold. An error is marked at its column.
+/// Asks for a condition, and either runs until the condition holds or finds where it began to hold
+/// in the recorded events. An error in the query is marked at its column.
 class RunUntilDialog final : public QDialog
 {
     Q_OBJECT
@@ -50,7 +50,7 @@ private:
     QComboBox* m_field;
     QLabel* m_error;
     QLabel* m_answer;
-    /// The moment that is shown; the next search begins there.
+    /// The event that the last search found; the next search begins there.
     common::run::TraceScoped<EventId> m_found{m_run};
     bool m_searching = false;
 };

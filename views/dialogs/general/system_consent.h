@@ -10,11 +10,11 @@
 
 namespace lightcone::dialogs::general {
 
-/// Called on another thread.
+/// Opens the session that the user has chosen. Called on another thread.
 using SystemOpener = std::function<Result<std::unique_ptr<session::Session>>(const Progress&)>;
 
-/// Asks before a file's scenario starts a real system. For a lesson it also offers the recording
-/// that comes with it. Empty if the person cancels.
+/// Asks for consent before a file's scenario starts a real system. For a lesson, the dialog also
+/// offers the lesson's recording. Returns an empty function if the user cancels.
 SystemOpener askToStartSystem(const scenario::parser::Scenario&, QWidget* parent);
 
 } // namespace lightcone::dialogs::general

@@ -7,7 +7,8 @@
 
 namespace lightcone::pages::compare {
 
-/// A panel on the stage of a comparison: a title with room beside it, and the content below.
+/// A panel of the comparison page: a header with a title and space for widgets, and the content
+/// below.
 class CompareCard : public QWidget
 {
 public:

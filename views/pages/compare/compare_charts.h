@@ -17,14 +17,14 @@
 
 namespace lightcone::pages::compare {
 
-/// The charts of both runs on one axis, and a table of the figures and states that differ. It
-/// measures on other threads, and only when it is first shown.
+/// Shows the charts of both runs on one axis, and a table of the metrics and states that differ.
+/// The runs are measured on other threads, and not before the card is first shown.
 class CompareCharts final : public CompareCard
 {
     Q_OBJECT
 
 public:
-    /// The runs give the states at the moment that is shown.
+    /// `runs` provide the node states at the shown moment.
     CompareCharts(const common::theme::Theme& theme, std::shared_ptr<const ComparedRuns> compared,
                   const std::array<common::run::RunView*, 2>& runs, QWidget* parent);
 
@@ -37,13 +37,13 @@ public:
         return m_panels;
     }
 
-    /// Whether everything has been measured, if it is shown.
+    /// Whether both runs have been measured completely. Also true if the card has never been shown.
     [[nodiscard]] bool isUpToDate() const;
 
 signals:
     void momentPicked(lightcone::Instant moment);
 
-    /// The result of a chart's command.
+    /// Reports the result of a chart's command.
     void statusReported(const QString& sentence);
     void exportRequested(lightcone::panels::charts::ChartFrame* chart);
 

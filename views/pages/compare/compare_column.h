@@ -15,8 +15,8 @@
 
 namespace lightcone::pages::compare {
 
-/// The words of a comparison: its question, the figures of both runs, and what happened in only one
-/// of them.
+/// The text column of a comparison: its heading, the metrics of both runs, and what happened in
+/// only one run.
 class CompareColumn final : public QFrame
 {
     Q_OBJECT
@@ -25,13 +25,13 @@ public:
     CompareColumn(const common::theme::Theme& theme, std::shared_ptr<const ComparedRuns> compared,
                   QWidget* parent);
 
-    /// Room for buttons, below the texts.
+    /// Returns the layout for buttons, below the texts.
     [[nodiscard]] QVBoxLayout& footerLayout() { return *m_foot; }
 
-    /// A story tells nothing before it has happened.
+    /// Shows or hides the results. A lesson hides them until playback has reached them.
     void setResultsShown(bool shown) { m_results->setVisible(shown); }
 
-    /// Counts it among the checks of a run.
+    /// Adds the linearizability result to the checks of one run.
     void setLinearizability(std::size_t side, const session::LinearizabilityPtr& checked);
 
 signals:
@@ -60,7 +60,7 @@ private:
     std::shared_ptr<const ComparedRuns> m_compared;
     std::array<render::Vocabulary, 2> m_vocabularies;
     QWidget* m_results;
-    QVBoxLayout* m_list; ///< of m_results
+    QVBoxLayout* m_list; ///< the layout of m_results
     QVBoxLayout* m_foot;
     std::array<QLabel*, 2> m_checks{};
 };

@@ -23,13 +23,13 @@ class CompareDialog final : public QDialog
 public:
     struct CompareTarget
     {
-        session::BranchId branch{}; ///< if set; otherwise `path` is used
+        session::BranchId branch{}; ///< if not set, `path` is used
         QString path{};
         QString title{};
         QString settings{}; ///< for a scenario: "preVote=false seed=7"
     };
 
-    /// path: the file of the open run; empty if it has none.
+    /// `path` is the file of the open run, or empty if the run has no file.
     CompareDialog(const common::theme::Theme& theme, const common::run::RunView& run,
                   const QString& path, const std::vector<panels::library::LessonGroup>& shelves,
                   QWidget* parent);

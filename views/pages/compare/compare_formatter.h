@@ -7,7 +7,7 @@
 
 namespace lightcone::pages::compare {
 
-/// The sentences of a comparison.
+/// Formats the texts of a comparison.
 class CompareFormatter
 {
     Q_DECLARE_TR_FUNCTIONS(lightcone::pages::compare::CompareFormatter)
@@ -19,10 +19,12 @@ public:
     /// "Raft · 5 nodes · seed 1"
     static QString clusterText(const session::Recording&);
 
-    /// What the runs were given differently, and which one was run on or cut for the comparison.
+    /// Returns remarks on the comparison: which settings differ, and which run was extended or
+    /// truncated to match the other.
     static QStringList remarks(const ComparedRuns&);
 
-    /// The promises that a run breaks, with the first one explained; empty if it keeps all.
+    /// Returns the checks that a run violates, with an explanation of the first. Empty if there is
+    /// no violation.
     static QString violationText(const ComparedRuns&, std::size_t side);
 
     /// "4 s n1 → n3: AppendEntries"
@@ -30,7 +32,7 @@ public:
 
     static QString divergenceName(analysis::metrics::Divergence::Kind);
 
-    /// What happens in one run at a divergence.
+    /// Describes what happens in one of the runs at a divergence.
     static QString divergenceText(const ComparedRuns&, const analysis::metrics::Divergence&,
                                   std::size_t side);
 };

@@ -15,7 +15,8 @@
 
 namespace lightcone::pages::compare {
 
-/// The overview of one of two runs. With the same size and span, both have the same axis.
+/// The overview of one of the two compared runs. Two overviews with the same size and span have the
+/// same axis.
 class CompareOverview final : public QWidget
 {
     Q_OBJECT
@@ -35,7 +36,7 @@ public:
 signals:
     void momentPicked(lightcone::Instant moment);
 
-    /// The user wants the messages at the moment that was picked.
+    /// The user wants to see the messages at the picked moment.
     void messagesRequested();
 
     /// The user has zoomed or scrolled.
@@ -57,14 +58,14 @@ private:
     common::theme::FontMeasure m_measure;
     std::shared_ptr<const render::OverviewIndex> m_index;
     std::shared_ptr<const render::OverviewIndex> m_peer;
-    trace::TracePtr m_widest; ///< the run whose names need more room
+    trace::TracePtr m_widest; ///< the run whose node names need more space
     render::OverviewOptions m_options;
     analysis::metrics::TimeWindow m_whole;
     analysis::metrics::TimeWindow m_span;
     Instant m_moment{};
-    std::optional<render::Drawing> m_drawing; ///< nothing: it must be made again
+    std::optional<render::Drawing> m_drawing; ///< nullopt if it must be rebuilt
     std::vector<std::string> m_tips;
-    QImage m_image; ///< of m_drawing, so that a moving cursor costs little
+    QImage m_image; ///< caches m_drawing, so that moving the cursor is cheap
 };
 
 } // namespace lightcone::pages::compare

@@ -20,8 +20,9 @@
 
 namespace lightcone::pages::compare {
 
-/// Two runs, one above the other, with one axis and one cursor, and a column that says how they
-/// differ. It takes the place of the main window's column and stage. Closing deletes it.
+/// Shows two runs, one above the other, with one axis and one cursor, and a column that describes
+/// their differences. The page replaces the main window's column and stage, and is deleted when it
+/// is closed.
 class ComparePage final : public QWidget
 {
     Q_OBJECT
@@ -29,7 +30,8 @@ class ComparePage final : public QWidget
 public:
     enum class AlignBy : std::uint8_t { Time, Event };
 
-    /// With a lesson, it plays both runs up to the promise that the second one breaks.
+    /// If `compared` has a lesson text, the page plays both runs up to the violation in the second
+    /// run.
     ComparePage(const common::theme::Theme& theme, ComparedRuns compared,
                 QWidget* parent = nullptr);
 
@@ -38,23 +40,24 @@ public:
     void goTo(Instant moment);
     void goTo(EventId event);
 
-    /// Plays both runs from the moment that is shown; at their end, from the fork or the start.
+    /// Plays both runs from the shown moment. At their end, starts again from the fork or the
+    /// beginning.
     void play();
     void pause();
     [[nodiscard]] bool isPlaying() const { return m_frames.isActive(); }
 
-    /// Goes on as if that much time had passed on the wall clock.
+    /// Advances playback as if the wall-clock time `wall` had passed.
     void advancePlayback(Duration wall);
 
     [[nodiscard]] const ComparedRuns& compared() const { return *m_compared; }
     [[nodiscard]] CompareSide& side(std::size_t which) { return *m_sides.at(which); }
     [[nodiscard]] CompareCharts& charts() { return *m_charts; }
 
-    /// Whether the charts are complete, if they are shown.
+    /// Whether the charts are complete, or have never been shown.
     [[nodiscard]] bool isUpToDate() const { return m_charts->isUpToDate(); }
 
 signals:
-    /// The user wants the what-if as a branch.
+    /// The user wants to keep the what-if run as a branch.
     void keepBranchRequested();
     void seedsRequested();
     void exportRequested(lightcone::panels::charts::ChartFrame* chart);
@@ -73,7 +76,7 @@ private:
     void matchScales();
     void goTo(const analysis::metrics::Divergence& found);
 
-    // The moment: compare_play.cpp
+    // Playback and the shown moment: compare_play.cpp
     void addPlaybackControls();
     QWidget* makeMomentBar();
     void showPlaying();
@@ -99,15 +102,15 @@ private:
     QSlider* m_slider = nullptr;
     QLabel* m_status = nullptr;
     QPushButton* m_play = nullptr;
-    int m_pace = 0; ///< a place of Transport
+    int m_pace = 0; ///< the index of a PlaybackController speed
     AlignBy m_alignment = AlignBy::Time;
     Instant m_moment{};
     EventId m_event{};
-    std::pair<Instant, double> m_sharedScale{}; ///< of the messages: their start, and their zoom
+    std::pair<Instant, double> m_sharedScale{}; ///< the start and the zoom of both timelines
     QTimer m_frames; ///< runs while both runs play
     QElapsedTimer m_sinceFrame;
     std::optional<scenario::pacing::Pacing>
-        m_lessonPacing; ///< of a lesson: up to where the runs part
+        m_lessonPacing; ///< for a lesson: the pacing until the runs diverge
 };
 
 } // namespace lightcone::pages::compare

@@ -18,7 +18,7 @@ class CompareSide final : public CompareCard
     Q_OBJECT
 
 public:
-    /// Takes the session of that run.
+    /// Takes ownership of the session of run `which` from `compared`.
     CompareSide(const common::theme::Theme& theme, ComparedRuns& compared, std::size_t which,
                 QWidget* parent);
 
@@ -28,7 +28,7 @@ public:
     [[nodiscard]] CompareOverview& overview() { return *m_overview; }
     [[nodiscard]] panels::timeline::Canvas& timeline() { return *m_timeline; }
 
-    /// A wide card shows the messages beside the nodes.
+    /// Selects what the card shows. A wide card shows the messages beside the nodes.
     void setView(CompareMode view);
 
     /// Shows the cluster after the last event at or before that instant.
@@ -50,7 +50,7 @@ private:
     panels::topology::Topology* m_topology;
     panels::timeline::Canvas* m_timeline;
     CompareMode m_view = CompareMode::Overview;
-    Instant m_requestedMoment{}; ///< the moment that lookAt() has set
+    Instant m_requestedMoment{}; ///< the moment that goTo() has set
 };
 
 } // namespace lightcone::pages::compare

@@ -12,19 +12,21 @@
 
 namespace lightcone::pages::compare {
 
-/// All that a comparison shows.
+/// The data of a comparison.
 struct ComparedRuns
 {
     explain::compare::RunComparison runs{};
     std::array<std::shared_ptr<const render::OverviewIndex>, 2> indexes{};
     std::array<std::unique_ptr<session::Session>, 2> sessions{}; ///< until the page takes them
-    std::array<QString, 2> names{}; ///< short: "main", "preVote=false", "Paxos"
+    std::array<QString, 2> names{}; ///< short names: "main", "preVote=false", "Paxos"
     QString heading{};
-    QString lesson{}; ///< for a learner: what the two runs are. They are then played as a story.
-    std::shared_ptr<const session::WhatIfRun> whatIf{}; ///< nullptr unless the second run is one
+    /// Explains the two runs to a student; if set, the runs are played as a lesson.
+    QString lesson{};
+    /// Nullptr unless the second run is a what-if run.
+    std::shared_ptr<const session::WhatIfRun> whatIf{};
 
-    /// Fills `runs`, `indexes` and `sessions`. Slow, so not for the window's thread. The error says
-    /// that this was cancelled.
+    /// Fills `runs`, `indexes` and `sessions`. Too slow for the GUI thread. Returns an error if it
+    /// was cancelled.
     Result<void> analyse(session::RunPrefix first, session::RunPrefix second, const Progress& = {});
 
     [[nodiscard]] const session::RunPrefix& run(std::size_t side) const
@@ -32,7 +34,7 @@ struct ComparedRuns
         return runs.aligned.runs.at(side);
     }
 
-    /// The checks that a run breaks, earliest first.
+    /// Returns the checks that a run violates, earliest first.
     [[nodiscard]] std::vector<analysis::checkers::Check> violatedChecks(std::size_t side) const;
 };
 

@@ -11,8 +11,8 @@
 
 namespace lightcone::pages::compare {
 
-/// The differences between two runs: one row for each number, and the first different event. Equal
-/// values are left out.
+/// The differences between two runs: one row for each metric, and one for the first event that
+/// differs. Equal values are left out.
 class DifferencesModel final : public QAbstractTableModel
 {
     Q_OBJECT
@@ -24,14 +24,15 @@ public:
         QString left;
         QString right;
         QString difference;
-        int better = 0; ///< the right run is better (1) or worse (-1)
+        int better = 0; ///< 1 if the right run is better, -1 if it is worse
     };
 
     explicit DifferencesModel(const common::theme::Theme& theme, QObject* parent = nullptr);
 
     void setTitles(const QString& left, const QString& right);
 
-    /// Shows the numbers, followed by the other rows. The protocol names its fields.
+    /// Shows the metrics, followed by the other rows. `protocol` selects the translations of field
+    /// names.
     void setRows(const std::vector<analysis::metrics::ComparedRow>& numbers,
                  std::vector<DifferenceRow> others, const std::string& protocol = {});
 

@@ -16,7 +16,7 @@ struct NodeDiff
     std::vector<describe::Change> changes;
 };
 
-/// Omits nodes that are equal or that only one side has.
+/// Returns the differences for each node. Omits nodes that are equal, or that only one side has.
 std::vector<NodeDiff> diffOf(const trace::ClusterState& one, const trace::ClusterState& other);
 
 } // namespace lightcone::pages::compare

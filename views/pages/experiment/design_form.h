@@ -8,7 +8,8 @@
 
 namespace lightcone::pages::experiment {
 
-/// What is varied, what is measured, and what happens in each run.
+/// The form for an experiment's design: what is varied, what is measured, and what happens in each
+/// run.
 class DesignForm final : public QWidget
 {
     Q_OBJECT
@@ -18,7 +19,7 @@ public:
     DesignForm(const ExperimentContext& context, search::experiment::ExperimentDesign design,
                scenario::parser::PlanPtr cluster);
 
-    /// The error is about what people have typed.
+    /// Returns the design, or the error in the user's input.
     [[nodiscard]] Result<search::experiment::ExperimentDesign> design() const;
     void setSeeds(std::size_t seeds) { m_design.seeds = seeds; }
 
@@ -63,7 +64,7 @@ private:
     QLineEdit* m_query = new QLineEdit;
     QLabel* m_lines = plainLabel("");
     QCheckBox* m_proposal = new QCheckBox;
-    bool m_keepsMeasure = false; ///< somebody has chosen it
+    bool m_keepsMeasure = false; ///< true if the metric was chosen explicitly
     bool m_keepsProposal = false;
 };
 

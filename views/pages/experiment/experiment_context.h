@@ -10,7 +10,7 @@ namespace lightcone::pages::experiment {
 
 using ResultsPtr = std::shared_ptr<const search::experiment::ExperimentResults>;
 
-/// What the parts of the page share.
+/// The objects that the widgets of the experiment page share.
 struct ExperimentContext
 {
     const common::theme::Theme& theme;

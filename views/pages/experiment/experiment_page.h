@@ -13,29 +13,31 @@ class DesignForm;
 class RunOverview;
 class ResultsChart;
 
-/// An experiment: its design and result in a column, its chart, and one of its runs. It begins to
-/// run at once, and again after each change. Closing deletes it.
+/// Shows an experiment: a column with its design and result, its chart, and one of its runs. The
+/// experiment starts at once, and restarts after each change. The page is deleted when it is
+/// closed.
 class ExperimentPage final : public QWidget
 {
     Q_OBJECT
 
 public:
-    /// Requires a design whose cluster can start. `known` may be nullptr; if it has ended or was
-    /// stopped, it is only shown.
+    /// Requires a design whose cluster can start. `known` has earlier results, and may be nullptr.
+    /// If those results are complete or were stopped, the page only shows them.
     ExperimentPage(ExperimentContext context, const search::experiment::ExperimentDesign& design,
                    const ResultsPtr& known);
     ~ExperimentPage() override;
 
-    /// nullptr while there are no runs.
+    /// Returns the results so far, or nullptr while there are no runs.
     [[nodiscard]] const ResultsPtr& results() const { return m_results; }
     [[nodiscard]] bool isUpToDate() const;
 
-    /// The extension says the format.
+    /// Writes the results in the format that the path's extension names.
     Result<void> write(const QString& path) const;
 
 signals:
     void resultsChanged(const lightcone::pages::experiment::ResultsPtr& study);
-    /// plays: it has no end, and people go on with it.
+    /// The user wants to open a run. `plays` is true if the scenario has no end, so that the user
+    /// can continue the run.
     void runRequested(const QString& scenario, const QString& name, bool plays);
     void saveRequested(bool ofResult);
 
@@ -64,7 +66,7 @@ private:
     ResultsPtr m_results;
     bool m_isRunning = false;
     QString m_problem;
-    std::optional<std::size_t> m_picked; ///< a run
+    std::optional<std::size_t> m_picked; ///< the index of the run that the user has picked
 
     DesignForm* m_form;
     ResultsChart* m_chart;

@@ -7,7 +7,8 @@
 
 namespace lightcone::pages::experiment {
 
-/// Does the runs of one experiment at a time on other threads, and reports while they arrive.
+/// Executes the runs of one experiment at a time on other threads, and reports intermediate
+/// results.
 class ExperimentRunner final : public QObject
 {
     Q_OBJECT
@@ -15,11 +16,12 @@ class ExperimentRunner final : public QObject
 public:
     explicit ExperimentRunner(const search::experiment::Module& engine);
 
-    /// Nothing more is reported of earlier ones. `known`: runs that are done already.
+    /// Starts an experiment; earlier experiments report nothing more. `known` has the runs that are
+    /// already done.
     void start(Result<search::experiment::ExperimentDesign> design,
                search::experiment::Samples known = {});
 
-    /// The runs so far are judged, and reported once more.
+    /// Stops the experiment. The completed runs are evaluated, and reported once more.
     void stop() { m_stopped = m_newest; }
 
 signals:

@@ -6,12 +6,13 @@
 
 namespace lightcone::pages::experiment {
 
-/// Tells runs to stop before they take the memory that the window needs. No allocation fails at
-/// the limit of a control group: the kernel would end the program, with its unsaved work.
+/// Cancels runs before they use the memory that the window needs. At the limit of a control group,
+/// allocations do not fail: the kernel kills the program, and unsaved work is lost.
 class MemoryWatch
 {
 public:
-    /// For Progress::cancelled, on any thread. Once true, it stays true.
+    /// Returns true if memory is nearly exhausted, and from then on always. Meant for
+    /// Progress::cancelled; any thread may call it.
     bool checkExhausted()
     {
         constexpr std::uint64_t reserve = std::uint64_t{96} << 20;
@@ -24,7 +25,7 @@ public:
 
     [[nodiscard]] bool isExhausted() const { return m_isFull; }
 
-    /// The words of experiments translate it.
+    /// Translated with the other texts of experiments.
     static constexpr const char* errorText =
         "the runs do not fit into the memory that this process "
         "may use: try a shorter run or less load";

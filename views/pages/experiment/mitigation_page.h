@@ -9,7 +9,7 @@ class QScrollArea;
 
 namespace lightcone::pages::experiment {
 
-/// An incident, and what has been found to help. It outlives its page.
+/// An incident, and the mitigations that were found for it. The object outlives its MitigationPage.
 struct MitigationSearch
 {
     session::Branch branch{};
@@ -17,7 +17,8 @@ struct MitigationSearch
     std::optional<search::experiment::MitigationResults> found{};
 };
 
-/// "What would have helped?" It searches at once, unless the study is done. Closing deletes it.
+/// The page "What would have helped?". It starts the search at once, unless the search is already
+/// done. The page is deleted when it is closed.
 class MitigationPage final : public QWidget
 {
     Q_OBJECT
@@ -45,7 +46,8 @@ private:
     QLabel* m_answer = plainLabel("incidentTitle");
     QProgressBar* m_progress;
     QScrollArea* m_scroll;
-    common::run::Worker<MitigationSearch> m_worker; ///< last, because its thread uses the rest
+    /// Last, because its thread uses the other members.
+    common::run::Worker<MitigationSearch> m_worker;
 };
 
 } // namespace lightcone::pages::experiment

@@ -6,7 +6,8 @@
 
 namespace lightcone::pages::experiment {
 
-/// The curve or the distribution. Each dot is a run, which the mouse or the arrow keys choose.
+/// Shows an experiment's results as a curve or a distribution. Each dot is a run, which the user
+/// can select with the mouse or the arrow keys.
 class ResultsChart final : public QChartView
 {
     Q_OBJECT

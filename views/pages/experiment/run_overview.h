@@ -7,7 +7,7 @@
 
 namespace lightcone::pages::experiment {
 
-/// The overview of the one run that is selected. Only this run is recorded and explained.
+/// The overview of an experiment's selected run. Only this run is recorded and explained.
 class RunOverview final : public QWidget
 {
     Q_OBJECT
@@ -15,7 +15,7 @@ class RunOverview final : public QWidget
 public:
     explicit RunOverview(const ExperimentContext& context);
 
-    /// An empty one shows nothing.
+    /// Simulates the scenario and shows its run. An empty text clears the overview.
     void setScenario(const std::string& text);
     [[nodiscard]] bool isUpToDate() const { return m_scenario.empty() || m_index; }
 

@@ -7,7 +7,7 @@ class QBoxLayout;
 
 namespace lightcone::pages::lesson {
 
-/// The answers of a question as buttons: beside each other if they fit, otherwise below.
+/// Shows the answers of a question as buttons: in a row if they fit, otherwise in a column.
 class AnswerButtons final : public QWidget
 {
     Q_OBJECT
@@ -15,13 +15,13 @@ class AnswerButtons final : public QWidget
 public:
     explicit AnswerButtons(QWidget* parent = nullptr);
 
-    /// Shows other answers. Does nothing if they are the same, so that a button keeps the focus.
+    /// Replaces the answers. Does nothing if they are unchanged, so that a button keeps the focus.
     void show(const QStringList& texts);
 
-    /// Chooses the answer with that key, as a click would.
+    /// Chooses the answer that has the given key, as a click would.
     void pressKey(char key);
 
-    /// Keeps the answers below each other.
+    /// Always shows the answers in a column.
     void stackVertically() { m_stacked = true; }
 
     using QWidget::show;
@@ -33,7 +33,7 @@ public:
     }
 
 signals:
-    /// The index of the chosen answer.
+    /// The user has chosen the answer with this index.
     void answerChosen(int index);
 
 protected:

@@ -5,10 +5,11 @@
 
 namespace lightcone::pages::lesson {
 
-/// The figures as HTML; empty for nothing. The better one of each figure is green.
+/// Returns the compared metrics as HTML, or an empty string for nullopt. The better value of each
+/// metric is green.
 QString comparisonHtml(const std::optional<lessons::ComparedChoices>&, const common::theme::Theme&);
 
-/// A bar as HTML, filled from 0 to 1.
+/// Returns a bar as HTML. `share` is the filled fraction, from 0 to 1.
 QString barHtml(double share, render::ColorRole, const common::theme::Theme&);
 
 } // namespace lightcone::pages::lesson

@@ -14,7 +14,7 @@ class ContinueButton final : public QPushButton
 public:
     explicit ContinueButton(const common::theme::Theme& theme, QWidget* parent = nullptr);
 
-    /// From 0 (no line) to 1.
+    /// Sets the elapsed fraction of the reading time, from 0 (no line) to 1.
     void setProgress(double share);
 
 protected:

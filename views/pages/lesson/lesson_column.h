@@ -19,8 +19,9 @@ class QShortcut;
 
 namespace lightcone::pages::lesson {
 
-/// The column beside the pictures: the heading; the text, the question or the verdict; what can be
-/// tried; and the buttons to go on and back, which keep their place.
+/// The lesson's column beside the pictures. From top to bottom, it shows the heading; the text, the
+/// question or the verdict; the controls to try; and the Continue and Back buttons, which never
+/// move.
 class LessonColumn final : public QFrame
 {
     Q_OBJECT
@@ -31,23 +32,24 @@ public:
 
     void setLesson(const LessonCard& lesson);
 
-    /// Shows a button for this command while it is possible.
+    /// Shows a button for this command while the command is enabled.
     void addCommand(QAction& action) { m_offers->addCommand(action); }
 
-    /// Where a message of the window can stand without moving the pictures.
+    /// Returns the layout in which the window can show a notice without moving the pictures.
     [[nodiscard]] QBoxLayout& notices() const { return *m_notices; }
 
-    /// Whether the run plays while the story is set aside.
+    /// Sets whether the run is playing while the user explores outside the lesson's script.
     void setPlaying(bool playing);
 
-    /// What Space does: goes on. Beyond the story it plays and pauses.
+    /// Continues the lesson, as Space does. Outside the lesson's script, it plays or pauses the
+    /// run.
     void goForward();
 
-    /// Puts the keyboard focus where the next key is useful.
+    /// Gives the keyboard focus to the widget that the user is likely to need next.
     void takeFocus();
 
 signals:
-    /// The person wants to see what decided a question.
+    /// The user wants to see the event that decided a question.
     void eventRequested(lightcone::EventId event);
     void nextLessonRequested();
     void restartRequested();
@@ -63,18 +65,18 @@ private:
     /// What the scrolling part shows, from top to bottom. Empty parts are hidden.
     struct PageContent
     {
-        QString earlier{}; ///< muted: the text before, or what is being tried
-        QString userAnswer{}; ///< the person's answer, or how a task stands
+        QString earlier{}; ///< muted: the previous text, or what the user is trying
+        QString userAnswer{}; ///< the user's answer, or the status of a task
         const char* userAnswerKind = "lessonAnswer";
-        QString correctAnswer{}; ///< the right answer, or that a task is solved
+        QString correctAnswer{}; ///< the correct answer, or a note that a task is solved
         QString text{};
-        bool past = false; ///< the picture has moved on from it
+        bool past = false; ///< true if the picture has advanced beyond the text
         QStringList choices{};
         QStringList requests{}; ///< the buttons of a task
-        QString extraHtml{}; ///< HTML: links, figures, what was learned
+        QString extraHtml{}; ///< links, metrics and takeaways
     };
 
-    // panel.cpp
+    // lesson_column.cpp
     void build();
     void buildButtons(QBoxLayout& column);
     void refresh();
@@ -115,13 +117,13 @@ private:
     ContinueButton* m_continue;
     QPushButton* m_back;
     QCheckBox* m_automatic;
-    QPushButton* m_next; ///< in the place of m_automatic beyond the story
+    QPushButton* m_next; ///< replaces m_automatic outside the lesson's script
     QPushButton* m_explore;
-    std::vector<QShortcut*> m_numbers; ///< choose an answer
+    std::vector<QShortcut*> m_numbers; ///< the number keys, which choose an answer
     std::vector<scenario::parser::ExerciseDiagnostic> m_typos;
-    QString m_announcedText; ///< the text that a screen reader has heard
+    QString m_announcedText; ///< the last text that was sent to screen readers
     bool m_playing = false;
-    bool m_scrolls = false; ///< to a new text
+    bool m_scrolls = false; ///< true if the column must scroll to a new text
 };
 
 } // namespace lightcone::pages::lesson

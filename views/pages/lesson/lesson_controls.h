@@ -14,8 +14,9 @@ class QLabel;
 
 namespace lightcone::pages::lesson {
 
-/// The switches, sliders and buttons for what a lesson offers. A control appears with the text that
-/// speaks of it, and the others above it at the end, so that it keeps its place.
+/// The switches, sliders and buttons that a lesson offers. A control appears with the text that
+/// mentions it. The remaining controls appear above it at the lesson's end, so that it does not
+/// move.
 class LessonControls final : public QWidget
 {
     Q_OBJECT
@@ -23,13 +24,13 @@ class LessonControls final : public QWidget
 public:
     LessonControls(LessonPlayer& player, QWidget* parent = nullptr);
 
-    /// Shows a button for this command while it is possible, also before the lesson's end.
+    /// Shows a button for this command while the command is enabled, even before the lesson's end.
     void addCommand(QAction& action);
 
     [[nodiscard]] bool isEmpty() const;
 
 signals:
-    /// It needs another height.
+    /// The widget needs a different height.
     void changed();
 
 private:
@@ -41,9 +42,10 @@ private:
     LessonPlayer& m_player;
     QBoxLayout* m_outer;
     std::vector<lessons::OfferGroup> m_offers;
-    std::vector<QWidget*> m_groups; ///< one for each of them
+    std::vector<QWidget*> m_groups; ///< one widget for each of m_offers
     WrappingButton* m_command;
-    std::vector<std::function<void()>> m_updates; ///< show the state of the trial
+    /// Update the controls from the user's current attempt.
+    std::vector<std::function<void()>> m_updates;
 };
 
 } // namespace lightcone::pages::lesson

@@ -35,7 +35,7 @@ private:
     const common::theme::Theme& m_theme;
     LessonPlayer& m_player;
     int m_count = 0;
-    int m_current = -1; ///< the present text; -1 before the first
+    int m_current = -1; ///< the index of the current text; -1 before the first
     int m_reachedCount = 0;
 };
 

@@ -22,8 +22,8 @@ using lessons::StopPoint;
 /// Translates a text of the scenario, or returns it unchanged.
 using Translate = std::function<QString(const std::string&)>;
 
-/// Hosts a lessons::LessonMachine in the window: it gives it the run, the cursor, a clock and
-/// threads for its jobs. The machine explains the functions.
+/// Hosts a lessons::LessonMachine in the window, and provides it with the run, the cursor, a clock
+/// and threads for its jobs. See LessonMachine for the documentation of the functions.
 class LessonPlayer final : public QObject, private lessons::LessonMachine
 {
     Q_OBJECT
@@ -37,13 +37,13 @@ public:
     void setTranslate(const Translate& translate);
     [[nodiscard]] QString translated(const std::string& text) const;
 
-    /// Goes on in place of the player of a replaced window.
+    /// Continues the lesson where `old`, the player of a replaced window, left off.
     void restoreFrom(const LessonPlayer& old);
 
     [[nodiscard]] const Machine& machine() const { return *this; }
-    /// Those of the pictures, with their stage.
+    /// Returns the vocabulary for drawings, with the lesson's staging applied.
     [[nodiscard]] render::Vocabulary pictureVocabulary() const;
-    /// Does what an entry of the column says.
+    /// Executes a link of the lesson's column.
     void followLink(const std::string& requested);
 
     void startOrResume() { sendInput(&Machine::startOrResume); }
@@ -92,13 +92,13 @@ public:
     using Machine::typos;
 
 signals:
-    /// The stop, the text, the phase or the trial has changed.
+    /// The stop, the text, the phase or the user's attempt has changed.
     void changed();
-    /// There are other offers, or they have other words.
+    /// The offered controls or their labels have changed.
     void offersChanged();
-    /// skipping() or read() has changed.
+    /// skippedIdleTime() or readingProgress() has changed.
     void ticked();
-    /// The run shall play from the cursor on.
+    /// The lesson asks to play the run from the cursor.
     void playRequested();
     void pauseRequested();
 
@@ -119,11 +119,11 @@ private:
     const common::theme::Theme& m_theme;
     common::theme::Cursor& m_sharedCursor;
     common::run::RunView& m_run;
-    const session::Session* m_session = nullptr; ///< only to tell it from the next one
-    const scenario::parser::Exercises* m_offers = nullptr; ///< likewise
+    const session::Session* m_session = nullptr; ///< only compared, to detect a new session
+    const scenario::parser::Exercises* m_offers = nullptr; ///< only compared, to detect new offers
     NodeId m_selected{};
     bool m_isExecuting =
-        false; ///< what the run and the cursor signal now is the machine's own doing
+        false; ///< true while signals of the run and the cursor are caused by the machine itself
     QTimer m_timer;
     QElapsedTimer m_sinceTick;
     std::array<std::atomic<std::uint64_t>, 2> m_requestedJobs{};

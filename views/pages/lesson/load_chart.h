@@ -12,8 +12,8 @@
 
 namespace lightcone::pages::lesson {
 
-/// Latency and requests a second since the last text. Only shown where many requests pass, because
-/// single ones can be followed in the picture.
+/// Plots latency and requests per second since the lesson's last text. The chart is shown only when
+/// there are many requests, because single requests can be followed in the picture.
 class LoadChart final : public QWidget
 {
     Q_OBJECT
@@ -29,7 +29,7 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    /// One curve with the words above it.
+    /// One curve, and the label above it.
     struct Curve
     {
         QString label;
@@ -46,7 +46,7 @@ private:
     LessonPlayer& m_player;
     std::unique_ptr<analysis::metrics::MetricsCollector> m_meter;
     std::vector<Curve> m_curves;
-    QString m_span; ///< says over which time the curves' words are measured
+    QString m_span; ///< names the interval over which the labels' values are measured
     QElapsedTimer m_drawn;
 };
 

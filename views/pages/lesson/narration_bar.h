@@ -10,7 +10,8 @@
 
 namespace lightcone::pages::lesson {
 
-/// The text of the moment while the person plays freely, with the way back to the lesson.
+/// Shows the lesson's text at the cursor while the user explores freely, and a button that returns
+/// to the lesson.
 class NarrationBar final : public QFrame
 {
     Q_OBJECT
@@ -20,9 +21,9 @@ public:
                  common::run::RunView& run, LessonPlayer& player, QWidget* parent = nullptr);
 
 signals:
-    /// The person wants to go on with the lesson.
+    /// The user wants to continue the lesson.
     void returnRequested();
-    /// A question was answered: the previous widget may have the focus again.
+    /// A question was answered, so the previous widget may take the focus again.
     void answered();
 
 private:

@@ -7,13 +7,13 @@
 
 namespace lightcone::pages::lesson {
 
-/// A button whose text breaks into lines if it is too narrow.
+/// A button that wraps its text when the button is too narrow.
 class WrappingButton final : public QPushButton
 {
     Q_OBJECT
 
 public:
-    /// The text is shown as it is: "&" marks no key.
+    /// The text is shown literally: "&" does not mark a mnemonic.
     WrappingButton(const QString& text, Qt::Alignment alignment, QWidget* parent);
 
     void setPlainText(QString text);
@@ -30,7 +30,7 @@ private:
     Qt::Alignment m_alignment;
 };
 
-/// Two in a row if all are short.
+/// Arranges the buttons in a grid: two per row if all texts are short, otherwise one.
 QGridLayout* gridOf(const std::vector<WrappingButton*>& buttons);
 
 } // namespace lightcone::pages::lesson

@@ -18,7 +18,7 @@
 
 namespace lightcone::pages::programs {
 
-/// The tree of a story. It takes the room of its scroll area, or more if the boxes need it.
+/// Draws a ValueTree. The widget fills its scroll area, and grows if the boxes need more space.
 class ValueTreeView final : public QWidget
 {
     Q_OBJECT
@@ -57,11 +57,11 @@ public:
     FollowValuePanel(const common::theme::Theme& theme, common::theme::Cursor& cursor,
                      common::run::RunView& run, QWidget* parent);
 
-    /// Follows that value if a client has sent it, otherwise the first that went wrong. The cursor
-    /// then goes to the cause.
+    /// Follows `value` if a client has sent it, and otherwise the first value that went wrong. The
+    /// cursor then moves to the cause.
     void followValue(std::optional<std::int64_t> value);
 
-    /// Forgets the story of another run.
+    /// Discards the value tree of the previous run.
     void clear();
 
     [[nodiscard]] const std::optional<real::programs::ValueTree>& valueTree() const
@@ -70,7 +70,7 @@ public:
     }
 
 signals:
-    /// A story that follow() has asked for is shown.
+    /// The tree that followValue() requested is now shown.
     void valueTreeShown();
     void highlightChanged(const render::Highlight& highlight);
 
@@ -112,9 +112,10 @@ private:
     QLabel* m_evidence;
     QTimer m_again;
     common::run::TraceScoped<std::optional<real::programs::ValueTree>> m_valueTree{m_run};
-    std::optional<std::int64_t> m_value; ///< of the newest story; another branch follows it too
+    /// The value of the newest tree; kept when the branch changes.
+    std::optional<std::int64_t> m_value;
     std::uint64_t m_jobCount = 0;
-    std::uint64_t m_events = 0; ///< of the run, at the last order
+    std::uint64_t m_events = 0; ///< the run's event count when the last job was submitted
     common::run::Worker<FollowJob> m_worker; ///< last, because its thread calls this object
 };
 

@@ -13,8 +13,8 @@
 
 namespace lightcone::pages::programs {
 
-/// A row above the stage: what a run of programs is about, the targets of its challenge, its
-/// figures, and what to do when it has failed.
+/// A row above the stage for a run of the user's programs. It shows the run's title, the targets of
+/// its challenge, its metrics, and suggested commands after a failure.
 class ResultStrip final : public QFrame
 {
     Q_OBJECT

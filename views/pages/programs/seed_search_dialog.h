@@ -16,13 +16,14 @@
 
 namespace lightcone::pages::programs {
 
-/// Tries many seeds with a person's programs, or shrinks a run of them that has failed.
+/// Runs the user's programs with many seeds, or shrinks a failed run.
 class SeedSearchDialog final : public QDialog
 {
     Q_OBJECT
 
 public:
-    /// scenario: that of the open run. With a failed trace, the dialog begins to shrink it at once.
+    /// `scenario` is the open run's scenario. If `failed` is set, the dialog starts to shrink that
+    /// run at once.
     SeedSearchDialog(scenario::parser::Scenario scenario, trace::TracePtr failed, QWidget* parent);
     ~SeedSearchDialog() override;
 

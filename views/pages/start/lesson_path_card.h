@@ -10,8 +10,8 @@
 
 namespace lightcone::pages::start {
 
-/// A path on the start page: a picture of its cluster, its name, and how far the person has come.
-/// When it is chosen or pointed at, messages cross the picture for a moment.
+/// A learning path on the start page: a picture of its cluster, its name, and the user's progress.
+/// When the card is selected or hovered, messages briefly cross the picture.
 class LessonPathCard final : public QAbstractButton
 {
     Q_OBJECT
@@ -22,7 +22,8 @@ public:
 
     [[nodiscard]] QSize sizeHint() const override { return {142, 160}; }
 
-    /// The largest font size in which the whole title fits; nothing if it is cut.
+    /// Returns the largest font size in which the whole title fits, or nullopt if the title is
+    /// truncated.
     [[nodiscard]] std::optional<double> titleSize() const;
 
 protected:
@@ -37,7 +38,7 @@ private:
 
     const common::theme::Theme& m_theme;
     LessonPathInfo m_path;
-    QTimer m_frames; ///< runs while messages travel
+    QTimer m_frames; ///< runs while the messages are animated
     int m_frame = 0;
 };
 

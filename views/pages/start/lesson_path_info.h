@@ -11,22 +11,23 @@ namespace lightcone::pages::start {
 struct LessonInfo
 {
     QString title;
-    QString question; ///< what it asks, in one sentence
+    QString question; ///< the question that the lesson answers, in one sentence
     QString file;
-    int minutes = 0; ///< zero: not known
+    int minutes = 0; ///< 0 if unknown
     bool finished = false;
-    bool core = false; ///< one of the few that its path teaches first; the others go deeper
+    /// True for the few lessons that the path teaches first; the others are advanced.
+    bool core = false;
     QStringList topics{};
     QString englishTitle{};
     QString summary{};
-    bool borrowed = false; ///< it belongs to another path, which lists it too
+    bool borrowed = false; ///< true if the lesson belongs to another path, which also lists it
 };
 
-/// The nodes of a cluster as a small picture shows them.
+/// The arrangement of a cluster's nodes in a thumbnail.
 struct ClusterThumbnail
 {
-    bool ring = true; ///< otherwise in columns, from left to right
-    std::vector<int> columns{5}; ///< the nodes of each column; a ring has one
+    bool ring = true; ///< if false, the nodes are in columns, from left to right
+    std::vector<int> columns{5}; ///< the node count of each column; one entry for a ring
 };
 
 /// The lessons of a protocol or of a subject, in the order in which they build on each other.
@@ -36,31 +37,32 @@ struct LessonPathInfo
     QString summary;
     std::vector<LessonInfo> lessons;
     ClusterThumbnail cluster{};
-    bool holdsChallenges = false; ///< its lessons are tasks for a person's own program
+    bool holdsChallenges = false; ///< true if the lessons are tasks for the user's own program
     QString id{}; ///< the same in all languages
-    bool holdsExperiments = false; ///< its lessons are questions, in any order
+    bool holdsExperiments = false; ///< true if the lessons are experiments, in any order
 
-    /// The first lesson that the person has not finished; the number of lessons if there is none.
+    /// Returns the index of the first unfinished lesson, or the number of lessons if all are
+    /// finished.
     [[nodiscard]] int nextLessonIndex() const
     {
         const auto found = std::ranges::find(lessons, false, &LessonInfo::finished);
         return static_cast<int>(found - lessons.begin());
     }
 
-    /// The lessons that the path teaches first: all, if none is marked.
+    /// Returns the lessons that the path teaches first, or all lessons if none is marked as core.
     [[nodiscard]] std::span<const LessonInfo> coreLessons() const
     {
         const auto deeper = std::ranges::find(lessons, false, &LessonInfo::core);
         return {lessons.begin(), deeper == lessons.begin() ? lessons.end() : deeper};
     }
 
-    /// Of the core lessons.
+    /// Returns how many core lessons are finished.
     [[nodiscard]] int finishedCount() const
     {
         return static_cast<int>(std::ranges::count(coreLessons(), true, &LessonInfo::finished));
     }
 
-    /// Of the core lessons.
+    /// Returns the total duration of the core lessons.
     [[nodiscard]] int minutes() const
     {
         int sum = 0;

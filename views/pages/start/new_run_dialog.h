@@ -33,19 +33,19 @@ struct ProtocolSetting
     QString name;
     QString meaning;
     QString value; ///< the default
-    QString allowed; ///< "1 to 50"; empty: anything
-    QStringList choices{}; ///< all its values, if it has few
-    bool isMain = false; ///< it is shown before the others are unfolded
+    QString allowed; ///< "1 to 50"; empty if any value is allowed
+    QStringList choices{}; ///< all allowed values, if there are few
+    bool isMain = false; ///< true if shown while the other settings are collapsed
 };
 
-/// A known mistake that a protocol can be run with.
+/// A bug that can be injected into a protocol with `mistake=`.
 struct InjectedBug
 {
     QString name;
     QString meaning;
 };
 
-/// A protocol that can be run, from its card.
+/// A protocol that can be run, as described by its card.
 struct ProtocolInfo
 {
     QString id;
@@ -54,15 +54,15 @@ struct ProtocolInfo
     std::vector<InjectedBug> injectedBugs;
 };
 
-/// Without the settings that only bring back the steps of earlier releases.
+/// Converts a card. Omits the settings that only restore the behaviour of earlier releases.
 ProtocolInfo protocolOfCard(const node::Card& card,
                             std::string (*valuesText)(const node::ParameterCard&));
 
-/// What a person chose for earlier runs.
+/// The user's choices for earlier runs.
 struct NewRunSettings
 {
-    QStringList clusters{}; ///< the newest cluster line of each protocol, the last one first
-    int rate = 0; ///< of the traffic; 0: none
+    QStringList clusters{}; ///< the newest cluster line of each protocol, most recent first
+    int rate = 0; ///< the request rate of the traffic; 0 for no traffic
 };
 
 /// Asks for a cluster, and describes it as a scenario.
@@ -73,15 +73,16 @@ class NewRunDialog final : public QDialog
 public:
     explicit NewRunDialog(std::vector<ProtocolInfo> protocols, QWidget* parent = nullptr);
 
-    /// "cluster raft seed=7 nodes=3": what the person has typed, and what the mistake needs and the
-    /// card proposes. Lines for the regions and the traffic follow.
+    /// Returns the scenario. Its cluster line, such as "cluster raft seed=7 nodes=3", has the typed
+    /// settings, those that the injected bug needs, and those that the card proposes. Lines for the
+    /// regions and the traffic follow.
     [[nodiscard]] QString scenario() const;
     [[nodiscard]] bool hasTraffic() const;
 
     void selectProtocol(const QString& protocol);
     void showAllSettings(bool all);
     void restoreSettings(const NewRunSettings& remembered);
-    /// What was recalled, with the choices of now.
+    /// Returns the restored settings, updated with the current choices.
     [[nodiscard]] NewRunSettings savedSettings() const;
     [[nodiscard]] QTableWidget& settingsTable() { return *m_settings; }
     [[nodiscard]] QComboBox& bugComboBox() { return *m_injectedBug; }
@@ -89,7 +90,7 @@ public:
     [[nodiscard]] QLineEdit& latency() { return *m_latency; }
 
 signals:
-    /// The dialog stays open until the run has started.
+    /// The user wants to start this scenario. The dialog stays open until the run has started.
     void runRequested(const QString& scenario);
 
 private:
@@ -104,12 +105,12 @@ private:
     void proposeDefaults();
     /// Shows the first invalid setting at its field. Returns false if no field has an error.
     bool showFirstError();
-    /// Returns false if the dialog has no field for the setting.
+    /// Shows the message at the setting's field. Returns false if the dialog has no such field.
     bool showError(const QString& name, const QString& message);
     void clearErrors();
     /// The settings that the user has typed, such as "nodes=3".
     [[nodiscard]] QStringList typedSettings() const;
-    /// What the person has chosen, as a cluster line.
+    /// Returns the user's choices as a cluster line.
     [[nodiscard]] QString clusterLine(bool withRegions = true) const;
 
     std::vector<ProtocolInfo> m_protocols;
@@ -121,19 +122,19 @@ private:
     QSpinBox* m_rate;
     QTableWidget* m_settings;
     QLabel* m_needs;
-    QSet<int> m_typed; ///< the rows whose values the person has typed
-    QStringList m_earlier; ///< see Remembered::clusters
+    QSet<int> m_typed; ///< the rows whose values the user has typed
+    QStringList m_earlier; ///< see NewRunSettings::clusters
     QComboBox* m_regions;
     QLineEdit* m_timeout;
     QLineEdit* m_clientDeadline;
-    QLabel* m_workloadLabel; ///< of the clients
+    QLabel* m_workloadLabel; ///< describes the clients' workload
     QFormLayout* m_form = nullptr;
     std::map<int, QWidget*> m_mainFields; ///< by their row in m_settings
     QToolButton* m_unfold = nullptr;
     QWidget* m_folded = nullptr;
     QWidget* m_wrongField = nullptr;
     bool m_hasOwnRate = false;
-    QString m_added; ///< the settings that the mistake brings
+    QString m_added; ///< the settings that the injected bug adds
 };
 
 } // namespace lightcone::pages::start

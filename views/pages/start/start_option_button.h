@@ -12,7 +12,7 @@ struct StartOption
 {
     QAction* action = nullptr;
     QString title; ///< without a mnemonic
-    QString hint; ///< what it is for, in a few words
+    QString hint; ///< the option's purpose, in a few words
 };
 
 /// A row of the start page that triggers a command.

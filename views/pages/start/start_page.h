@@ -21,21 +21,22 @@ class QVBoxLayout;
 
 namespace lightcone::pages::start {
 
-/// What a person sees first: the paths with their lessons, a search, an index of topics, and other
-/// ways to begin.
+/// The first page that a user sees: the learning paths with their lessons, a search, an index of
+/// topics, and other ways to begin.
 class StartPage final : public QWidget
 {
     Q_OBJECT
 
 public:
-    /// ways: the commands beside the lessons.
+    /// `options` are the commands that are listed beside the lessons.
     StartPage(const common::theme::Theme& theme, const std::vector<StartOption>& options,
               QWidget* parent = nullptr);
 
     void setPaths(std::vector<LessonPathInfo> paths);
     void setRecent(const QStringList& files);
 
-    /// Shows a sentence about the paths that are not there yet; an empty one hides it.
+    /// Shows a sentence about the paths that are not available yet. An empty sentence hides the
+    /// label.
     void setMissingText(const QString& sentence);
 
     /// Shows the lessons of a path.
@@ -53,9 +54,10 @@ public:
     void takeFocus();
 
 signals:
-    /// The person wants to open a lesson or a recent file.
+    /// The user wants to open a lesson or a recent file.
     void fileRequested(const QString& file);
-    /// Just before fileWanted() for a lesson: the path in which it was chosen.
+    /// Emitted just before fileRequested() for a lesson, with the path in which the lesson was
+    /// chosen.
     void pathFollowed(const QString& id);
     void leaveRequested();
 

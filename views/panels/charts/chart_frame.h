@@ -21,24 +21,24 @@ public:
 
     [[nodiscard]] const ChartTopic& topic() const { return m_topic; }
 
-    /// `right` may be nullptr.
+    /// Shows the measurements of one run, or of two compared runs. `right` may be nullptr.
     void setMeasurements(const MeasurementsPtr& left, const MeasurementsPtr& right = {});
     void setLogScale(bool log);
     void setMoment(Instant moment);
     void setHighlightedRange(std::optional<analysis::metrics::TimeWindow> band);
 
-    /// Writes the chart. The file's extension decides: png, svg, pdf or csv.
+    /// Writes the chart in the format that the file's extension names: png, svg, pdf or csv.
     Result<void> write(const QString& path);
 
-    /// Hides the menu button in pictures.
+    /// Shows or hides the menu button. Exported pictures hide it.
     void setMenuShown(bool shown);
 
     [[nodiscard]] const PlotModel& model() const { return *m_model; }
 
-    /// nullptr for shares
+    /// Returns the plot, or nullptr for a chart of the nodes' shares.
     [[nodiscard]] PlotView* plot() const { return m_plot; }
 
-    /// nullptr except for shares
+    /// Returns the bars of a chart of the nodes' shares, or nullptr for any other chart.
     [[nodiscard]] NodeShareBars* bars() const { return m_bars; }
 
 signals:
@@ -48,7 +48,7 @@ signals:
     void percentileChosen(double percentile);
     void closed();
 
-    /// The result of a command, in one sentence.
+    /// Reports the result of a command, in one sentence.
     void statusReported(const QString& sentence);
 
     void exportRequested();

@@ -13,8 +13,8 @@
 
 namespace lightcone::panels::charts {
 
-/// The subject of a panel: one of the engine's charts, the latency distribution, the nodes' shares,
-/// or a number in the nodes' states.
+/// What a chart shows: one of the engine's plots, the latency distribution, the nodes' shares of
+/// the work, or a number in the nodes' states.
 struct ChartTopic
 {
     // With an underlying type here, lupdate 6.8 misses the classes that follow.
@@ -22,14 +22,14 @@ struct ChartTopic
     Kind kind = Kind::Plot;
     analysis::metrics::Chart chart = analysis::metrics::Chart::Latency; ///< for Plot
     analysis::metrics::Gauge gauge{}; ///< for Gauge
-    QString field{}; ///< for Gauge: its path in the window's language
+    QString field{}; ///< for Gauge: the field's path in the window's language
 
     /// The key in the settings: "latency", "gauge/commitIndex/lag".
     [[nodiscard]] QString key() const;
     friend bool operator==(const ChartTopic&, const ChartTopic&) = default;
 };
 
-/// The unit of a topic's values; Part is a share from 0 to 1.
+/// The unit of a topic's values. A Fraction ranges from 0 to 1.
 enum class ValueUnit : std::uint8_t { Time, PerSecond, BytesPerSecond, Count, Fraction };
 
 /// Texts for topics and their values.
@@ -43,17 +43,19 @@ public:
     /// One sentence for a tooltip.
     static QString hint(const ChartTopic& topic);
 
-    /// The name of a line: translated if it is the engine's, unchanged if it is a protocol's.
+    /// Returns the name of a line. The engine's names are translated; a protocol's names are
+    /// unchanged.
     static QString lineName(const ChartTopic& topic, const std::string& name,
                             const std::string& protocol = {});
 
-    /// The name of a line as a CSV column. Scripts depend on it, so it stays when line() changes.
+    /// Returns the name of a line as a CSV column. Scripts depend on this name, so it must not
+    /// change when lineName() does.
     static QString column(const ChartTopic& topic, const std::string& name,
                           const std::string& protocol);
 
     static ValueUnit valueUnit(const ChartTopic& topic);
 
-    /// Three significant digits: "12.3 ms", "811 /s".
+    /// Formats a value with three significant digits: "12.3 ms", "811 /s".
     static QString value(ValueUnit scale, double value);
 
     /// The unit of an axis and its size in base units: {"ms", 1e6}.
@@ -65,14 +67,15 @@ public:
     static AxisUnit axisUnit(ValueUnit scale, double maximum);
 };
 
-/// All topics for a protocol with that state.
+/// Returns all topics for a protocol whose node state has the given shape.
 std::vector<ChartTopic> topicsOf(const describe::ShapePtr& state, const std::string& protocol = {});
 
 /// The default charts: operations, messages, and the protocol's gauges.
 std::vector<ChartTopic> defaultTopics(const describe::ShapePtr& state,
                                       const std::string& protocol = {});
 
-/// The same for a run that has only polled states: epochs, how far members lag, and levels.
+/// Returns the default charts for a run that has only polled states: epochs, the members' lag, and
+/// levels.
 std::vector<ChartTopic> polledTopics(const describe::ShapePtr& state, const std::string& protocol);
 
 } // namespace lightcone::panels::charts

@@ -21,8 +21,8 @@
 
 namespace lightcone::panels::charts {
 
-/// Charts of a run. They share one time axis, which shows the whole run, the selected range or the
-/// timeline's. They follow a run that continues. Dragging in a chart selects a range.
+/// The charts of a run. They share one time axis, which shows the whole run, the selected range or
+/// the timeline's range, and they update as the run grows. Dragging in a chart selects a range.
 class ChartsView final : public QWidget
 {
     Q_OBJECT
@@ -34,7 +34,8 @@ public:
     /// Sets the range that the timeline shows.
     void setTimelineRange(Instant first, Instant last);
 
-    /// The keys of the open charts, in order. Empty: the protocol's suggestions.
+    /// Opens the charts with these keys, in order. An empty list opens the protocol's default
+    /// charts.
     void selectCharts(const QStringList& keys);
     [[nodiscard]] QStringList selectedCharts() const;
 
@@ -55,10 +56,10 @@ public:
 signals:
     /// The user has chosen other charts.
     void selectedChartsChanged();
-    /// The user wants the operations behind this percentile of the latency.
+    /// The user wants to see the operations at this latency percentile.
     void percentileChosen(double percentile);
     void statusReported(const QString& sentence);
-    /// The user wants to export this chart; nullptr: all of them.
+    /// The user wants to export this chart, or all charts if `chart` is nullptr.
     void exportRequested(lightcone::panels::charts::ChartFrame* chart);
 
 protected:
@@ -87,7 +88,7 @@ private:
     common::run::RunView& m_run;
     Measurer m_measurer;
     QTimer m_throttleTimer; ///< limits the rate of measure requests
-    QStringList m_selectedKeys; ///< the user's choice; empty: none
+    QStringList m_selectedKeys; ///< empty if the user has chosen no charts
     std::vector<ChartFrame*> m_panels;
     MeasurementsPtr m_measurements;
     std::optional<analysis::metrics::TimeWindow> m_timeline;
@@ -99,7 +100,7 @@ private:
     QAction* m_logScale;
     QAction* m_save;
     std::vector<QToolButton*> m_buttons; ///< buttons that may move to the menu
-    QToolButton* m_more; ///< contains the buttons without room
+    QToolButton* m_more; ///< its menu has the buttons that do not fit
     QLabel* m_progress;
     QMenu* m_menu;
     QScrollArea* m_scroll;

@@ -10,12 +10,13 @@ struct FaultLabel
 {
     double x = 0;
     double width = 0;
-    int weight = 0; ///< see analysis::metrics::Mark
+    int weight = 0; ///< see analysis::metrics::ChartMarker
 };
 
-/// The left edge of each label; nothing where there is no room. The marks are ordered from left to
-/// right. A label stands beside its own line and never crosses that of a fault which is as grave,
-/// so that nobody takes it for the cause of what that fault did.
+/// Returns the left edge of each label, or nullopt for a label that does not fit. The labels must
+/// be ordered from left to right. A label is placed beside its own line. It never crosses the line
+/// of a fault that is at least as severe, so that readers do not attribute that fault's effects to
+/// the labelled one.
 std::vector<std::optional<double>> placeLabels(const std::vector<FaultLabel>&, double left,
                                                double right);
 

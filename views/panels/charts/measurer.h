@@ -15,20 +15,20 @@
 
 namespace lightcone::panels::charts {
 
-/// What should be measured.
+/// The input of a Measurer: a trace, a time window and the charts to compute.
 struct MeasureRequest
 {
     trace::TracePtr trace{};
     std::uint64_t version = 0; ///< changes with the trace
-    std::uint64_t events = 0; ///< how many may be read
+    std::uint64_t events = 0; ///< the number of events that may be read
     std::shared_ptr<const trace::StateSource> states{}; ///< nullptr: no gauges
-    std::optional<analysis::metrics::TimeWindow> window{}; ///< nothing: the whole run
-    std::size_t buckets = 128; ///< the largest number
+    std::optional<analysis::metrics::TimeWindow> window{}; ///< nullopt: the whole run
+    std::size_t buckets = 128; ///< the maximum number of time buckets
     std::vector<ChartTopic> topics{};
     std::uint64_t serial = 0;
 };
 
-/// One topic in numbers.
+/// The data of one chart.
 struct ChartData
 {
     ChartTopic topic{};
@@ -37,18 +37,18 @@ struct ChartData
     std::vector<analysis::metrics::NodeWorkShare> shares{}; ///< for Share
 };
 
-/// The numbers of a run or of part of it.
+/// The chart data of a run, or of a time window of the run.
 struct Measurements
 {
     analysis::metrics::TimeWindow window{};
     analysis::metrics::TimeBuckets cut{};
-    Instant begin{}; ///< of the run
+    Instant begin{}; ///< the start of the run
     Instant now{}; ///< how far the run has been measured
     std::uint64_t events = 0;
-    bool complete = false; ///< everything that was requested has been measured
+    bool complete = false; ///< true if everything that was requested has been measured
     std::vector<ChartData> charts{};
-    std::vector<analysis::metrics::ChartMarker> marks{}; ///< within the window
-    std::string protocol{}; ///< whose words name some lines
+    std::vector<analysis::metrics::ChartMarker> marks{}; ///< the markers within the window
+    std::string protocol{}; ///< selects the translations of some line names
     analysis::metrics::RunTotals totals{}; ///< of the measured part of the run
     trace::TracePtr trace{};
     std::uint64_t version = 0;

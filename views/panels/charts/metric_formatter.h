@@ -9,21 +9,21 @@
 
 namespace lightcone::panels::charts {
 
-/// Texts for a run's numbers and for differences between two runs.
+/// Formats a run's metrics, and the differences between two runs.
 class MetricFormatter
 {
     Q_DECLARE_TR_FUNCTIONS(lightcone::panels::charts::MetricFormatter)
 
 public:
-    /// The protocol names its fields.
+    /// Returns the metric's name. `protocol` selects the translations of field names.
     static QString name(const analysis::metrics::Measurement& measurement,
                         const std::string& protocol = {});
     static QString value(analysis::metrics::Unit unit, const std::optional<double>& value);
 
-    /// The difference of the right run: "+12", "÷ 21"; empty if a number is missing.
+    /// Returns how the right run differs from the left: "+12", "÷ 21". Empty if a value is missing.
     static QString difference(const analysis::metrics::ComparedRow& row);
 
-    /// Whether the right run is better (1), worse (-1) or neither (0).
+    /// Returns 1 if the right run is better, -1 if it is worse, and otherwise 0.
     static int improvementSign(const analysis::metrics::ComparedRow& row);
 };
 

@@ -15,7 +15,7 @@ class NodeShareBars final : public QWidget
 public:
     explicit NodeShareBars(const common::theme::Theme& theme, QWidget* parent = nullptr);
 
-    /// `right` may be nullptr.
+    /// Shows the measurements of one run, or of two compared runs. `right` may be nullptr.
     void setMeasurements(const MeasurementsPtr& left, const MeasurementsPtr& right);
 
     /// The texts beside the bars: "n1  20 % → 24 %".

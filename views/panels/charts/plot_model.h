@@ -18,7 +18,7 @@ class PlotModel final : public QAbstractTableModel
 public:
     using QAbstractTableModel::QAbstractTableModel;
 
-    /// `right` may be nullptr.
+    /// Fills the table from one run, or from two compared runs. `right` may be nullptr.
     void setMeasurements(const ChartTopic& topic, const MeasurementsPtr& left,
                          const MeasurementsPtr& right);
 

@@ -35,7 +35,7 @@ class PlotView final : public QChartView
 public:
     PlotView(const common::theme::Theme& theme, ChartTopic topic, QWidget* parent = nullptr);
 
-    /// `right` may be nullptr.
+    /// Shows the measurements of one run, or of two compared runs. `right` may be nullptr.
     void setMeasurements(const MeasurementsPtr& left, const MeasurementsPtr& right);
 
     void setLogScale(bool log);
@@ -44,7 +44,7 @@ public:
     /// Marks the cursor's moment.
     void setMoment(Instant moment);
 
-    /// Marks the range that the timeline shows; nothing: no mark.
+    /// Highlights the range that the timeline shows. nullopt removes the highlight.
     void setHighlightedRange(std::optional<analysis::metrics::TimeWindow> band);
 
     /// The unit of the vertical axis: "ms".
@@ -53,16 +53,17 @@ public:
     /// The lines' names in their colours, as rich text.
     [[nodiscard]] QString legend() const;
 
-    /// Why the chart is empty, in one sentence; empty if it is not.
+    /// Returns why the chart is empty, in one sentence, or an empty string if the chart has data.
     [[nodiscard]] QString emptyReason() const;
 
-    /// The values at x, one per line; empty outside the plot.
+    /// Returns the value of each line at x. Empty if x is outside the plot.
     [[nodiscard]] QStringList readout(double x) const;
 
     [[nodiscard]] double xOf(Instant instant) const;
     [[nodiscard]] Instant instantAt(double x) const;
 
-    /// The request that a click at that moment means; nothing if the chart is not about requests.
+    /// Returns the request that a click at `moment` selects, or nullopt if the chart does not show
+    /// requests.
     [[nodiscard]] std::optional<explain::episodes::RequestSelector> requestAt(Instant moment) const;
 
     [[nodiscard]] QSize sizeHint() const override { return {360, 170}; }
@@ -90,18 +91,18 @@ private:
         std::vector<QList<QPointF>> parts{};
     };
 
-    /// A fault or act and its position.
+    /// A fault or another action, and its position.
     struct FaultMarker
     {
         double x = 0;
         QString text;
-        bool left = true; ///< belongs to the left run
+        bool left = true; ///< true if it belongs to the left run
         int weight = 0;
     };
 
     void applyTheme();
     void rebuild();
-    /// whole: allow only whole numbers as labels.
+    /// If `whole` is true, the labels are whole numbers.
     void layOutAxes(double maximum, double minimum, bool whole);
     void layOutPercentileAxis();
     void collectLines(const Measurements& survey, const ChartData& figure, bool dashed);
@@ -137,7 +138,8 @@ private:
     std::vector<QLineSeries*> m_series;
     std::vector<PlotLine> m_plotLines;
     bool m_drawn = false; ///< whether any line has a point
-    std::map<std::string, std::size_t> m_colorIndexes{}; ///< each line's index in the colours
+    /// Each line's index in the list of colours.
+    std::map<std::string, std::size_t> m_colorIndexes{};
     std::optional<double> m_hover;
     std::optional<double> m_pressed;
 };

@@ -10,18 +10,19 @@ struct EditedRun;
 
 namespace lightcone::panels::editor {
 
-/// The text of the current branch. It follows the run, and the run follows what is typed. It only
-/// ever simulates, and does that on another thread.
+/// The scenario text of the current branch. The text is updated when the run changes, and the run
+/// is updated when the user edits the text. An edit only ever starts a simulation, which runs on
+/// another thread.
 class ScenarioDocument final : public QObject
 {
     Q_OBJECT
 
 public:
     enum class State : std::uint8_t {
-        ReadOnly, ///< no simulation repeats this run
-        Current, ///< the text is that of the run
-        Running, ///< the run of the text is on its way
-        Invalid, ///< the last good run stays
+        ReadOnly, ///< no simulation reproduces this run
+        Current, ///< the text matches the run
+        Running, ///< the edited text is being simulated
+        Invalid, ///< the text has errors; the last valid run stays
     };
 
     ScenarioDocument(common::run::RunView&, QObject* parent);
@@ -33,18 +34,21 @@ public:
         return m_state == State::Running || m_state == State::Invalid;
     }
 
-    /// By line: why the text is wrong, or else the failures and remarks of its run.
+    /// Returns the errors in the text, by line. For a valid text, returns the failures and remarks
+    /// of its run.
     [[nodiscard]] const std::vector<Error>& errors() const { return m_errors; }
 
     [[nodiscard]] common::run::FileWatch& file() { return m_file; }
 
-    /// Runs the text after a pause in typing. Edits in a row are one branch, and one Undo.
+    /// Simulates the text after a pause in typing. Consecutive edits share one branch and one Undo
+    /// step.
     void edit(const QString& text);
 
-    /// The same as a branch of its own, so that Undo brings back what was typed.
+    /// Like edit(), but creates a separate branch, so that Undo restores the text that was typed
+    /// before.
     void replace(const QString& text);
 
-    /// The run's text is read only while somebody looks at it.
+    /// Sets whether the editor is visible. The run's text is read only while it is.
     void setShown(bool shown);
 
 signals:
@@ -61,13 +65,14 @@ private:
     void simulate();
     void applyEditedRun(const session::EditedRun&);
     void setState(State, std::vector<Error> = {});
-    /// `work` runs on the worker. What it returns runs here, unless it is outdated by then.
+    /// Runs `work` on the worker's thread. The function that `work` returns runs on the GUI thread,
+    /// unless it is outdated by then.
     void startJob(std::function<Job(const Progress&)> work);
 
     common::run::RunView& m_run;
     common::run::FileWatch m_file;
     QString m_text;
-    QString m_runText; ///< the last good one
+    QString m_runText; ///< the last valid text
     State m_state = State::ReadOnly;
     std::vector<Error> m_errors;
     std::optional<std::string> m_awaited; ///< the scenario of the branch that an edit is adding

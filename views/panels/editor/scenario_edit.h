@@ -15,10 +15,10 @@ class ScenarioEdit final : public QPlainTextEdit
 public:
     ScenarioEdit(const common::theme::Theme&, const common::run::RunView&, QWidget* parent);
 
-    /// Marks the lines with errors, and tints one more line unless that is 0.
+    /// Marks the lines with errors, and tints the line `tinted` unless it is 0.
     void markErrors(std::vector<Error> errors, int tinted);
 
-    /// At a line and a column, both from 1.
+    /// Returns a text cursor at a line and a column, both counted from 1.
     [[nodiscard]] QTextCursor cursorAt(std::size_t line, std::size_t column) const;
 
 protected:

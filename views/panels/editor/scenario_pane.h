@@ -12,8 +12,8 @@ namespace lightcone::panels::editor {
 
 class ScenarioEdit;
 
-/// Shows a Document: its text, its errors, and whether the run follows it. The widgets are made
-/// when it is first shown.
+/// Shows a ScenarioDocument: its text, its errors, and whether the run matches the text. The
+/// widgets are created when the pane is first shown.
 class ScenarioPane final : public QWidget
 {
     Q_OBJECT
@@ -23,7 +23,8 @@ public:
 
     [[nodiscard]] ScenarioDocument& document() const { return *m_document; }
 
-    /// Shows the text of a drag in progress, with the line of its fault. An empty text ends that.
+    /// Shows the text that a drag in progress would produce; `line` has the dragged fault. An empty
+    /// text ends the preview.
     void showPreview(const QString& text, int line);
 
 protected:
@@ -42,8 +43,8 @@ private:
     ScenarioEdit* m_edit = nullptr;
     QListWidget* m_errors = nullptr;
     QLabel* m_status = nullptr;
-    QString m_shown; ///< what the field was given, or what was typed into it
-    QString m_plain; ///< the same as the field has it
+    QString m_shown; ///< the text that was set in the editor, or typed into it
+    QString m_plain; ///< m_shown as the editor stores it
     QString m_preview;
     int m_previewLine = 0;
     bool m_isFilling = false;

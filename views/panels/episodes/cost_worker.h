@@ -11,10 +11,11 @@ class CostWorker
 public:
     CostWorker();
 
-    /// Begins anew, unless it has the same incident of the same trace. nullptr ends the work.
+    /// Starts to measure the incident, unless the same incident of the same trace was already
+    /// requested. nullptr cancels the work.
     void requestTable(const session::Branch&, const explain::incidents::Incident*);
 
-    /// As far as it is known.
+    /// Returns the table, as far as it has been measured.
     [[nodiscard]] explain::incidents::CostTable table() const;
     [[nodiscard]] bool idle() const { return m_worker.idle(); }
 
@@ -31,7 +32,7 @@ private:
 
     CostJob m_lastJob;
     mutable std::mutex m_mutex;
-    common::run::Worker<CostJob> m_worker; ///< last, because its thread uses the rest
+    common::run::Worker<CostJob> m_worker; ///< last, because its thread uses the other members
 };
 
 } // namespace lightcone::panels::episodes

@@ -21,13 +21,14 @@ namespace lightcone::panels::episodes {
 class CostWorker;
 class EpisodeRow;
 
-/// What has happened in the run, and how things stand at its end.
+/// The panel "What happened": the run's incidents and episodes, and the cluster's status at the end
+/// of the run.
 class EpisodeList final : public QWidget
 {
     Q_OBJECT
 
 public:
-    /// canUndo: whether the run can be repeated without the fault that an Act event made.
+    /// `canUndo` returns whether the run can be repeated without the fault of an Act event.
     EpisodeList(const common::theme::Theme& theme, common::run::RunView& run,
                 std::function<bool(EventId)> canUndo, QWidget* parent = nullptr);
     ~EpisodeList() override;
@@ -36,7 +37,7 @@ public:
 
     [[nodiscard]] const std::vector<EpisodeRow*>& rows() const { return m_rows; }
     [[nodiscard]] QString currentStatusText() const;
-    /// Whether it shows the run's newest story.
+    /// Whether the list shows the run's newest episode log, or is hidden.
     [[nodiscard]] bool isUpToDate() const { return !m_stale || !isVisible(); }
 
 signals:
@@ -44,7 +45,7 @@ signals:
     void whatIfRequested(lightcone::EventId act);
     void mitigationsRequested(const lightcone::explain::incidents::Incident& incident);
     void checksRequested();
-    void copyRequested(); ///< of the selected episode
+    void copyRequested(); ///< copy the selected episode
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;
@@ -52,7 +53,7 @@ protected:
     void showEvent(QShowEvent* event) override;
 
 private:
-    /// What the rows were made of.
+    /// The data from which the rows were built.
     struct RowSource
     {
         std::shared_ptr<const explain::episodes::EpisodeLog> episodeLog{};
@@ -89,7 +90,7 @@ private:
     QLabel* m_when;
     QLabel* m_currentStatus;
     QToolButton* m_checks;
-    QTimer m_throttleTimer; ///< nobody can read a text that changes in each frame
+    QTimer m_throttleTimer; ///< limits updates: a text that changes in each frame is unreadable
     bool m_stale = false;
     bool m_followsEnd = true;
 };

@@ -20,24 +20,24 @@ class EpisodeRow final : public QFrame
     Q_OBJECT
 
 public:
-    /// What the current row offers.
+    /// The links that the current row shows.
     struct EnabledLinks
     {
         bool messages = false;
         bool whatIf = false;
-        bool request = false; ///< each row offers this one
+        bool request = false; ///< shown in every row, not only the current one
     };
 
     EpisodeRow(const common::theme::Theme& theme, QWidget* parent);
 
-    /// An episode has only a headline and a summary.
+    /// Sets the row's texts. An episode has only a headline and a summary.
     void setContent(const explain::incidents::IncidentText& text, const QString& time);
     void setCostTable(const std::optional<explain::incidents::CostTableText>& table);
-    /// Only an incident that did harm shows the button.
+    /// Shows or hides the button for mitigations. Only an incident with an impact has the button.
     void setMitigationsOffered(bool offered);
     void setCurrent(bool current, EnabledLinks links);
 
-    /// All that it has, also what is folded, as plain text.
+    /// Returns the row's whole content as plain text, including collapsed parts.
     [[nodiscard]] QString text() const;
 
 signals:

@@ -30,11 +30,12 @@ public:
     EventModel(const common::theme::Theme& theme, common::run::RunView& run,
                QObject* parent = nullptr);
 
-    /// An empty filter matches everything. The error is the query's.
+    /// Sets the filter query; an empty filter matches everything. Returns the error of an invalid
+    /// query.
     Result<void> setFilter(const QString& question);
     [[nodiscard]] const QString& filter() const { return m_filter; }
 
-    /// The filter's progress from 0 to 1; nothing if it is up to date.
+    /// Returns the filter's progress from 0 to 1, or nullopt if the filter is up to date.
     [[nodiscard]] std::optional<double> progress() const;
 
     /// The error from evaluating the query for an event; empty if there is none.
@@ -45,7 +46,8 @@ public:
 
     [[nodiscard]] EventId eventAt(int row) const;
 
-    /// The row of an event, or of the last visible one before it; -1 if there is none.
+    /// Returns the row of an event, or of the last listed event before it. Returns -1 if there is
+    /// none.
     [[nodiscard]] int rowOf(EventId event) const;
 
     [[nodiscard]] int rowCount(const QModelIndex& parent = {}) const override;

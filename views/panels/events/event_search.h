@@ -26,14 +26,13 @@ public:
     explicit EventSearch(QObject* parent = nullptr);
     ~EventSearch() override;
 
-    /// Starts a new search. `events`: how many may be read.
+    /// Starts a new search. `events` is the number of events that may be read.
     void start(const analysis::query::Query& question, const trace::TracePtr& trace,
                std::uint64_t events);
 
-    /// More events may be read.
+    /// Raises the number of events that may be read.
     void setEventCount(std::uint64_t events);
 
-    /// Stops the search.
     void stop();
 
     /// Appends new results to `found`. Returns how many events were evaluated.
@@ -61,7 +60,7 @@ private:
     std::uint64_t m_checkedCount = 0;
     std::string m_problem;
     bool m_stop = false;
-    bool m_progressQueued = false; ///< progressed() is queued
+    bool m_progressQueued = false; ///< true while progressed() is queued
 };
 
 } // namespace lightcone::panels::events

@@ -24,11 +24,11 @@ public:
 
     [[nodiscard]] EventModel& model() { return m_model; }
 
-    /// Shows only events that match the query. One that is not valid changes nothing.
+    /// Shows only the events that match the query. An invalid query changes nothing.
     void filterBy(const QString& question);
 
 signals:
-    /// The user has chosen a filter from the context menu; empty: none.
+    /// The user has chosen a filter from the context menu. An empty query removes the filter.
     void filterRequested(const QString& question);
 
 private:

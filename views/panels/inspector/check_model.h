@@ -21,17 +21,17 @@ public:
     enum class State : std::uint8_t {
         Holds,
         Violated,
-        NotChecked, ///< part of the run is unknown, or nothing bears on it
-        Suspect, ///< the evidence contradicts it, but not beyond doubt
+        NotChecked, ///< part of the run is unknown, or no event is relevant to the check
+        Suspect, ///< the evidence suggests a violation, but does not prove it
         Pending,
         Inconclusive, ///< no result within the limits
         NotApplicable,
-        Finding, ///< one of the places where the check above it broke
-        Remark, ///< nothing has failed, but people should know
+        Finding, ///< one violation of the check in the row above
+        Remark, ///< a warning; nothing has failed
     };
     enum Role {
-        EventRole = Qt::UserRole, ///< the event that decided it; 0 if there is none
-        TextRole, ///< its explanation, as plain text
+        EventRole = Qt::UserRole, ///< the event that decided the check; 0 if there is none
+        TextRole, ///< the check's explanation, as plain text
         FindingRole, ///< the Violation event of a finding; 0 for other rows
     };
 
@@ -53,7 +53,7 @@ public:
 
     [[nodiscard]] int count(State state) const;
     [[nodiscard]] int holdingCount() const;
-    [[nodiscard]] int decidedCount() const; ///< how many are decided
+    [[nodiscard]] int decidedCount() const;
     [[nodiscard]] int uncheckedCount() const;
 
     static State stateOf(const analysis::checkers::Check& check);
@@ -79,7 +79,7 @@ private:
     common::run::RunView& m_run;
     std::vector<CheckRow> m_rows;
     common::run::TraceScoped<bool> m_hasEvents{
-        m_run}; ///< false while the rows are those of another trace
+        m_run}; ///< false while the rows belong to another trace
 };
 
 } // namespace lightcone::panels::inspector

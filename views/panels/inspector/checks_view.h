@@ -9,7 +9,7 @@
 
 namespace lightcone::panels::inspector {
 
-/// The list of checks. A click on a broken one goes to the event that broke it.
+/// The list of checks. A click on a violated check moves the cursor to the event that violated it.
 class ChecksView final : public QWidget
 {
     Q_OBJECT

@@ -9,7 +9,7 @@ class QPlainTextEdit;
 
 namespace lightcone::panels::inspector {
 
-/// The protocol's source at the lines that follow a rule.
+/// Shows the lines of the protocol's source code that implement a rule.
 class CodeDialog final : public QDialog
 {
     Q_OBJECT

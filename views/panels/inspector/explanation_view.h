@@ -14,17 +14,18 @@ class RequestAnalysis;
 
 namespace lightcone::panels::inspector {
 
-/// A message, or else a node with its last step, or else a step, or nothing.
+/// What an ExplanationView explains. The first member that is set counts: a message, a node with
+/// its last step, or a step.
 struct ExplanationTopic
 {
     EventId message{};
     NodeId node{};
     EventId step{};
-    EventId now{}; ///< for a node
+    EventId now{}; ///< for a node: the event at which it is explained
     friend bool operator==(const ExplanationTopic&, const ExplanationTopic&) = default;
 };
 
-/// Tells a step, a message or a node in sentences, with links to what came before and after.
+/// Explains a step, a message or a node in sentences, with links to earlier and later events.
 class ExplanationView final : public QLabel
 {
     Q_OBJECT
@@ -34,7 +35,7 @@ public:
 
     ExplanationView(const common::theme::Theme& theme, common::run::RunView& run, QWidget* parent);
 
-    /// The account follows when another thread has made it.
+    /// Sets what to explain. The explanation appears when another thread has built it.
     void setTopic(const Topic& topic);
 
     [[nodiscard]] const render::ExplanationText& explanation() const { return *m_explanation; }
@@ -73,8 +74,8 @@ private:
     common::run::TraceScoped<render::ExplanationText> m_explanation{m_run};
     bool m_isPlaying = false;
     bool m_showsContent = false;
-    QTimer m_throttleTimer; ///< between two accounts while the run plays
-    trace::TracePtr m_analysed; ///< only for the worker's thread, like m_analysis
+    QTimer m_throttleTimer; ///< limits the rate of explanations during playback
+    trace::TracePtr m_analysed; ///< used only by the worker's thread, like m_analysis
     std::shared_ptr<analysis::requests::RequestAnalysis> m_analysis;
     common::run::Worker<ExplanationJob> m_worker; ///< last, because its thread calls this object
 };

@@ -12,8 +12,8 @@
 namespace lightcone::panels::inspector {
 
 /// A value as a tree, with one row for each field, element or entry. A row has its current and its
-/// previous text. The rows of a container are created on access. A new value updates existing rows,
-/// so that open ones stay open.
+/// previous text. The rows of a container are created on access. A new value updates the existing
+/// rows, so that expanded rows stay expanded.
 class FieldModel final : public QAbstractItemModel
 {
     Q_OBJECT
@@ -23,18 +23,18 @@ public:
     enum Role {
         ChangedRole = Qt::UserRole, ///< bool
         PathRole, ///< the complete path for Value::findPath
-        HiddenRole, ///< for the row that stands for hidden entries: their number
-        LogRole, ///< bool: a list that should be opened by default
-        MinorRole, ///< bool: a field of the state that few people need
+        HiddenRole, ///< the number of hidden entries, in their placeholder row
+        LogRole, ///< bool: a list that should be expanded by default
+        MinorRole, ///< bool: a field of the state that few users need
         FoldedRole, ///< bool: a minor field, unless it is a plain value that has just changed
     };
 
-    /// The number of visible elements of a large container: its newest. Another row shows the
-    /// number of hidden ones and can reveal them, `revealStep` at a time.
+    /// A large container shows only this many elements, the newest ones. A placeholder row shows
+    /// the number of hidden elements, and reveals `revealStep` of them at a time.
     static constexpr int visibleElements = 5;
     static constexpr int revealStep = 40;
 
-    /// How many of a state's fields are not minor. Facets decide which.
+    /// The number of a state's fields that are not minor. Facets decide which fields these are.
     static constexpr std::size_t majorFields = 12;
 
     explicit FieldModel(QObject* parent = nullptr);
@@ -61,16 +61,16 @@ private:
         FieldRow* parent = nullptr;
         int indexInParent = 0;
         QString name;
-        QString pathSegment; ///< its part of the path; may be empty
+        QString pathSegment; ///< the row's part of the path; may be empty
         const describe::Value* now = nullptr; ///< points into m_now; nullptr if it was removed
         const describe::Value* before = nullptr; ///< points into m_before
         bool changed = false;
         describe::Facet facet = describe::Facet::None;
         std::uint64_t firstNumber = 0; ///< for a log: the number of its first entry
         int shown = visibleElements;
-        std::uint64_t hidden = 0; ///< for the row that stands for hidden entries
+        std::uint64_t hidden = 0; ///< the number of hidden entries, in their placeholder row
         bool minor = false;
-        bool hasBuiltChildren = false; ///< whether its children were created
+        bool hasBuiltChildren = false;
         std::vector<std::unique_ptr<FieldRow>> children;
     };
 

@@ -8,8 +8,8 @@
 namespace lightcone::panels::inspector {
 
 /// Shows a FieldModel at full height; the surrounding view scrolls. Changed rows are highlighted,
-/// with the old value struck through at the right. Minor fields are folded away until the step
-/// changes them or the user wants to see all.
+/// with the old value struck through at the right. Minor fields are hidden until a step changes
+/// them or the user asks for all fields.
 class FieldTree final : public QTreeView
 {
     Q_OBJECT
@@ -21,7 +21,7 @@ public:
 
     void showAll(bool all);
 
-    /// How many fields are folded away, or would be if not all were shown.
+    /// Returns how many minor fields are hidden, or would be hidden without showAll().
     [[nodiscard]] int minorFieldCount() const;
 
     [[nodiscard]] QSize sizeHint() const override;

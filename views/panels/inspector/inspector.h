@@ -20,8 +20,9 @@ class UpcomingEventRow;
 class CheckLine;
 class MessageReasonsLabel;
 
-/// The selected node at the cursor; without a selection, the node of the current event. Shows what
-/// it did and why, its state, and its possible next events. A selected message takes its place.
+/// Shows the selected node at the cursor, or the current event's node if none is selected: what the
+/// node did and why, its state, and its possible next events. A selected message is shown instead
+/// of the node.
 class Inspector final : public QScrollArea
 {
     Q_OBJECT
@@ -30,13 +31,13 @@ public:
     Inspector(const common::theme::Theme& theme, common::theme::Cursor& cursor,
               common::run::RunView& run, QWidget* parent = nullptr);
 
-    /// Whether the fields that few people need are shown, too.
+    /// Sets whether the minor fields are shown too.
     void showAllFields(bool all);
 
     /// Hides the nodes' states while they would reveal the answer to an open question.
     void setStatesHidden(bool covered);
 
-    /// Single steps then pass too quickly to be told.
+    /// Sets whether the run is playing. Single steps then pass too quickly to be explained.
     void setPlaying(bool plays);
 
 signals:
@@ -53,7 +54,7 @@ private:
     void showCurrentNode();
     void refresh();
     void followCursor();
-    /// Returns whether it tells a message.
+    /// Returns true if the explanation is about a message.
     bool refreshExplanation();
     void refreshHeader();
     void refreshFields();
@@ -64,7 +65,7 @@ private:
     [[nodiscard]] NodeId node() const;
     [[nodiscard]] const trace::NodeState* shownState() const;
 
-    /// The step whose result is shown: the node's newest at the cursor.
+    /// Returns the step whose result is shown: the node's last step at the cursor.
     [[nodiscard]] EventId step() const;
 
     const common::theme::Theme& m_theme;
@@ -73,7 +74,7 @@ private:
     NodeId m_followed{}; ///< the node of the current event
     NodeId m_selected{};
     EventId m_event{};
-    bool m_isPicked = false; ///< the node was selected after the cursor had last moved
+    bool m_isPicked = false; ///< true if the node was selected after the cursor's last move
     ExplanationView* m_explanation = nullptr;
     QWidget* m_head = nullptr;
     QLabel* m_stateTitle = nullptr;

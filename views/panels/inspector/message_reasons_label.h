@@ -7,7 +7,8 @@
 
 namespace lightcone::panels::inspector {
 
-/// Messages with their words and reasons. A click goes to the step that decided.
+/// Lists messages with their labels, and the reasons why they were refused or ignored. A click
+/// moves the cursor to the step that made the decision.
 class MessageReasonsLabel final : public QLabel
 {
     Q_OBJECT
@@ -16,11 +17,11 @@ public:
     MessageReasonsLabel(const common::theme::Theme& theme, common::run::RunView& run,
                         QWidget* parent);
 
-    /// The message at the cursor, and what is known about it. Both functions hide the label if
-    /// there is nothing to say.
+    /// Shows the message at the cursor, and what is known about it. This function and showEarlier()
+    /// hide the label if there is nothing to show.
     void showCurrent(NodeId node);
-    /// The newest messages of a node that were refused or ignored, by it or by others. That is
-    /// routine, so they are not red.
+    /// Shows the node's newest messages that were refused or ignored, by the node or by its peers.
+    /// Such refusals are routine, so they are not red.
     void showEarlier(NodeId node);
 
 private:

@@ -12,7 +12,7 @@
 
 namespace lightcone::panels::inspector {
 
-/// The possible next events, soonest first: messages under way and armed timers.
+/// The possible next events, soonest first: messages in flight and armed timers.
 class PendingEventModel final : public QAbstractTableModel
 {
     Q_OBJECT
@@ -20,10 +20,10 @@ class PendingEventModel final : public QAbstractTableModel
 public:
     enum Column { What, From, To, When, ColumnCount };
 
-    /// One of them.
+    /// A message in flight or an armed timer.
     struct PendingEvent
     {
-        EventId message{}; ///< none for a timer
+        EventId message{}; ///< not set for a timer
         NodeId from{};
         NodeId to{};
         std::string timer; ///< empty for a message
@@ -33,7 +33,8 @@ public:
         bool cut = false;
         node::PayloadPtr payload{};
 
-        /// Whether both are the same message or timer, to keep the selection.
+        /// Whether both refer to the same message or timer. Used to keep the selection across
+        /// updates.
         [[nodiscard]] bool isSameEvent(const PendingEvent& other) const
         {
             return message == other.message && to == other.to && timer == other.timer
@@ -44,20 +45,21 @@ public:
     PendingEventModel(const common::theme::Theme& theme, common::run::RunView& run,
                       QObject* parent = nullptr);
 
-    /// Reads the run view's current state.
+    /// Rebuilds the rows from the RunView's current state.
     void refresh();
 
-    /// row < rowCount()
+    /// Requires row < rowCount().
     [[nodiscard]] const PendingEvent& at(int row) const
     {
         return (*m_rows)[static_cast<std::size_t>(row)];
     }
     [[nodiscard]] int messageCount() const { return m_messages; }
 
-    /// The scenario line that makes this the next event: "pick #12", "pick n3 election".
+    /// Returns the scenario line that makes the row the next event: "pick #12", "pick n3 election".
     [[nodiscard]] std::string pickLine(int row) const;
 
-    /// The scenario line that executes it at once: "deliver #12", "fire n3 election".
+    /// Returns the scenario line that executes the row's event at once: "deliver #12", "fire n3
+    /// election".
     [[nodiscard]] std::string executeNowLine(int row) const;
 
     [[nodiscard]] int rowCount(const QModelIndex& parent = {}) const override;

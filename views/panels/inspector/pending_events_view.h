@@ -21,11 +21,11 @@ public:
 
     [[nodiscard]] const PendingEventModel& model() const { return m_model; }
 
-    /// Executes the selected event next, in by-hand mode.
+    /// Executes the selected event next, during manual stepping.
     void pickSelected();
 
 signals:
-    /// The number of messages under way has changed.
+    /// The number of messages in flight has changed.
     void messageCountChanged(int messages);
 
 private:

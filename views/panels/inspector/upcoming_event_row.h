@@ -45,7 +45,7 @@ private:
     render::ColorRole m_color = render::ColorRole::Muted;
 };
 
-/// One invariant: whether it holds, or where it was broken.
+/// Shows whether one invariant holds, or where it was violated.
 class CheckLine final : public QFrame
 {
     Q_OBJECT

@@ -20,29 +20,29 @@ struct LibraryItem
     QString title;
     QString summary;
     QString path;
-    int minutes = 0; ///< to read and watch it; zero: not known
-    QStringList injectedBugs{}; ///< the known mistakes that it shows
-    bool core = false; ///< one of the few lessons that its path teaches first
-    QStringList topics{}; ///< the terms of textbooks that find it, in any language
+    int minutes = 0; ///< the time to read and watch the lesson; 0 if unknown
+    QStringList injectedBugs{}; ///< the injected bugs that the lesson demonstrates
+    bool core = false; ///< true for the few lessons that the path teaches first
+    QStringList topics{}; ///< textbook terms for the search, in any language
     QString englishTitle{};
-    bool borrowed = false; ///< it belongs to another path, which lists it too
+    bool borrowed = false; ///< true if the lesson belongs to another path, which also lists it
 };
 
-/// A path with its lessons: those of a protocol, or of a subject across the protocols.
+/// A learning path with its lessons, which cover one protocol, or one subject across protocols.
 struct LessonGroup
 {
     QString family; ///< "Consensus"
     QString title; ///< "Raft"
     QString summary;
     std::vector<LibraryItem> items;
-    QString subtitle{}; ///< what its lessons are about, in a few words
+    QString subtitle{}; ///< what the lessons are about, in a few words
     QString id{}; ///< the same in all languages: "raft"
 };
 
-/// Sorts by family, in learning order.
+/// Sorts the groups by protocol family, in the recommended order of learning.
 std::vector<LessonGroup> sortedByFamily(std::vector<LessonGroup>);
 
-/// Families, protocols and scenarios, then the recent files.
+/// A tree of families, protocols and scenarios, followed by the recent files.
 class LibraryModel final : public QAbstractItemModel
 {
     Q_OBJECT
@@ -52,8 +52,8 @@ public:
     enum class Level { Family, Protocol, Item };
     enum Role {
         LevelRole = Qt::UserRole, ///< int(Level)
-        PathRole, ///< for an item
-        SearchRole, ///< all words of a row
+        PathRole, ///< the file of an item
+        SearchRole, ///< all searchable words of a row
         GroupRole, ///< for an item: the id of its group
     };
 
@@ -107,11 +107,11 @@ public:
 
 signals:
     void fileChosen(const QString& path);
-    /// Just before chosen(): the group in which the file was chosen.
+    /// Emitted just before fileChosen(), with the group in which the file was chosen.
     void groupChosen(const QString& id);
 
 protected:
-    /// Texts wrap, so another width changes the heights.
+    /// Updates the row heights when the width changes, because the texts wrap.
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
@@ -123,7 +123,7 @@ private:
     QLineEdit* m_search;
     QTreeView* m_tree;
     QString m_marked;
-    QString m_group; ///< in which a file was chosen last
+    QString m_group; ///< the group in which a file was last chosen
 };
 
 } // namespace lightcone::panels::library

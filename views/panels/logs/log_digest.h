@@ -22,29 +22,30 @@ using InputsPtr = std::shared_ptr<const std::vector<real::logs::InputFile>>;
 /// One file of an imported run.
 struct LogFile
 {
-    /// Where a line is in `text`; empty if only the run is known, as in a saved one.
+    /// The offset of each line in `text`. Empty if the file's text is not available, as in a saved
+    /// run.
     std::vector<std::uint32_t> starts{};
     std::string_view text{};
-    std::vector<std::pair<std::uint64_t, EventId>> events{}; ///< by line
-    std::map<std::uint64_t, std::string> unparsed{}; ///< by line
+    std::vector<std::pair<std::uint64_t, EventId>> events{}; ///< the events, ordered by line number
+    std::map<std::uint64_t, std::string> unparsed{}; ///< the unparsed lines, by line number
     std::map<std::uint64_t, analysis::checkers::VerdictStatus>
-        violatingLines{}; ///< lines that break a rule, or may
+        violatingLines{}; ///< lines that violate a rule, or are suspect
 };
 
-/// What the panels need of an imported run, found in one pass over its events.
+/// The data that the panels need about an imported run, collected in one pass over its events.
 struct LogDigest
 {
     trace::TracePtr trace{};
     InputsPtr inputs{}; ///< owns the files' texts; may be nullptr
     trace::ImportReport report{};
     std::map<std::string, LogFile> files{};
-    std::map<std::string, std::uint64_t> topics{}; ///< with their numbers of lines
-    EventId firstLine{}; ///< the first event that has one
-    std::vector<EventId> summaries{}; ///< what the import tells, such as each election
+    std::map<std::string, std::uint64_t> topics{}; ///< the number of lines of each topic
+    EventId firstLine{}; ///< the first event that has a source line
+    std::vector<EventId> summaries{}; ///< the importer's summaries, such as one for each election
 };
 using DigestPtr = std::shared_ptr<const LogDigest>;
 
-/// Makes the digest of the open run on another thread.
+/// Builds the LogDigest of the open run on another thread.
 class LogDigester final : public QObject
 {
     Q_OBJECT
@@ -52,21 +53,21 @@ class LogDigester final : public QObject
 public:
     explicit LogDigester(common::run::RunView& run, QObject* parent = nullptr);
 
-    /// The files from which that run was read. Call this before it is opened.
+    /// Sets the files from which `trace` was read. Call this before the run is opened.
     void setInputs(trace::TracePtr trace, InputsPtr inputs);
 
-    /// nullptr while it is being made, and if the run was not imported.
+    /// Returns the digest, or nullptr while it is being built or if the run was not imported.
     [[nodiscard]] const DigestPtr& digest() const { return *m_digest; }
     [[nodiscard]] bool isUpToDate() const { return !m_awaited; }
 
-    /// Whether the logs are followed. Then each update is another trace.
+    /// Whether the logs are followed as they grow. Each update then produces a new trace.
     [[nodiscard]] bool isFollowing() const;
 
     void startDigest();
 
 signals:
     void changed();
-    /// The digest is that of the same logs with more lines.
+    /// The digest has been replaced by one of the same logs with more lines.
     void digestExtended();
 
 private:

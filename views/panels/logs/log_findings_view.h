@@ -11,8 +11,8 @@
 
 namespace lightcone::panels::logs {
 
-/// One page about an imported run: the verdict with its culprits, the topics, and
-/// how much was read and corrected. Each finding is a link to its place.
+/// A report on an imported run: the verdict with the offending lines, the topics, and how much was
+/// read and corrected. Each finding links to its event.
 class LogFindingsView final : public QTextBrowser
 {
     Q_OBJECT
@@ -21,14 +21,14 @@ public:
     LogFindingsView(const common::theme::Theme& theme, common::run::RunView& run,
                     const LogDigester& digester, QWidget* parent = nullptr);
 
-    /// Which links the page offers. runs: how many the files hold.
+    /// Sets which links the page offers. `runs` is the number of runs in the files.
     void setOfferedLinks(bool mapping, std::size_t runs);
 
-    /// The filter that the views have now, whoever has set it.
+    /// Tells the page the views' current filter, wherever it was set.
     void setFilter(const QString& query);
 
-    /// Where to look first: a culprit, else the last election, else the beginning of a log without
-    /// times; otherwise none.
+    /// Returns the event to show first: the first violation, or else the last election, or else the
+    /// beginning of a log without timestamps. Otherwise returns EventId{}.
     [[nodiscard]] EventId initialEvent() const;
 
     static QString nameOf(analysis::checkers::VerdictStatus status);
@@ -63,7 +63,7 @@ private:
     const LogDigester& m_digester;
     bool m_offersMapping = false;
     std::size_t m_runs = 0;
-    std::vector<std::string> m_topics; ///< those that are offered, the most frequent first
+    std::vector<std::string> m_topics; ///< the offered topics, most frequent first
     std::vector<std::string> m_chosen;
 };
 

@@ -13,8 +13,8 @@
 
 namespace lightcone::panels::logs {
 
-/// The line of the event at the cursor, among the lines around it in its file. A click on a line
-/// leads to its event. It also lists the lines that were not understood.
+/// Shows the log line of the event at the cursor, with the surrounding lines of its file. A click
+/// on a line moves the cursor to its event. The view also lists the lines that could not be parsed.
 class LogLinesView final : public QWidget
 {
     Q_OBJECT
@@ -45,11 +45,12 @@ private:
     QToolButton* m_unparsedButton;
     QPlainTextEdit* m_text;
     QListWidget* m_unparsed;
-    const LogFile* m_file = nullptr; ///< of the digest
+    const LogFile* m_file = nullptr; ///< points into the digest
     std::string m_fileName;
-    std::vector<std::uint64_t> m_rows; ///< the line of each row of the text
+    std::vector<std::uint64_t> m_rows; ///< the line number of each row of m_text
     EventId m_followed{};
-    bool m_clicked = false; ///< the cursor is moved by this panel, whose text then keeps still
+    /// True while this panel moves the cursor; the text then does not scroll.
+    bool m_clicked = false;
 };
 
 } // namespace lightcone::panels::logs

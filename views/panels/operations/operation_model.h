@@ -46,10 +46,10 @@ public:
 
     explicit OperationModel(const common::theme::Theme& theme, QObject* parent = nullptr);
 
-    /// The model is reset when the rows are there.
+    /// Requests the rows for a query. The model is reset when they arrive.
     void setQuery(OperationQuery selection);
 
-    /// Drops the rows, and those that are still being found.
+    /// Removes the rows, and discards the results of queries in progress.
     void clear();
 
     [[nodiscard]] bool isUpToDate() const { return m_table->serial == m_serial; }
@@ -57,10 +57,11 @@ public:
     {
         return m_table->rows;
     }
-    [[nodiscard]] const trace::TracePtr& trace() const { return m_table->trace; } ///< of the rows
+    /// The rows' trace.
+    [[nodiscard]] const trace::TracePtr& trace() const { return m_table->trace; }
     [[nodiscard]] std::size_t totalCount() const { return m_table->total; }
 
-    /// Why the query cannot be evaluated for some event; empty if it can.
+    /// Returns why the query cannot be evaluated for some event, or an empty string if it can.
     [[nodiscard]] const std::string& queryError() const { return m_table->problem; }
 
     [[nodiscard]] int rowCount(const QModelIndex& parent = {}) const override;
@@ -89,7 +90,7 @@ private:
     const common::theme::Theme& m_theme;
     std::shared_ptr<const ResultTable> m_table = std::make_shared<ResultTable>();
     std::uint64_t m_serial = 0;
-    render::Vocabulary m_vocabulary; ///< of the table's protocol
+    render::Vocabulary m_vocabulary; ///< for the table's protocol
     // Used by the worker only.
     trace::TracePtr m_indexed;
     std::shared_ptr<analysis::metrics::RequestTable> m_requests;

@@ -22,7 +22,7 @@ public:
 
     [[nodiscard]] OperationModel& model() { return m_model; }
 
-    /// Shows the operations behind a percentile of the charts: 50, 90, 99 or 99.9.
+    /// Shows the operations at or above a latency percentile of the charts: 50, 90, 99 or 99.9.
     void showSlowest(double percentile);
 
     /// Lists only operations with an event that matches the query.

@@ -14,14 +14,14 @@ class QToolButton;
 
 namespace lightcone::panels::operations {
 
-/// The story of the selected request. While a node or a message is selected, it gives way to their
-/// details, and offers the way back.
+/// Explains the selected request. While a node or a message is selected, the widget shows their
+/// details instead, with a button that returns to the request.
 class RequestDetails final : public QWidget
 {
     Q_OBJECT
 
 public:
-    /// canUndo: whether the run can be repeated without the fault that an Act event made.
+    /// `canUndo` returns whether the run can be repeated without the fault of an Act event.
     RequestDetails(const common::theme::Theme& theme, common::run::RunView& run, QWidget& others,
                    std::function<bool(EventId)> canUndo, QWidget* parent);
 
@@ -29,7 +29,7 @@ signals:
     void faultRequested(lightcone::EventId event);
     void whatIfRequested(lightcone::EventId act);
     void copyRequested();
-    /// The query matches the events that were made for the request.
+    /// The user wants to see the request's events, which `query` matches.
     void eventsRequested(const QString& query);
 
 private:
@@ -47,7 +47,7 @@ private:
     common::run::RunView& m_run;
     QWidget& m_others;
     std::function<bool(EventId)> m_canUndo;
-    common::run::Selection::RequestPtr m_request; ///< of m_wording
+    common::run::Selection::RequestPtr m_request; ///< the request that m_requestText describes
     explain::episodes::RequestText m_requestText;
     QToolButton* m_back;
     QScrollArea* m_scroll;

@@ -9,20 +9,20 @@
 
 namespace lightcone::panels::strip {
 
-/// What a draft does to the run.
+/// The result of simulating the run with a FaultDraft.
 struct DraftResult
 {
     FaultDraft draft{};
     session::EditedRun edited{};
     explain::incidents::RunImpact cost{};
-    std::string costChange{}; ///< "outage 3.3 s → 212 ms · errors 57 → 0"; empty for none
-    std::string error{}; ///< if it is not empty, there is no run
-    session::StatePtr state{}; ///< at the time of the cursor
+    std::string costChange{}; ///< "outage 3.3 s → 212 ms · errors 57 → 0"; may be empty
+    std::string error{}; ///< if not empty, the simulation produced no run
+    session::StatePtr state{}; ///< the state at the cursor's time
 };
 using DraftResultPtr = std::shared_ptr<const DraftResult>;
 
-/// One edit of a fault, by mouse or keys. Another thread simulates each draft. Only commit()
-/// changes the session, so an edit is one branch and one undo.
+/// Edits one fault at a time, by mouse or keys. Another thread simulates each draft. Only commit()
+/// changes the session, so an edit creates one branch and one undo step.
 class FaultEditor final : public QObject
 {
     Q_OBJECT
@@ -32,7 +32,7 @@ public:
         Idle,
         Editing,
         Committing,
-        Committed, ///< its branch is shown, and has not changed since
+        Committed, ///< the edit's branch is shown, and has not changed since
     };
 
     FaultEditor(common::run::RunView& run, QObject* parent);
@@ -40,8 +40,8 @@ public:
 
     [[nodiscard]] bool canEdit() const;
 
-    /// Pauses the run. A bar without an act stands for a new fault. False while another edit is
-    /// active, or if the run cannot be edited.
+    /// Starts to edit the bar's fault, and pauses the run. A bar without an action starts a new
+    /// fault. Returns false while another edit is active, or if the run cannot be edited.
     bool begin(const render::FaultActBar&);
     void update(const FaultDraft&);
     void commit();
@@ -54,11 +54,13 @@ public:
     [[nodiscard]] FaultDraft original() const { return {m_bar.from, m_bar.to}; }
     [[nodiscard]] const FaultDraft& draft() const { return m_draft; }
 
-    /// The newest one, which may be of an earlier draft; nullptr before the first.
+    /// Returns the newest result, which may belong to an earlier draft. nullptr before the first
+    /// result.
     [[nodiscard]] const DraftResultPtr& result() const { return m_result; }
-    /// The same while its run should be drawn in place of the current branch; otherwise nullptr.
+    /// Returns result() while its run should be drawn instead of the current branch; otherwise
+    /// nullptr.
     [[nodiscard]] DraftResultPtr preview() const;
-    /// Of a simulation that is too slow to follow the mouse.
+    /// Returns the progress of a simulation that is too slow to follow the mouse.
     [[nodiscard]] std::optional<int> progressPercent() const { return m_percent; }
 
 signals:
@@ -71,10 +73,10 @@ private:
     struct EditContext;
     struct DraftJob
     {
-        std::shared_ptr<EditContext> editContext{}; ///< nullptr: only frees `outdated`
+        std::shared_ptr<EditContext> editContext{}; ///< nullptr: the job only frees `outdated`
         FaultDraft draft{};
         bool isFinal = false;
-        DraftResultPtr outdated{}; ///< freeing a long run takes too long for the window's thread
+        DraftResultPtr outdated{}; ///< freeing a long run takes too long for the GUI thread
     };
 
     bool runJob(const DraftJob&);

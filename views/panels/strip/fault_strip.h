@@ -9,7 +9,7 @@
 
 namespace lightcone::panels::strip {
 
-/// The faults and answers of the whole run. A drag selects a range, or edits a fault.
+/// Shows the faults and responses of the whole run. A drag selects a range, or edits a fault.
 class FaultStrip final : public QWidget
 {
     Q_OBJECT
@@ -21,15 +21,16 @@ public:
 
     [[nodiscard]] FaultEditor& editor() const { return *m_editor; }
 
-    /// Of the trace that is shown; nullptr until another thread has laid it out.
+    /// Returns the layout for the shown trace, or nullptr until another thread has computed it.
     [[nodiscard]] const RunStripPtr& runStrip() const { return m_shown->strip; }
-    /// With the selection, the cursor and the edit.
+    /// Returns the strip's drawing, including the selection, the cursor and the edit in progress.
     [[nodiscard]] render::Drawing drawing() const;
-    /// What stands beside the edited bar.
+    /// Returns the label beside the edited bar.
     [[nodiscard]] QString editLabel() const;
     [[nodiscard]] bool isUpToDate() const { return !m_input.trace || m_received == m_serial; }
 
-    /// Lets a bar be dropped on a node elsewhere. The function takes a global position.
+    /// Lets the user drop a bar on a node in another widget. `finder` returns the node at a global
+    /// position.
     void setNodeFinder(std::function<NodeId(QPointF)> finder) { m_nodeAt = std::move(finder); }
 
     /// Underlines in the ruler the part of the run that the timeline shows.
@@ -48,7 +49,7 @@ protected:
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
-    /// What a picture depends on.
+    /// The data that the layout depends on.
     struct LayoutInput
     {
         trace::TracePtr trace{};
@@ -76,8 +77,8 @@ private:
     {
         RunStripPtr strip{};
         RunStripPtr preview{};
-        std::string previewLabel{}; ///< of the edited fault
-        EventId focused{}; ///< the act of the bar that keys edit
+        std::string previewLabel{}; ///< the label of the edited fault
+        EventId focused{}; ///< the Act event of the bar with the keyboard focus
         std::optional<MousePress> press{};
     };
 
@@ -111,13 +112,13 @@ private:
     common::theme::Painter m_painter;
     const common::theme::FontMeasure m_measure;
     common::run::TraceScoped<StripState> m_shown{m_run};
-    render::Drawing m_painted; ///< stays until the picture of another trace is ready
-    render::TimeSpans m_oldImpact; ///< before the edit
+    render::Drawing m_painted; ///< stays until the new trace's drawing is ready
+    render::TimeSpans m_oldImpact; ///< the impact before the edit
     std::optional<common::run::TimeRange> m_viewed;
     LayoutInput m_input;
     std::uint64_t m_serial = 0;
     std::uint64_t m_received = 0;
-    std::optional<render::RunStripIndex> m_index; ///< for the worker's thread
+    std::optional<render::RunStripIndex> m_index; ///< used only by the worker's thread
     common::run::Worker<LayoutJob> m_worker; ///< last, because its thread uses the members above
 };
 

@@ -13,8 +13,8 @@ class QScrollArea;
 
 namespace lightcone::panels::strip {
 
-/// The figures and the requests of the selected range or incident. It shows `others` while anything
-/// else is selected.
+/// Shows the metrics and the requests of the selected range or incident. While anything else is
+/// selected, the widget shows `others` instead.
 class RangeDetails final : public QWidget
 {
     Q_OBJECT
@@ -29,7 +29,7 @@ protected:
 private:
     struct SummaryJob
     {
-        trace::TracePtr trace{}; ///< nullptr: only frees the analysis
+        trace::TracePtr trace{}; ///< nullptr: the job only frees the analysis
         EventId last{};
         Instant now{};
         common::run::TimeRange range{};
@@ -54,7 +54,7 @@ private:
     QLabel* m_text;
     common::run::TraceScoped<ShownSummary> m_shown{m_run};
 
-    // For the worker's thread.
+    // Used only by the worker's thread.
     trace::TracePtr m_analysed;
     std::shared_ptr<analysis::requests::RequestAnalysis> m_analysis;
     common::run::Worker<SummaryJob> m_worker; ///< last, because its thread uses the members above

@@ -35,43 +35,47 @@ public:
     Canvas(const common::theme::Theme& theme, common::theme::Cursor& cursor,
            common::run::RunView& run, QWidget* parent = nullptr);
 
-    /// Sets the filter; nothing: no filter.
+    /// Sets the filter; nullopt removes it.
     void setFilter(std::optional<analysis::query::Query> question);
 
-    /// Chooses the axis. Steps give way to time while a long stretch is shown, and come back for a
-    /// short one; time stays.
+    /// Chooses the step axis or the time axis. The step axis switches to time while a long interval
+    /// is shown, and returns for a short one. The time axis never switches.
     void chooseSteps(bool steps) { m_navigator.chooseSteps(steps); }
     [[nodiscard]] bool showsSteps() const { return m_mode.showsSteps(); }
 
-    /// Stamps the events with a clock. That needs their room, so it chooses the axis "Steps".
+    /// Labels the events with a logical clock. The labels need space, so this also chooses the step
+    /// axis.
     void chooseClocks(render::ClockKind clocks);
     [[nodiscard]] render::ClockKind clocks() const { return m_content.clocks(); }
 
     /// Shows the whole run without arrows, and keeps all of it in view while it grows.
     void showOverview() { m_navigator.showOverview(); }
 
-    /// All of that time: its messages if they are few enough to read, or else its overview.
+    /// Shows the whole interval: as messages if they are few enough to read, otherwise as an
+    /// overview.
     void showRange(Instant from, Instant to) { m_navigator.showRange(from, to); }
     [[nodiscard]] bool showsOverview() const { return m_mode.showsOverview(); }
 
-    /// Leaves the faults and answers out of the overview of the whole run.
+    /// Sets whether the fault strip is below. If so, the overview of the whole run omits the faults
+    /// and responses.
     void setAboveStrip(bool above);
     [[nodiscard]] bool isAboveStrip() const { return m_content.isAboveStrip(); }
 
-    /// The overview draws this run in place of the current branch; nullptr ends that.
+    /// Draws this trace in the overview instead of the current branch. nullptr ends the preview.
     void showPreview(trace::TracePtr trace,
                      std::shared_ptr<const explain::episodes::EpisodeLog> episodeLog);
 
-    /// The button that is down will neither click nor pan.
+    /// Ignores the current mouse press, so that it neither clicks nor pans.
     void cancelPress() { m_input.cancelDrag(); }
 
     /// Shows the messages around the cursor.
     void showMessages() { m_navigator.showMessages(); }
 
-    /// Shows the messages of that time, or its first ones if they are too many to be read.
+    /// Shows the messages of the interval, or only the first ones if there are too many to read.
     void showMessages(Instant from, Instant to) { m_navigator.showMessages(from, to); }
 
-    /// In a lesson the picture ends where the lesson is, and has no narration.
+    /// Sets the lesson mode, in which the picture ends at the lesson's position and has no
+    /// narration.
     void setLesson(bool lesson);
     void setHighlight(const render::Highlight& highlight);
 
@@ -84,7 +88,7 @@ public:
     void showInterval(Instant first, Instant last) { m_navigator.showInterval(first, last); }
     void centreOn(Instant instant) { m_navigator.centreOn(instant); }
 
-    /// Shows what led to the event and what followed, with room for their words.
+    /// Shows the steps that led to the event and that followed it, with space for their labels.
     void showStepsAround(EventId event) { m_navigator.showStepsAround(event); }
 
     void goToStart() { m_selector.goToStart(); }
@@ -96,7 +100,7 @@ public:
     }
     void hideTypes(render::MessageTypes types);
 
-    /// Gives these members one lane; they leave the groups that they were in.
+    /// Gives these members one shared lane, and removes them from their previous groups.
     void foldNodes(std::vector<NodeId> members);
     void foldTime(std::vector<render::FoldedInterval> folds)
     {
@@ -110,26 +114,27 @@ public:
     /// Draws again, after the run's notes or arrows have changed.
     void redraw() { requestPicture(); }
 
-    /// The next click on an event is reported by picked() and selects nothing. Esc cancels.
+    /// The next click on an event emits eventPicked() and selects nothing. Esc cancels.
     void startPicking() { m_input.startPicking(); }
 
-    /// What an exported picture takes over from this one.
+    /// Returns the options with which an exported picture matches this view.
     [[nodiscard]] render::SvgOptions pictureOptions() const { return m_content.svgOptions(); }
     [[nodiscard]] render::HitTarget subjectAt(QPointF at) const
     {
         return m_hitTester.subjectAt(at);
     }
 
-    /// The event under a point; of a message, the nearer end. None if there is none.
+    /// Returns the event under a point, or EventId{} if there is none. For a message, returns the
+    /// nearer end.
     [[nodiscard]] EventId eventAt(QPointF at) const { return m_hitTester.eventAt(at); }
 
     [[nodiscard]] const render::TimeScale& scale() const { return m_viewport.scale(); }
 
-    /// The newest picture; nullptr before the first. A picture of another trace stays until the
-    /// next one is ready, but without the parts that name events.
+    /// Returns the newest picture, or nullptr before the first. A picture of a previous trace stays
+    /// until the next one is ready, but without the parts that refer to events.
     [[nodiscard]] const RenderedTimelinePtr& renderedTimeline() const { return m_pictures.shown(); }
 
-    /// The tooltip for an element; empty for nothing.
+    /// Returns the tooltip for an element, or an empty string if it has none.
     [[nodiscard]] QString tooltipOf(const render::HitTarget& target) const
     {
         return m_describer.tooltip(target);
@@ -184,7 +189,7 @@ private:
     common::run::RunView& m_run;
     TimelineRenderer m_renderer;
     std::shared_ptr<common::theme::Painter> m_painter; ///< used by the renderer's thread
-    std::unique_ptr<common::theme::Painter> m_ownPainter; ///< used by the window's thread
+    std::unique_ptr<common::theme::Painter> m_ownPainter; ///< used by the GUI thread
     std::shared_ptr<const render::TextMeasure> m_measure;
 
     // Each part refers only to parts that are declared before it.

@@ -8,7 +8,8 @@
 
 namespace lightcone::panels::timeline {
 
-/// The figure of the selection. It takes the canvas's place while that is shown alone.
+/// Shows the selected request or episode as a sequence diagram. It replaces the canvas while the
+/// selection is isolated.
 class SequenceDiagramView final : public QAbstractScrollArea
 {
     Q_OBJECT

@@ -23,35 +23,38 @@ public:
     Timeline(const common::theme::Theme& theme, common::theme::Cursor& cursor,
              common::run::RunView& run, QWidget* parent = nullptr);
 
-    /// Title, counts, filter and switch in one row. A row of tabs can take it.
+    /// Returns the row with the title, the counts, the filter and the cone's switch. A tab row may
+    /// take over the widget.
     [[nodiscard]] QWidget* headerRow() const { return m_head; }
 
     [[nodiscard]] Canvas& canvas() { return *m_canvas; }
 
-    /// A lesson shows steps, without narration and minimap. Its filter is behind a button.
+    /// Sets the lesson mode, which shows steps without narration and minimap, and hides the filter
+    /// behind a button.
     void setLesson(bool lesson);
 
-    /// The whole run without arrows.
+    /// Shows the whole run without arrows.
     void showOverview();
 
-    /// The messages of that time, or its first ones if they are too many to be read.
+    /// Shows the messages of the interval, or only the first ones if there are too many to read.
     void showMessages(Instant from, Instant to);
 
-    /// What the lesson's text is about.
+    /// Highlights the elements that the lesson's text mentions.
     void setHighlight(const render::Highlight& highlight) { m_canvas->setHighlight(highlight); }
 
     /// Highlights the events that match the query; an empty one removes the filter.
     void filterBy(const QString& question);
     void focusFilter();
 
-    /// For a window that has a filter of its own, and a switch for the cone.
+    /// Hides the filter and the cone's switch, for a window that provides its own.
     void hideFilter();
 
-    /// Adds a row that shows when the condition holds. Beyond eight rows, the oldest one goes.
+    /// Adds a row that shows when the condition holds. Beyond eight rows, the oldest row is
+    /// removed.
     Result<void> addWatch(const std::string& condition);
 
 signals:
-    /// The filter has changed; empty: none.
+    /// The filter has changed. An empty query means no filter.
     void filterChanged(const QString& question);
 
 private:
@@ -72,7 +75,7 @@ private:
     const common::theme::Theme& m_theme;
     common::theme::Cursor& m_cursor;
     common::run::RunView& m_run;
-    Canvas* m_canvas; ///< created first, so that Tab goes from it to the head
+    Canvas* m_canvas; ///< created first, so that Tab moves from the canvas to m_head
     QWidget* m_head;
     QLabel* m_counts;
     QLineEdit* m_filter;

@@ -28,11 +28,11 @@ struct RenderRequest
     EventId last = trace::newestEvent; ///< the last event that may be shown
     render::TimeScale scale{};
     render::TimelineOptions options{};
-    render::StepAxisView view{}; ///< if the options ask for steps
-    bool glides = false; ///< from the previous picture
-    std::optional<render::OverviewOptions> overview{}; ///< instead of the messages
-    bool groupsSimilarNodes = false; ///< members share lanes if there are too many
-    bool onlyLanes = false; ///< of the overview
+    render::StepAxisView view{}; ///< used if the options ask for the step axis
+    bool glides = false; ///< true to slide from the previous picture
+    std::optional<render::OverviewOptions> overview{}; ///< if set, drawn instead of the messages
+    bool groupsSimilarNodes = false; ///< true if members share lanes when there are too many
+    bool onlyLanes = false; ///< true to draw only the overview's lanes
     render::MessageTypes hidden{};
     std::optional<analysis::query::Query> filter{};
     std::uint64_t filterVersion = 0;
@@ -56,7 +56,7 @@ struct RenderedTimeline
     std::vector<std::vector<NodeId>>
         foldedGroups{}; ///< the groups that were folded for lack of room
     bool isOverview = false;
-    std::vector<std::string> tips{}; ///< of an overview, by Subject::count
+    std::vector<std::string> tips{}; ///< an overview's tooltips, indexed by HitTarget::count
     render::MessageTypes types{};
     double maxScroll = 0;
     std::uint64_t events = 0;
@@ -64,7 +64,7 @@ struct RenderedTimeline
     std::uint64_t matches = 0;
     std::size_t kinds = 0;
     std::uint64_t serial = 0;
-    std::uint64_t version = 0; ///< of its request
+    std::uint64_t version = 0; ///< copied from the RenderRequest
     std::shared_ptr<const std::vector<std::uint32_t>> found{};
     std::string queryError{}; ///< the error from evaluating the query for an event
     trace::TracePtr trace{};

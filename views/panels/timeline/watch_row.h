@@ -13,7 +13,7 @@
 
 namespace lightcone::panels::timeline {
 
-/// A condition below the timeline, on the same axis. Bars show when it holds.
+/// A row below the timeline, on the same axis, whose bars show when a watched condition holds.
 class WatchRow final : public QWidget
 {
     Q_OBJECT
@@ -28,7 +28,7 @@ public:
         return m_found->periods;
     }
 
-    /// Whether all events have been judged.
+    /// Whether the condition has been evaluated for all events.
     [[nodiscard]] bool isUpToDate() const;
 
 protected:
@@ -37,7 +37,7 @@ protected:
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
-    /// The next part of the run, and what was found in it.
+    /// The next range of events to evaluate, and the matches found in it.
     struct ChunkJob
     {
         trace::TracePtr trace;
@@ -45,7 +45,8 @@ private:
         EventId after;
         EventId last;
         std::uint64_t version = 0;
-        std::vector<analysis::query::MatchInterval> periods{}; ///< begins with the last known one
+        /// Begins with the last known interval.
+        std::vector<analysis::query::MatchInterval> periods{};
         std::string problem{};
     };
 

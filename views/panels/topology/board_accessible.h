@@ -2,7 +2,8 @@
 
 namespace lightcone::panels::topology {
 
-/// Lets screen readers read each BoardView: its description is its text, row by row.
+/// Makes each BoardView accessible to screen readers. Its description is the board's text, row by
+/// row.
 void installBoardAccessibility();
 
 } // namespace lightcone::panels::topology

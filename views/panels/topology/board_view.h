@@ -26,16 +26,16 @@ public:
     BoardView(const common::theme::Theme& theme, common::theme::Cursor& cursor,
               common::run::RunView& run, QWidget* parent);
 
-    /// Shows the run's state with these options, in its own size. It draws nothing if nothing that
-    /// the board shows has changed.
+    /// Shows the run's state with these options, at the widget's own size. Does not redraw if the
+    /// board's content is unchanged.
     void refresh(render::TopologyOptions options);
 
     [[nodiscard]] const render::Board& board() const { return *m_board; }
     [[nodiscard]] bool isAnimating() const { return m_frames.isActive(); }
     [[nodiscard]] const render::AlgorithmViewState& algorithm() const { return m_algorithm; }
 
-    /// A state of another run, which the nodes and the board show while a fault is dragged. Nothing
-    /// in it can be clicked, because its events are not those of the open run.
+    /// A state of another run, which the nodes and the board show while a fault is dragged. A
+    /// preview is not clickable, because its events do not belong to the open run.
     struct Preview
     {
         trace::TracePtr trace{};
@@ -54,8 +54,8 @@ public:
 
     void setPlaying(bool plays);
 
-    /// Turns to the tab Algorithm, and opens that rule if one is named. False if there is no such
-    /// tab.
+    /// Switches to the Algorithm tab, and opens `rule` unless it is empty. Returns false if there
+    /// is no such tab.
     bool showAlgorithm(const QString& rule = {});
 
 signals:
@@ -97,12 +97,12 @@ private:
     std::unique_ptr<common::theme::Painter> m_painter;
     std::unique_ptr<common::theme::FontMeasure> m_measure;
     render::TopologyOptions m_options;
-    common::run::TraceScoped<session::StatePtr> m_state{m_run}; ///< the one that m_board shows
-    std::size_t m_boardIndex = 0; ///< among the run's boards
+    common::run::TraceScoped<session::StatePtr> m_state{m_run}; ///< the state that m_board shows
+    std::size_t m_boardIndex = 0; ///< the index among the run's boards
     render::AlgorithmViewState m_algorithm;
-    int m_wheel = 0; ///< what is left of its turns, in eighths of a degree
+    int m_wheel = 0; ///< wheel rotation not yet scrolled, in eighths of a degree
     common::run::TraceScoped<render::Board> m_board{m_run};
-    render::Drawing m_before; ///< what the animation leaves
+    render::Drawing m_before; ///< the drawing at the start of the animation
     QImage m_image;
     render::Drawing m_inImage;
     QElapsedTimer m_moving;

@@ -10,8 +10,8 @@
 
 namespace lightcone::panels::topology {
 
-/// Explains the marks that the topology of a protocol shows. Stands on its own in a presentation,
-/// or pops up beside the topology.
+/// Explains the symbols in a protocol's topology. The legend is a separate widget in a
+/// presentation, and otherwise pops up beside the topology.
 class Legend final : public QWidget
 {
     Q_OBJECT
@@ -19,14 +19,14 @@ class Legend final : public QWidget
 public:
     explicit Legend(const common::theme::Theme& theme, QWidget* parent = nullptr);
 
-    /// Explains the marks of that run's protocol. `scale` enlarges samples and type. What a
-    /// lesson's staging hides is left out.
+    /// Explains the symbols of the run's protocol, except those that a lesson's staging hides.
+    /// `scale` enlarges the samples and the text.
     void setProtocol(const trace::RunInfo& about, double scale = 1,
                      std::shared_ptr<const render::Staging> staging = {});
 
     [[nodiscard]] const render::Drawing& drawing() const { return m_drawing; }
 
-    /// The sentences in the window's language.
+    /// Returns the legend's texts in the window's language.
     static render::LegendTexts translatedTexts();
 
     [[nodiscard]] bool hasHeightForWidth() const override { return true; }

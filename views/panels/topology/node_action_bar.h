@@ -11,7 +11,7 @@ class QLabel;
 
 namespace lightcone::panels::topology {
 
-/// What can be done to the selected node: one row of buttons below the picture of the nodes.
+/// A row of buttons below the picture of the nodes, with the actions for the selected node.
 class NodeActionBar final : public QFrame
 {
     Q_OBJECT
@@ -20,23 +20,25 @@ public:
     struct Entry
     {
         QString text;
-        QString line; ///< of a scenario
+        QString line; ///< the scenario line that the button executes
 
         friend bool operator==(const Entry&, const Entry&) = default;
     };
 
     explicit NodeActionBar(QWidget* parent);
 
-    /// What the bar needs below the picture, whose lower margin it shares.
+    /// Returns the height that the bar needs below the picture, in addition to the picture's lower
+    /// margin.
     [[nodiscard]] int overhang() const;
 
-    /// The node must have a card. Entries that do not fit are left to the menu.
+    /// Shows the bar for a node, which must have a card in the layout. Entries that do not fit are
+    /// only in the menu.
     void showBelow(NodeId, const QString& name, const render::Drawing&,
                    const render::TopologyLayout&, const std::vector<Entry>& entries);
 
 signals:
     void actChosen(const QString& line);
-    /// at: on the screen.
+    /// `at` is in screen coordinates.
     void menuRequested(QPoint at);
 
 private:

@@ -24,8 +24,8 @@ class BoardView;
 class Legend;
 class NodeActionBar;
 
-/// The cluster at the cursor's instant: cards, links and messages, and the board beside them. The
-/// user's acts become scenario lines.
+/// Shows the cluster at the cursor's instant: node cards, links and messages, and the board beside
+/// them. The user's actions become scenario lines.
 class Topology final : public QWidget
 {
     Q_OBJECT
@@ -34,50 +34,51 @@ public:
     Topology(const common::theme::Theme& theme, common::theme::Cursor& cursor,
              common::run::RunView& run, QWidget* parent = nullptr);
 
-    /// The current drawing.
     [[nodiscard]] const render::Drawing& drawing() const { return *m_drawing; }
     [[nodiscard]] const render::TopologyLayout& layout() const { return *m_layout; }
 
     [[nodiscard]] const BoardView& board() const { return *m_board; }
 
-    /// The cards' positions as text for the settings, and back.
+    /// Returns the cards' positions as text for the settings. setPlacement() restores them.
     [[nodiscard]] QString placement() const;
     void setPlacement(const QString& text);
     void resetPlacement();
 
-    /// See BoardView::Preview. nullptr ends it.
+    /// Shows a BoardView::Preview. nullptr ends the preview.
     void showPreview(trace::TracePtr, session::StatePtr);
 
-    /// What lights up while a text is read. An empty value ends it.
+    /// Highlights the elements that the current text mentions. An empty value removes the
+    /// highlight.
     void setHighlight(const render::Highlight& highlight);
     void setReplay(const std::optional<render::ReplayMoment>& replay);
-    /// The state fields that cards hide while a question is open. An empty list shows all again.
+    /// Hides these state fields on the cards while a question is open. An empty list shows all
+    /// fields again.
     void setHiddenFields(const std::vector<std::string>& fields);
-    /// The size of cards and their type, from 0.5 to 4. Zero, the default: as large as the room
-    /// allows.
+    /// Sets the scale of the cards and their text, from 0.5 to 4. Zero, the default, makes them as
+    /// large as the space allows.
     void setScale(double scale);
 
-    /// The part of the picture that is shown. Wheel and pinch change it, too.
+    /// The visible part of the picture. The mouse wheel and the pinch gesture also change it.
     [[nodiscard]] const render::Zoom& zoom() const { return m_zoom; }
     void setZoom(const render::Zoom& zoom);
 
-    /// Gives all the room to the nodes or to the board.
+    /// Whether the nodes and the board share the widget, or one of them fills it.
     enum class VisibleParts : std::uint8_t { Both, Nodes, Board };
     void showParts(VisibleParts parts);
 
-    /// Shows or hides the explanation of all marks.
+    /// Shows or hides the legend, which explains all symbols.
     void showLegend(bool shown);
     [[nodiscard]] bool isLegendShown() const;
 
-    /// The context menus. The caller owns them.
+    /// These functions create the context menus, which the caller owns.
     QMenu* nodeMenu(NodeId node);
     QMenu* linkMenu(NodeId from, NodeId to);
     QMenu* messageMenu(const render::HitTarget& flight);
 
-    /// The tooltip for an element, or for the ground between them.
+    /// Returns the tooltip for an element, or for the background.
     [[nodiscard]] QString tooltipOf(const render::HitTarget& target) const;
 
-    /// What a screen reader says of a node: the words on its card.
+    /// Returns the text on a node's card, for screen readers.
     [[nodiscard]] QString accessibleText(NodeId node) const;
 
     [[nodiscard]] QSize sizeHint() const override { return {900, 380}; }
@@ -109,7 +110,7 @@ private:
     enum class DragMode { None, OnCard, Card, OnBackground, Line, Picture };
 
     void refresh();
-    /// Whether the picture with these options would be the one that is shown.
+    /// Whether drawing with these options would reproduce the shown picture.
     [[nodiscard]] bool isDrawingCurrent(const render::TopologyOptions& requested) const;
     void showPartitionHint(bool shown);
     void paintPartitionHint(QPainter& painter) const;
@@ -151,13 +152,13 @@ private:
     double m_scale = 0;
     VisibleParts m_parts = VisibleParts::Both;
     render::Zoom m_zoom;
-    render::Rect m_area; ///< of the nodes; the board has the rest
+    render::Rect m_area; ///< the area of the nodes; the board has the rest
     BoardView* m_board;
     Legend* m_legend;
     NodeActionBar* m_nodeBar = nullptr;
     QToolButton* m_legendButton;
-    QToolButton* m_partitionButton; ///< checked: the picture shows how to make a partition
-    /// Of m_drawing; nullptr: it must be made again.
+    QToolButton* m_partitionButton; ///< while checked, the picture shows how to make a partition
+    /// The state that m_drawing shows; nullptr if the drawing must be rebuilt.
     common::run::TraceScoped<session::StatePtr> m_shownState{m_run};
     render::TopologyOptions m_shownOptions;
     NodeId m_announced{};

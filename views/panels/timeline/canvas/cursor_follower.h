@@ -13,7 +13,7 @@ public:
     struct Interaction
     {
         DragMode drag = DragMode::None;
-        bool isSelecting = false; ///< the diagram itself moves the cursor
+        bool isSelecting = false; ///< true if the diagram itself moves the cursor
     };
 
     CursorFollower(const common::theme::Cursor& cursor, const common::run::RunView& run,
@@ -23,7 +23,8 @@ public:
     /// Follows the cursor if it has moved since the previous call.
     void follow(Interaction interaction);
 
-    /// Moves the anchor of the steps. `jumped` is false if only time has passed.
+    /// Moves the anchor of the step axis to follow the cursor. `jumped` is false if only time has
+    /// passed.
     void followSteps(bool jumped, Interaction interaction);
 
     /// Makes the next follow() treat the cursor's event as newly selected.

@@ -47,7 +47,8 @@ public:
     [[nodiscard]] render::TimelineOptions shownOptions() const;
     [[nodiscard]] render::SvgOptions svgOptions() const;
 
-    /// Returns the request for the next picture. The caller adds the painter and the numbers.
+    /// Returns the request for the next picture. The caller adds the painter, the version and the
+    /// serial number.
     [[nodiscard]] RenderRequest renderRequest() const;
 
 private:

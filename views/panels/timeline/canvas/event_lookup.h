@@ -8,10 +8,10 @@
 /// Finds events of the current branch by their time or their position in the diagram.
 namespace lightcone::panels::timeline {
 
-/// Returns none if all events are later.
+/// Returns EventId{} if all events are later.
 [[nodiscard]] EventId lastEventAtOrBefore(const common::run::RunView& run, Instant instant);
 
-/// Returns the number after the last event if all events are earlier.
+/// Returns the last event's number plus one if all events are earlier.
 [[nodiscard]] EventId firstEventAtOrAfter(const common::run::RunView& run, Instant instant);
 
 /// Returns the last event at or left of x.

@@ -25,7 +25,8 @@ public:
     /// Moves the cursor to the last event at or left of x, within the plot.
     void scrub(double x);
 
-    /// Moves the cursor to the next (`by` > 0) or previous event, on the given node or on any.
+    /// Moves the cursor to the next (`by` > 0) or previous event of the node `on`, or of any node
+    /// if `on` is not set.
     void stepEvents(int by, NodeId on);
 
     /// Selects the node that is `by` lanes below the selected one.

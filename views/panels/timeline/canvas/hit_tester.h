@@ -14,10 +14,11 @@ public:
     HitTester(const common::run::RunView& run, const Viewport& viewport,
               const SlideAnimation& glide, const ModeSelector& mode, const PictureStore& pictures);
 
-    /// Returns an empty subject while the picture does not match the viewport.
+    /// Returns the element at the point. The result is empty while the picture does not match the
+    /// viewport.
     [[nodiscard]] render::HitTarget subjectAt(QPointF at) const;
 
-    /// Returns the event under the point, or none. Of a message, returns the nearer end.
+    /// Returns the event under the point, or EventId{}. For a message, returns the nearer end.
     [[nodiscard]] EventId eventAt(QPointF at) const;
 
 private:

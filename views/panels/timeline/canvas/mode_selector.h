@@ -15,7 +15,7 @@ namespace lightcone::panels::timeline {
 class ModeSelector
 {
 public:
-    /// The messages of an interval with more events are hard to read.
+    /// An interval with more events than this is hard to read as messages.
     static constexpr std::uint64_t maxReadableEvents = 600;
 
     /// Zooming out to more events than this switches to the overview.
@@ -41,7 +41,7 @@ public:
     /// Chooses the mode for a run that was just opened, and may not have events yet.
     void chooseForNewRun(bool isAboveStrip);
 
-    /// Corrects that choice once the run has events.
+    /// Corrects the choice of chooseForNewRun() once the run has events.
     void chooseForFirstView();
 
     /// Whether the run's events have times. True while no run is open.

@@ -50,8 +50,8 @@ public:
     /// Opens a fold of either axis. Returns false if the fold hides nothing.
     bool unfoldTime(const render::HitTarget& fold);
 
-    /// Ends a command that keeps the scale: stops keeping the whole run in view, and requests a
-    /// picture.
+    /// Finishes a command that does not change the scale: stops keeping the whole run in view, and
+    /// requests a picture.
     void refresh();
 
     [[nodiscard]] double cursorX() const;
@@ -72,15 +72,15 @@ public:
     /// Fits the time axis to the run, if the viewport keeps the whole run in view.
     void updateWholeRun();
 
-    /// Takes the step axis from a new picture, and glides to it. `isLatest` says whether the
-    /// picture belongs to the latest request.
+    /// Takes the step axis from a new picture, and slides to it. `isLatest` is true if the picture
+    /// belongs to the latest request.
     void adoptSteps(const RenderedTimelinePtr& previous, const RenderedTimeline& rendered,
                     bool isLatest);
 
 signals:
-    /// A new picture is needed. It may wait for a glide's rest.
+    /// A new picture is needed. The request may wait while the slide animation cools down.
     void pictureNeeded();
-    /// A new picture is needed at once, and without a glide.
+    /// A new picture is needed at once, and without a slide animation.
     void pictureNeededNow();
     /// The time axis has moved, so the previous picture should be painted at its new position.
     void scaleMoved();
@@ -104,7 +104,7 @@ private:
     StepViewport& m_stepViewport;
     ModeSelector& m_mode;
     bool m_hasFirstView = false;
-    bool m_showsLiveRun = false; ///< the scale of a live run is too coarse for the next run
+    bool m_showsLiveRun = false; ///< a live run's scale is too coarse to keep for the next run
 };
 
 } // namespace lightcone::panels::timeline

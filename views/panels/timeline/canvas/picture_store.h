@@ -17,8 +17,8 @@ public:
     /// The newest picture if it shows the current branch; otherwise nullptr.
     [[nodiscard]] const RenderedTimelinePtr& current() const { return *m_current; }
 
-    /// The picture to paint: current(), or else the newest picture without the parts that name
-    /// events. nullptr before the first picture.
+    /// Returns the picture to paint: current(), or else the newest picture without the parts that
+    /// refer to events. nullptr before the first picture.
     [[nodiscard]] const RenderedTimelinePtr& shown() const
     {
         return *m_current ? *m_current : m_pixels;
@@ -40,7 +40,7 @@ public:
 
 private:
     common::run::TraceScoped<RenderedTimelinePtr> m_current;
-    RenderedTimelinePtr m_pixels; ///< of the newest picture
+    RenderedTimelinePtr m_pixels; ///< the newest picture, without references to events
     std::uint64_t m_version = 1;
     std::uint64_t m_serial = 0;
 };

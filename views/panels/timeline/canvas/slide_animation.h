@@ -10,8 +10,8 @@ class QPainter;
 
 namespace lightcone::panels::timeline {
 
-/// Slides from one picture of steps to the next. Steps that rush by faster than an eye can follow
-/// are shown as still pictures instead, with a rest between them.
+/// Slides from one picture of the step axis to the next. Steps that pass too fast for the eye to
+/// follow are shown as still pictures instead, with a cooldown between them.
 class SlideAnimation final : public QObject
 {
     Q_OBJECT
@@ -19,12 +19,13 @@ class SlideAnimation final : public QObject
 public:
     SlideAnimation();
 
-    /// The new picture, which must have steps, begins where the previous one stands.
+    /// Starts to slide from the position of the previous picture to the new picture, which must
+    /// have a step axis.
     void start(const RenderedTimelinePtr& from, const RenderedTimeline& to);
     void setFrameInterval(int milliseconds) { m_frameInterval = milliseconds; }
     void stop();
 
-    /// How far the newest picture is still right of its place.
+    /// Returns how far the newest picture is still to the right of its final position.
     [[nodiscard]] double offset() const { return m_offset; }
 
     /// Whether the next picture should wait.
@@ -41,10 +42,10 @@ private:
     void tick();
 
     double m_offset = 0;
-    RenderedTimelinePtr m_behind; ///< fills the edge that the newest picture leaves open
+    RenderedTimelinePtr m_behind; ///< fills the edge that the newest picture does not cover yet
     RenderedTimelinePtr m_spare; ///< replaces m_behind as soon as it can fill the edge
-    double m_behindOffset = 0; ///< from the newest picture
-    double m_recentDistance = 0; ///< about how many pixels have passed in the last second
+    double m_behindOffset = 0; ///< m_behind's offset from the newest picture
+    double m_recentDistance = 0; ///< roughly the pixels scrolled in the last second
     QElapsedTimer m_sincePicture;
     QElapsedTimer m_sinceTick;
     int m_frameInterval = 16;

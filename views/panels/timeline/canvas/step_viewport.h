@@ -41,7 +41,8 @@ public:
     [[nodiscard]] bool isZoomedIn() const { return m_zoom > 1; }
     void resetZoom() { m_zoom = 1; }
 
-    /// Later events are not shown. A lesson uses this to hide what it has not reached.
+    /// Returns the last event that is shown. A lesson sets it to hide the events that it has not
+    /// reached.
     [[nodiscard]] EventId lastEvent() const { return m_view->last; }
     void endAt(EventId event, Instant now);
     void showLaterEvents();

@@ -30,7 +30,7 @@ struct CommandLine
     std::optional<std::uint64_t> at{}; ///< the event to show; otherwise the end
     QString language{}; ///< empty: the remembered or the system's language
     QString settings{}; ///< an alternative settings file; empty: the user's
-    QString request{}; ///< with one of these two, the picture is its figure
+    QString request{}; ///< if this or `episode` is set, the picture is that item's figure
     QString episode{};
 };
 
@@ -47,8 +47,8 @@ public:
     /// Runs until the window is closed, or writes the picture. Returns the exit status.
     int run();
 
-    /// The first part of run(): shows the window. The event loop then opens the file, and offers
-    /// what a crash has left.
+    /// Shows the window; the first part of run(). The event loop then opens the file, and offers to
+    /// recover work after a crash.
     void start();
 
     [[nodiscard]] Autosave& autosave() { return m_autosave; }

@@ -5,14 +5,14 @@
 
 namespace lightcone::window {
 
-/// A scenario of the library as the window shows it in that language ("en", "zh_CN").
+/// Converts a library entry for display in the given language ("en", "zh_CN").
 panels::library::LibraryItem itemOf(const session::LibraryEntry&, const QString& language);
 
-/// A path with the title and summary that the file courses.txt in `folder` gives it.
+/// Converts a learning path, with its title and summary from courses.txt in `folder`.
 panels::library::LessonGroup lessonGroupOf(const session::LearningPath&, const QString& folder,
                                            const QString& language);
 
-/// The lessons on real systems among the entries, as one path.
+/// Returns the entries that are lessons on real systems, as one learning path.
 panels::library::LessonGroup realSystemsGroup(const std::vector<session::LibraryEntry>&,
                                               const QString& language);
 

@@ -9,13 +9,14 @@
 
 namespace lightcone::window {
 
-/// Tells a live run what the user does, and tells the user what its flight recorder does.
+/// Reports the user's activity to a live run, and the status of the run's flight recorder to the
+/// user.
 class LiveRunMonitor final : public QObject
 {
     Q_OBJECT
 
 public:
-    /// untilAway: the time without keys and mouse after which the window is drawn seldom.
+    /// After `untilAway` without keyboard or mouse input, the window is redrawn less often.
     LiveRunMonitor(common::run::RunView& run, const common::theme::Cursor& cursor, QObject* parent,
                    std::chrono::milliseconds untilAway = std::chrono::seconds(60));
 

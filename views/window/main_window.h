@@ -37,7 +37,7 @@ public:
     [[nodiscard]] const QString& path() const;
     void setPath(const QString& path);
 
-    /// Appears in the place of another window on the same run, and goes on where that one is.
+    /// Replaces another window on the same run, and continues where that window left off.
     void restoreFrom(MainWindow& old, bool isRescaled = false);
 
     /// Shows the lessons of protocols that have been loaded, and what is still missing.
@@ -47,12 +47,12 @@ public:
     void resetLayout();
     void rememberLayout();
 
-    /// Fills the screen with the picture, the lesson and the legend, in large type.
+    /// Fills the screen with the picture, the lesson and the legend, in large text.
     void setPresenting(bool on);
 
-    /// Shows a page in the place of the column and the stage, until the page is destroyed. The
-    /// window owns it, and destroys it when another page or another run comes. Meanwhile the
-    /// commands that act on the run are gone, so that the page gets their keys.
+    /// Shows a page instead of the column and the stage, until the page is destroyed. The window
+    /// owns the page, and destroys it when another page or run opens. Meanwhile the commands that
+    /// act on the run are removed, so that the page receives their keys.
     void showPage(QWidget* page);
 
     /// Brings a panel into view, such as PanelId::Checks or PanelId::Timeline.
@@ -71,7 +71,8 @@ public:
     /// Opens a comparison of this run with another.
     void compareWith(const pages::compare::CompareDialog::CompareTarget& choice);
 
-    /// A lesson that is being told: its text stops the run until the person goes on.
+    /// Returns the lesson's player. While a lesson is narrated, each text stops the run until the
+    /// user continues.
     [[nodiscard]] const pages::lesson::LessonPlayer& lesson() const;
     void startLesson();
 
@@ -85,7 +86,7 @@ public:
 
 signals:
     void languageChosen(const QString& language);
-    void textSizeChosen(int steps); ///< larger by so many; 0: as on the desktop
+    void textSizeChosen(int steps); ///< the change in steps; 0 resets to the desktop's size
 
 protected:
     void closeEvent(QCloseEvent* event) override;
@@ -112,10 +113,10 @@ private:
     Menus* m_menus = nullptr;
     QPointer<QWidget> m_page;
     bool m_presents = false;
-    Qt::WindowStates m_statesBefore; ///< the presentation
+    Qt::WindowStates m_statesBefore; ///< the window state before the presentation
     QString m_lastProblem;
-    std::size_t m_remarks = 0; ///< how many were told
-    QString m_cluster; ///< the name of the real nodes that were connected last
+    std::size_t m_remarks = 0; ///< how many remarks have been shown
+    QString m_cluster; ///< the name of the real cluster that was connected last
 };
 
 } // namespace lightcone::window

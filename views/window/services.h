@@ -27,7 +27,7 @@ struct Services
     /// The library's scenarios, with texts in that language ("en", "zh_CN").
     std::function<std::vector<panels::library::LessonGroup>(const QString& language)> lessonGroups;
 
-    /// Opened for a picture if no file was given; may be empty.
+    /// The file that is opened for a screenshot if no file was given; may be empty.
     QString defaultFile;
 
     QString version;
@@ -52,19 +52,19 @@ struct Services
     /// The protocols that can run as a real cluster.
     std::vector<dialogs::connect::ClusterProtocol> clusterProtocols{};
 
-    /// Fills `protocols` and `offers`, also again when more protocols have been loaded.
+    /// Fills `protocols` and `clusterProtocols`. Called again when more protocols have been loaded.
     std::function<void(Services&)> listProtocols{};
 
     /// The folder with sample nodes.
     QString samples{};
 
-    /// The folder of flight recordings; empty: real nodes are not recorded.
+    /// The folder of flight recordings. If it is empty, real nodes are not recorded.
     QString recorderFolder{};
 
-    /// The folder with the parts of web pages; empty: none are exported.
+    /// The folder with the parts of web pages. If it is empty, no web pages are exported.
     QString resources{};
 
-    /// The folder for copies of unsaved sessions; empty: none are written or offered.
+    /// The folder for copies of unsaved sessions. If it is empty, no copies are written or offered.
     QString unsavedFolder{};
 };
 

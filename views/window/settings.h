@@ -21,7 +21,7 @@ namespace lightcone::window {
 class Settings
 {
 public:
-    /// file: an alternative settings file, for tests.
+    /// `file` is an alternative settings file, for tests.
     explicit Settings(const QString& file = {});
 
     [[nodiscard]] QByteArray geometry() const;
@@ -42,12 +42,13 @@ public:
     [[nodiscard]] QString language() const;
     void setLanguage(const QString& language);
 
-    /// The newest first, at most ten. Missing files are left out.
+    /// Returns at most ten recent files, newest first. Missing files are left out.
     [[nodiscard]] QStringList recent() const;
     void addRecent(const QString& path);
     void forgetRecent();
 
-    /// The text of the mapping by which recent files were read; empty if there was none.
+    /// Returns the text of the mapping with which the recent files at `path` were imported. Empty
+    /// if there was none.
     [[nodiscard]] QString mappingOf(const QString& path) const;
     void setMappingOf(const QString& path, const QString& mapping);
 
@@ -79,11 +80,12 @@ public:
     [[nodiscard]] dialogs::connect::StartPlan cluster() const;
     void setCluster(const dialogs::connect::StartPlan& plan);
 
-    /// The cluster line of the last run of one's own nodes.
+    /// The cluster line of the last run of the user's own programs.
     [[nodiscard]] QString program() const;
     void setProgram(const QString& line);
 
-    /// The same for a challenge; that of any other if it has none.
+    /// Returns the cluster line last used for this challenge, or else the one last used for any
+    /// challenge.
     [[nodiscard]] QString programFor(const QString& challenge) const;
     void setProgramFor(const QString& challenge, const QString& line);
 
@@ -91,35 +93,36 @@ public:
     [[nodiscard]] bool hasSolved(const QString& challenge) const;
     void markSolved(const QString& challenge);
 
-    /// The place among the speeds.
+    /// The index of the playback speed.
     [[nodiscard]] int pace(int byDefault) const;
     void setPace(int pace);
 
-    /// Whether lessons go on when a text has been read.
+    /// Whether lessons continue automatically when a text has been read.
     [[nodiscard]] bool autoplay() const;
     void setAutoplay(bool goes);
 
-    /// Whether the person has followed a lesson to its end.
+    /// Whether the user has followed a lesson to its end.
     [[nodiscard]] bool hasFinished(const QString& lesson) const;
     void markFinished(const QString& lesson);
 
     /// The cluster that was connected last. Never stored, because it has secrets.
     std::optional<real::cluster::ConnectPlan> lastCluster;
 
-    /// The id of the path that the person goes through; several may list a lesson. Never stored.
+    /// The id of the learning path that the user follows; several paths may list the same lesson.
+    /// Never stored.
     QString followedPath;
 
-    /// What the person has started last in this window. Never stored.
+    /// The programs and the real system that the user last started in this window. Never stored.
     std::optional<real::programs::ProgramPlan> lastPrograms;
     std::optional<real::systems::SystemPlan> lastSystem;
 
-    /// While the open run is a challenge that runs again when its program changes. Never stored.
+    /// Set while the open run is a challenge that restarts when its program changes. Never stored.
     std::optional<real::programs::ProgramChangeDetector> programWatch;
 
-    /// While the open run is the result of shrinking a run of programs. Never stored.
+    /// Set while the open run is the result of shrinking a run of programs. Never stored.
     std::optional<real::programs::ShrinkResult> shrunk;
 
-    /// While the open run is the worst of several runs of the same programs. Never stored.
+    /// Set while the open run is the worst of several runs of the same programs. Never stored.
     std::optional<real::programs::RepeatResult> repeated;
 
 private:

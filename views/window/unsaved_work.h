@@ -9,31 +9,32 @@
 
 namespace lightcone::window {
 
-/// Knows which of a run's acts, branches and notes are in no file.
+/// Tracks which of a run's actions, branches and notes have not been saved.
 class UnsavedWork
 {
 public:
-    /// Starts with a run that was just opened.
+    /// Resets the tracking for a run that was just opened.
     void resetForRun(const common::run::RunView&);
 
     /// Whether one scenario holds all that was done in this run. Otherwise each branch needs a
     /// recording.
     [[nodiscard]] static bool fitsInAScenario(const common::run::RunView&);
 
-    /// Whether leaving loses something. Experiments in a lesson count only after keep().
+    /// Whether closing the run would lose work. Actions in a lesson count only after
+    /// markWorthKeeping().
     [[nodiscard]] bool hasUnsavedWork(const common::run::RunView&, bool isLesson) const;
 
-    /// Whether the run has notes, acts or several branches, saved or not. It reads no trace.
+    /// Whether the run has notes, actions or several branches, saved or not. Does not read a trace.
     [[nodiscard]] static bool mayHaveWork(const common::run::RunView&);
 
-    /// session::workIn() of the run when it was opened or saved.
+    /// Returns session::userChangesIn() of the run at the time when it was opened or saved.
     [[nodiscard]] const std::string& savedWork() const { return m_work; }
 
     /// The branches that need a recording, the current one first.
     [[nodiscard]] std::vector<session::Branch> unsavedBranches(const common::run::RunView&) const;
 
     void markWorthKeeping() { m_keeps = true; }
-    /// The run came from a copy, so none of its work is in a file.
+    /// Marks all work as unsaved, because the run was recovered from an autosave copy.
     void markRecovered();
     void markScenarioSaved(const std::string& text);
     void markRecordingSaved(const common::run::RunView&, const session::Branch&,

@@ -35,13 +35,15 @@ public:
                  std::function<void()> command, const QString& icon = {},
                  render::ColorRole color = render::ColorRole::Text);
 
-    /// These commands run only when the module is there. Until then they say so.
+    /// Makes these commands depend on a plug-in module. Until the module is available, they only
+    /// report that it is missing.
     void requireModule(const char* module, std::initializer_list<const char*> ids);
 
     /// Enables an action, or disables it with the reason.
     void setEnabled(const QString& id, bool can, const QString& whyNot);
 
-    /// Takes all other actions out of menus and palette, with their keys, until restoreAll().
+    /// Removes all other actions, with their shortcuts, from the menus and the palette until
+    /// restoreAll().
     void keepOnly(const QStringList& ids);
     void restoreAll();
 
@@ -49,7 +51,7 @@ public:
     [[nodiscard]] QAction* operator[](const QString& id) const;
     [[nodiscard]] const std::vector<ActionGroup>& groups() const { return m_groups; }
 
-    /// The text without mnemonic and dots.
+    /// Returns the action's text without its mnemonic and ellipsis.
     static QString plainText(const QAction& action);
 
 private:
@@ -66,7 +68,7 @@ private:
     const common::theme::Theme& m_theme;
     QWidget& m_window;
     QHash<QString, QAction*> m_byId;
-    QHash<QString, const char*> m_modules; ///< by the id of the action that needs it
+    QHash<QString, const char*> m_modules; ///< the module that each action needs, by action id
     std::vector<ActionGroup> m_groups;
     std::size_t m_group = 0; ///< the index of the current group
     std::vector<ActionIcon> m_icons;

@@ -6,7 +6,7 @@
 
 namespace lightcone::window {
 
-/// Passes short runs through the clipboard, as scenarios that open at an event.
+/// Copies and pastes short runs through the clipboard, as scenarios that open at a given event.
 class ClipboardCommands final : public QObject
 {
     Q_OBJECT

@@ -37,8 +37,8 @@ public:
     /// Enables the commands that are possible in the open run at the cursor.
     void refresh();
 
-    /// While a page covers the stage, refresh() does nothing, and the palette has no faults,
-    /// requests, branches and panels.
+    /// Suspends the commands while a page covers the stage: refresh() does nothing, and the palette
+    /// omits faults, requests, branches and panels.
     void setSuspended(bool suspended) { m_suspended = suspended; }
 
     /// Returns the commands that are currently possible.
@@ -80,7 +80,7 @@ private:
     CompareCommands* m_compare = nullptr;
     ExperimentCommands* m_experiments = nullptr;
     bool m_suspended = false;
-    bool m_isReadOnly = false; ///< commands say that the run cannot be changed
+    bool m_isReadOnly = false; ///< true if commands report that the run cannot be changed
 };
 
 } // namespace lightcone::window

@@ -23,8 +23,8 @@ struct ComparedRuns;
 
 namespace lightcone::window {
 
-/// The commands that compare the open run with another one. Each returns the page that it has
-/// opened, or nullptr: the user cancelled, or a run failed.
+/// The commands that compare the open run with another run. Each returns the page that it has
+/// opened, or nullptr if the user cancelled or a run failed.
 class CompareCommands final : public QObject
 {
     Q_OBJECT
@@ -36,24 +36,25 @@ public:
     pages::compare::ComparePage*
     compareWith(const pages::compare::CompareDialog::CompareTarget& choice);
 
-    /// Compares the current branch with a simulation of it that lacks this Act event.
+    /// Compares the current branch with a simulation that omits this Act event.
     pages::compare::ComparePage* compareWithoutAct(EventId act);
 
-    /// Why whatIfNot() is not possible, in one sentence; empty if it is. Cheap.
+    /// Returns why compareWithoutAct() is not possible, in one sentence, or an empty string if it
+    /// is possible. Cheap to call.
     [[nodiscard]] QString whyNoWhatIf(EventId act) const;
 
-    /// Compares the open lesson with a run of it that has one of its known mistakes. Shows where
-    /// the runs diverge.
+    /// Compares the open lesson with the same lesson run with an injected bug. Shows where the runs
+    /// diverge.
     pages::compare::ComparePage* compareWithBug(const QString& mistake);
 
-    /// The same for a mistake that breaks this rule, in a lesson that shows it. Without such a
-    /// lesson, the open run is repeated with the mistake.
+    /// Like compareWithBug(), for a bug that violates this rule, in a lesson that demonstrates the
+    /// bug. Without such a lesson, the open run is repeated with the bug.
     pages::compare::ComparePage* compareWithRuleBug(const node::RuleCard& rule);
 
-    /// Compares the open lesson on a real system with the same story in the simulator.
+    /// Compares the open lesson on a real system with its simulated version.
     pages::compare::ComparePage* compareWithTwin();
 
-    /// The mistakes that the open lesson knows.
+    /// The injected bugs that the open lesson demonstrates.
     [[nodiscard]] const QStringList& injectedBugs() const { return m_injectedBugs; }
 
     void refresh();
@@ -63,11 +64,11 @@ signals:
     void comparisonOpened(QWidget* page);
 
 private:
-    /// Makes both runs, on another thread.
+    /// Produces both runs. Called on another thread.
     using RunMaker = std::function<Result<std::array<session::RunPrefix, 2>>(const Progress&)>;
 
     void askCompare();
-    /// Empty if the user chooses none.
+    /// Asks the user to choose one of the bugs. Returns an empty string if the user cancels.
     QString chooseInjectedBug(const QStringList& mistakes);
     pages::compare::ComparePage* showInjectedBug(const QString& mistake, const QString& title,
                                                  const RunMaker& make);

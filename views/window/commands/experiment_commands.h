@@ -22,7 +22,7 @@ struct WhatIfRun;
 
 namespace lightcone::window {
 
-/// The commands that begin an experiment, step into one of its runs, and return to it.
+/// The commands that start an experiment, open one of its runs, and return to the experiment.
 class ExperimentCommands final : public QObject
 {
     Q_OBJECT
@@ -31,7 +31,8 @@ public:
     ExperimentCommands(const WindowContext& shared, ActionRegistry& actions, FileCommands& files,
                        QWidget& window);
 
-    /// Whether it is a scenario with the lines of an experiment. This needs no module.
+    /// Whether the file is a scenario with the lines of an experiment. Works without the experiment
+    /// module.
     static bool isExperiment(const QString& path);
 
     /// The shipped experiments, for the start page.
@@ -39,10 +40,10 @@ public:
 
     Result<void> open(const QString& path);
 
-    /// Runs the current branch and this what-if of it over many seeds.
+    /// Runs the current branch and its what-if variant with many seeds.
     void repeatOverSeeds(const session::WhatIfRun& whatIf);
 
-    /// Searches the settings that would have helped in an incident of the current branch.
+    /// Searches for the settings that would have mitigated an incident of the current branch.
     void findMitigations(const explain::incidents::Incident& incident);
 
     void restoreFrom(const ExperimentCommands& old);
@@ -75,8 +76,9 @@ private:
     QWidget& m_window;
     QPointer<QWidget> m_page;
     std::shared_ptr<const search::experiment::ExperimentResults>
-        m_results; ///< the newest; it outlives its page
-    std::shared_ptr<pages::experiment::MitigationSearch> m_mitigations; ///< in the place of m_study
+        m_results; ///< the newest results, which outlive their page
+    /// Used instead of m_results for a search for mitigations.
+    std::shared_ptr<pages::experiment::MitigationSearch> m_mitigations;
     bool m_isOfOpenRun = false;
 };
 

@@ -31,7 +31,7 @@ public:
     /// Opens the dialog with this chart chosen; nullptr chooses all charts.
     void askExportOfChart(panels::charts::ChartFrame* chart);
 
-    /// The title of the export that has all charts.
+    /// Returns the title of the export that contains all charts.
     static QString allChartsTitle();
 
     void refresh();

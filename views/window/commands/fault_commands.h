@@ -32,16 +32,17 @@ public:
     void askRequestOf(NodeId node);
     void askLinkBetween(NodeId from, NodeId to);
 
-    /// Fills a menu with one entry for each node. For Crash and Pause, a node that is down or
-    /// paused gets the opposite.
+    /// Fills a menu with one entry for each node. For Crash and Pause, a node that is already down
+    /// or paused gets the opposite action.
     void fillNodeMenu(QMenu& menu, faults::actions::Verb verb);
 
-    /// The faults of one node that are possible at the cursor: "crash n1", "pause n1".
+    /// Returns the scenario lines of the faults that a node can have at the cursor: "crash n1",
+    /// "pause n1".
     [[nodiscard]] QStringList faultLinesFor(NodeId node) const;
 
-    /// Why no faults can be injected; empty if they can.
+    /// Returns why faults cannot be injected, or an empty string if they can.
     [[nodiscard]] QString whyCannotInject() const;
-    /// The engine's reason in the window's language.
+    /// Translates a reason from the engine into the window's language.
     [[nodiscard]] QString translated(const std::string& reason) const;
 
     void refresh();
@@ -63,12 +64,13 @@ private:
     void askPartition();
     void askLink();
     void askLine();
-    /// Asks for a text until `lineOf` makes a valid scenario line of it, and performs that line.
+    /// Asks for a text until `lineOf` turns it into a valid scenario line, and executes that line.
     void askAction(const QString& title, const QString& label, const QString& proposal,
                    const std::function<std::string(const std::string&)>& lineOf);
     [[nodiscard]] trace::Life lifeOf(NodeId node) const;
 
-    /// "Restart n3 from its disk"; for another verb only the name.
+    /// Returns the menu text for an action on a node: "Restart n3 from disk". For a verb without
+    /// such a text, returns only the name.
     static QString sentenceOf(faults::actions::Verb verb, const QString& name);
     [[nodiscard]] QString selectedName() const;
 
@@ -76,9 +78,11 @@ private:
     ActionRegistry& m_actions;
     QWidget& m_window;
     common::run::TraceScoped<scenario::parser::LoadTracker> m_traffic{m_shared.run};
-    std::optional<session::Branch> m_undone; ///< the branch before an undo that is under way
-    faults::actions::Verb m_crashes = faults::actions::Verb::Crash; ///< what "crash" does now
-    faults::actions::Verb m_pauses = faults::actions::Verb::Pause; ///< what "pauseNode" does now
+    std::optional<session::Branch> m_undone; ///< the branch before an undo in progress
+    /// The current verb of the "crash" command.
+    faults::actions::Verb m_crashes = faults::actions::Verb::Crash;
+    /// The current verb of the "pauseNode" command.
+    faults::actions::Verb m_pauses = faults::actions::Verb::Pause;
 };
 
 } // namespace lightcone::window

@@ -14,7 +14,7 @@ class FigureCommands final : public QObject
     Q_OBJECT
 
 public:
-    /// `requests` is the one table in which Ctrl+C copies the figure, and not a cell.
+    /// `requests` is the only table in which Ctrl+C copies the figure instead of a cell.
     FigureCommands(const WindowContext& shared, ActionRegistry& actions, QWidget& window,
                    const QWidget& requests);
 
@@ -29,7 +29,7 @@ private:
 
     WindowContext m_shared;
     const QWidget& m_requests;
-    QPointer<QObject> m_newest; ///< receives the copy that is being made
+    QPointer<QObject> m_newest; ///< the receiver of the newest copy job
 };
 
 } // namespace lightcone::window

@@ -8,7 +8,8 @@ namespace lightcone::window {
 
 class LessonAuthoring;
 
-/// Puts the scenario's text on the stage, and reloads its file when another program saves it.
+/// Adds the scenario editor to the stage, and reloads the scenario's file when another program
+/// saves it.
 class ScenarioCommands final : public QObject
 {
     Q_OBJECT
@@ -27,8 +28,8 @@ private:
     FileCommands& m_files;
     Stage& m_stage;
     panels::editor::ScenarioPane* m_pane;
-    QString m_reloaded; ///< the file's text, until it runs
-    bool m_hadWork = false; ///< unsaved, before that reload
+    QString m_reloaded; ///< the reloaded text, until its run is shown
+    bool m_hadWork = false; ///< true if there was unsaved work before the reload
 };
 
 } // namespace lightcone::window

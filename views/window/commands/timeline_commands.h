@@ -10,7 +10,7 @@
 
 namespace lightcone::window {
 
-/// The commands that hide and fold parts of the timeline or write on it, and its context menu.
+/// The commands that hide, fold or annotate parts of the timeline, and the timeline's context menu.
 class TimelineCommands final : public QObject
 {
     Q_OBJECT
@@ -19,7 +19,7 @@ public:
     TimelineCommands(const WindowContext& shared, ActionRegistry& actions,
                      panels::timeline::Canvas& canvas);
 
-    /// The commands for what is at this point of the timeline.
+    /// Adds the commands for the element at this point of the timeline.
     void fillContextMenu(QMenu& menu, QPoint at);
 
 signals:

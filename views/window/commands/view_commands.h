@@ -24,7 +24,7 @@ signals:
     void defaultLayoutRequested();
     void presentationToggled();
     void languageChosen(const QString& language);
-    void textSizeChosen(int steps); ///< larger by so many; 0: as on the desktop
+    void textSizeChosen(int steps); ///< the change in steps; 0 resets to the desktop's size
 
 private:
     void addLayout();

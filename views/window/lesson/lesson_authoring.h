@@ -11,8 +11,8 @@
 
 namespace lightcone::window {
 
-/// Helps to write a lesson: the manual of the language, and the open lesson's file, which the
-/// window follows while it is edited in another program.
+/// Supports writing a lesson: shows the manual of the scenario language, and reloads the lesson's
+/// file while it is edited in another program.
 class LessonAuthoring final : public QObject
 {
     Q_OBJECT

@@ -8,7 +8,7 @@
 
 namespace lightcone::window {
 
-/// The learning paths of the start page, with what the person has finished.
+/// Builds the learning paths of the start page, with the user's progress.
 class LessonPaths
 {
 public:

@@ -9,9 +9,9 @@
 
 namespace lightcone::window {
 
-/// What the library and the scenario's text say about a lesson. Its number and the next lesson
-/// follow the path with the id `followed` if that lists it. Otherwise they follow the lesson's own
-/// path, which is then the followed one.
+/// Builds a lesson's card from the library and the scenario's text. The lesson's number and the
+/// next lesson come from the learning path with the id `followed`, if that path lists the lesson.
+/// Otherwise they come from the lesson's own path, whose id is then stored in `followed`.
 pages::lesson::LessonCard lessonCard(const std::vector<panels::library::LessonGroup>& shelves,
                                      const QString& path, const std::string& scenario,
                                      const ScenarioTranslation& translation, QString& followed);

@@ -14,8 +14,9 @@
 
 namespace lightcone::window {
 
-/// The picture with what a lesson puts around it: the column at the window's left edge while it is
-/// told, and otherwise the text of the moment among the stage's banners.
+/// The cluster's picture with a lesson's widgets. While the lesson is narrated, its column is at
+/// the window's left edge. Otherwise, the lesson's text at the cursor appears among the stage's
+/// banners.
 class LessonStage final : public QWidget
 {
     Q_OBJECT
@@ -27,32 +28,33 @@ public:
     [[nodiscard]] pages::lesson::LessonPlayer& player() { return m_player; }
     [[nodiscard]] const pages::lesson::LessonPlayer& player() const { return m_player; }
 
-    /// Shows a button for this command in the lesson's column while it is possible.
+    /// Shows a button for this command in the lesson's column while the command is enabled.
     void addCommand(QAction& action) { m_panel->addCommand(action); }
 
-    /// Shows the column while a lesson is told, in a width that fits the window.
+    /// Shows the column while a lesson is narrated, with a width that fits the window.
     void updateColumnWidth();
 
-    /// Goes on where the lesson of a replaced window is.
+    /// Continues the lesson where a replaced window left off.
     void restoreFrom(const LessonStage& old);
 
-    /// Shows texts that can be read from the back of a room. Closes the picture's own legend.
+    /// Enlarges the texts for a presentation. Closes the picture's own legend.
     void setLargeText(bool large);
 
-    /// Reads title, order and translation of the open scenario.
+    /// Reads the open scenario's title, its position in the learning path, and its translation.
     void setPath(const QString& path);
 
-    /// Tells the lesson if the open run is one that can be told from its start.
+    /// Starts the narration if the open run is a lesson that can be narrated from its start.
     void startIfLesson();
 
-    /// Starts the lesson or returns to it; or leaves it, so that the person plays freely.
+    /// Starts or resumes the narration if `tells` is true. Otherwise leaves the lesson, so that the
+    /// user can explore freely.
     void setNarrating(bool tells = true);
 
-    /// What Space does: goes on with the lesson, or plays and pauses.
+    /// Continues the lesson, or else plays or pauses the run.
     void handleSpaceKey();
 
 signals:
-    /// Whether the nodes' states would reveal the answer to an open question.
+    /// `covered` is true while the nodes' states would reveal the answer to an open question.
     void statesHiddenChanged(bool covered);
     void highlightChanged(const lightcone::render::Highlight& highlight);
     void narratingChanged(bool telling);

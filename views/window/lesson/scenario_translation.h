@@ -22,7 +22,8 @@ public:
         return contains(text) || !m_fallback ? m_texts.value(text, text) : m_fallback(text);
     }
 
-    /// What translates the texts that the file lacks, such as those of a found run.
+    /// Sets the function that translates the texts that are not in the file, such as those of a run
+    /// that a search has found.
     void setFallback(std::function<QString(const QString&)> others)
     {
         m_fallback = std::move(others);

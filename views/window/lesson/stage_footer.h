@@ -15,8 +15,9 @@ class QToolButton;
 
 namespace lightcone::window {
 
-/// The row below the pictures of a lesson with stage lines: its gauges, and "Show everything". It
-/// also gives the stage the lesson's choice of pictures, and fades from one choice to the next.
+/// The row below the pictures of a lesson with `stage` lines: the lesson's gauges, and "Show
+/// everything". The footer also tells the Stage which pictures the lesson shows, and fades when
+/// they change.
 class StageFooter final : public QWidget
 {
     Q_DECLARE_TR_FUNCTIONS(lightcone::window::StageFooter)

@@ -22,12 +22,12 @@ struct PaletteCommand
     QString keys; ///< its shortcut, or empty
     std::function<void()> run;
 
-    /// Of a lesson: common::run::rankOf() for what was typed.
+    /// For a lesson: returns common::run::searchRank() for the typed text.
     std::function<int(const QString&)> rank{};
 };
 
-/// How well typed letters match a text, in order and with gaps; nothing if they do not. Beginnings
-/// of words and consecutive letters count more.
+/// Returns how well the typed letters match a text, in order and with gaps, or nullopt if they do
+/// not match. Beginnings of words and consecutive letters score higher.
 std::optional<int> fuzzyScore(const QString& typed, const QString& text);
 
 class CommandModel final : public QAbstractListModel
@@ -50,8 +50,9 @@ private:
     std::vector<std::size_t> m_shown;
 };
 
-/// Finds every command of the window by a few letters. It lies over its parent, and is no window:
-/// Wayland closes a popup after a brief key press, and puts a dialog anywhere.
+/// Finds any command of the window from a few letters. The palette covers its parent instead of
+/// being a window, because Wayland closes a popup after a brief key press, and places a dialog
+/// anywhere.
 class CommandPalette final : public QWidget
 {
     Q_OBJECT

@@ -18,7 +18,7 @@ class Menus final : public QObject
     Q_OBJECT
 
 public:
-    /// Needs all actions.
+    /// All actions must already be registered.
     Menus(ActionRegistry& actions, FileCommands& files, const PanelSet& panels,
           QMainWindow& window);
 
@@ -39,7 +39,7 @@ private:
 
     ActionRegistry& m_actions;
     QMainWindow& m_window;
-    QHash<QString, QMenu*> m_submenus; ///< by their names in fillMenu()
+    QHash<QString, QMenu*> m_submenus; ///< keyed by the names that fillMenu() takes
 };
 
 } // namespace lightcone::window

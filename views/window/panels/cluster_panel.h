@@ -9,7 +9,7 @@ namespace lightcone::window {
 class FaultCommands;
 class LessonStage;
 
-/// The picture of the nodes and the board, with what a lesson puts around them.
+/// The picture of the nodes and the board, with a lesson's widgets around them.
 class ClusterPanel final : public WindowPanel
 {
     Q_OBJECT

@@ -9,8 +9,8 @@ namespace lightcone::window {
 
 class ClusterPanel;
 
-/// The details of the selection. The widgets are nested: a request's details contain those of a
-/// range of time, which contain the inspector of nodes and messages.
+/// The details of the selection. The widgets are nested: RequestDetails contains RangeDetails,
+/// which contains the Inspector of nodes and messages.
 class DetailsPanel final : public WindowPanel
 {
     Q_OBJECT

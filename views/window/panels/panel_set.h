@@ -33,10 +33,11 @@ public:
     /// Returns the ids of the commands of one kind that the View menu lists.
     [[nodiscard]] QStringList menuEntries(PanelCommand::Kind kind) const;
 
-    /// Creates the column's heading, selection path and controls. Needs all actions.
+    /// Creates the column's heading, selection path and controls. All actions must already be
+    /// registered.
     void buildColumn();
 
-    // WindowPanel describes these.
+    // These functions forward to all panels; see WindowPanel.
     void connectTo(WindowCommands& commands);
     void refreshTabs();
     void refreshLibrary();
@@ -47,7 +48,7 @@ public:
 
     /// Shows a view's query in the filter bar, unless the bar has that query already.
     void adoptFilter(const QString& query);
-    /// Whether the run can be repeated without this act. False before connectTo().
+    /// Whether the run can be repeated without this action. False before connectTo().
     [[nodiscard]] bool canRerunWithout(EventId act) const;
 
     [[nodiscard]] const WindowContext& shared() const { return m_shared; }
@@ -58,7 +59,7 @@ public:
     [[nodiscard]] NoticeBar& notice() const { return *m_notice; }
     [[nodiscard]] LessonStage& lesson() const { return *m_lesson; }
     [[nodiscard]] LogPanels& logPanels() const { return *m_logPanels; }
-    /// Exists after frameColumn().
+    /// Requires that buildColumn() has been called.
     [[nodiscard]] RunControls& controls() const { return *m_controls; }
 
 private:

@@ -15,7 +15,7 @@ public:
 
     void connectTo(WindowCommands& commands) override;
 
-    /// Clears the filter, and shows the operations behind a percentile of the charts.
+    /// Clears the filter, and shows the operations at or above a latency percentile of the charts.
     void showSlowest(double percentile);
 
 private:

@@ -4,7 +4,8 @@
 
 namespace lightcone::window {
 
-/// Scrolls to the widget that Tab reaches. Qt does so only if the focus was in that area before.
+/// Scrolls to the widget that Tab focuses. Qt does so only if the focus was already in the same
+/// scroll area.
 class FocusScroller final : public QObject
 {
 public:

@@ -21,7 +21,7 @@ public:
                     QWidget* parent);
 
 private:
-    /// The keys that only work where the focus is, each with what it does.
+    /// Keys that work only while a certain widget has the focus, each with its description.
     struct ShortcutGroup
     {
         QString title;

@@ -8,8 +8,8 @@
 
 namespace lightcone::window {
 
-/// The two panels of an imported run. They are there only while such a run is open, the findings in
-/// the column and the lines beside the timeline.
+/// The two panels of an imported run: the findings in the column, and the log lines beside the
+/// timeline. They are shown only while such a run is open.
 class LogPanels final : public QObject
 {
     Q_OBJECT
@@ -19,7 +19,7 @@ public:
 
     void connectTo(const LogCommands& commands, FileCommands& files, const ActionRegistry& actions);
 
-    /// Puts the panels in their places, or hides them.
+    /// Shows or hides the panels, depending on the open run.
     void updateVisibility();
 
     [[nodiscard]] panels::logs::LogDigester& digester() { return m_digester; }
@@ -37,7 +37,7 @@ private:
 
     bool m_shown = false;
 
-    bool m_needsInitialEvent = false; ///< the run is new, and nobody has chosen a place in it
+    bool m_needsInitialEvent = false; ///< true if the run is new and no event has been chosen yet
 };
 
 } // namespace lightcone::window

@@ -9,8 +9,8 @@
 
 namespace lightcone::window {
 
-/// Looks for the modules that are being built while the window is open. It rests when all are
-/// there.
+/// Polls for plug-in modules that are still being built while the window is open. Polling stops
+/// when all modules are available.
 class ModuleWatch final : public QObject
 {
     Q_OBJECT
@@ -18,10 +18,11 @@ class ModuleWatch final : public QObject
 public:
     explicit ModuleWatch(QObject* parent = nullptr);
 
-    /// One sentence about what is not built yet; empty if all is there.
+    /// Returns one sentence about the modules that are not built yet, or an empty string if all are
+    /// built.
     static QString missingText();
 
-    /// Why the module cannot be used; empty if it has been loaded.
+    /// Returns why the module cannot be used, or an empty string if it has been loaded.
     static QString whyUnavailable(const char* module);
 
 signals:

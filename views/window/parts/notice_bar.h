@@ -21,7 +21,7 @@ public:
     void showWarning(const QString& sentence);
     void showInfo(const QString& sentence);
 
-    /// Hides that sentence, if it is still the one that is shown.
+    /// Hides the bar if it still shows this sentence.
     void hideMessage(const QString& sentence);
 
 private:

@@ -24,10 +24,10 @@ public:
     /// Reads the settings, and follows them from now on. Without a portal, nothing changes.
     void connectToBus();
 
-    /// Nothing if the desktop has not told its colour scheme.
+    /// Returns nullopt if the desktop has not reported a colour scheme.
     [[nodiscard]] std::optional<common::theme::ColorScheme> colorScheme() const;
 
-    /// By how much the desktop's text is larger than that of the window; at least 1.
+    /// Returns the ratio of the desktop's text size to the window's, which is at least 1.
     [[nodiscard]] double textScale() const;
 
 public slots:

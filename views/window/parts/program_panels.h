@@ -12,8 +12,8 @@
 
 namespace lightcone::window {
 
-/// What the window adds for a run of programs: the targets of a challenge, a new run when its
-/// program changes, following a value, and finding and shrinking.
+/// The window's features for a run of the user's programs: the targets of a challenge, restarting
+/// when the program changes, following a value, searching seeds, and shrinking.
 class ProgramPanels final : public QObject
 {
     Q_OBJECT
@@ -25,13 +25,13 @@ public:
     void findSeeds() { openSeedSearch(nullptr); }
     void shrink() { openSeedSearch(m_shared.run.trace()); }
 
-    /// Whether the open run is one of programs, is over, and has broken a rule.
+    /// Whether the open run is a run of programs that has ended with a violation.
     [[nodiscard]] bool hasFailed() const;
 
-    /// Lets the story that is shown change to the value of a breach.
+    /// Follows the value that the violation is about, if the value tree is in front.
     void followFinding(EventId violation);
 
-    /// The messages of the story, while it is in front.
+    /// Returns the value tree's messages to highlight. Empty unless the tree is in front.
     [[nodiscard]] render::Highlight highlight() const
     {
         return m_treeInFront ? *m_highlight : render::Highlight{};
@@ -64,11 +64,11 @@ private:
     pages::programs::FollowValuePanel* m_follow;
     pages::programs::ResultStrip* m_strip;
     std::optional<scenario::parser::Scenario>
-        m_scenario; ///< of the open run, if it is one of programs
+        m_scenario; ///< the open run's scenario, if it runs programs
     const real::programs::Challenge* m_challenge = nullptr;
-    QAction m_back; ///< from a small run to its challenge
+    QAction m_back; ///< returns from a shrunk run to its challenge
     const real::programs::Challenge* m_shrunkFrom = nullptr;
-    common::run::TraceScoped<render::Highlight> m_highlight{m_shared.run}; ///< of the story
+    common::run::TraceScoped<render::Highlight> m_highlight{m_shared.run}; ///< of the value tree
     bool m_treeInFront = false;
     QTimer m_watchTimer;
 };

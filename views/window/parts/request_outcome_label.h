@@ -8,7 +8,7 @@
 
 namespace lightcone::window {
 
-/// What became of the request that the person has sent last.
+/// Shows the outcome of the last request that the user has sent.
 class RequestOutcomeLabel final : public QLabel
 {
     Q_OBJECT
@@ -17,7 +17,7 @@ public:
     RequestOutcomeLabel(const common::theme::Theme& theme, common::run::RunView& run,
                         QWidget* parent);
 
-    /// A request is about to be sent after this event.
+    /// Starts to track a request that is about to be sent after the event `after`.
     void trackRequest(const QString& request, EventId after);
 
 private:
@@ -35,7 +35,7 @@ private:
 
     const common::theme::Theme& m_theme;
     common::run::RunView& m_run;
-    QString m_requestText; ///< empty: nothing
+    QString m_requestText; ///< empty if no request is tracked
     EventId m_after{};
     common::run::TraceScoped<TrackedEvents> m_tracked{m_run};
 };

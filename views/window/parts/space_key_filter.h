@@ -17,7 +17,7 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    bool m_byTab = false; ///< how the focus came to where it is
+    bool m_byTab = false; ///< true if Tab moved the focus to the current widget
 };
 
 } // namespace lightcone::window

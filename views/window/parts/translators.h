@@ -9,7 +9,7 @@ namespace lightcone::window {
 class Translators
 {
 public:
-    /// Windows that exist must be replaced afterwards.
+    /// Installs the language's translations. Existing windows must be recreated afterwards.
     void setLanguage(const QString& language);
 
 private:

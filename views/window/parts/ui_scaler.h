@@ -15,10 +15,11 @@ public:
 
     [[nodiscard]] double factor() const { return m_factor; }
 
-    /// The nearest step from 1 upwards that leaves the window enough room on the screen.
+    /// Returns the factor nearest to `requested` that is a multiple of `step`, is at least 1, and
+    /// leaves the window enough space on the screen.
     [[nodiscard]] double nearestFactor(double requested) const;
 
-    /// Windows that exist must be replaced afterwards.
+    /// Existing windows must be recreated afterwards.
     void setFactor(double factor);
 
 private:

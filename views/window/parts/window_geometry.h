@@ -6,7 +6,8 @@
 
 namespace lightcone::window {
 
-/// The remembered geometry. Without one: a comfortable size, or the whole screen if it is smaller.
+/// Restores the remembered geometry. Without one, uses a default size, or maximises the window on a
+/// smaller screen.
 inline void applyInitialGeometry(QWidget& window, const QByteArray& remembered)
 {
     constexpr QSize requested(1400, 900);
@@ -19,7 +20,8 @@ inline void applyInitialGeometry(QWidget& window, const QByteArray& remembered)
     window.restoreGeometry(remembered);
 }
 
-/// A window grows with its text. This keeps it on the screen.
+/// Moves and shrinks the window so that it stays on the screen, for example after its text has
+/// grown.
 inline void keepOnScreen(QWidget& window)
 {
     const auto room = window.screen()->availableGeometry();

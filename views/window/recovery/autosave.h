@@ -19,36 +19,36 @@
 
 namespace lightcone::window {
 
-/// Keeps a copy of the open run's unsaved work on disk. Another thread makes the text and writes
-/// it. The copy is removed when the work is saved or the user leaves the run; otherwise it outlives
-/// this object.
+/// Keeps a copy of the open run's unsaved work on disk. Another thread creates the text and writes
+/// it. The copy is removed when the work is saved or the user closes the run; otherwise the copy
+/// outlives this object.
 class Autosave final : public QObject
 {
     Q_OBJECT
 
 public:
-    /// folder: of all copies; empty: none is written. The run must outlive this object, and only
-    /// FileCommands may replace its session.
+    /// `folder` holds all copies; if it is empty, no copy is written. The run must outlive this
+    /// object, and only FileCommands may replace its session.
     Autosave(QString folder, const common::run::RunView& run, QObject* parent = nullptr);
     ~Autosave() override;
 
-    /// Follows the commands of the present window.
+    /// Connects to the file commands of the current window.
     void watch(FileCommands& files);
 
-    /// Continues in the copy from which the open run was just recovered.
+    /// Writes further changes to the copy from which the open run was just recovered.
     void adoptCopy(std::shared_ptr<UnsavedCopy> copy);
 
-    /// Returns when the disk has the present state, or writing it has failed.
+    /// Blocks until the current state is on disk, or writing it has failed.
     void flush();
 
     [[nodiscard]] const QString& folder() const { return m_folder; }
 
 signals:
-    /// Emitted once, and again only after a write has succeeded.
+    /// A write has failed. Not emitted again until a write has succeeded.
     void failed(const QString& sentence);
 
 private:
-    /// All that a copy depends on. The window's thread gets it without reading a trace.
+    /// The data that a copy depends on. The GUI thread collects it without reading a trace.
     struct SaveJob
     {
         std::uint64_t revision = 0;
@@ -58,9 +58,9 @@ private:
         session::SavedSelection selection{};
         std::vector<std::vector<trace::Annotation>> notes{};
         std::string savedWork{};
-        trace::TracePtr trace{}; ///< these two only if the content is `recorded`
+        trace::TracePtr trace{}; ///< `trace` and `states` are set only if content.recorded is true
         std::shared_ptr<const trace::StateSource> states{};
-        UnsavedCopy::Content content{}; ///< without the session
+        UnsavedCopy::Content content{}; ///< its `session` is not filled in yet
         friend bool operator==(const SaveJob&, const SaveJob&) = default;
     };
 
@@ -81,10 +81,10 @@ private:
     QPointer<FileCommands> m_files;
     QTimer m_timer; ///< runs while the open run is watched
     std::optional<SaveJob> m_lastJob;
-    int m_pending = 0; ///< orders that have not been reported
-    std::optional<Error> m_failure; ///< of the last write
+    int m_pending = 0; ///< jobs whose results have not been reported
+    std::optional<Error> m_failure; ///< the error of the last write
 
-    std::mutex m_mutex; ///< held while the other thread reads the session, but not the disk
+    std::mutex m_mutex; ///< held while the writer reads the session, but not during disk access
     const session::Session* m_session = nullptr;
 
     // Used by the other thread only:
@@ -92,7 +92,8 @@ private:
     std::string m_writtenWork;
     QDeadlineTimer m_progressDue;
 
-    QThreadPool m_writer; ///< one thread, so jobs keep their order; last, because they use the rest
+    /// One thread, so jobs keep their order; last, because the jobs use the other members.
+    QThreadPool m_writer;
 };
 
 } // namespace lightcone::window

@@ -14,8 +14,9 @@
 
 namespace lightcone::window {
 
-/// Offers the copies that windows have left behind. It owns them while it exists, so no other
-/// window offers them too. It opens only simulations and recordings, and never starts a program.
+/// Offers to recover the unsaved copies that earlier windows have left behind. The dialog owns the
+/// copies while it exists, so that no other window offers them too. It opens only simulations and
+/// recordings, and never starts a program.
 class RecoveryDialog final : public QDialog
 {
     Q_OBJECT

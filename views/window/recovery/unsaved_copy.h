@@ -25,19 +25,21 @@ public:
     struct Content
     {
         std::string session{}; ///< from Session::toSessionText()
-        QString name{}; ///< what the user knows the run by
+        QString name{}; ///< the run's name as the user sees it
         QString path{}; ///< the file that was opened; may be empty
         SessionFile sessionFile{};
-        bool simulated = true; ///< otherwise the scenario starts real processes
-        bool recorded = false; ///< the work is in recordingFile(), not in `session`
-        bool damaged = false; ///< `session` is what is left, and the other members are unknown
+        bool simulated = true; ///< if false, the scenario starts real processes
+        bool recorded = false; ///< true if the work is in recordingFile(), not in `session`
+        /// True if only a part of `session` is left, and the other members are unknown.
+        bool damaged = false;
         friend bool operator==(const Content&, const Content&) = default;
     };
 
-    /// Makes an empty copy in that folder, and the folder if it is missing.
+    /// Creates an empty copy in the folder, and creates the folder if it is missing.
     static Result<std::shared_ptr<UnsavedCopy>> create(const QString& folder);
 
-    /// Takes all copies that have no owner, the newest first. Removes those beyond `maxKept`.
+    /// Locks and returns all copies that have no owner, newest first. Removes the copies beyond
+    /// `maxKept`.
     static std::vector<std::shared_ptr<UnsavedCopy>> takeAbandoned(const QString& folder);
 
     /// Replaces the content atomically.
@@ -49,11 +51,13 @@ public:
     [[nodiscard]] bool exists() const { return m_lock.exists(); }
     [[nodiscard]] QString file() const;
 
-    /// Write it ahead of a content that is `recorded`.
+    /// Returns the path of the recording. Write this file before writing a Content with `recorded`
+    /// set.
     [[nodiscard]] QString recordingFile() const;
     [[nodiscard]] QDateTime writtenAt() const;
 
-    /// The mark outlives a crash, so the next start knows that this copy may have caused it.
+    /// Marks the copy as being opened. The mark survives a crash, so the next start knows that this
+    /// copy may have caused the crash.
     void markOpening(bool opening);
     [[nodiscard]] bool isMarkedOpening() const;
 

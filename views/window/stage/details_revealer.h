@@ -5,14 +5,15 @@
 
 namespace lightcone::window {
 
-/// Brings the details forward when the user selects a node or a message in a picture. What they
-/// covered comes back when the selection is cleared, or when the user acts on the run.
+/// Brings the Details panel to the front when the user selects a node or a message in a picture.
+/// The covered panel returns when the selection is cleared, or when the user acts on the run.
 class DetailsRevealer final : public QObject
 {
 public:
     DetailsRevealer(Stage& stage, common::run::RunView& run);
 
-    /// Selections in this widget count. Others, such as those of an episode, do not.
+    /// Reacts to selections that are made in this widget. Selections made elsewhere, for example by
+    /// an episode, are ignored.
     void watch(QWidget& view) { view.installEventFilter(this); }
 
 protected:
@@ -24,7 +25,7 @@ private:
 
     Stage& m_stage;
     const common::theme::Cursor& m_cursor;
-    bool m_covers = false; ///< the details are in front because of a selection
+    bool m_covers = false; ///< true if Details is in front because of a selection
 };
 
 } // namespace lightcone::window

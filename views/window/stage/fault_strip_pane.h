@@ -6,8 +6,8 @@
 
 namespace lightcone::window {
 
-/// The strip below the pictures. It also edits faults by drags along the lanes of the overview, and
-/// shows each preview there.
+/// Hosts the fault strip below the pictures. It also lets the user edit faults by dragging along
+/// the overview's lanes, and shows each preview in the overview.
 class FaultStripPane final : public QWidget
 {
     Q_OBJECT
@@ -26,7 +26,7 @@ private:
     struct DragTarget
     {
         QPointF position{};
-        render::FaultActBar bar{}; ///< without an act: a new fault of its node
+        render::FaultActBar bar{}; ///< without an action: a new fault of the bar's node
         panels::strip::DragHandle grip = panels::strip::DragHandle::Whole;
     };
 
@@ -38,7 +38,7 @@ private:
     common::run::RunView& m_run;
     panels::timeline::Canvas& m_canvas;
     panels::strip::FaultStrip* m_strip;
-    std::vector<std::pair<NodeId, double>> m_lanes; ///< their middles; kept during a preview
+    std::vector<std::pair<NodeId, double>> m_lanes; ///< each lane's centre; kept during a preview
     common::run::TraceScoped<std::optional<DragTarget>> m_pressed{m_run};
     bool m_isDragging = false;
 };

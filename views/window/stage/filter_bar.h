@@ -11,8 +11,9 @@ class QToolButton;
 
 namespace lightcone::window {
 
-/// The one filter of the timeline, the events and the requests, with the switch for the causal
-/// cone. It is open while either is in use, so that nothing is dimmed without a visible reason.
+/// The filter that the timeline, the events and the requests share, with the switch for the causal
+/// cone. The bar stays open while the filter or the cone is in use, so that nothing is dimmed
+/// without a visible reason.
 class FilterBar final : public QWidget
 {
     Q_OBJECT
@@ -20,10 +21,10 @@ class FilterBar final : public QWidget
 public:
     FilterBar(const common::theme::Theme& theme, common::run::RunView& run, QWidget* parent);
 
-    /// Opens and closes the bar. Closing removes the filter and the cone.
+    /// Returns the button that opens and closes the bar. Closing removes the filter and the cone.
     [[nodiscard]] QToolButton& button() const { return *m_button; }
 
-    /// The last query that was valid; empty: none.
+    /// Returns the last valid query, or an empty string if there is no filter.
     [[nodiscard]] const QString& query() const { return m_query; }
     void setQuery(const QString& query);
     void focusField();

@@ -6,7 +6,8 @@
 
 namespace lightcone::window {
 
-/// Counts the injected faults that act on real nodes, whoever injected them. Its menu ends them.
+/// A button that counts the faults that are active on real nodes, whoever injected them. Its menu
+/// ends the faults.
 class InjectedFaultsButton final : public QToolButton
 {
     Q_OBJECT
@@ -14,14 +15,15 @@ class InjectedFaultsButton final : public QToolButton
 public:
     InjectedFaultsButton(common::run::RunView& run, QWidget* parent);
 
-    /// Offers to end the faults that would outlive the run. False if the user stays.
+    /// Offers to end the faults that would outlive the run. Returns false if the user keeps the run
+    /// open.
     [[nodiscard]] static bool confirmLeave(common::run::RunView& run, QWidget& window);
 
 private:
     void refresh();
     void fillMenu();
 
-    /// Says why if it fails.
+    /// Ends the faults, or shows an error message if that fails.
     static bool endFaults(common::run::RunView& run, const std::vector<session::InjectedFault>&,
                           QWidget& window);
 

@@ -5,7 +5,8 @@
 
 namespace lightcone::window {
 
-/// The buttons in the corners of the nodes and of the board, which fill the window with either.
+/// The buttons in the corners of the nodes' picture and of the board. Each button maximises its
+/// picture.
 class MaximizeButtons final : public QObject
 {
 public:

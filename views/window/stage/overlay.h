@@ -8,7 +8,8 @@ class QBoxLayout;
 
 namespace lightcone::window {
 
-/// Rows that float at the top or bottom edge of a sibling. They take no room from its layout.
+/// Rows that float over the top or bottom edge of a sibling widget, without taking space from its
+/// layout.
 class Overlay final : public QWidget
 {
 public:

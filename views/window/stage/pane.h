@@ -47,15 +47,16 @@ struct StagePanel
     PanelArea area = PanelArea::Column;
     QString title{};
     QWidget* content = nullptr;
-    QWidget* tools = nullptr; ///< stand in the tab row while the panel is in front
-    bool offered = false; ///< whether it has a tab
-    std::uint64_t raised = 0; ///< of the panels in a pane, the one with the highest is in front
+    QWidget* tools = nullptr; ///< shown in the tab row while the panel is in front
+    bool offered = false; ///< true if the panel has a tab
+    std::uint64_t raised = 0; ///< in each pane, the panel with the highest value is in front
 };
 
-/// Fills the window with a picture, and returns from there.
+/// Creates the button that maximises a picture, and restores it.
 QToolButton* makeMaximizeButton(const common::theme::Theme& theme, QWidget* parent);
 
-/// A row of tabs above one of several panels. It only shows what the Stage decides.
+/// A row of tabs above one of several panels. The Stage decides which panels the pane has, and
+/// which is in front.
 class Pane final : public QWidget
 {
     Q_OBJECT
@@ -69,13 +70,13 @@ public:
 
     Pane(const common::theme::Theme& theme, PaneStyle style, QWidget* parent);
 
-    /// Takes these panels from wherever they are. `front` is one of them, or nullptr.
+    /// Moves these panels into the pane. `front` is one of them, or nullptr.
     void setPanels(const std::vector<const StagePanel*>& panels, const StagePanel* front);
     void showTabs(bool shown);
-    /// Shows the new title of a panel that it holds.
+    /// Updates the tab's title for one of the pane's panels.
     void updateTabTitle(const StagePanel& panel);
 
-    /// Adds a button at the end of the tab row, before the one that fills the window.
+    /// Adds a button at the end of the tab row, before the maximise button.
     void addButton(QWidget& button);
     /// Adds a row between the tabs and the panel.
     void addBar(QWidget& bar);

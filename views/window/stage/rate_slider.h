@@ -11,7 +11,8 @@ class QSlider;
 
 namespace lightcone::window {
 
-/// Changes the rate of the traffic, and shows only while there is some. One drag is one act.
+/// A slider for the traffic's request rate, visible only while there is traffic. Each drag is
+/// recorded as one action.
 class RateSlider final : public QWidget
 {
     Q_OBJECT

@@ -13,7 +13,8 @@ namespace lightcone::window {
 
 class RequestOutcomeLabel;
 
-/// The foot of the column: traffic, repair and the transport; on demand, a client's request.
+/// The bottom of the column: the controls for traffic, repair and playback, and on demand a field
+/// for a client's request.
 class RunControls final : public QWidget
 {
     Q_OBJECT
@@ -42,7 +43,7 @@ private:
 
     WindowContext m_shared;
     const ActionRegistry& m_actions;
-    QWidget* m_acting; ///< what a run that cannot be changed does not show
+    QWidget* m_acting; ///< the controls that are hidden for a read-only run
     QWidget* m_requestRow = nullptr;
     QLineEdit* m_request = nullptr;
     QPushButton* m_send = nullptr;

@@ -10,13 +10,13 @@ class QToolButton;
 
 namespace lightcone::window {
 
-/// The top of the column: what the run is, and the menu of its branches.
+/// The top of the column: the run's title, and the menu of its branches.
 class RunHeading final : public QWidget
 {
     Q_OBJECT
 
 public:
-    /// commands: follow the branches in their menu.
+    /// `commands` are listed after the branches in the menu.
     RunHeading(common::run::RunView& run, QList<QAction*> commands, QWidget* parent);
 
 private:

@@ -9,8 +9,8 @@ class QToolButton;
 
 namespace lightcone::window {
 
-/// The lines below the transport: what the run does, where the cursor is, and whether faults
-/// touch anything real.
+/// The status lines below the playback controls: what the run is doing, where the cursor is, and
+/// whether faults affect anything real.
 class RunStatus final : public QWidget
 {
     Q_OBJECT
@@ -20,7 +20,7 @@ public:
 
     void setOpening(bool opening);
 
-    /// Says how many modules are not built yet.
+    /// Shows how many modules are not built yet.
     void showModules();
 
 private:

@@ -15,7 +15,7 @@ class SelectionBreadcrumb final : public QWidget
     Q_OBJECT
 
 public:
-    /// back: leaves the innermost level.
+    /// `back` is the action that leaves the innermost level.
     SelectionBreadcrumb(const common::theme::Theme& theme, common::run::RunView& run, QAction& back,
                         QWidget* parent);
 

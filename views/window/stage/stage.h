@@ -9,8 +9,8 @@ class QSplitter;
 
 namespace lightcone::window {
 
-/// The layout of free runs and lessons: a column, the nodes with their board, and the timeline
-/// with the lists below them. Where each panel stands is a function of a few members.
+/// The window's layout for runs and lessons: a column, the nodes with their board, and below them
+/// the timeline and the lists. arrange() computes each panel's position from a few members.
 class Stage final : public QWidget
 {
     Q_OBJECT
@@ -23,14 +23,14 @@ public:
 
     Stage(const common::theme::Theme& theme, QWidget* parent);
 
-    /// 330 pixels of a window of 1280, and 420 of 1920.
+    /// Returns the column's width for a window width: 330 pixels for 1280, and 420 for 1920.
     static int columnWidthFor(int window);
 
     /// A panel that only some runs have starts with `offered` false; see setOffered().
     void add(const StagePanel& panel);
-    /// What stands above and below the column's tabs.
+    /// Sets the widgets above and below the column's tabs.
     void setColumnWidgets(QWidget& head, QWidget& path, QWidget& foot);
-    /// Takes the column's place while a lesson is told.
+    /// Sets the widget that replaces the column while a lesson is narrated.
     void setLessonColumn(QWidget& column);
     /// Adds a row across the whole stage.
     void addHeader(QWidget& header);
@@ -38,13 +38,15 @@ public:
     void addFooter(QWidget& footer);
     /// All pictures, with their banners and footers.
     [[nodiscard]] QWidget& pictures() const { return *m_middle; }
-    /// Messages that float over the lower edge of the pictures, and so move nothing.
+    /// Returns the layout for messages that float over the lower edge of the pictures, and so move
+    /// nothing.
     [[nodiscard]] QBoxLayout& banners() const { return *m_banners; }
-    /// The texts of a lesson that is explored freely. They float over a band above the pictures.
+    /// Returns the layout for a lesson's texts during free exploration. They float over a band
+    /// above the pictures.
     [[nodiscard]] QBoxLayout& narration() const { return *m_narration; }
-    /// Whether this run needs that band.
+    /// Sets whether the run needs the band for narration().
     void setNarrated(bool narrated);
-    /// The filter's button and row belong to the timeline's pane.
+    /// Adds the filter's button and bar to the timeline's pane.
     void addFilter(QWidget& button, QWidget& bar);
 
     [[nodiscard]] const StagePanel& panel(PanelId id) const;
@@ -52,54 +54,55 @@ public:
     void setTitle(PanelId id, const QString& title);
     void setOffered(PanelId id, bool offered);
 
-    /// Whether it is the one that its pane shows. The pane itself may be hidden.
+    /// Whether the panel is the front one of its pane. The pane itself may be hidden.
     [[nodiscard]] bool isInFront(PanelId id) const;
     [[nodiscard]] bool isShown(PanelId id) const;
 
-    /// Offers a panel and brings it into view.
+    /// Gives a panel a tab, and brings the panel into view.
     void reveal(PanelId id);
-    /// The same beside the timeline, until another run opens.
+    /// Like reveal(), but shows the panel beside the timeline until another run opens.
     void revealBeside(PanelId id);
     /// Brings a panel to the front of its pane, and changes nothing else.
     void bringForward(PanelId id);
-    /// Uncovers the panel that was in front before this one.
+    /// Moves a panel to the back of its pane, which uncovers the previous front panel.
     void sendBack(PanelId id);
 
-    /// Whether the lists stand beside the timeline instead of behind it.
+    /// Whether the lists are beside the timeline instead of behind it.
     [[nodiscard]] bool isSplit() const { return !m_lesson && (m_split || m_splitForRun); }
     void setSplit(bool split);
 
-    /// Fills the window with the pane of a panel; nothing: shows all panes again.
+    /// Fills the window with the pane of a panel. nullopt shows all panes again.
     void maximizePanel(std::optional<PanelId> id);
     [[nodiscard]] bool isPanelMaximized(PanelId id) const { return m_maximized == paneSlotOf(id); }
-    /// The same for the pane that has the keyboard focus, or back.
+    /// Maximises the pane that has the keyboard focus, or shows all panes again.
     void toggleMaximized();
 
     void setLesson(bool lesson);
-    /// Which panes a lesson shows: that of the nodes and the board, and that of the timeline.
+    /// Sets which panes a lesson shows: `upper` has the nodes and the board, and `lower` the
+    /// timeline.
     void showPictures(bool upper, bool lower);
     void setPresenting(bool presenting);
-    /// Lessons and presentations show only their pictures, and so does a pane that fills the
-    /// window.
+    /// Whether the fault strip is shown. Lessons, presentations and a maximised pane hide it.
     [[nodiscard]] bool showsStrip() const { return !m_lesson && !m_presenting && !m_maximized; }
 
-    /// Another run has opened: its story and its timeline come to the front.
+    /// Brings the episodes and the timeline to the front after another run has opened.
     void resetForRun();
-    /// How many percent of the height this run's nodes need, unless the user has chosen.
+    /// Sets the percentage of the height that this run's nodes get, unless the user has moved the
+    /// splitter.
     void suggestUpperPercent(int percent);
 
-    /// What the user has arranged. restore() ignores what it does not understand.
+    /// Returns the user's layout. restoreState() ignores data that it does not understand.
     [[nodiscard]] QByteArray saveState() const;
     void restoreState(const QByteArray& saved);
     /// Shows the same panels as the stage of a replaced window.
     void restoreFrom(const Stage& old);
 
 signals:
-    /// Panels may have come, gone or moved.
+    /// Panels may have been added, removed or moved.
     void arranged();
-    /// A panel of the column is wanted, but a lesson has its place.
+    /// A panel of the column was requested while a lesson replaces the column.
     void columnRequested();
-    /// Esc that no panel has used, or the mouse's back button.
+    /// The user has pressed the mouse's back button, or an Esc that no panel has handled.
     void backRequested();
 
 protected:
@@ -113,7 +116,8 @@ private:
     static constexpr std::array paneSlots{PaneSlot::Column, PaneSlot::Upper, PaneSlot::Lower,
                                           PaneSlot::Side, PaneSlot::Aside};
 
-    /// Where the user has dragged the splitters; zero: nowhere.
+    /// The sizes to which the user has dragged the splitters; zero for a splitter that was not
+    /// moved.
     struct SplitterSizes
     {
         int column = 0; ///< pixels
@@ -145,7 +149,7 @@ private:
     QBoxLayout* m_banners = nullptr;
     QSplitter* m_columns = nullptr;
     QSplitter* m_rows = nullptr;
-    QSplitter* m_halves = nullptr; ///< the timeline and what stands beside it
+    QSplitter* m_halves = nullptr; ///< splits the timeline from the pane beside it
     QBoxLayout* m_narration = nullptr;
     QWidget* m_narrationBand = nullptr;
 

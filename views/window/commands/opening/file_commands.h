@@ -19,23 +19,23 @@
 
 namespace lightcone::window {
 
-/// A name for a file that belongs to this one, without an extension. It is in the same folder, or
-/// in the home directory if that folder is read-only or a part of the library.
+/// Suggests a path, without an extension, for a file that is derived from `path`. The suggestion is
+/// in the same folder, or in the home directory if that folder is read-only or part of the library.
 QString suggestedFile(const QString& path);
 
 /// SHA-256, in hexadecimal digits.
 QString checksumOf(QByteArrayView bytes);
 
-/// Where Save writes without asking, as long as nobody else has changed that file.
+/// The file that Save overwrites without asking, as long as no other program has changed it.
 struct SessionFile
 {
     QString path{}; ///< may be empty
-    QString checksum{}; ///< of its content when it was opened or saved; empty if that is not known
+    QString checksum{}; ///< the checksum when the file was opened or saved; empty if unknown
     friend bool operator==(const SessionFile&, const SessionFile&) = default;
 };
 
-/// The commands that open and save runs. Knows the file of the open run and whether it has unsaved
-/// actions.
+/// The commands that open and save runs. The class tracks the open run's file, and whether the run
+/// has unsaved work.
 class FileCommands final : public QObject
 {
     Q_OBJECT
@@ -43,20 +43,21 @@ class FileCommands final : public QObject
 public:
     FileCommands(const WindowContext& shared, ActionRegistry& actions, QWidget& window);
 
-    /// wanted: a path, or several as common::run::fileSetOf() joins them.
+    /// `requested` is a path, or several paths joined by common::run::fileSetOf().
     void open(const QString& requested);
 
-    /// The local files that are dropped or pasted, for open(); empty if there are none.
+    /// Returns the dropped or pasted local files in the form that open() takes. Empty if there are
+    /// none.
     static QString filesIn(const QMimeData& data);
 
-    /// Where dialogs for files begin.
+    /// Returns the folder in which file dialogs start.
     [[nodiscard]] QString folder() const;
 
     /// The file of the open run; empty if it has none.
     [[nodiscard]] const QString& path() const { return m_path; }
     void setPath(const QString& path);
 
-    /// The file to which the session was saved; before that, path().
+    /// Returns the file to which the session was saved, or path() if it has not been saved.
     [[nodiscard]] const QString& shownPath() const
     {
         return m_sessionFile.path.isEmpty() ? m_path : m_sessionFile.path;
@@ -67,7 +68,7 @@ public:
     /// Continues with the files and the unsaved work of another window.
     void restoreFrom(const FileCommands& old);
 
-    /// The title of a file in the library, or its name.
+    /// Returns the title of a file in the library, or else the file's name.
     [[nodiscard]] QString titleOf(const QString& path) const;
 
     /// Whether the file is in the library.
@@ -76,39 +77,40 @@ public:
     /// Whether a run is being opened.
     [[nodiscard]] bool isOpening() const { return m_opening; }
 
-    /// Asks what to do with unsaved work; false if the user wants to keep the run open.
+    /// Asks what to do with unsaved work. Returns false if the user wants to keep the run open.
     [[nodiscard]] bool confirmLeave();
 
-    /// Whether leaving the run loses actions that the user wants to keep. Experiments in a lesson
+    /// Whether closing the run would lose actions that the user wants to keep. Actions in a lesson
     /// count only if the user has saved the run before, named a branch or written a note.
     [[nodiscard]] bool hasUnsavedWork() const;
 
     /// Marks this run as containing work that the user wants to keep.
     void markWorthKeeping() { m_unsaved.markWorthKeeping(); }
 
-    /// Says that the file holds all work of the run as it is now.
+    /// Marks the run's current work as saved.
     void markSaved() { m_unsaved.resetForRun(m_shared.run); }
 
     [[nodiscard]] const UnsavedWork& unsaved() const { return m_unsaved; }
 
-    /// Marks the run that was just opened as unsaved work of that file, which may be empty.
+    /// Marks the run that was just recovered as unsaved work that belongs to `file`, which may be
+    /// empty.
     void markRecovered(const SessionFile& file);
 
     struct RunOpener
     {
         QString path; ///< empty if the run is not a file
         QString progress; ///< shown while the run is being opened
-        QString problem; ///< the title of the message if it cannot be opened
+        QString problem; ///< the title of the error message if opening fails
         std::function<Result<std::unique_ptr<session::Session>>(const Progress&)> open;
-        /// Returns true if it has dealt with the error, so that no message is needed.
+        /// Returns true if it has handled the error, so that no message is needed.
         std::function<bool(const Error&)> recover{};
     };
 
-    /// Replaces the open run; `open` is called on another thread. Returns false if the old run
-    /// stays: the user kept it or cancelled, or the new one cannot be opened.
+    /// Replaces the open run; `source.open` is called on another thread. Returns false if the old
+    /// run stays, because the user kept it or cancelled, or because the new run cannot be opened.
     bool replaceRun(const RunOpener& source);
 
-    /// Writes a branch as a .lightcone file. Whether it was written: the user may cancel.
+    /// Writes a branch as a .lightcone file. Returns false if the user cancels.
     Result<bool> writeRecording(const session::Branch& branch, const QString& path);
 
     void addRecent(const QString& path);
@@ -123,12 +125,12 @@ signals:
     void openingChanged();
     /// The open run is about to be replaced.
     void aboutToReplaceRun();
-    /// The window closes, after the user has saved or discarded the work.
+    /// The window is closing, and the user has saved or discarded the work.
     void closing();
     void recoveryRequested();
     /// A file was opened by the user.
     void opened();
-    /// Other people's files are to be opened.
+    /// The user wants to open files that need importing, such as logs.
     void logsRequested(const QString& set);
     void experimentRequested(const QString& path);
     void logPasted(const QString& text);
@@ -155,7 +157,7 @@ private:
     SessionFile m_sessionFile;
     UnsavedWork m_unsaved;
     bool m_opening = false;
-    bool m_saving = false; ///< another thread uses the session
+    bool m_saving = false; ///< true while another thread uses the session
 };
 
 } // namespace lightcone::window

@@ -16,8 +16,9 @@
 
 namespace lightcone::window {
 
-/// Opens other people's files: logs, histories and traces. Keeps them while their run is open, for
-/// its lines, its mapping and its other runs.
+/// Imports the files of other programs: logs, histories and traces. The files stay in memory while
+/// their run is open, so that the user can see their lines, change the mapping or choose another
+/// run in them.
 class LogCommands final : public QObject
 {
     Q_OBJECT
@@ -30,18 +31,18 @@ public:
     static bool needsImport(const QString& set);
     static bool isScenario(const QString& text);
 
-    /// A file among them that ends in .mapping says how the others are read. The logs that a
-    /// .follow file lists are followed.
+    /// Imports a set of files. A .mapping file among them defines how the others are parsed. The
+    /// logs that a .follow file lists are followed.
     void open(const QString& set);
     void openText(const QString& text);
 
-    /// The same without any dialog: by the proposed mapping, and the first run.
+    /// Like open(), but without dialogs: uses the proposed mapping, and opens the first run.
     Result<void> openWithoutDialogs(const QString& set);
 
     void restoreFrom(const LogCommands& old);
     void refresh();
 
-    /// These two are about the open run.
+    /// hasMapping() and runCount() describe the import of the open run.
     [[nodiscard]] bool hasMapping() const { return m_open && !m_open->mapping.isEmpty(); }
     [[nodiscard]] std::size_t runCount() const { return m_open ? m_open->runs.size() : 0; }
 
@@ -53,9 +54,9 @@ private:
     {
         QString set{}; ///< empty for pasted text
         panels::logs::InputsPtr inputs{};
-        QString mapping{}; ///< its text; empty if the format needs none
-        bool unknown = false; ///< the mapping is only a proposal
-        bool byMapping = false; ///< otherwise the format is recognised by the content
+        QString mapping{}; ///< the mapping's text; empty if the format needs none
+        bool unknown = false; ///< true if the mapping is only a proposal
+        bool byMapping = false; ///< if false, the format is recognised from the content
         std::vector<real::logs::ImportedRun> runs{};
         std::size_t shown = 0;
     };

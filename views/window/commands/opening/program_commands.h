@@ -10,10 +10,11 @@
 
 namespace lightcone::window {
 
-/// nullptr if there is none of that name, or the module is not there yet.
+/// Returns the challenge with this id, or nullptr if there is none or the module is not available
+/// yet.
 const real::programs::Challenge* challengeNamed(const QString& id);
 
-/// The commands for a person's own programs as nodes.
+/// The commands that run the user's own programs as nodes.
 class ProgramCommands final : public QObject
 {
     Q_OBJECT
@@ -25,7 +26,7 @@ public:
     /// Asks for the program of a challenge, and starts it.
     void askChallenge(const QString& id);
 
-    /// Opens the small run of programs that the person has started before, as it has failed.
+    /// Starts the shrunk version of a failed run of the user's programs.
     bool startShrunk(const real::programs::ShrinkResult& shrunk);
 
     void startAgain();
@@ -33,13 +34,13 @@ public:
     /// Whether the open run was started from the dialog, and not from a file.
     [[nodiscard]] bool wasStartedFromDialog() const;
 
-    /// Whether a new run would take nothing from the person.
+    /// Whether the run can restart without losing any of the user's work.
     [[nodiscard]] bool canRestartSilently() const;
 
 signals:
     void started();
 
-    /// The open run has got its verdict.
+    /// The verdict of the open run is available.
     void verdictReady();
 
 private:
@@ -55,7 +56,7 @@ private:
     FileCommands& m_files;
     NoticeBar& m_notice;
     QWidget& m_window;
-    bool m_over = true; ///< at the last refresh
+    bool m_over = true; ///< true if the run had ended at the last refresh
 };
 
 } // namespace lightcone::window

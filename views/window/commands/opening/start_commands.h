@@ -30,7 +30,7 @@ public:
     [[nodiscard]] bool isShown() const { return m_shown; }
     [[nodiscard]] pages::start::StartPage& page() { return *m_page; }
 
-    /// Reads the lessons, what the person has finished, and the recent files.
+    /// Reloads the lessons, the user's progress, and the recent files.
     void refresh();
 
     /// Starts a run from the text of a scenario. Returns false if the old run stays.

@@ -19,8 +19,8 @@
 
 namespace lightcone::bench {
 
-/// Measures this machine's upper limit for one client. A client, a leader and a follower run in
-/// three processes. They pass the same bytes on and sync them, and do nothing else.
+/// Measures the highest throughput that this machine allows for one client. A client, a leader and
+/// a follower run in three processes, which only forward the same bytes and sync them to disk.
 class BareCluster
 {
 public:
@@ -61,7 +61,7 @@ private:
                 throw std::runtime_error("the bare leader does not answer");
             }
         };
-        put(); // The files are ready after the first answer.
+        put(); // The files are ready after the first response.
         double puts = 0;
         for (const auto end = real::cluster::steadyNow() + lasts; real::cluster::steadyNow() < end;
              ++puts) {
@@ -85,11 +85,11 @@ private:
         return {std::move(dialed), std::move(accepted)};
     }
 
-    /// Ends the process when the asker closes its connection.
+    /// Serves requests, and ends the process when `asker` closes its connection.
     [[noreturn]] void serve(const std::string& name, Socket& asker, Socket* follower)
     {
         const auto file = real::cluster::posixFilesystem().create(m_directory.path / name);
-        // Page by page: after a large write, the system would write back large pieces.
+        // Write page by page: after one large write, the kernel would write back large pieces.
         const std::string page(4096, '\0');
         bool works = file.has_value();
         for (std::size_t position = 0; works && position < fileBytes; position += page.size()) {

@@ -18,14 +18,14 @@
 #include <utility>
 
 /// A minimal gRPC client over HTTP/2 (RFC 9113, RFC 7541) that puts keys into etcd cheaply: many
-/// concurrent calls on one connection, without unnecessary decoding. So both measured programs have
-/// similar clients.
+/// concurrent calls on one connection, without unnecessary decoding. This gives etcd and Lightcone
+/// comparable clients in the benchmark.
 namespace lightcone::bench {
 
 class EtcdConnection : public std::enable_shared_from_this<EtcdConnection>
 {
 public:
-    /// The reply's bytes; empty after an error or a lost connection.
+    /// Receives the reply's bytes, which are empty after an error or a lost connection.
     using OnReply = std::function<void(BytesView reply)>;
 
     explicit EtcdConnection(boost::asio::io_context& io)
@@ -68,7 +68,7 @@ public:
         literal(headers, "\x04", path); // :path
         literal(headers, "\x01", m_authority);
         literal(headers, "\x0F\x10", "application/grpc"); // content-type
-        headers.push_back('\0'); // a header with a name of its own
+        headers.push_back('\0'); // a header with a literal name
         text(headers, "te");
         text(headers, "trailers");
         frame(typeHeaders, flagEndHeaders, stream, headers);
@@ -177,7 +177,7 @@ private:
         big(out, value, 4);
     }
 
-    /// Below 127 bytes, not Huffman-coded.
+    /// Appends an HPACK string without Huffman coding. `value` must be shorter than 127 bytes.
     static void text(Bytes& out, BytesView value)
     {
         out.push_back(static_cast<char>(value.size()));
@@ -324,7 +324,7 @@ private:
     std::array<char, 65536> m_chunk{};
     std::unordered_map<std::uint32_t, Call> m_calls;
     std::deque<std::pair<std::uint32_t, Bytes>> m_unsent;
-    std::size_t m_window = firstWindow; ///< how much the server still accepts
+    std::size_t m_window = firstWindow; ///< the bytes that the server still accepts
     std::uint32_t m_nextStream = 1;
     bool m_writing = false;
     bool m_closed = false;

@@ -15,8 +15,8 @@
 
 namespace lightcone::bench {
 
-// The same for etcd and Lightcone. etcd counts in heartbeats and requires five of them in its
-// election timeout. From a timeout T it draws between T / heartbeat and 2 T / heartbeat - 1
+// etcd and Lightcone use the same timeouts. etcd counts in heartbeats, and requires at least five
+// per election timeout. For a timeout T, it draws between T / heartbeat and 2 T / heartbeat - 1
 // heartbeats.
 constexpr auto electionTimeout = std::chrono::milliseconds(150);
 constexpr auto heartbeat = std::chrono::milliseconds(30);
@@ -94,7 +94,7 @@ public:
         return connection;
     }
 
-    /// The leader, as soon as there is one.
+    /// Waits until there is a leader, and returns its index.
     std::uint32_t leader(boost::asio::io_context& io)
     {
         std::optional<std::uint32_t> found;

@@ -18,8 +18,8 @@
 
 namespace lightcone::bench {
 
-/// An explorer that receives and decodes everything from the nodes, and does nothing with it. So it
-/// measures the nodes' cost of being watched, not the explorer's.
+/// An explorer that receives and decodes everything from the nodes, and discards it. A benchmark
+/// thus measures what being watched costs the nodes, without the explorer's own cost.
 class Listeners
 {
 public:
@@ -91,7 +91,7 @@ private:
     std::atomic<std::uint64_t> m_entries{0};
     std::atomic<std::uint64_t> m_opened{0};
     mutable std::mutex m_mutex;
-    std::string m_whyClosed; ///< empty: no conversation ended
+    std::string m_whyClosed; ///< empty if no connection has closed
     std::vector<std::unique_ptr<Counter>> m_ears;
     std::vector<std::unique_ptr<real::cluster::ControlClient>> m_explorers;
     std::thread m_thread;

@@ -13,9 +13,10 @@
 #include <string>
 #include <vector>
 
-/// The scenarios in resources/scenarios. Each must run and hold. A lesson, which ships with
-/// Lightcone, must also explain itself, be translated, and always give the same trace. courses.txt
-/// lists the lessons. For one on a real system, the recording that comes with it stands in.
+/// The folder resources/scenarios. Each scenario in it must run and pass its checks. A lesson that
+/// ships with Lightcone must also explain itself, be translated, and always give the same trace.
+/// courses.txt lists the lessons. A lesson on a real system is tested through its shipped
+/// recording.
 namespace lightcone::session {
 
 inline std::filesystem::path scenarioFolder()
@@ -55,7 +56,7 @@ inline std::vector<std::string> lessonNames()
     return names;
 }
 
-/// For a folder, or for a scenario's name.
+/// Whether the folder or scenario name belongs to a real system.
 inline bool isOfRealSystem(const std::string& name)
 {
     return std::ranges::count(scenario::parser::realSystems, name.substr(0, name.find('/'))) > 0;
@@ -83,7 +84,7 @@ inline std::vector<std::string> folderNames()
     return {names.begin(), names.end()};
 }
 
-/// Runs a scenario to the end of its last line. Throws an error in its text.
+/// Runs a scenario to the end of its last line. Throws if the scenario's text has an error.
 inline Recording performScenario(const std::string& name, const std::string& mistake = {})
 {
     std::vector<scenario::parser::Setting> overrides;

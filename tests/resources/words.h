@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-/// Judges whether what protocols say has a Chinese translation.
+/// Checks that the protocols' texts have Chinese translations.
 namespace lightcone::session {
 
 using language::Phrases;
@@ -42,7 +42,7 @@ inline void expectTranslated(const Phrases& phrases, const std::string& text,
     EXPECT_FALSE(translation && hasEnglish(*translation)) << where << ": " << *translation;
 }
 
-/// The protocols that have lessons. Others work without a translation.
+/// Returns the protocols that have lessons. Other protocols need no translation.
 inline std::vector<std::string> taughtProtocols()
 {
     std::set<std::string> names;

@@ -15,19 +15,21 @@
 #include <map>
 #include <string>
 
-/// A follower is away while much is written, and comes back over a narrow link while writes go on.
+/// A test in which a follower is down during many writes, and rejoins over a slow link while writes
+/// continue.
 namespace lightcone::test {
 
 struct AbsencePlan
 {
     std::string protocol{};
-    std::string settings{}; ///< after three nodes and the pieces of real nodes
-    std::size_t missed = 300; ///< writes, each of a key of its own
+    std::string settings{}; ///< applied after nodes=3 and real nodes' snapshot chunk size
+    std::size_t missed = 300; ///< the writes that the follower misses, each to a different key
     std::size_t valueBytes = 1000;
     sim::Bandwidth bandwidth = 200'000;
     Duration latency = std::chrono::milliseconds(2);
-    Duration writeEvery = std::chrono::milliseconds(10); ///< small writes during the return
-    Duration closeEvery{}; ///< the follower's connections; zero: never
+    /// The interval of small writes during the rejoin.
+    Duration writeEvery = std::chrono::milliseconds(10);
+    Duration closeEvery{}; ///< how often the follower's connections close; zero: never
 
     [[nodiscard]] AbsencePlan with(const std::string& more) const
     {
@@ -103,8 +105,8 @@ public:
         act(sim::Restart{m_away});
     }
 
-    /// What goes wrong until the follower has caught up; empty if nothing does. `newEpochs` are
-    /// those that its return needs.
+    /// Lets the follower rejoin and catch up. Returns a description of what went wrong, or an empty
+    /// string. `newEpochs` is the number of new epochs that the rejoin needs.
     std::string catchUp(std::uint64_t newEpochs = 0)
     {
         const auto before = epoch();
@@ -143,7 +145,7 @@ public:
 private:
     static constexpr std::uint32_t clients = 4;
     static constexpr std::size_t smallValue = 200;
-    static constexpr std::uint64_t nearly = 30; ///< writes that may be on their way
+    static constexpr std::uint64_t nearly = 30; ///< writes that may be in flight
 
     static sim::Simulation worldOf(const AbsencePlan& plan)
     {
@@ -233,7 +235,8 @@ private:
     std::map<std::string, std::uint64_t> m_sent;
 };
 
-/// The follower catches up as it should, and does not with the steps of release 0.2.
+/// Expects that the follower catches up correctly, and that it does not with catchUpWindow=0, the
+/// behaviour of release 0.2.
 template <class P>
 void expectOnlyAFeedCatchesUp(const AbsencePlan& plan, std::uint64_t newEpochs = 0)
 {
@@ -241,7 +244,8 @@ void expectOnlyAFeedCatchesUp(const AbsencePlan& plan, std::uint64_t newEpochs =
     EXPECT_NE(Absence<P>(plan.with("catchUpWindow=0")).catchUp(newEpochs), "");
 }
 
-/// The log waits for a follower whose link is too slow for the writes, but not for ever.
+/// Expects that the log is kept for a follower whose link is too slow for the writes, but only up
+/// to a limit.
 template <class P>
 void expectTheLogIsKeptWithinABound(const std::string& protocol)
 {

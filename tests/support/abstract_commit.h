@@ -33,11 +33,11 @@ BOOST_DESCRIBE_STRUCT(Durable, (), (phase))
 enum class Timer : std::uint8_t { Agree, Abort };
 BOOST_DESCRIBE_ENUM(Timer, Agree, Abort)
 
-/// All timers are due then.
+/// The time at which all initial timers are due.
 constexpr Duration begin = std::chrono::milliseconds(1);
 
 /// The model of two-phase commit in Gray and Lamport 2006, Consensus on Transaction Commit. n1 is
-/// the coordinator. A free choice is two timers that are due at once.
+/// the coordinator. A nondeterministic choice is modelled as two timers that are due at once.
 class Machine
 {
 public:

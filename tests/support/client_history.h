@@ -12,8 +12,9 @@
 /// The clients' view of a random run, for the linearizability checker.
 namespace lightcone::test {
 
-/// Calls ask(operation) for each request, which returns a analysis::history::Operation or nothing,
-/// and end(history, place, operation) for each answer, in order.
+/// Builds a history in event order. For each request it calls ask(operation), which returns an
+/// analysis::history::Operation or nullopt. For each response it calls end(history, place,
+/// operation).
 template <class Ask, class End>
 analysis::history::History historyOf(const History& operations, Ask ask, End end)
 {
@@ -41,7 +42,7 @@ analysis::history::History historyOf(const History& operations, Ask ask, End end
     return history;
 }
 
-/// Returns a message if no order explains the clients' answers.
+/// Returns a message if no order of the operations explains the clients' responses.
 inline std::optional<std::string> whyNotLinearizable(const analysis::history::History& history)
 {
     analysis::checkers::SearchLimits limits;
@@ -62,8 +63,8 @@ inline analysis::history::Datum datumOf(const std::optional<std::string>& value)
                  : analysis::history::Datum();
 }
 
-/// For SeedPlan::judge of a protocol that replicates the key-value store: its key-value operations
-/// must be linearizable. Other requests are ignored.
+/// Checks that the key-value operations are linearizable, and ignores other requests. Meant for the
+/// SeedPlan::checker of a protocol that replicates the key-value store.
 inline std::optional<std::string> whyStoreIsNotLinearizable(const History& operations)
 {
     const auto ask = [](const Operation& operation) {

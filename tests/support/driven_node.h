@@ -13,8 +13,8 @@
 
 namespace lightcone::test {
 
-/// One node of a protocol driven by hand: tests deliver inputs and inspect the effects. Its disk is
-/// fast: the writes of a step are durable at its end.
+/// Drives one node of a protocol manually: tests deliver inputs and inspect the effects. The writes
+/// of a step are durable at the end of the step.
 template <class P>
 class DrivenNode
 {
@@ -43,7 +43,7 @@ public:
         return setup;
     }
 
-    /// The first boot; later calls are a crash and a restart.
+    /// Boots the node. Each later call simulates a crash and a restart.
     void start()
     {
         m_machine = P(node::Seat<P>{m_machine.self(), m_setup});
@@ -53,7 +53,7 @@ public:
     {
         step([&](auto& out) { m_machine.onMessage(moment(), NodeId(from), message, out); });
     }
-    /// Among several timers of a kind, the one with that `about` value.
+    /// Fires a timer. `about` selects among several timers of the same kind.
     void fire(Timer timer, std::uint64_t about = 0)
     {
         step([&](auto& out) {
@@ -111,7 +111,7 @@ public:
         return newest;
     }
 
-    /// The writes of that type in the last step, with that kind of sync.
+    /// Returns the last step's writes of type T, each with its sync mode.
     template <class T>
     [[nodiscard]] std::vector<std::pair<T, node::Sync>> written() const
     {
@@ -137,7 +137,7 @@ public:
         return found;
     }
 
-    /// The last step's answer to that request, of that type.
+    /// Returns the last step's response to the request, if the response has type T.
     template <class T>
     [[nodiscard]] std::optional<T> answer(RequestId id) const
     {

@@ -9,7 +9,7 @@
 
 namespace lightcone::synthetic {
 
-/// A short run written by hand, with an event of every kind, for golden files.
+/// A short fixed run with an event of every kind, for golden files.
 class Example
 {
 public:

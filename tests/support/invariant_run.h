@@ -14,8 +14,8 @@
 
 namespace lightcone::test {
 
-/// A simulated cluster on a stable network that checks every invariant after every step: the part
-/// that does not depend on the protocol.
+/// A simulated cluster on a stable network that checks every invariant after every step. This is
+/// the protocol-independent base of SimulatedCluster.
 class InvariantRun : private trace::EventSink
 {
 public:
@@ -32,7 +32,7 @@ public:
     InvariantRun(const node::Protocol& protocol, const node::SetupPtr& setup,
                  const sim::Settings& settings);
 
-    /// "agreement: in slot 1 …", or empty.
+    /// Returns the violation, such as "agreement: in slot 1 …", or an empty string.
     [[nodiscard]] const std::string& problem() const { return m_problem; }
     [[nodiscard]] sim::Simulation& world() { return m_world; }
     [[nodiscard]] const sim::Simulation& world() const { return m_world; }
@@ -42,7 +42,7 @@ public:
     void restart(std::uint32_t number) { act(sim::Restart{NodeId(number)}); }
     void heal() { act(sim::HealAll{}); }
 
-    /// Numbers above 100 are clients: 101 is the first.
+    /// Partitions the nodes into groups. Numbers above 100 are clients: 101 is the first.
     void split(const std::vector<std::vector<std::uint32_t>>& groups);
 
     void drop(std::string message, std::uint32_t from = 0, std::uint32_t to = 0);
@@ -50,13 +50,13 @@ public:
 
     void run(Duration duration);
 
-    /// Runs until the condition holds; returns false after two seconds.
+    /// Runs until the condition holds. Returns false if it does not hold after `within`.
     bool until(const std::function<bool()>& holds, Duration within = std::chrono::seconds(2));
 
     /// The result of a client's newest operation, once it has ended.
     [[nodiscard]] std::optional<Outcome> outcome(std::uint32_t client = 1) const;
 
-    /// Waits for the same.
+    /// Runs until the client's newest operation has ended, and returns its result.
     Outcome answered(std::uint32_t client = 1);
 
     /// "n4: becomes leader of term 3" and so on, oldest first.

@@ -20,7 +20,7 @@ namespace lightcone::test {
 using sim::Action;
 using sim::Simulation;
 
-/// An intervention: right after that event, at that time.
+/// An action, and the event and time after which it was applied.
 struct Intervention
 {
     EventId after{};
@@ -29,19 +29,20 @@ struct Intervention
     Action action{};
 };
 
-/// Restores any event of a run: from copies of its world at regular distances and the
-/// interventions, because a simulation is deterministic. A copy shares the worlds.
+/// Restores the simulation at any event of a run. Because a simulation is deterministic, copies at
+/// regular intervals and the list of interventions suffice. Copies of this object share the stored
+/// simulations.
 class Keyframes
 {
 public:
-    /// Begins with a world without interventions since its newest event. Keeps at most `most`
-    /// worlds. Above that, it removes every second one and doubles the distance.
+    /// `begin` must have had no intervention since its newest event. At most `maximum` keyframes
+    /// are kept; beyond that, every second one is removed and the interval doubles.
     explicit Keyframes(Simulation begin, std::uint64_t every = 16384, std::size_t maximum = 256);
 
-    /// Applies an intervention to the run's world and records it.
+    /// Applies an intervention to the run's simulation, and records it.
     Result<void> apply(Simulation&, const Action&, std::string_view text, trace::EventSink*);
 
-    /// Call it after each step (or every few steps).
+    /// Stores a keyframe if one is due. Call this after each step, or every few steps.
     void passed(const Simulation& world)
     {
         if (world.last() >= m_next) {
@@ -49,14 +50,16 @@ public:
         }
     }
 
-    /// The world right after the step or act that made this event; EventId{}: before the first. A
-    /// later event than the run has reached gives the world after the last intervention.
+    /// Returns the simulation right after the step or action that produced this event. EventId{}
+    /// means before the first event. For an event that the run has not reached, returns the
+    /// simulation after the last intervention.
     [[nodiscard]] Simulation at(EventId) const;
 
-    /// The cluster like at(), without messages that the step sent after this event.
+    /// Returns the cluster's state as of at(), without the messages that the step sent after this
+    /// event.
     [[nodiscard]] trace::ClusterState stateAt(EventId) const;
 
-    /// A copy up to that event, for a branch that begins there.
+    /// Returns a copy that ends at this event, for a branch that begins there.
     [[nodiscard]] Keyframes upTo(EventId) const;
 
     [[nodiscard]] const std::vector<Intervention>& interventions() const { return m_interventions; }
@@ -66,7 +69,7 @@ private:
     struct Frame
     {
         std::shared_ptr<const Simulation> world;
-        std::size_t done; ///< the number of interventions before it
+        std::size_t done; ///< the number of interventions before the keyframe
     };
 
     void keep(const Simulation&);

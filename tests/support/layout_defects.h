@@ -23,7 +23,8 @@ inline bool leavesItsBox(const Drawing& drawing, std::size_t place, const Rect& 
     return false;
 }
 
-/// What makes a drawing hard to read: texts that overlap, are cut, tiny, or out of their place.
+/// Returns the defects that make a drawing hard to read: texts that overlap, are truncated, are
+/// tiny, or leave their box.
 inline std::vector<std::string> diagnosticsOf(const Drawing& drawing, const TextMeasure& measure)
 {
     std::vector<std::string> diagnostics;

@@ -11,10 +11,10 @@
 #include <utility>
 #include <vector>
 
-/// Judges the clients' answers in a random run with the linearizability checker.
+/// Checks the clients' responses in a random run with the linearizability checker.
 namespace lightcone::test {
 
-/// The key-value operations; others are ignored.
+/// Returns the history of the key-value operations, and ignores all others.
 inline analysis::history::History keyValueHistory(const History& operations)
 {
     struct Happening
@@ -55,7 +55,8 @@ inline analysis::history::History keyValueHistory(const History& operations)
     return history;
 }
 
-/// For SeedPlan::judge. A search that takes too long reports nothing.
+/// For SeedPlan::checker. Returns a message if the history is not linearizable. A search that
+/// exceeds its step limit reports nothing.
 inline std::optional<std::string> isLinearizable(const sim::Simulation& /*world*/,
                                                  const History& operations)
 {

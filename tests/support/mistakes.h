@@ -13,13 +13,14 @@
 
 namespace lightcone::test {
 
-/// A run that shows a known mistake: returns the invariants' message, empty if there is none.
+/// A test case for an injected bug. `run` returns the message of the violated invariant, or an
+/// empty string if there is none.
 template <class Mistake>
 struct MistakeCase
 {
-    std::string mistake; ///< as its card names it
+    std::string mistake; ///< the bug's name on its card
     std::string (*run)(Mistake);
-    std::string variant{}; ///< distinguishes several runs of one mistake
+    std::string variant{}; ///< distinguishes several runs of one bug
 
     static std::string name(const testing::TestParamInfo<MistakeCase>& each)
     {
@@ -27,7 +28,7 @@ struct MistakeCase
     }
 };
 
-/// The invariant on the mistake's card detects it.
+/// Expects that the invariant named on the bug's card detects the bug.
 template <class Mistake>
 void expectCaught(const node::Protocol& protocol, const MistakeCase<Mistake>& shown)
 {
@@ -44,7 +45,7 @@ void expectCaught(const node::Protocol& protocol, const MistakeCase<Mistake>& sh
     EXPECT_THAT(shown.run(mistake), testing::StartsWith(card->caughtBy + ": "));
 }
 
-/// Every mistake has a card with an existing invariant, and a run that shows it.
+/// Expects that every injected bug has a card that names an existing invariant, and a test case.
 template <class Mistake>
 void expectEveryMistakeShown(const node::Protocol& protocol,
                              const std::vector<MistakeCase<Mistake>>& cases)

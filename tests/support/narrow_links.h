@@ -8,8 +8,8 @@
 
 namespace lightcone::test {
 
-/// Adds narrow links and closing connections to a plan's faults. Values and pieces of snapshots get
-/// so large that they fill the window of a node that catches up.
+/// Adds low-bandwidth links and closed connections to a plan's faults. Values and snapshot chunks
+/// become large enough to fill the catch-up window of a lagging node.
 template <class P>
 SeedPlan onNarrowLinks(SeedPlan plan)
 {

@@ -11,8 +11,8 @@
 
 namespace lightcone::test {
 
-/// A protocol whose runs continue after a violated invariant, and which then lists the violated
-/// ones, so that invariants can be compared with the clients' view of the whole run.
+/// A protocol that records violated invariants instead of stopping the run, so that tests can
+/// compare the invariants with the clients' view of the whole run.
 template <class P>
 class NotingProtocol final : public node::Hosted<P>
 {

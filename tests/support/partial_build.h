@@ -9,12 +9,13 @@
 
 namespace lightcone::testing_support {
 
-/// A build of which only Raft is finished. A process has one catalog, so the test runs again in a
-/// process of its own, with a copy of the engine's library.
+/// Simulates a build in which only Raft's plug-in is finished. A process has only one catalog, so
+/// the test runs again in a child process, with a copy of the engine's library.
 class PartialBuild
 {
 public:
-    /// Returns true in that process. In the first one it waits for it, and expects that it passes.
+    /// Returns true in the child process. In the parent, runs the child, expects it to pass, and
+    /// returns false.
     static bool begin()
     {
         if (std::getenv(variable) != nullptr) {

@@ -25,10 +25,12 @@ struct Rejoin
     const sim::Simulation& now;
     NodeId node;
 
-    /// What a fresh client that asks only `to` is told now; nullptr unless it is done.
+    /// Returns the response that a fresh client gets now if it sends the request only to `to`.
+    /// Returns nullptr unless the request is executed.
     [[nodiscard]] node::PayloadPtr replyOf(NodeId to, const node::PayloadPtr& request) const;
 
-    /// Whether this number in the node's state is above what any node had at the restart.
+    /// Whether this numeric field of the node's state exceeds the value that any node had at the
+    /// restart.
     [[nodiscard]] bool hasPassedAll(std::string_view field) const;
 
     template <class P>
@@ -42,21 +44,24 @@ struct ProgressPlan
 {
     const node::Protocol* protocol = nullptr;
     std::string parameters{}; ///< "nodes=3 preVote=false"
-    std::vector<node::PayloadPtr> requests{}; ///< each is judged by itself
+    std::vector<node::PayloadPtr> requests{}; ///< each request is checked separately
 
-    /// Whether a client with this reply was served. Without it, each that is done counts.
+    /// Whether a client with this reply counts as served. If not set, every executed request
+    /// counts.
     std::function<bool(const node::Payload& reply)> succeeded{};
     std::function<bool(const Rejoin&)> servesAgain{};
 
-    /// The bound of the first check. A request that no node serves can take half of it first.
+    /// The bound of the first check. A request that no node serves can use up half of the bound
+    /// first.
     Duration answeredWithin = std::chrono::seconds(10);
-    Duration servesWithin = std::chrono::seconds(3); ///< the bound of the second
+    Duration servesWithin = std::chrono::seconds(3); ///< the bound of the second check
 
     /// Clocks drift by up to a fifth and are never set, so leases need leaseDriftBound=1.5.
     sim::ChaosSettings chaos{.mostSkew = Duration::zero()};
 };
 
-/// The first problem of these seeds, with the acts of its run. Invariants are checked too.
+/// Returns the first problem in these seeds, with the actions of its run. Invariants are checked
+/// too.
 std::optional<std::string> findStall(const ProgressPlan&, std::uint64_t seeds);
 
 /// Fails the test on a problem. LIGHTCONE_SEEDS and LIGHTCONE_SEED choose the seeds. The longest

@@ -9,7 +9,8 @@
 
 namespace lightcone::test {
 
-/// A node with an empty disk under its protocol's rules for that, driven by hand.
+/// Manually drives a node that rejoins with an empty disk, under its protocol's rules for
+/// rejoining.
 template <class P>
 class Rejoining
 {
@@ -40,7 +41,7 @@ public:
         return disk;
     }
 
-    /// Returns whether the rules let the message in.
+    /// Delivers the message if the rules accept it. Returns true if they do.
     bool offer(std::uint32_t from, const Message& message)
     {
         const auto payload = node::makePayload(Message(message));

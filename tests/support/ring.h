@@ -34,7 +34,7 @@ struct Add
 };
 BOOST_DESCRIBE_STRUCT(Add, (), (amount))
 
-/// Any node answers it from its state.
+/// A read that any node serves from its own state.
 struct Look
 {
     std::string what{};
@@ -69,7 +69,7 @@ struct RingParameters
     std::uint32_t spares = 0;
     Duration hold = std::chrono::milliseconds(2);
     Duration resend = std::chrono::milliseconds(40);
-    bool lazy = false; ///< the known mistake: passes on the token before the number is durable
+    bool lazy = false; ///< the injected bug: passes the token on before the number is durable
 };
 BOOST_DESCRIBE_STRUCT(RingParameters, (), (nodes, spares, hold, resend, lazy))
 

@@ -11,8 +11,8 @@
 /// Samples of long sweeps over lessons or modes. sample.py does the same for scripts.
 namespace lightcone::test {
 
-/// A sample takes one of so many items: with LIGHTCONE_SEEDS=0.25 one of four, and without that
-/// variable all.
+/// Returns n such that a sample takes every n-th item: 4 for LIGHTCONE_SEEDS=0.25, and 1 if the
+/// variable is not set.
 inline std::size_t sampleStride()
 {
     const auto* share = std::getenv("LIGHTCONE_SEEDS");

@@ -30,7 +30,7 @@ struct Operation
     node::Answer answer = node::Answer::Unknown;
     Instant begun{};
     std::optional<Instant> ended{}; ///< empty while it is in progress
-    EventId asked{}; ///< the events that began and ended it; they order events of one instant
+    EventId asked{}; ///< `asked` and `answered` order the operations of one instant
     EventId answered{};
 };
 
@@ -44,7 +44,7 @@ struct SeedPlan
     sim::Settings settings{};
     sim::ChaosSettings chaos{};
 
-    /// The next request of some client. Use the dice, so that it differs by seed.
+    /// Returns the next request of some client. Use the dice, so that the requests differ by seed.
     std::function<node::PayloadPtr(Dice&, std::uint32_t number)> request{};
     Duration interval = std::chrono::milliseconds(30); ///< between two operations of a client
     Duration chaosLasts = std::chrono::seconds(4);
@@ -52,15 +52,17 @@ struct SeedPlan
     /// The time after healing in which each client must complete an operation.
     Duration calm = std::chrono::seconds(6);
 
-    /// Judges the whole run, for example its linearizability. Returns a message if something is
+    /// Checks the whole run, for example for linearizability. Returns a message if something is
     /// wrong.
     std::function<std::optional<std::string>(const sim::Simulation&, const History&)> checker{};
 
-    /// Other parts of the plan that differ by seed: the operator's acts, parameters of the setup.
+    /// Varies other parts of the plan by seed, such as the operator's actions and the setup's
+    /// parameters.
     std::function<void(SeedPlan&, Dice&)> vary{};
     std::function<std::optional<sim::Action>(const sim::Simulation&, Dice&)> extraAct{};
 
-    /// The number of clients without a load, the last ones, which extraAct uses.
+    /// The number of clients that send no load and are reserved for extraAct. They are the last
+    /// clients.
     std::uint32_t operators = 0;
     Duration extraGap = std::chrono::milliseconds(700);
 };
@@ -69,7 +71,7 @@ struct SeedOutcome
 {
     std::optional<std::string> problem{};
     std::uint64_t events = 0;
-    std::vector<std::string> acts{}; ///< the acts, as lines of a scenario
+    std::vector<std::string> acts{}; ///< the actions, as scenario lines
     History history{};
 };
 
@@ -289,8 +291,8 @@ inline std::string replayCommand(std::uint64_t seed)
                        test->name());
 }
 
-/// Runs seeds first … first + count - 1, or only LIGHTCONE_SEED, and fails at the first problem,
-/// with the command to replay it and the acts.
+/// Runs the seeds first … first + count - 1, or only LIGHTCONE_SEED. Fails at the first problem,
+/// and prints the run's actions and the command that replays it.
 inline void runSeeds(const SeedPlan& plan, std::uint64_t count, std::uint64_t first = 1)
 {
     auto last = first + scaledSeeds(count) - 1;

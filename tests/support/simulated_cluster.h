@@ -22,7 +22,7 @@ public:
         return node::machineOf<P>(*world().sights()[number - 1].node);
     }
 
-    /// A client sends a request, only to that node if one is given.
+    /// Sends a client's request. If `only` is not 0, the client tries only that node.
     void ask(Request request, std::uint32_t only = 0, std::uint32_t client = 1)
     {
         act(sim::Request{clientId(client), node::makePayload<Request>(std::move(request)),

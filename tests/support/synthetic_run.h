@@ -101,7 +101,7 @@ struct Plan
     std::uint32_t clients = 2;
     double loss = 0.03;
     double duplicates = 0.02;
-    double faults = 0.002; ///< chance of an intervention at each turn
+    double faults = 0.002; ///< the probability of a fault at each turn
     std::size_t longestLog = 40;
 };
 

@@ -8,7 +8,7 @@
 
 namespace lightcone::trace {
 
-/// Field by field, payloads by name and bytes.
+/// Compares the events field by field, and their payloads by name and bytes.
 inline void expectSameEvents(const Trace& found, const Trace& expected, std::uint64_t count)
 {
     ASSERT_EQ(found.size(), count);

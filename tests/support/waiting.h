@@ -5,12 +5,11 @@
 
 namespace lightcone::test {
 
-/// How long a test waits for something that must happen. It ends a test that hangs, and is no
-/// measure of speed.
+/// How long a test waits for something that must happen. The limit ends a test that hangs, and is
+/// not a measure of speed.
 inline constexpr std::chrono::milliseconds longestWait = std::chrono::minutes(2);
 
-/// Asks until the condition holds, and leaves the processor to others in between. Returns false
-/// after `longestWait`.
+/// Polls until the condition holds, and sleeps in between. Returns false after `longestWait`.
 template <class Condition>
 bool comesTrue(Condition condition)
 {

@@ -14,23 +14,23 @@
 
 namespace lightcone::test {
 
-/// The nodes of a plan driven by hand, with one invariant that sees each step. Tests use it to
-/// violate invariants, with messages and effects that no correct node would have. Disks are fast:
-/// the writes of a step are durable at its end.
+/// Drives the nodes of a setup manually, with one invariant that sees each step. Tests use the
+/// class to violate invariants, with messages and effects that no correct node would produce. The
+/// writes of a step are durable at the end of the step.
 class WatchedNodes
 {
 public:
     WatchedNodes(const node::Protocol& protocol, const node::SetupPtr& setup,
                  std::string_view invariant);
 
-    /// Starts again with that invariant.
+    /// Replaces the invariant with a fresh instance of the named one.
     void lookAnew(std::string_view invariant);
 
-    /// The first boot; later calls are a crash and a restart.
+    /// Boots the node. Each later call simulates a crash and a restart.
     void start(std::uint32_t number);
     void wait(Duration duration) { m_now += duration; }
 
-    /// A step without changes, to which these effects are added.
+    /// Executes a step that changes no state and has these effects.
     void claim(std::uint32_t number, node::Effects effects);
 
     /// Sets the node's state.
@@ -39,7 +39,7 @@ public:
     /// Erases the disk of a node.
     void wipe(std::uint32_t number);
 
-    /// Later writes do not reach the disk.
+    /// While the disks are detached, writes do not reach them.
     void detachDisks(bool detached) { m_detached = detached; }
 
     /// The invariant's first message, or empty.
@@ -70,7 +70,7 @@ private:
     bool m_detached = false;
 };
 
-/// The same with the protocol's own types.
+/// WatchedNodes with the protocol's own types.
 template <class P>
 class Watched : public WatchedNodes
 {

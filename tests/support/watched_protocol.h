@@ -10,7 +10,7 @@
 
 namespace lightcone::test {
 
-/// A protocol with other invariants than its own.
+/// Wraps a protocol, and replaces its invariants.
 class WatchedProtocol final : public node::Protocol
 {
 public:
@@ -83,8 +83,8 @@ private:
     Make m_make;
 };
 
-/// An invariant that sees every step twice. If it does not need the whole run, it also starts again
-/// at regular distances, like an observer that joins late.
+/// Wraps an invariant, and shows it every step twice. An invariant that does not need the whole run
+/// is also recreated at regular intervals, like an observer that joins late.
 class LateObserver final : public node::Invariant
 {
 public:

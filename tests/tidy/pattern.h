@@ -7,7 +7,7 @@ struct pcre2_real_code_8;
 
 namespace lightcone::tidy {
 
-/// A regular expression in the syntax of PCRE2. std::regex needs minutes for all sources.
+/// A regular expression in the syntax of PCRE2. std::regex would take minutes to scan all sources.
 class Pattern
 {
 public:

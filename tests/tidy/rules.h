@@ -15,23 +15,23 @@ struct Finding
     std::string sentence;
 };
 
-/// Includes point to a lower layer, or stay in their module.
+/// Checks that includes point to a lower layer, or stay in their module.
 std::vector<Finding> checkLayers(const Source& source);
 
-/// Protocols and the simulation must not use anything that differs between machines.
+/// Checks that protocols and the simulation use nothing that differs between machines.
 std::vector<Finding> checkDeterminism(const Source& source);
 
-/// Views and pictures ask capabilities and the model. They test no origin of a run, parse no acts
-/// or parameters, and count no requests.
+/// Checks that views and drawings rely on capabilities and the model. They must not test a run's
+/// origin, parse actions or parameters, or count requests.
 std::vector<Finding> checkSourceNeutrality(const Source& source);
 
-/// Only the listed readers search a text for words, compare it with words, or match it with them.
+/// Checks that only the listed readers search a text for words, or compare or match it with words.
 std::vector<Finding> checkOwnSentences(const Source& source);
 
-/// Length, include guard, namespace, unfinished work.
+/// Checks the file's length, include guard and namespace, and looks for unfinished work.
 std::vector<Finding> checkShape(const Source& source);
 
-/// All of these checks.
+/// Runs all checks above.
 std::vector<Finding> checkAll(const Source& source);
 
 } // namespace lightcone::tidy

@@ -23,7 +23,7 @@ bool waitUntil(Done done)
     return done() || test::comesTrue(isDoneAfterEvents);
 }
 
-/// Opens a scenario and runs it to its end, until everything is judged.
+/// Opens a scenario, runs it to its end, and waits until the run is fully checked.
 inline void perform(common::run::RunView& run, const std::string& scenario)
 {
     auto opened = session::openScenario(scenario + "\nstop\n");
@@ -36,7 +36,7 @@ inline void perform(common::run::RunView& run, const std::string& scenario)
     ASSERT_TRUE(waitUntil([&] { return run.isFullyChecked(); }));
 }
 
-/// A deposed Raft leader answers a read from its own memory: not linearizable.
+/// A deposed Raft leader serves a read from its own memory, which is not linearizable.
 inline const std::string staleRead = R"(
 cluster raft nodes=5 seed=9 clients=2 clientTimeout=200ms clientPatience=400ms checkQuorum=false mistake=readsFromDeposedLeader
 run 10ms

@@ -57,8 +57,8 @@ protected:
         return text.str();
     }
 
-    /// Runs the program with these arguments, quoted as in a shell. lead: what stands before it
-    /// there.
+    /// Runs the program with these arguments, quoted as in a shell. `lead` is put before the
+    /// program's path in the shell command.
     Outcome cli(const std::string& words, const std::string& lead = {}) const
     {
         const auto command =
@@ -67,7 +67,7 @@ protected:
         return {WIFEXITED(status) ? WEXITSTATUS(status) : -1, read("out"), read("err")};
     }
 
-    /// The verbs that --help lists.
+    /// Returns the subcommands that --help lists.
     std::vector<std::string> verbNames() const
     {
         std::vector<std::string> names;
@@ -80,7 +80,7 @@ protected:
         return names;
     }
 
-    /// One sentence on stderr, nothing else, status 2.
+    /// Expects exit status 2, and one line on stderr that contains `part`.
     void expectComplaint(const std::string& words, const std::string& part) const
     {
         const auto outcome = cli(words);

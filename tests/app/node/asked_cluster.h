@@ -15,10 +15,11 @@
 #include <string>
 #include <string_view>
 
-/// Real processes, and clients that keep trying while processes are killed.
+/// A cluster of real processes, with clients that retry while processes are killed.
 namespace lightcone::test {
 
-/// A connected client; nullptr if it was rejected, which can happen while nodes start.
+/// Connects a client, and retries if it is rejected, which can happen while nodes start. Returns
+/// nullptr if no attempt succeeds in time.
 inline std::unique_ptr<real::cluster::ClusterClient> letIn(boost::asio::io_context& io,
                                                            const real::cluster::ClientPlan& plan)
 {
@@ -47,13 +48,13 @@ public:
         cluster.startAll();
     }
 
-    /// Whether the cluster accepts clients.
+    /// Connects the client. Returns false if the cluster does not accept it.
     bool open()
     {
         real::cluster::ClientPlan plan;
         plan.addresses = cluster.addresses;
         plan.findProtocol = [](std::string_view id) { return node::findProtocol(id); };
-        plan.settings.patience = std::chrono::seconds(60); // so that all requests are answered
+        plan.settings.patience = std::chrono::seconds(60); // so that no request times out
         plan.settings.timeout = std::chrono::milliseconds(400);
         plan.settings.mostBackOff = std::chrono::milliseconds(40);
         client = letIn(io, plan);
@@ -67,7 +68,8 @@ public:
         return protocol.payload(node::PayloadRole::Request, *value).value();
     }
 
-    /// The answer; nothing if there is none or the request was refused.
+    /// Sends a request and returns the response, or nullopt if the request timed out or was
+    /// refused.
     std::optional<describe::Value> answerTo(const std::string& text)
     {
         const auto answer = std::make_shared<std::optional<real::cluster::OperationResult>>();

@@ -9,7 +9,8 @@
 
 namespace lightcone::node_program {
 
-/// Real processes in a folder `demo`, and an operator who types what the manual says.
+/// A fixture with real processes in a folder `demo`, which executes the manual's commands as an
+/// operator would.
 class BadDay : public NodeProgramTest
 {
 protected:
@@ -20,7 +21,7 @@ protected:
         std::filesystem::create_directory_symlink(nodes->path("cluster"), at("demo"));
     }
 
-    /// A cluster with x = 1 on all members.
+    /// Starts a cluster, and waits until all members have x = 1.
     void beginWithData(const std::string& options)
     {
         begin(options);
@@ -68,7 +69,7 @@ protected:
     }
     void untilHealthy() { untilStatus("is healthy"); }
 
-    /// Until n1 to n3 have no lag.
+    /// Waits until n1 to n3 have no lag.
     void untilLevel() { untilStatus(R"((\n  n\d +\w+ +\d+ +[1-9]\d* +0 [^\n]*){3})"); }
 
     /// Types the commands of a section of the manual, and returns their output.
@@ -118,7 +119,7 @@ protected:
         }
     }
 
-    /// Takes a copy of the node's directory; the node then runs again.
+    /// Kills the node, copies its data directory, and restarts the node.
     void backUp(std::uint32_t node)
     {
         nodes->kill(node);

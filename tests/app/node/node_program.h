@@ -45,7 +45,7 @@ protected:
         return {status && WIFEXITED(*status) ? WEXITSTATUS(*status) : -1, process.output()};
     }
 
-    /// One sentence, nothing else, status 2.
+    /// Expects exit status 2, and one line of output that contains `part`.
     void expectComplaint(const std::vector<std::string>& words, const std::string& part)
     {
         const auto outcome = run(words);

@@ -29,7 +29,7 @@ inline std::string contentsOf(const std::filesystem::path& path)
     return text.str();
 }
 
-/// A child process that writes its output to a file. It ends with the test.
+/// A child process that writes its output to a file. The process is killed when the test ends.
 class Process
 {
 public:
@@ -77,7 +77,7 @@ public:
         ::kill(m_id, signal);
     }
 
-    /// The status from waitpid(); nothing if it still runs.
+    /// Returns the status from waitpid(), or nullopt if the process is still running.
     std::optional<int> poll()
     {
         int status = 0;
@@ -87,7 +87,7 @@ public:
         return m_status;
     }
 
-    /// The same, but waits for the end up to the deadline.
+    /// Like poll(), but waits until the process exits or the deadline passes.
     std::optional<int> wait(std::chrono::milliseconds deadline = std::chrono::seconds(30))
     {
         const auto end = std::chrono::steady_clock::now() + deadline;

@@ -32,8 +32,8 @@ using node_program::testing::Process;
 class RealCluster
 {
 public:
-    /// count: 0 if the options set the number of nodes; `sizes` sets it if the parameter is not
-    /// called nodes.
+    /// `count` is 0 if `options` set the number of nodes. `sizes` sets the number if the protocol's
+    /// parameter is not called `nodes`.
     explicit RealCluster(std::uint32_t count, const std::string& options = "--no-tls",
                          const std::string& sizes = {})
         : m_ports(real::cluster::PortRange::reserve(static_cast<int>(count) + maxOthers).value())
@@ -80,21 +80,21 @@ public:
 
     [[nodiscard]] Process& node(std::uint32_t number) { return *m_processes.at(number); }
 
-    /// Whether the node is ready. Before that, it may miss messages.
+    /// Whether the node is ready to serve. Until then, it may miss messages.
     [[nodiscard]] bool serves(std::uint32_t number) const
     {
         const auto text = m_processes.at(number)->output();
         return text.find(" serving ", m_textBefore.at(number)) != std::string::npos;
     }
 
-    /// Like a power switch: returns when the process is gone.
+    /// Kills the node with SIGKILL, and returns when the process has exited.
     void kill(std::uint32_t number)
     {
         node(number).send(SIGKILL);
         node(number).wait();
     }
 
-    /// The output of all nodes, for a failed test.
+    /// Returns the end of each node's output, for the message of a failed test.
     [[nodiscard]] std::string shownText() const
     {
         std::string all;
@@ -110,7 +110,7 @@ public:
     std::vector<real::cluster::Address> addresses; ///< peer ports
     std::vector<real::cluster::Address> controls;
 
-    /// "n1", or the protocol's name for it.
+    /// Returns "n1", or the protocol's name for the node.
     [[nodiscard]] std::string nameOf(std::uint32_t node) const { return m_names.at(node - 1); }
 
 private:
@@ -119,12 +119,13 @@ private:
 
     real::cluster::PortRange m_ports;
     real::cluster::testing::TemporaryDirectory m_directory;
-    std::vector<std::string> m_names; ///< of the members, by number
+    std::vector<std::string> m_names; ///< the members' names, in node order
     std::map<std::uint32_t, std::unique_ptr<Process>> m_processes;
-    std::map<std::uint32_t, std::size_t> m_textBefore; ///< in earlier runs of the process
+    std::map<std::uint32_t, std::size_t> m_textBefore; ///< output size of the node's earlier runs
 };
 
-/// Injects a fault through a node's control port. Returns an empty text, or why it was rejected.
+/// Injects a fault through a node's control port. Returns an empty text on success, or else the
+/// reason for the rejection.
 inline std::string injectFault(boost::asio::io_context& io, const real::cluster::Address& control,
                                const std::string& token, const real::cluster::Fault& what,
                                const std::string& line)

@@ -129,7 +129,7 @@ constexpr auto facets(Tag<Append>)
 
 using Message = std::variant<RequestVote, Vote, Append>;
 
-/// With private members, every kind of field, and nesting.
+/// A type with private members, every kind of field, and nesting.
 class Everything
 {
 public:

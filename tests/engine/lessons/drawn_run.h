@@ -32,7 +32,7 @@ struct DrawnRun
 
     [[nodiscard]] std::vector<std::string> texts() const { return allTexts(board().drawing); }
 
-    /// The labels of all messages that say no.
+    /// Returns the labels of all messages that are refusals.
     [[nodiscard]] std::set<std::string> refusals() const
     {
         std::set<std::string> labels;
@@ -62,7 +62,8 @@ inline const DrawingItem& itemSaying(const Drawing& drawing, std::string_view me
     throw std::invalid_argument("the drawing does not say " + std::string(message));
 }
 
-/// The texts that stand level with the first one that says this, from left to right.
+/// Returns the texts at the same height as the first text that equals `message`, from left to
+/// right.
 inline std::vector<std::string> textsLevelWith(const Drawing& drawing, std::string_view message)
 {
     const double y = std::get<TextItem>(itemSaying(drawing, message).shape).at.y;

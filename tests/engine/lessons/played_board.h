@@ -6,7 +6,7 @@
 
 namespace lightcone::render {
 
-/// The board at the end of a scenario, as large as on a laptop.
+/// The board at the end of a scenario, at its size on a laptop screen.
 class PlayedBoard
 {
 public:
@@ -41,8 +41,8 @@ public:
 
     [[nodiscard]] std::vector<std::string> texts() const { return allTexts(board().drawing); }
 
-    /// A node's cells, in the order of drawing. Dashed ones stand in brackets, and struck ones
-    /// behind a minus.
+    /// Returns a node's cells in drawing order. A dashed cell is written as "(x)", and a
+    /// struck-through cell as "-x".
     [[nodiscard]] std::vector<std::string> cellsOf(const std::string& node) const
     {
         std::vector<std::string> cells;
@@ -72,8 +72,8 @@ public:
             }));
     }
 
-    /// "Write CommitRecord": the event that a click on a node's cell leads to. For an arrival it
-    /// names the message.
+    /// Returns the event that a click on a node's cell leads to, such as "Write CommitRecord". For
+    /// a delivery, the text names the message.
     [[nodiscard]] std::string writerOf(const std::string& node, const std::string& cell) const
     {
         const auto drawn = board();
@@ -92,7 +92,8 @@ public:
         return "no such cell";
     }
 
-    /// Lets each meaning name each other meaning's path, as a hostile file may.
+    /// Draws the board with the card's fields pointing at each other's paths, as a malicious file
+    /// could make them.
     void drawWithMixedUpCards()
     {
         auto& fields = about.card.pictures.boards.at(0).fields;

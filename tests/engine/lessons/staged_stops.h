@@ -6,7 +6,7 @@
 
 namespace lightcone::render {
 
-/// A shipped lesson as its stage lines show it, at any event.
+/// Draws a shipped lesson at any event, as its `stage` lines define.
 class StagedLesson
 {
 public:
@@ -33,8 +33,8 @@ public:
         return words.withStaging(director.stagingAt(event));
     }
 
-    /// The nodes, the board and the gauges; then the timeline, if it is shown. Events must not
-    /// decrease.
+    /// Returns the drawing of the nodes, the board and the gauges, followed by the timeline's if it
+    /// is shown. `event` must not decrease between calls.
     [[nodiscard]] std::vector<Drawing> picturesAt(EventId event, const Screen& screen,
                                                   const lessons::ScheduledText* text = nullptr)
     {

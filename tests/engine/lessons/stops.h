@@ -12,7 +12,7 @@
 /// The pictures at the stops of a shipped lesson, as the window lays them out.
 namespace lightcone::render {
 
-/// The room that a window gives to the stage and to the timeline of a lesson.
+/// The size that a window gives to a lesson's stage and timeline.
 struct Screen
 {
     const char* name;
@@ -50,7 +50,7 @@ public:
     [[nodiscard]] const trace::Trace& trace() const { return *m_recording.trace; }
     [[nodiscard]] const session::Recording& recording() const { return m_recording; }
 
-    /// The first stop whose text contains these words.
+    /// Returns the first stop whose text contains `part`.
     [[nodiscard]] std::size_t saying(std::string_view part) const
     {
         for (std::size_t stop = 0; stop < size(); ++stop) {

@@ -27,7 +27,8 @@ inline trace::NodeState nodeState(std::uint32_t number, Role role, std::uint64_t
     return node;
 }
 
-/// Five nodes as they stand after their leader crashed: one asks for votes, two links are cut.
+/// Returns the state of five nodes after their leader has crashed: one node asks for votes, and two
+/// links are cut.
 inline trace::ClusterState cluster(std::uint32_t nodes = 5)
 {
     using namespace std::chrono_literals;

@@ -8,7 +8,7 @@
 
 namespace lightcone::render {
 
-/// A scenario's run, and its pictures at the end, in the room that a window of 1280×800 has.
+/// A scenario's run, and its drawings at the end, at their size in a window of 1280×800.
 struct FreeRun
 {
     explicit FreeRun(const std::string& text)

@@ -176,8 +176,9 @@ private:
     Instant m_now{};
 };
 
-/// A leader replicates in rounds. From time to time it crashes and another takes over, messages are
-/// lost, and a client sends a request. Has at least `events` events.
+/// Returns a trace with at least `events` events, in which a leader replicates in rounds. From time
+/// to time the leader crashes and another node takes over, messages are lost, and a client sends a
+/// request.
 inline std::shared_ptr<trace::Trace> longRun(std::uint32_t nodes, std::uint64_t events)
 {
     using namespace std::chrono_literals;

@@ -12,7 +12,7 @@ inline Instant instantAtMs(std::int64_t milliseconds)
     return Instant(std::chrono::milliseconds(milliseconds));
 }
 
-/// What `lightcone-cli run` does with a text.
+/// Runs a scenario's text as `lightcone-cli run` does.
 inline Recording commandLineRun(const std::string& text)
 {
     return recordScenario(preparePlan(scenario::parser::parseScenario(text).value()).value())
@@ -46,7 +46,8 @@ struct EditedSession : Watched
         rest();
     }
 
-    /// Expects the same events of the preview, of the new branch, and of its saved text.
+    /// Applies the edit, and expects that the preview, the new branch and the branch's saved text
+    /// all have the same events.
     Result<EditedRun> edit(const FaultEdit& edit, bool amends = false)
     {
         const auto base = editor();

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-/// Scenarios of the token ring, for the tests of this room.
+/// Prepares a scenario of the token ring, for the tests of this module.
 namespace lightcone::session {
 
 inline Result<scenario::parser::PlanPtr>

@@ -13,8 +13,9 @@
 #include <utility>
 #include <vector>
 
-/// The token ring with an invariant that records the steps that it sees. It fails if it sees a step
-/// twice and, when the first node gets a certain request, if it missed one.
+/// An invariant for the token ring that records the steps that it sees. It reports a violation if
+/// it sees a step twice. After a request that adds `reportingAmount`, it reports all steps so far,
+/// so that tests can detect a missed one.
 namespace lightcone::session {
 
 class KeepsSteps final : public node::Invariant
@@ -61,7 +62,7 @@ public:
         return text;
     }
 
-    /// The invariant's message after it has seen each step up to that one.
+    /// Returns the message that the invariant reports if it has seen every step up to `last`.
     static std::string all(const trace::Trace& trace, EventId last)
     {
         std::vector<std::uint64_t> steps;

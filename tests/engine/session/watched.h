@@ -17,7 +17,7 @@ namespace lightcone::session {
 
 constexpr Pace unbounded{Pace::Kind::Unbounded, 1};
 
-/// A session, with waits for changes in its snapshot, like a window.
+/// Wraps a session, and waits for changes in its snapshot as a window would.
 struct Watched
 {
     explicit Watched(const std::string& text)
@@ -41,7 +41,8 @@ struct Watched
         return session->snapshot();
     }
 
-    /// After all requests are executed and the run has stopped.
+    /// Waits until all queued commands are executed and the run has stopped, and returns the
+    /// snapshot.
     Snapshot rest()
     {
         const auto name = "rest " + std::to_string(++m_rests);
@@ -64,7 +65,7 @@ struct Watched
         return found.get();
     }
 
-    /// At the end of the current branch.
+    /// Executes a scenario line at the end of the current branch.
     Result<void> act(const std::string& line)
     {
         const auto snapshot = session->snapshot();

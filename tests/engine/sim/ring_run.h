@@ -43,7 +43,7 @@ struct RingRun
     {
     }
 
-    /// An error of the act fails the test.
+    /// Applies the action, and returns its first event. An error fails the test.
     EventId act(const Action& action)
     {
         const auto before = world.last();

@@ -10,7 +10,8 @@
 
 namespace lightcone::web {
 
-/// Uses a playable page as its script does, and keeps what the frames have shown.
+/// Drives a playable page as the page's script does, and keeps the content that the frames have
+/// shown.
 class Reader
 {
 public:
@@ -22,7 +23,7 @@ public:
         send(fmt::format("size {}", size));
     }
 
-    /// Also lets the work that follows end, unless the run plays.
+    /// Sends an input, and lets the resulting work finish, unless the run is playing.
     void send(std::string_view input)
     {
         m_player.handleInput(input);
@@ -49,7 +50,7 @@ public:
         }
     }
 
-    /// The texts of a part, or of all parts, one a line.
+    /// Returns the texts of one part, or of all parts, one per line.
     [[nodiscard]] std::string texts(std::string_view part = {}) const
     {
         std::string all;
@@ -61,7 +62,7 @@ public:
         return all;
     }
 
-    /// What all enabled controls would send.
+    /// Returns the inputs that the enabled controls would send.
     [[nodiscard]] std::vector<std::string> inputs() const
     {
         std::vector<std::string> all;
@@ -103,7 +104,7 @@ public:
         return std::string(pictures.at(picture).at("label").as_string());
     }
 
-    /// Where a picture has that text, as the words of an input.
+    /// Returns the position of a text in a picture, as the "x y" of an input.
     [[nodiscard]] std::string placeOf(std::string_view text, std::size_t picture = 0) const
     {
         const auto& place = pictures.at(picture).at("place");

@@ -25,7 +25,7 @@ inline ExportSource runOf(const std::string& text)
             .value());
 }
 
-/// A text, a question, its answer, a text and the closing.
+/// A lesson with a text, a question, its answer, another text and the closing.
 inline ExportSource quiz()
 {
     return sourceFor(
@@ -41,7 +41,7 @@ inline std::vector<std::string> textsOf(const Storyboard& storyboard)
     return texts;
 }
 
-/// All texts of a drawing, with a blank after each.
+/// Returns all texts of a drawing, each followed by a space.
 inline std::string wordsOf(const render::Drawing& drawing)
 {
     std::string words;

@@ -10,11 +10,11 @@
 
 namespace lightcone::testing_support {
 
-/// A session without an engine: a small fixed run of three nodes, two of which communicate, and a
-/// list of the calls. Everything happens at once, on the caller's thread.
+/// A session without an engine. It has a small fixed run of three nodes, two of which communicate,
+/// and it logs all calls. Everything happens at once, on the caller's thread.
 ///
-/// Its eighteen events: n1 begins an election, n2 grants its vote, the message to n3 is lost, n1
-/// becomes leader, a client's put is answered, n3 crashes.
+/// The run has eighteen events: n1 begins an election, n2 grants its vote, the message to n3 is
+/// lost, n1 becomes leader, a client's put succeeds, and n3 crashes.
 class FakeSession final : public session::Session
 {
 public:
@@ -51,12 +51,12 @@ public:
     void change(const std::function<void(session::Snapshot&)>& how);
 
     std::vector<std::string> log; ///< "act crash n3 @18", "play", "fork @4 what if"
-    std::map<std::string, std::string> refused; ///< by line: the answer of whyNot
+    std::map<std::string, std::string> refused; ///< what whyNot() returns for each line
     std::string syntaxError; ///< if not empty, act() and runUntil() fail with it
     std::string scenario = "cluster pair nodes=3 seed=42\n"; ///< what toScenarioText() returns
     bool undoable = false;
     bool redoable = false;
-    session::BranchId hold{}; ///< requests for states of that branch are never answered
+    session::BranchId hold{}; ///< state requests for this branch never complete
 
 private:
     void keepTrace(std::shared_ptr<trace::Trace> trace, std::string name, session::BranchId parent,
@@ -64,7 +64,7 @@ private:
 
     std::map<std::uint32_t, std::shared_ptr<trace::Trace>> m_traces;
     session::Snapshot m_snapshot;
-    std::uint64_t m_commands = 0; ///< that take time: they are done with the next change()
+    std::uint64_t m_commands = 0; ///< slow commands, which complete with the next change()
 };
 
 } // namespace lightcone::testing_support

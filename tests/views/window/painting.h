@@ -19,7 +19,8 @@
 
 namespace lightcone::window {
 
-/// Paints all windows at once, with the panels that are closed or behind a tab.
+/// Paints all windows immediately, including the panels up to PanelId::InFlight that are closed or
+/// behind a tab.
 inline void paintEverything()
 {
     for (auto* window : QApplication::topLevelWidgets()) {
@@ -39,8 +40,8 @@ inline void paintEverything()
 }
 
 /// Calls a function between any two receivers of each signal of the run and its cursor. Qt may
-/// paint there: QProgressBar::setValue() does. It replaces the window, whose views must connect
-/// after this object has.
+/// paint at those points, as QProgressBar::setValue() does. The constructor recreates the window,
+/// because the views must connect after this object.
 class BetweenNotifications
 {
 public:
@@ -60,7 +61,7 @@ public:
         EXPECT_TRUE(QTest::qWaitFor([&] { return old.isNull(); }, test::longestWait.count()));
     }
 
-    /// How many places there are, in all signals together.
+    /// Returns the number of points at which the function is called, over all signals.
     [[nodiscard]] int gaps() const { return m_gaps; }
 
 private:
@@ -92,7 +93,8 @@ private:
     bool m_connects = false;
 };
 
-/// Sends one part of a drag with the left button. Like a real one, it passes on to the parents.
+/// Sends one mouse event of a drag with the left button. Like a real event, it propagates to the
+/// parents.
 inline void sendMouse(QWidget& target, QEvent::Type type, QPoint at)
 {
     QMouseEvent event(type, at, target.mapToGlobal(at),

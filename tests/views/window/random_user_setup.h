@@ -28,13 +28,14 @@ namespace lightcone::window {
 constexpr std::uint64_t longRun = 10'000;
 constexpr std::uint64_t hugeRun = 1'000'000;
 constexpr std::chrono::milliseconds longestStep(100);
-/// Another language builds the whole window again, however long the run is.
+/// The limit for a change of language, which rebuilds the whole window, however long the run is.
 constexpr std::chrono::milliseconds longestNewWindow(500);
 
 constexpr std::array stripKeys{Qt::Key_N,      Qt::Key_Down,   Qt::Key_Left,  Qt::Key_Right,
                                Qt::Key_Return, Qt::Key_Delete, Qt::Key_Escape};
 
-/// A comparison or an experiment hides the run, and disables most commands until it is left.
+/// Presses Esc to leave a comparison or an experiment, which hides the run and disables most
+/// commands.
 inline void leavePage(QWidget& window)
 {
     if (auto* focused = window.focusWidget()) {
@@ -42,7 +43,8 @@ inline void leavePage(QWidget& window)
     }
 }
 
-/// A chooser stays open while its answer does not exist, so the user also cancels.
+/// Chooses a path in a file dialog. The dialog stays open if the path does not exist, so the random
+/// user sometimes cancels.
 inline void answerChooser(QFileDialog& chooser, Dice& dice, const QDir& folder)
 {
     if (dice.chance(0.2)) {

@@ -64,7 +64,7 @@ protected:
     [[nodiscard]] common::run::RunView& run() const { return desktop->runView(); }
     [[nodiscard]] FileCommands& files() const { return *window().findChild<FileCommands*>(); }
 
-    /// The palette counts as a popup.
+    /// Returns the open popup, if any. The command palette counts as a popup.
     [[nodiscard]] QWidget* openPopup() const
     {
         auto* palette = window().findChild<CommandPalette*>();

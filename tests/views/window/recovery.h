@@ -21,7 +21,7 @@ using namespace std::chrono_literals;
 using testing::HasSubstr;
 using testing_support::waitUntil;
 
-/// Set in the process that a test kills: the folder of that test.
+/// The environment variable that passes a test's folder to the process that the test kills.
 constexpr const char* victimVariable = "LIGHTCONE_TEST_VICTIM";
 
 /// The whole program, with a user who answers its dialogs.
@@ -49,7 +49,7 @@ protected:
         QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates));
     }
 
-    /// Answers the next modal dialog. One that no test expects is a failure.
+    /// Answers the next modal dialog. An unexpected dialog fails the test.
     template <class Dialog, class Answer>
     void expectDialog(Answer answer)
     {
@@ -101,8 +101,8 @@ protected:
         return dialog.findChild<QLabel*>("detail")->text().toStdString();
     }
 
-    /// Starts the program, and waits until its offer is answered. The one before it ends without
-    /// closing its window.
+    /// Starts the program, and waits until its recovery dialog is answered. The previous instance
+    /// ends without closing its window.
     void start(const QString& file = {})
     {
         desktop.reset();
@@ -114,7 +114,7 @@ protected:
         QCoreApplication::processEvents();
     }
 
-    /// Leaves a copy of a run with one act.
+    /// Simulates a crash that leaves an unsaved copy of a run with one action.
     void crashWithWork(const QString& name = "own.scenario")
     {
         start(write(name, "cluster raft nodes=3\n"));
@@ -162,7 +162,7 @@ protected:
                                                                : std::string();
     }
 
-    /// The scenarios of all copies.
+    /// Returns the paths of the scenarios of all unsaved copies.
     [[nodiscard]] QStringList copies() const
     {
         QStringList found;
@@ -210,7 +210,8 @@ private:
             dialog->reject();
             return;
         }
-        // Not from this timer, which must answer the dialogs that the answer opens.
+        // Answer outside this timer's slot, because the timer must also answer the dialogs that the
+        // answer opens.
         QTimer::singleShot(0, dialog, [dialog, answer = m_answers.front()] { answer(*dialog); });
         m_answers.pop_front();
     }

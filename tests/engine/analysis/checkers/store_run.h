@@ -20,7 +20,7 @@ struct StoreRunParameters
 };
 BOOST_DESCRIBE_STRUCT(StoreRunParameters, (), (nodes, logs))
 
-/// The trace of one client of a store.
+/// Builds the trace of one client of a key-value store.
 class StoreRun
 {
 public:

@@ -9,7 +9,7 @@
 #include <memory>
 #include <string>
 
-/// Traces written event by event, so that tests know their numbers.
+/// Traces that are built event by event, so that tests know the exact metrics.
 namespace lightcone::analysis::metrics {
 
 using namespace std::chrono_literals;
@@ -75,7 +75,7 @@ public:
         return record(std::move(made));
     }
 
-    /// An operation with a known start and end, and nothing else.
+    /// Records only the request and the reply of an operation, at the given times.
     void operation(Duration from, Duration to, std::uint32_t sequence,
                    node::Answer answer = node::Answer::Done)
     {

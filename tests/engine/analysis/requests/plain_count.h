@@ -8,18 +8,18 @@
 #include <string>
 #include <vector>
 
-/// What clients saw, counted straight from the events. It shares no code with the analysis, and
-/// does not read the protocols' cards.
+/// A reference implementation that derives the clients' outcomes directly from the events. It
+/// shares no code with the analysis, and does not read the protocols' cards.
 namespace lightcone::test {
 
 using namespace std::chrono_literals;
 
-/// A request.
+/// One client request and its outcome.
 struct Asked
 {
     static constexpr std::uint64_t never = UINT64_MAX;
 
-    // Numbers of events.
+    // Event numbers.
     std::uint64_t first = never;
     std::uint64_t begin = never;
     std::uint64_t end = never;
@@ -27,17 +27,19 @@ struct Asked
     Instant wanted{};
     Instant begun{};
     Instant tried{};
-    Instant ended{}; ///< or the end of the run
-    Instant firstFault = Instant::max(); ///< of the run
+    Instant ended{}; ///< the end of the run if the request is pending
+    Instant firstFault = Instant::max(); ///< the time of the run's first fault
     std::uint32_t tries = 0;
     std::string_view outcome = "underWay";
     std::string type{};
     std::string key{};
     std::string value{}; ///< written or read; empty: absent
-    std::string result{}; ///< of the key-value store
+    std::string result{}; ///< the key-value store's outcome, such as "found"
     bool isStale = false;
-    bool spansRecovery = false; ///< its last try does, and no fault has followed
-    bool hasSiblings = false; ///< its store has, so a deletion need not replace a value
+    /// True if the last attempt spans a recovery, and no fault has followed.
+    bool spansRecovery = false;
+    /// True if the store keeps siblings, so a deletion need not replace a value.
+    bool hasSiblings = false;
 
     [[nodiscard]] Duration latency() const { return ended - wanted; }
     [[nodiscard]] bool succeeded() const { return outcome == "succeeded"; }
@@ -82,7 +84,7 @@ public:
         }
     }
 
-    /// In the order in which they were wanted.
+    /// Returns all requests, in the order in which clients first wanted to send them.
     std::vector<Asked> finish(Instant now)
     {
         for (auto& asked : m_all) {
@@ -141,7 +143,8 @@ private:
         }
     }
 
-    /// Whether one acknowledged write lies wholly between all writes of its value and the read.
+    /// Whether an acknowledged write lies entirely after all writes of the returned value, and
+    /// before the read.
     [[nodiscard]] bool isStale(const Asked& read) const
     {
         std::uint64_t written = 0;
@@ -168,18 +171,19 @@ private:
     std::map<NodeId, std::size_t> m_ofClient;
 };
 
-/// A time in which clients asked without success.
+/// An interval in which clients sent requests and none succeeded.
 struct Asking
 {
     Instant from{};
     Instant to{};
     bool hasWaited = false;
     int failures = 0;
-    std::optional<Instant> firstNew{}; ///< of the requests that were wanted in it
+    /// When the first request that is new in this interval was wanted.
+    std::optional<Instant> firstNew{};
 };
 using Spans = std::vector<Asking>;
 
-/// The outages between two successes. `before` and `next` may be nullptr.
+/// Appends the outages between two successful requests. `before` and `next` may be nullptr.
 inline void addOutages(Spans& found, const std::vector<Asked>& all, const Asked* before,
                        const Asked* next, Duration timeout, bool isStart)
 {
@@ -202,7 +206,7 @@ inline void addOutages(Spans& found, const std::vector<Asked>& all, const Asked*
             times.back().firstNew = times.back().firstNew.value_or(asked.wanted);
         }
     }
-    // Old requests hang, but whoever asked anew was served in time.
+    // No outage if old requests hang while new requests are served in time.
     if (next != nullptr && times.back().failures == 0 && times.back().firstNew
         && next->wanted >= *times.back().firstNew
         && next->ended - *times.back().firstNew <= timeout) {
@@ -256,7 +260,7 @@ inline Spans outagesOf(const std::vector<Asked>& all)
     return found;
 }
 
-/// Up to that instant, at which the run then ends.
+/// Returns the requests of the run as if it ended at `until`.
 inline std::vector<Asked> askedIn(const trace::Trace& trace, Instant until)
 {
     PlainCount count;

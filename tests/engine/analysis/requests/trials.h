@@ -26,7 +26,7 @@ inline session::Recording recorded(const std::string& text)
     return session::recordScenario(planOfText(text)).value();
 }
 
-/// The number of the first line that could not be done.
+/// Returns the number of the first scenario line that the simulator refused, if any.
 inline std::optional<std::size_t> refusedLineOf(const session::ScenarioRunner& run)
 {
     for (const auto& failure : run.failures()) {
@@ -40,7 +40,8 @@ inline std::optional<std::size_t> refusedLineOf(const session::ScenarioRunner& r
 inline const std::vector<std::string> trialProtocols{
     "raft", "paxos", "replication", "partitioning", "two_phase_commit", "saga", "load_balancer"};
 
-/// LIGHTCONE_SEED runs only that one, and LIGHTCONE_FIRST_SEED moves all to seeds that are new.
+/// Returns the seeds to test. LIGHTCONE_SEED selects a single seed, and LIGHTCONE_FIRST_SEED sets
+/// where the range of seeds begins.
 inline std::vector<std::uint64_t> trialSeeds(std::uint64_t count)
 {
     const auto* only = std::getenv("LIGHTCONE_SEED");
@@ -57,7 +58,8 @@ struct Trial
 {
     static constexpr Instant end{4500ms};
 
-    /// The lines that begin and mend it. No two lines of a trial have the same instant.
+    /// The scenario lines that begin and repair one fault. No two lines of a trial have the same
+    /// instant.
     using Fault = std::map<Instant, std::string>;
 
     std::string opening;
@@ -81,7 +83,7 @@ struct Trial
     }
 };
 
-/// The settings of the cluster, and those of its load.
+/// Returns the protocol's test configurations: pairs of cluster settings and load settings.
 inline std::vector<std::pair<std::string, std::string>> modesOf(const std::string& protocol)
 {
     const std::string store = R"(keys=12 mix="put:1 get:1")";
@@ -93,7 +95,7 @@ inline std::vector<std::pair<std::string, std::string>> modesOf(const std::strin
                               "step room on hotels: take rooms 1 undo add rooms 1 "
                               "step pay on cards: take balance price pivot "
                               R"(step ticket on mail: add sent 1 retriable")";
-    // Some of these fail without any fault.
+    // Some requests of these mixes fail without any fault.
     const std::string dear = R"(mix="start:7 {start trip {price=9000000}}:1")";
     const std::string overdrawn = R"(keys=40 mix="transact:4 read:2 transfer:1")";
     const std::map<std::string, std::vector<std::pair<std::string, std::string>>> modes{
@@ -154,7 +156,7 @@ public:
                std::string_view loop = "loop=open duration=3500ms")
         : m_dice(Dice(seed).fork(protocol.size() * 256 + static_cast<std::size_t>(protocol[0])))
         , m_hasBackends(protocol == "load_balancer")
-        , m_clients(m_dice.chance(0.5) ? 6 : 30) // with few, requests wait in line
+        , m_clients(m_dice.chance(0.5) ? 6 : 30) // with few clients, requests queue
     {
         const auto modes = modesOf(protocol);
         const auto& [cluster, load] = modes[seed % modes.size()];
@@ -170,7 +172,7 @@ public:
         readTraffic(*recorded(Trial{m_opening}.text(0, Instant(1s))).trace);
     }
 
-    /// One of which the simulator refuses no line.
+    /// Returns the next trial in which the simulator refuses no line.
     Trial nextWhole()
     {
         while (true) {
@@ -181,7 +183,8 @@ public:
         }
     }
 
-    /// The simulator may refuse one of its lines, such as a second crash of one node.
+    /// Returns the next trial. The simulator may refuse one of its lines, such as a second crash of
+    /// the same node.
     Trial next()
     {
         Trial trial{m_opening};
@@ -233,7 +236,8 @@ private:
         return choices[m_dice.below(choices.size())];
     }
 
-    /// Fills in the lines of one kind. {a} sends {type} to {b}, and {c} is any other node.
+    /// Picks one kind of fault, and fills in its placeholders. {a} sends {type} to {b}, and {c} is
+    /// any node other than {a}.
     Lines drawn(const std::vector<Lines>& kinds, int number)
     {
         const auto message = oneOf(m_traffic);
@@ -295,7 +299,7 @@ private:
         return drawn(m_hasBackends && m_dice.chance(0.25) ? ofBackends : ofAll, number);
     }
 
-    /// A fault that is likely to cost nothing.
+    /// Returns a fault that is unlikely to have any impact.
     Lines likelyDecoy(int number)
     {
         static const std::vector<Lines> kinds{

@@ -6,7 +6,8 @@
 
 namespace lightcone::explain::episodes {
 
-/// The names of the faults that the episodes of that name lead to. There must be such an episode.
+/// Returns the names of the faults that the episodes with this name refer to. Expects at least one
+/// such episode.
 inline std::set<std::string> faultNamesBehind(const ExplainedRun& run, std::string_view name)
 {
     const auto all = flattened(run.story.episodes);
@@ -22,7 +23,8 @@ inline std::set<std::string> faultNamesBehind(const ExplainedRun& run, std::stri
     return names;
 }
 
-/// The names of the episodes under which those of this name are told; "" for one that stands alone.
+/// Returns the names of the top-level episodes that contain an episode with this name. The result
+/// contains "" if such an episode is itself at the top level.
 inline std::set<std::string> namesAbove(const ExplainedRun& run, std::string_view name)
 {
     std::set<std::string> names;

@@ -12,7 +12,7 @@
 
 namespace lightcone::explain::episodes {
 
-/// A scenario that has run, with its story.
+/// Runs a scenario, and builds its EpisodeLog.
 struct ExplainedRun
 {
     explicit ExplainedRun(const std::string& text)
@@ -33,7 +33,7 @@ struct ExplainedRun
     EpisodeLog story;
 };
 
-/// All episodes, also the nested ones.
+/// Returns all episodes, including the nested ones.
 inline std::vector<Episode> flattened(const std::vector<Episode>& episodes)
 {
     std::vector<Episode> all;
@@ -51,7 +51,7 @@ inline std::vector<std::string> namesOf(const std::vector<Episode>& episodes)
     return names;
 }
 
-/// What a reader sees.
+/// Formats the episode log as a user would read it.
 inline std::string textOf(const EpisodeLog& episodeLog, const trace::RunInfo& about,
                           const render::Vocabulary& vocabulary = {})
 {
@@ -73,13 +73,13 @@ inline std::string textOf(const ExplainedRun& run)
     return textOf(run.story, run.trace().about());
 }
 
-/// A cluster of each protocol under light traffic, with two of its nodes to harm.
+/// A protocol's cluster under light traffic, with two nodes to inject faults into.
 struct Subject
 {
     std::string name;
     std::string cluster;
     std::string load;
-    std::string main; ///< the one that matters most
+    std::string main; ///< the most important node
     std::string other;
     std::vector<std::string> nodes;
 

@@ -12,7 +12,7 @@ namespace lightcone::explain::episodes {
 
 using namespace std::chrono_literals;
 
-/// A trace of three members, written by hand.
+/// Builds a trace of three members event by event.
 class WrittenRun
 {
 public:
@@ -54,7 +54,7 @@ public:
         report(0s, 3, false, 4);
     }
 
-    /// For 2 s.
+    /// Adds successful requests for 2 s.
     void serve(Duration from)
     {
         for (auto at = from; at < from + 2s; at += 50ms) {
@@ -63,7 +63,8 @@ public:
         }
     }
 
-    /// A request that n1 reads at that age, and answers in 2 ms.
+    /// Adds a request that has already waited for `age` when n1 reads it, and that n1 serves in 2
+    /// ms.
     void serveLate(Duration at, Duration age)
     {
         const EventId request(trace->size() + 1);

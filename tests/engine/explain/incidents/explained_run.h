@@ -9,7 +9,7 @@
 
 namespace lightcone::explain::incidents {
 
-/// A scenario that has run, with its incidents.
+/// Runs a scenario, and finds its incidents.
 struct ReportedRun
 {
     explicit ReportedRun(const std::string& scenario)
@@ -33,7 +33,7 @@ struct ReportedRun
         return costTableOf(session::RunPrefix::from(recording), incident);
     }
 
-    /// As `explain` prints it. `table` may be nullptr.
+    /// Returns the incident's text as `explain` prints it. `table` may be nullptr.
     [[nodiscard]] std::string printed(const Incident& incident, const CostTable* table,
                                       bool isUnfolded = true) const
     {

@@ -3,13 +3,15 @@
 #include "engine/trace/losses.h"
 #include "tests/engine/analysis/requests/trials.h"
 
-/// The figures of a range of time, counted from the events with none of the product's code.
+/// A reference implementation that counts the metrics of a time range from the events, without the
+/// product's code.
 namespace lightcone::test {
 
-/// By the names of outcomes and of the table's columns. The outage is in nanoseconds.
+/// Metrics, keyed by the names of outcomes and of the cost table's columns. The outage is in
+/// nanoseconds.
 using Figures = std::map<std::string, std::int64_t>;
 
-/// The run ends at `end`.
+/// Returns the metrics of [from, to] in a run that ends at `end`.
 inline Figures figuresOf(const trace::Trace& trace, Instant from, Instant to, Duration slowAfter,
                          Instant end)
 {
@@ -41,15 +43,16 @@ inline Figures figuresOf(const trace::Trace& trace, Instant from, Instant to, Du
     return figures;
 }
 
-/// Of an even number, the longer one of the middle two. Zero without any.
+/// Returns the median: the upper one for an even count, and zero for no values.
 inline Duration medianOf(std::vector<Duration> all)
 {
     std::ranges::sort(all);
     return all.empty() ? Duration::zero() : all[all.size() / 2];
 }
 
-/// The median last try of the first 25 successes that were wanted after the very first one, and
-/// came before the event `fault`. Without such, the earlier ones count.
+/// Returns the baseline latency: the median duration of the last attempt of up to 25 successful
+/// requests that ended before the event `fault`. It uses the first requests that were issued after
+/// the first success or, if there are none, the earlier requests.
 inline Duration usualOf(std::vector<Asked> all, std::uint64_t fault)
 {
     std::erase_if(all, [&](const Asked& each) { return !each.succeeded() || each.end >= fault; });
@@ -64,8 +67,8 @@ inline Duration usualOf(std::vector<Asked> all, std::uint64_t fault)
     return medianOf(tries.at(tries.front().empty() ? 1 : 0));
 }
 
-/// Runs the trial's text without the lines of some instants, and without those that then no longer
-/// apply. A seed other than 0 takes over at `begin`.
+/// Runs the trial without the lines at the `omitted` instants, and without the lines that the
+/// simulator then refuses. If `seed` is not 0, the run is reseeded with it at `begin`.
 inline session::Recording rerunOf(const Trial& trial, const std::set<Instant>& omitted,
                                   Instant begin, std::uint64_t seed, Instant until)
 {

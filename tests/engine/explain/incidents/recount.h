@@ -9,8 +9,9 @@
 
 namespace lightcone::explain::incidents {
 
-/// Reads what is printed of an incident, and counts each number again. From the product it takes
-/// only the range, and the events to which the lines lead. A number without a rule here fails.
+/// Parses the printed text of an incident, and recomputes each number independently. From the
+/// product, it takes only the time range and the events that the lines link to. A number that no
+/// rule here covers fails the test.
 class Recount
 {
 public:
@@ -50,7 +51,8 @@ public:
         checkTypical(text.typical);
     }
 
-    /// Repeats the rows of the run's own seed and of one other, each from the scenario's text.
+    /// Checks the cost table by rerunning each row from the scenario's text, with the run's own
+    /// seed and with one other seed.
     void checkTable(const CostTable& table, std::uint64_t otherSeed) const
     {
         const auto text = textOf(m_incident, table, m_run.trace().about(), {});
@@ -96,7 +98,8 @@ private:
         return number.starts_with('A') ? "1" : number;
     }
 
-    /// Without the names of nodes, keys, requests and work, which count nothing.
+    /// Whether the text has a number, ignoring the digits in the names of nodes, keys, requests,
+    /// transactions and the like.
     static bool hasNumber(const std::string& text)
     {
         static const std::regex name(
@@ -121,7 +124,7 @@ private:
         return test::Asked::never;
     }
 
-    /// Returns the name of its figure.
+    /// Checks the numbers in a sentence, and returns the name of the sentence's metric.
     std::string checkFigure(const std::string& sentence) const
     {
         static const std::regex shares(
@@ -236,7 +239,7 @@ private:
         } else if (std::regex_match(row.text, found, doubt)) {
             checkDoubt(found, line);
         } else if (std::regex_match(row.text, found,
-                                    wait)) { // from one step of its node to another
+                                    wait)) { // a wait between two steps of one node
             const auto& end = trace[line.episode.evidence.back()];
             EXPECT_EQ(end.node, trace[line.event].node);
             EXPECT_EQ(found[2],
@@ -247,7 +250,8 @@ private:
         }
     }
 
-    /// Each number stands in the line of its act, or counts the events that this act has made.
+    /// Expects that each number in the text appears in the action's scenario line, or counts the
+    /// events that the action has caused.
     void checkQuotes(const std::string& text, const IncidentText::Row& row,
                      const IncidentEvent& line) const
     {
@@ -276,7 +280,8 @@ private:
         for (const auto& [kind, count] : made) {
             known.insert(count);
         }
-        // A shortened list has all members in a partition, and else the ends of the act's links.
+        // A shortened list covers all members for a partition, and otherwise the ends of the
+        // action's links.
         if (text.find(" more") != std::string::npos) {
             const auto& members = trace.about().members;
             const auto named = std::ranges::count_if(members, [&](const auto& each) {
@@ -286,7 +291,7 @@ private:
                 text.find('|') != std::string::npos ? std::ssize(members) : std::ssize(cutOff);
             known.insert(static_cast<double>(all - named));
         }
-        // The sides of a partition stand in its next line.
+        // The sides of a partition are listed in the row's details.
         for (const auto& detail : row.details) {
             known.insert(static_cast<double>(std::ranges::count(detail, '|')
                                              + (detail.find('|') != std::string::npos ? 1 : 0)));
@@ -304,7 +309,7 @@ private:
                 continue;
             }
             all.insert(asked.key);
-            // The answer's delivery comes just before the Reply event.
+            // The response's delivery comes just before the Reply event.
             auto id = asked.succeeded() ? EventId(asked.end - 1) : EventId{};
             while (id.value > asked.begin
                    && !trace.about().nameOf(trace[id].node).starts_with('s')) {
@@ -423,7 +428,7 @@ private:
                                m_slowAfter, to);
     }
 
-    /// The sentence must follow from the table, whose figures are checked.
+    /// Expects that the conclusion follows from the table, whose metrics checkTable() has verified.
     void checkConclusion(const CostTableText& text, const CostTable& table) const
     {
         static const std::regex took(

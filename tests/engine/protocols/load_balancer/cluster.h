@@ -36,8 +36,8 @@ inline Parameters plain()
     return parameters;
 }
 
-/// A simulated cluster that checks every invariant after every step. The numbers are those of
-/// nodes: agents, then balancers, then backends.
+/// A simulated cluster that checks every invariant after every step. Nodes are numbered in this
+/// order: agents, balancers, backends.
 class Cluster final : public test::SimulatedCluster<LoadBalancer>
 {
 public:
@@ -77,7 +77,7 @@ public:
         return at(balancer(balancerPlace)).backends().at(NodeId(backend(place)));
     }
 
-    /// An operator's request, from its own client.
+    /// Sends an operator's request from a separate client.
     void operate(Request request, std::uint32_t node)
     {
         ask(std::move(request), node, m_clients);
@@ -111,8 +111,8 @@ private:
     std::uint32_t m_next = 0;
 };
 
-/// One node of a1, lb1, b1 to b3 (numbers 1 to 5) driven by hand, unless the parameters say
-/// otherwise.
+/// Drives one node manually. With the default parameters, the numbers 1 to 5 are a1, lb1, and b1 to
+/// b3.
 class Driven final : public test::DrivenNode<LoadBalancer>
 {
 public:
@@ -134,8 +134,8 @@ public:
         return about;
     }
 
-    /// For a balancer: an agent sends a request. Returns the backend that gets it; none if there is
-    /// none.
+    /// Delivers an agent's request to this balancer. Returns the backend that the request is
+    /// forwarded to, or NodeId{} if there is none.
     NodeId ask(std::uint32_t sequence, const std::string& key = "x", std::uint32_t attempt = 1,
                const NodeSet& avoid = {})
     {
@@ -149,13 +149,14 @@ public:
     }
     using DrivenNode::ask;
 
-    /// For a balancer: the backend of the newest request answers.
+    /// Delivers a backend's response to the newest request to this balancer.
     void respond(NodeId backend, Outcome outcome, const Report& report = {0, 0, 0, 1})
     {
         receive(backend.value, Response{newest, outcome, report});
     }
 
-    /// For a balancer: a round of probes. These backends (by node number) answer.
+    /// Runs one round of this balancer's probes, to which the backends with these node numbers
+    /// respond.
     void probe(const std::vector<std::uint32_t>& answering, bool passed = true)
     {
         fire(Timer::Probe);

@@ -67,7 +67,7 @@ public:
 
     void startStore(std::uint32_t number) { act(sim::StartNode{storeNode(number)}); }
 
-    /// No shard moves, is split or merged, or is about to.
+    /// Whether no move, split or merge of a shard is in progress or planned.
     [[nodiscard]] bool settled() const
     {
         const auto& directory = map().directory();
@@ -85,14 +85,14 @@ public:
         return place == nullptr ? NodeId{} : place->owner;
     }
 
-    /// Sends a request and waits for the answer. Returns whether it was executed.
+    /// Sends a request and waits for the response. Returns true if the request was executed.
     bool done(Request request, std::uint32_t client = 1)
     {
         ask(std::move(request), 0, client);
         return answered(client).answer == node::Answer::Done;
     }
 
-    /// "none" if there is none.
+    /// Reads a key. Returns "none" if the key has no value.
     std::string valueOf(const std::string& key, std::uint32_t client = 1)
     {
         ask(kv::Get{key}, 0, client);
@@ -107,7 +107,7 @@ public:
         }
     }
 
-    /// Why the newest request of a client was refused.
+    /// Waits for a client's newest request to end, and returns why it was refused.
     [[nodiscard]] std::string refusal(std::uint32_t client = 1)
     {
         const auto ended = answered(client);
@@ -119,7 +119,7 @@ private:
     Parameters m_parameters;
 };
 
-/// One node driven by hand: numbers 1 and 2 are routers, 3 is the map service, 4 is s1.
+/// Drives one node manually. The numbers 1 and 2 are routers, 3 is the map service, and 4 is s1.
 class Process final : public test::DrivenNode<Partitioning>
 {
 public:

@@ -12,13 +12,14 @@
 #include <string>
 #include <vector>
 
-/// Random runs with load, faults and operator requests, and how they are judged at the end.
+/// Random runs with load, faults and operator requests, and the checks at their end.
 namespace lightcone::protocols::partitioning {
 
 using namespace std::chrono_literals;
 using test::SeedPlan;
 
-/// Rows from a on, so that ranges can be divided, and columns of all groups.
+/// Returns a random key. Rows are letters from "a" on, so that ranges can be split. The column
+/// strategy adds a column of any group.
 inline std::string anyKey(Dice& dice, Strategy strategy, std::uint32_t rows)
 {
     std::string key(1, static_cast<char>('a' + dice.below(rows)));
@@ -68,8 +69,8 @@ inline const Partitioning* mapServiceOf(const sim::Simulation& world)
     return nullptr;
 }
 
-/// An operator's requests to the map service: nodes join and leave, shards move, and are split and
-/// merged.
+/// Returns a random operator request for the map service: a node joins or leaves, or a shard is
+/// moved, split or merged.
 inline node::PayloadPtr anyOrder(Dice& dice, ShardId shard, NodeId store, bool loses)
 {
     switch (dice.below(10)) {
@@ -92,7 +93,7 @@ inline node::PayloadPtr anyOrder(Dice& dice, ShardId shard, NodeId store, bool l
     }
 }
 
-/// An operator starts spare nodes and sends any possible request.
+/// Returns a random operator action: starting a spare node, or any possible request.
 inline std::optional<sim::Action> anyWish(const sim::Simulation& world, Dice& dice, bool loses)
 {
     const auto stores = storeIds(parametersOf(world.setup()));
@@ -112,8 +113,8 @@ inline std::optional<sim::Action> anyWish(const sim::Simulation& world, Dice& di
     return ask;
 }
 
-/// When clients have stopped, every change must end, and the map must agree with the owners about
-/// every shard.
+/// Checks that every change ends once the clients have stopped, and that the map then agrees with
+/// the owners about every shard.
 std::optional<std::string> movesEnd(sim::Simulation world);
 
 /// The clients' observations as a history. A scan counts as a read of each of its keys.

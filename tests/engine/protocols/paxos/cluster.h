@@ -39,7 +39,7 @@ public:
     {
     }
 
-    /// No election begins by itself; tests ask for leaders.
+    /// Returns parameters with which no election starts by itself, so that tests choose the leader.
     static Parameters quiet(Parameters parameters = multi())
     {
         parameters.electionTimeoutLow = std::chrono::seconds(100);
@@ -65,7 +65,7 @@ public:
     }
 };
 
-/// One node driven by hand.
+/// Drives one node manually.
 class Process final : public test::DrivenNode<Paxos>
 {
 public:
@@ -74,7 +74,8 @@ public:
     {
     }
 
-    /// Leads with its next ballot and the promises of n2 and n3, which have accepted nothing.
+    /// Makes the node leader with its next ballot and the promises of n2 and n3, which have
+    /// accepted nothing.
     void lead()
     {
         fire(Timer::Election);

@@ -18,7 +18,7 @@ public:
     explicit Cluster(const Parameters& parameters = plain(),
                      const sim::Settings& settings = steady());
 
-    /// Uses a separate client, because the other one may be waiting.
+    /// Asks the node to campaign. Uses the second client, because the first may be waiting.
     void campaign(std::uint32_t number) { ask(Campaign{}, number, 2); }
 
     bool untilLeads(std::uint32_t number);

@@ -11,18 +11,19 @@
 /// An operator's requests during faults, for SeedPlan::extraAct.
 namespace lightcone::protocols::raft {
 
-/// The number of clients for operators: the last ones of the world.
+/// The number of clients for operators, which are the simulation's last clients.
 constexpr std::uint32_t operators = 8;
 
-/// Any request that is not for the store, or the start of a spare; nothing: not now.
+/// Returns a random request that is not for the store, or the start of a spare node. nullopt means
+/// no action this time.
 std::optional<sim::Action> anyOperation(const sim::Simulation& world, Dice& dice);
 
-/// The same, mostly with changes of members.
+/// Like anyOperation(), but mostly returns membership changes.
 std::optional<sim::Action> anyChangeOfMembers(const sim::Simulation& world, Dice& dice);
 
-/// Tries to get a second leader elected while the old one still relies on its followers: cuts it
-/// off, makes a follower campaign, writes there and reads from the old leader. One act at a time,
-/// with other operations in between.
+/// Tries to get a second leader elected while the old leader still relies on its followers. It cuts
+/// off the old leader, makes a follower campaign, writes to the new leader and reads from the old
+/// one. Each call returns one action, with other operations in between.
 class Rebellion
 {
 public:
@@ -33,7 +34,7 @@ private:
     void transferAndReturn(const sim::Simulation& world, Dice& dice, NodeId leader, NodeId other);
     void provoke(const sim::Simulation& world, Dice& dice, NodeId leader, NodeId rebel);
 
-    std::deque<std::optional<sim::Action>> m_acts; ///< the remaining acts; nothing: a pause
+    std::deque<std::optional<sim::Action>> m_acts; ///< the remaining actions; nullopt is a pause
 };
 
 } // namespace lightcone::protocols::raft

@@ -7,7 +7,7 @@
 
 namespace lightcone::protocols::raft {
 
-/// One Raft server driven by hand.
+/// Drives one Raft server manually.
 class Server final : public test::DrivenNode<Raft>
 {
 public:
@@ -44,7 +44,7 @@ public:
     }
 };
 
-/// No-ops of these terms: a log.
+/// Returns a log of no-op entries with these terms.
 inline Entries logOf(std::initializer_list<Term> terms)
 {
     Entries log;
@@ -54,7 +54,7 @@ inline Entries logOf(std::initializer_list<Term> terms)
     return log;
 }
 
-/// The terms of a log.
+/// Returns the term of each entry.
 inline std::vector<Term> termsOf(const Entries& log)
 {
     std::vector<Term> terms;

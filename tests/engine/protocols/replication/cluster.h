@@ -60,7 +60,7 @@ public:
     [[nodiscard]] std::uint32_t monitor() const { return m_nodes + 1; }
     [[nodiscard]] const Watch& watch() const { return *at(monitor()).monitorState(); }
 
-    /// The node with that role; 0: none.
+    /// Returns the number of the node with this role, or 0 if there is none.
     [[nodiscard]] std::uint32_t whoIs(Role role) const
     {
         for (std::uint32_t number = 1; number <= m_nodes; ++number) {
@@ -79,7 +79,7 @@ public:
         });
     }
 
-    /// All nodes are in the view and serve.
+    /// Runs until every node's view contains all nodes. Returns false after five seconds.
     bool whole()
     {
         return until(
@@ -94,14 +94,15 @@ public:
             std::chrono::seconds(5));
     }
 
-    /// Puts and waits for the answer.
+    /// Sends a put and waits for the response. Returns true if it succeeded.
     bool put(const std::string& key, const std::string& value, std::uint32_t client = 1)
     {
         ask(kv::Put{key, value}, 0, client);
         return answered(client).answer == node::Answer::Done;
     }
 
-    /// The value that a client reads, from `only` if given; "none", "no answer".
+    /// Returns the value that a client reads, from the node `only` if it is given. Returns "none"
+    /// for a missing value, and "no answer" if the read does not succeed.
     std::string get(const std::string& key, std::uint32_t only = 0, std::uint32_t client = 1)
     {
         ask(kv::Get{key}, only, client);
@@ -141,7 +142,7 @@ private:
     std::uint32_t m_nodes;
 };
 
-/// One node driven by hand; its lease is granted by the monitor of three nodes.
+/// Drives one node manually. lease() delivers a lease from the monitor.
 class Process final : public test::DrivenNode<Replication>
 {
 public:

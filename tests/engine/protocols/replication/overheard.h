@@ -13,22 +13,22 @@
 
 namespace lightcone::protocols::replication {
 
-/// An invariant's message about a step that answered clients, and the answers.
+/// An invariant's violation message for one step, and the responses that the step sent to clients.
 struct Accusation
 {
     std::string sentence{};
     std::vector<node::PayloadPtr> answers{};
 };
 
-/// The recorded messages and answers of a run.
+/// The violation messages and the responses that were recorded in a run.
 struct Overheard
 {
     std::map<std::string, std::vector<Accusation>> accusations{}; ///< by the invariants' names
-    std::map<node::PayloadPtr, EventId> answers{}; ///< the steps that made them
+    std::map<node::PayloadPtr, EventId> answers{}; ///< the step that produced each response
 };
 
-/// Records an invariant's messages and reports nothing itself, so that the run continues and its
-/// whole history can be judged.
+/// Wraps an invariant, and records its violations instead of reporting them, so that the run
+/// continues and its whole history can be checked.
 class OverheardInvariant final : public node::Invariant
 {
 public:
@@ -63,7 +63,7 @@ private:
     std::shared_ptr<Overheard> m_notes;
 };
 
-/// The same protocol with recorded invariants.
+/// Wraps a protocol, and each of its invariants in an OverheardInvariant.
 class OverheardProtocol final : public node::Protocol
 {
 public:

@@ -81,7 +81,7 @@ public:
         ask(Start{std::move(saga), std::move(arguments)}, 0, client);
     }
 
-    /// How the newest saga of a client ended.
+    /// Waits for a client's newest saga to end, and returns its final state.
     SagaState ended(std::uint32_t client = 1)
     {
         const auto body = answeredWith<Ended>(client);
@@ -95,7 +95,7 @@ private:
     Plan m_plan;
 };
 
-/// One node driven by hand.
+/// Drives one node manually.
 class Process final : public test::DrivenNode<Saga>
 {
 public:

@@ -10,8 +10,8 @@
 #include <string>
 #include <vector>
 
-/// The clients' transactions in random runs, and the conditions for their answers. Money moves
-/// between accounts, registers get unique values, counters only grow.
+/// The clients' transactions in random runs, and the checks of their responses. Money moves between
+/// accounts, registers get unique values, and counters only grow.
 namespace lightcone::protocols::two_phase_commit {
 
 inline constexpr std::int64_t eachHolds = 100;
@@ -19,7 +19,8 @@ inline const std::vector<std::string> accounts{"a", "b", "c", "d", "e", "f"};
 inline const std::vector<std::string> registers{"u", "v", "w"};
 inline const std::vector<std::string> counters{"x", "y", "z"};
 
-/// Each account has its initial money, and the accounts are distributed over the participants.
+/// Returns the parameters with each account's initial balance, and with the accounts distributed
+/// over the participants.
 inline Parameters rich(Parameters parameters)
 {
     parameters.data.clear();
@@ -118,8 +119,8 @@ inline const Committed* committed(const test::Operation& operation)
     return reply != nullptr ? std::get_if<Committed>(reply) : nullptr;
 }
 
-/// The transactions on one register must have an order that respects the times of requests and
-/// answers.
+/// Checks that the transactions on one register have an order that respects the times of requests
+/// and responses.
 inline std::optional<std::string> whyNotARegister(const std::string& key,
                                                   const test::History& operations)
 {
@@ -158,7 +159,7 @@ inline std::optional<std::string> whyNotARegister(const std::string& key,
     return test::whyNotLinearizable(test::historyOf(operations, ask, end));
 }
 
-/// A transaction that reads all accounts sees all the money.
+/// Checks that each transaction that reads all accounts sees the correct total.
 inline std::optional<std::string> whyNotAllTheMoney(const test::History& operations)
 {
     for (const auto& operation : operations) {
@@ -178,7 +179,8 @@ inline std::optional<std::string> whyNotAllTheMoney(const test::History& operati
     return std::nullopt;
 }
 
-/// Each acknowledged addition counts once, and others at most once.
+/// Checks that a counter includes each acknowledged addition exactly once, and any other addition
+/// at most once.
 inline std::optional<std::string> whyNotCounted(const std::string& key, std::int64_t found,
                                                 const test::History& operations)
 {

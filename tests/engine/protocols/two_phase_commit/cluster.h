@@ -52,7 +52,7 @@ public:
         return until([&] { return at(number).phase() == phase; });
     }
 
-    /// No transaction is running, and there are no locks.
+    /// Whether no transaction is running and no lock is held.
     [[nodiscard]] bool isQuiet()
     {
         for (std::uint32_t number = 1; number <= world().sights().size(); ++number) {
@@ -66,7 +66,7 @@ public:
     }
 };
 
-/// A coordinator (1) or a participant (2, …) driven by hand.
+/// Drives a coordinator (1) or a participant (2, …) manually.
 class Process final : public test::DrivenNode<TwoPhaseCommit>
 {
 public:
@@ -76,7 +76,8 @@ public:
     }
 };
 
-/// tm1 with transaction 1, which adds to a of p1 (2) and to b of p2 (3), before it collects votes.
+/// Returns tm1 just before it collects the votes for transaction 1, which adds to a on p1 (node 2)
+/// and to b on p2 (node 3).
 inline Process collecting(const Parameters& parameters = withMoney())
 {
     Process tm(1, parameters);
@@ -91,7 +92,8 @@ inline NodeSet both()
     return {NodeId(2), NodeId(3)};
 }
 
-/// p1 after its part of that transaction.
+/// Returns a participant, by default p1, after it has done its part of the transaction of
+/// collecting().
 inline Process working(const Parameters& parameters = withMoney(), std::uint32_t number = 2)
 {
     Process participant(number, parameters);
@@ -99,7 +101,7 @@ inline Process working(const Parameters& parameters = withMoney(), std::uint32_t
     return participant;
 }
 
-/// The same after its yes vote.
+/// Like working(), but after the participant has voted yes.
 inline Process prepared(const Parameters& parameters = withMoney(), std::uint32_t number = 2)
 {
     auto participant = working(parameters, number);

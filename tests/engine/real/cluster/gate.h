@@ -16,12 +16,12 @@
 
 namespace lightcone::test {
 
-/// The real file system with a gate. While the gate is shut, syncs of the log wait. It counts them,
-/// and lets them fail if a test says so.
+/// Wraps the real file system so that tests control the log's syncs. While the gate is shut, syncs
+/// block. The gate also counts the syncs, and can make them fail.
 class Gate final : public real::cluster::Filesystem
 {
 public:
-    /// The size of the disk that available() reports; 0: not known.
+    /// The disk size from which availableBytes() is computed; 0 if unknown.
     std::atomic<std::uint64_t> capacity = 0;
 
     std::optional<std::uint64_t> availableBytes(const std::string& directory) override
@@ -38,7 +38,8 @@ public:
         return left;
     }
 
-    /// The number of the newest record that the witness in this directory names.
+    /// Returns the number of the newest durable record, according to the witness file in this
+    /// directory.
     std::uint64_t witnessed(const std::string& directory)
     {
         return real::cluster::decodeWitness(

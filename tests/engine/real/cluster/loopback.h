@@ -62,7 +62,7 @@ inline bool runUntil(boost::asio::io_context& io, const std::function<bool()>& h
     return true;
 }
 
-/// The same if something else does the work, such as another process.
+/// Like runUntil(), for a condition that something else makes true, such as another process.
 inline bool eventually(const std::function<bool()>& holds,
                        std::chrono::milliseconds deadline = std::chrono::seconds(30))
 {
@@ -146,7 +146,7 @@ public:
         }
     }
 
-    /// A clean shutdown.
+    /// Shuts the node down cleanly.
     void stop(NodeId id) { daemons.erase(id); }
 
     void start(NodeId id)
@@ -179,7 +179,7 @@ public:
         return out;
     }
 
-    /// Whether exactly one node leads, and that node has executed everything that the leader has.
+    /// Whether there is exactly one leader, and the node `id` has the same store as that leader.
     [[nodiscard]] bool isLevelWithLeader(NodeId id) const
     {
         const auto leading = leaders();
@@ -243,8 +243,8 @@ public:
         std::string text; ///< the body, or the error
     };
 
-    /// Repeats the request until it is executed or the deadline is reached. It goes to the next
-    /// address after a timeout, and to the named node after a redirect.
+    /// Repeats the request until it is executed or refused, or the deadline passes. The client
+    /// tries the next address after a timeout, and the named node after a redirect.
     Reply ask(const std::vector<std::string>& addresses, const std::string& words,
               std::chrono::milliseconds deadline = std::chrono::seconds(30))
     {
@@ -274,7 +274,7 @@ public:
         return ask(std::vector<std::string>{address}, words, deadline);
     }
 
-    /// One attempt.
+    /// Makes one attempt. `redirected` receives the address of a redirect.
     Reply once(const std::string& address, const std::string& words, std::string& redirected,
                std::chrono::milliseconds timeout = std::chrono::seconds(2))
     {

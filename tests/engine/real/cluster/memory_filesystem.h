@@ -15,22 +15,22 @@
 
 namespace lightcone::test {
 
-/// A file system in memory. It can lose what a real one may lose in a power failure, and can reject
-/// any operation. For one thread.
+/// A file system in memory. It can lose the data that a real file system may lose in a power
+/// failure, and can make any operation fail. Not thread-safe.
 class MemoryFilesystem final : public real::cluster::Filesystem
 {
 public:
     static constexpr std::size_t sectorBytes = 512; ///< the unit that a disk writes completely or
                                                     ///< not at all
 
-    /// Lets the n-th operation from now fail, counted from 1, and all others succeed. A failed
-    /// write may have written a part.
+    /// Makes the n-th operation from now fail, counted from 1; all others succeed. A failed write
+    /// may have written part of its data.
     void failAt(std::uint64_t operation) { m_failAt = m_operations + operation; }
     void failNever() { m_failAt = 0; }
     [[nodiscard]] std::uint64_t operations() const { return m_operations; }
 
-    /// Each unsynced sector keeps its old or its new content, and a prefix of the unsynced name
-    /// changes survives. Locks are released.
+    /// Simulates a power failure. Each unsynced sector keeps its old or its new content, and a
+    /// prefix of the unsynced name changes survives. Locks are released.
     void losePower(Dice& dice)
     {
         auto names = m_durableNames;
@@ -72,7 +72,7 @@ public:
         m_failAt = 0;
     }
 
-    /// To damage a file by hand.
+    /// Returns a file's content, so that a test can corrupt it.
     [[nodiscard]] Bytes& bytes(const std::string& path) { return m_names.at(path)->now; }
     [[nodiscard]] std::vector<std::string> paths() const
     {
@@ -295,7 +295,7 @@ private:
 
     Names m_names;
     Names m_durableNames;
-    std::vector<Change> m_changes; ///< of names, since the last sync
+    std::vector<Change> m_changes; ///< the name changes since the last sync
     std::set<std::string> m_locked;
     std::uint64_t m_operations = 0;
     std::uint64_t m_failAt = 0;

@@ -12,8 +12,8 @@
 #include <variant>
 #include <vector>
 
-/// A protocol for tests of its host: a request lists effects in order, and all inputs are recorded
-/// in its state.
+/// A protocol for testing the host of real nodes. A request lists the effects to produce, in order,
+/// and the node records all inputs in its state.
 namespace lightcone::test::puppet {
 
 struct Said
@@ -139,7 +139,7 @@ public:
 
     std::vector<std::string> heard{};
     Instant now{};
-    node::Deadline deadline{}; ///< of the last message
+    node::Deadline deadline{}; ///< the deadline of the last message
     BOOST_DESCRIBE_CLASS(Puppet, (), (heard, now, deadline), (), ())
 
 private:

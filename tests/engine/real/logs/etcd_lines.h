@@ -6,7 +6,8 @@
 
 namespace lightcone::real::logs {
 
-/// A, B and C stand for ids. "3.5 text" is a line 3.5 seconds after noon, and "!" makes a warning.
+/// Builds an etcd log from abbreviated lines. A, B and C stand for member ids. "3.5 text" is a line
+/// at 3.5 seconds after noon, and "!" before the text makes it a warning.
 inline std::string etcdLog(const std::vector<std::string>& lines,
                            std::string_view form = "2026-03-01 12:00:{0:09.6f} {1} | raft: {2}\n")
 {

@@ -24,7 +24,7 @@ inline std::vector<InputFile> foreignInputs(const ForeignFiles& files)
     return inputs;
 }
 
-/// The first run of some files, in words that tests can compare.
+/// Imports files, and describes their first run as texts that tests can compare.
 struct ForeignRun
 {
     explicit ForeignRun(const ForeignFiles& files)
@@ -58,7 +58,7 @@ struct ForeignRun
         return event.payload->describe().find("text")->asText();
     }
 
-    /// "n1 > n2 Vote", with "~" for an arrow that is inferred.
+    /// Returns each message as "n1 > n2 Vote", with "~" instead of ">" if the message is inferred.
     [[nodiscard]] Text arrows() const
     {
         return each(trace::Kind::Deliver, [&](EventId id, const trace::Event& event) {
@@ -68,7 +68,7 @@ struct ForeignRun
         });
     }
 
-    /// "n1", or "n1 n2" with a peer.
+    /// Returns the node of each event of this kind: "n1", or "n1 n2" for an event with a peer.
     [[nodiscard]] Text nodesOf(trace::Kind kind) const
     {
         return each(kind, [&](EventId, const trace::Event& event) {
@@ -82,7 +82,7 @@ struct ForeignRun
                     [](EventId, const trace::Event& event) { return textOf(event); });
     }
 
-    /// "One vote a term at 4", for what is broken.
+    /// Returns each violation as its rule and line: "One vote a term at 4".
     [[nodiscard]] Text broken() const
     {
         return each(trace::Kind::Violation,

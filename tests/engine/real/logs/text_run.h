@@ -15,7 +15,7 @@ namespace lightcone::real::logs {
 
 using Texts = std::vector<std::string>;
 
-/// A name and a text for each.
+/// Builds input files from alternating names and texts.
 inline std::vector<InputFile> logFiles(const Texts& namesAndTexts)
 {
     std::vector<InputFile> inputs;
@@ -25,7 +25,7 @@ inline std::vector<InputFile> logFiles(const Texts& namesAndTexts)
     return inputs;
 }
 
-/// Without a mapping, by content.
+/// Imports the files. Without a mapping, the format is detected from the content.
 inline std::vector<ImportedRun> runsOfText(const std::vector<InputFile>& inputs,
                                            std::string_view mapping = {})
 {
@@ -53,7 +53,7 @@ Texts narrationOf(const ImportedRun& run, Words words)
     return texts;
 }
 
-/// "n1 text" for the events that a line gave, in the order of the trace.
+/// Returns "n1 text" for each event that comes from a log line, in the order of the trace.
 inline Texts linesOfRun(const ImportedRun& run)
 {
     return narrationOf(run, [&](EventId, const trace::Event& event, const trace::Logged& logged) {
@@ -63,7 +63,8 @@ inline Texts linesOfRun(const ImportedRun& run)
     });
 }
 
-/// "n1:3 > n2:4" with the lines of both ends; "~" if the arrow is inferred.
+/// Returns each message as "n1:3 > n2:4", with the line numbers of both ends, and with "~" if the
+/// message is inferred.
 inline Texts arrowsOfRun(const ImportedRun& run)
 {
     const auto& trace = *run.trace;
@@ -87,7 +88,8 @@ inline Texts nodesOfRun(const ImportedRun& run)
     return names;
 }
 
-/// "broken 17 one vote a term", "suspect 17 …".
+/// Returns each violation or suspicion with its line and rule: "broken 17 one vote a term",
+/// "suspect 17 …".
 inline Texts accusationsOf(const ImportedRun& run)
 {
     return narrationOf(run, [&](EventId, const trace::Event& event, const trace::Logged& logged) {

@@ -6,7 +6,8 @@
 
 namespace lightcone::real::programs {
 
-/// The settings of faulty.py in one of its modes. The text goes on with its cluster line.
+/// Returns the settings that run faulty.py in one of its modes. `text` is appended to the cluster
+/// line.
 inline ProgramSettings faultySettings(const std::string& mode, const std::string& text)
 {
     return settingsOf(scenario::parser::parseScenario(

@@ -10,7 +10,8 @@
 
 namespace lightcone::real::programs {
 
-/// The window shows the breaches and remarks of a verdict, so each needs a translation.
+/// Expects a Chinese translation for each violation and remark of a verdict, because the window
+/// shows them.
 inline void expectFindingsInChinese(const analysis::checkers::WorkloadResult& verdict)
 {
     static const auto phrases = [] {

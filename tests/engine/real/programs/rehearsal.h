@@ -8,7 +8,7 @@
 
 namespace lightcone::real::programs {
 
-/// A run whose nodes are played by the test, on a clock of its own.
+/// A run of programs in which the test acts as the nodes, on a virtual clock.
 class Rehearsal
 {
 public:
@@ -18,7 +18,7 @@ public:
         Duration at;
     };
 
-    /// Gets each message for a node but init and topology.
+    /// Receives each message for a node, except init and topology.
     using Part = std::function<void(Rehearsal&, const Message&)>;
 
     explicit Rehearsal(const std::string& line)
@@ -55,7 +55,8 @@ public:
                         RunInput{RunInput::Kind::Line, node.value_or(NodeId(1)), line});
     }
 
-    /// `fields` begins with a comma.
+    /// Sends the "_ok" response to a message. `fields` has further JSON members, and begins with a
+    /// comma.
     void answer(const Message& question, const std::string& fields = "", Duration after = {})
     {
         write(question.to, question.from,
@@ -72,7 +73,7 @@ public:
         return found;
     }
 
-    /// All breaches and remarks.
+    /// Returns all violations and remarks as text.
     [[nodiscard]] std::string findings() const
     {
         expectFindingsInChinese(m_world.result().verdict);
@@ -95,7 +96,7 @@ private:
     {
         if (input.kind == RunInput::Kind::Line
             && m_world.cluster().processOf(input.node) == nullptr) {
-            return; // it was killed before it wrote the line
+            return; // the node was killed before it wrote the line
         }
         input.at = m_now;
         input.played = m_now;

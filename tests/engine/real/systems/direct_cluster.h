@@ -4,7 +4,7 @@
 
 namespace lightcone::real::systems {
 
-/// The programs of a plan without proxies: the members dial each other.
+/// Runs the programs of a plan without proxies, so that the members connect to each other directly.
 class DirectCluster
 {
 public:

@@ -13,7 +13,7 @@ inline scenario::parser::PlanPtr planOf(const std::string& text)
     return preparePlan(scenario::parser::parseScenario(text, "test.scenario").value()).value();
 }
 
-/// Whether the scenario fails in this way when it is run.
+/// Whether running the scenario reproduces this violation.
 inline bool shows(const std::string& text, const Symptom& violation)
 {
     const auto parsed = scenario::parser::parseScenario(text);
@@ -25,7 +25,8 @@ inline bool shows(const std::string& text, const Symptom& violation)
     return trial.violation && trial.violation->isSameFailure(violation);
 }
 
-/// The first line, apart from narration, without which the scenario still fails in the same way.
+/// Returns the first line, apart from narration, without which the scenario still fails in the same
+/// way. Empty if every line is needed.
 inline std::string needlessLine(const std::string& text, const Symptom& violation)
 {
     const auto parsed = scenario::parser::parseScenario(text).value();

@@ -37,8 +37,8 @@ inline LineResult askLine(std::size_t line, const std::string& text, EventId at 
     return asked;
 }
 
-/// A lesson of two texts with a question between them. The first text stands at event 4, the end of
-/// the run is event 18.
+/// A lesson of two texts with a question between them. The first text is at event 4, and the run
+/// ends at event 18.
 class Reported : public testing::Test
 {
 protected:
@@ -50,7 +50,7 @@ protected:
             snapshot.lineResults = {sayLine(2, "Three nodes wait.", EventId(4)),
                                     askLine(5, "Who leads next?"), sayLine(9, "That was all.")};
         });
-        // Like the window's transport.
+        // Follows the end of the run, as the window's PlaybackController does.
         const auto follow = [this] {
             if (cursor.followsEnd()) {
                 cursor.setInstant(EventId(run.eventCount()), run.now());
@@ -74,7 +74,7 @@ protected:
         return session->log.empty() ? "" : session->log.back();
     }
 
-    /// The engine reaches a line of the lesson after that many events.
+    /// Grows the run by `events`, and lets the engine reach a line of the lesson there.
     EventId reach(std::size_t line, std::uint64_t events)
     {
         session->grow(events);
@@ -92,7 +92,7 @@ protected:
         return at;
     }
 
-    /// The event that decides the question.
+    /// Records the user's answer, and returns the event that decides the question.
     EventId decide(std::size_t line, const std::string& given)
     {
         session->grow(3);

@@ -17,15 +17,16 @@ namespace lightcone::analysis::checkers {
 struct DatabasePlan
 {
     ObjectKind objects = ObjectKind::Lists;
-    Isolation isolation = Isolation::StrictSerializable; ///< it keeps no stronger model
+    Isolation isolation = Isolation::StrictSerializable; ///< the strongest model that holds
     std::size_t transactions = 100;
     std::uint64_t seed = 1;
     std::size_t clients = 5;
-    std::size_t keys = 4; ///< at a time
+    std::size_t keys = 4; ///< the number of keys in use at a time
     int writesPerKey = 16;
 };
 
-/// Clients take turns at random: one begins, reads or writes, commits, or hears of the end.
+/// Generates a history. At each turn, a random client begins a transaction, reads or writes,
+/// commits, or learns the transaction's outcome.
 class Database
 {
 public:
@@ -51,7 +52,7 @@ public:
             auto& client = m_clients[m_dice.below(m_clients.size())];
             auto& running = client.running;
             if (!running && !client.delayed.empty() && m_dice.chance(0.9)) {
-                continue; // so that later writes of others overtake them
+                continue; // so that other clients' writes overtake the delayed ones
             }
             if (!running && begun < m_plan.transactions) {
                 ++begun;
@@ -79,7 +80,7 @@ private:
 
     struct Key
     {
-        int given = 0; ///< values
+        int given = 0; ///< the number of values written to the key
         std::vector<Element> elements{};
     };
 
@@ -93,7 +94,7 @@ private:
     struct Running
     {
         std::vector<Access> accesses{};
-        std::uint64_t snapshot = 0; ///< the newest commit that it sees
+        std::uint64_t snapshot = 0; ///< the newest commit that the transaction sees
         std::size_t done = 0;
         const char* end = nullptr;
     };
@@ -102,13 +103,14 @@ private:
     {
         std::uint64_t process = 0;
         std::optional<Running> running{};
-        std::uint64_t seen = 0; ///< the newest commit that it has made or read
-        std::vector<std::vector<Access>> delayed{}; ///< acknowledged, and not yet applied
+        std::uint64_t seen = 0; ///< the newest commit that the client has made or read
+        /// Acknowledged writes that are not yet applied.
+        std::vector<std::vector<Access>> delayed{};
     };
 
     [[nodiscard]] bool keeps(Isolation model) const { return implies(m_plan.isolation, model); }
 
-    /// A commit that is as old as the model's order allows, by at most four.
+    /// Returns the oldest snapshot that the isolation model allows, at most four commits old.
     [[nodiscard]] std::uint64_t snapshotFor(const Client& client) const
     {
         const auto old = m_commits - std::min<std::uint64_t>(m_commits, 4);
@@ -129,7 +131,8 @@ private:
 
     Running begin(Client& client)
     {
-        // A session applies its delayed writes before it goes on. Others apply the newest first.
+        // With session guarantees, a client applies its delayed writes before it continues.
+        // Otherwise it applies them later, newest first.
         if (keeps(Isolation::StrongSessionReadUncommitted) || client.delayed.size() > 1) {
             for (; !client.delayed.empty(); client.delayed.pop_back()) {
                 commit(client.delayed.back());
@@ -181,7 +184,7 @@ private:
         }
         const bool fails = (keeps(ReadAtomic) && conflicts(running)) || m_dice.chance(0.1);
         running.end = fails ? "fail" : "ok";
-        if (fails && keeps(ReadCommitted)) { // the others have no rollback
+        if (fails && keeps(ReadCommitted)) { // weaker models have no rollback
             return;
         }
         if (!keeps(ReadAtomic | RepeatableRead | StrongReadUncommitted)) {
@@ -240,8 +243,9 @@ private:
     std::string m_text;
 };
 
-/// Clients that send to logs with sparse offsets, and poll them. In the end one polls the rest. The
-/// send with the number `lost`, from 1, is acknowledged and not stored.
+/// Returns a history of clients that send to logs with sparse offsets, and poll them. At the end,
+/// one client polls all remaining entries. Send number `lost` (from 1) is acknowledged but not
+/// stored.
 inline std::string logHistory(std::size_t operations, std::uint64_t seed, std::size_t lost = 0)
 {
     Dice dice(seed);

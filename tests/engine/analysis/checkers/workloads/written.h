@@ -10,10 +10,10 @@
 #include <string>
 #include <vector>
 
-/// Judges histories that a test writes down.
+/// Helpers for checking histories that a test writes as text.
 namespace lightcone::analysis::checkers {
 
-/// What the window would show of the verdict must have a translation.
+/// Expects a Chinese translation for every text of the verdict that the window would show.
 inline void expectChinese(const CheckedHistory& checked)
 {
     static const auto phrases = [] {
@@ -48,7 +48,8 @@ inline void expectChinese(const CheckedHistory& checked)
     }
 }
 
-/// Every anomaly must also break a rule that the judge lists, and have its steps.
+/// Checks the history. Also expects that every anomaly violates a rule that the checker lists, and
+/// has explanation steps.
 inline CheckedHistory checkedAs(const std::string& text, const HistoryOptions& options)
 {
     auto checked = checkHistoryText(text, options);
@@ -66,7 +67,7 @@ inline CheckedHistory checkedAs(const std::string& text, const HistoryOptions& o
     return std::move(*checked);
 }
 
-/// The names of the anomalies, in order and with blanks between them.
+/// Returns the names of the anomalies, sorted and separated by spaces.
 inline std::string anomaliesOf(const CheckedHistory& checked)
 {
     std::set<std::string> names;
@@ -81,7 +82,7 @@ inline std::string anomaliesOf(const CheckedHistory& checked)
     return text;
 }
 
-/// The sentences of the first anomaly of that name.
+/// Returns the explanation steps of the first anomaly with this name.
 inline std::vector<std::string> stepsOf(const CheckedHistory& checked, const std::string& name)
 {
     std::vector<std::string> sentences;

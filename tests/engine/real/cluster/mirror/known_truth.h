@@ -7,7 +7,8 @@
 
 namespace lightcone::real::cluster::mirror {
 
-/// Three simulated Raft nodes with a client and an explorer, and what has truly happened.
+/// Three simulated Raft nodes with a client and an explorer, and the ground truth to compare the
+/// explorer's trace with.
 class KnownTruth
 {
 public:
@@ -28,7 +29,7 @@ public:
         }
     }
 
-    /// Every 100 ms a new client asks the leader.
+    /// Advances the time. Every 100 ms, a new client sends a request to the leader.
     void pass(Duration time)
     {
         constexpr std::chrono::milliseconds step(20);
@@ -54,7 +55,7 @@ public:
     [[nodiscard]] std::size_t leader() const { return leaders.rbegin()->second.first; }
     [[nodiscard]] const trace::Trace& shown() const { return *record.mirrored().trace(); }
 
-    /// An instant of the trace on the simulation's clock, by its time of day.
+    /// Converts an instant of the trace to the simulation's clock, by way of its time of day.
     [[nodiscard]] Duration timeOf(Instant at) const
     {
         return trace::timeOfDay(trace::startTimeOf(shown()), at).value().time_since_epoch()
@@ -93,7 +94,8 @@ public:
     cluster::LiveRecord record;
     LiveWatcher watcher{cluster, plan, cluster::WatchFrom::Oldest};
     std::map<RequestId, Duration> asked;
-    std::map<std::uint64_t, std::pair<std::size_t, Duration>> leaders; ///< by term: who, and when
+    /// By term: the leader's index, and when it was first seen.
+    std::map<std::uint64_t, std::pair<std::size_t, Duration>> leaders;
 
 private:
     node::PayloadPtr m_request = requestOf(scenario::parser::SourceText{"put x 1"}, *plan).value();

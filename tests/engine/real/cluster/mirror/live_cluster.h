@@ -22,7 +22,8 @@ namespace lightcone::real::cluster::mirror {
 
 class LiveCluster;
 
-/// Hosts one node: it appends the entry of a step before the step, and messages wait for the disk.
+/// Hosts one node. Each step's input is appended to the input log before the step runs, and
+/// messages wait for the disk.
 class ClusterNode
 {
 public:
@@ -49,7 +50,7 @@ public:
     }
     void deafen() { m_isDeaf = true; }
     void setPaused(bool paused);
-    /// As by SIGSTOP: its input log does not tell.
+    /// Freezes the node as SIGSTOP would: its input log has no record of the pause.
     void setFrozen(bool frozen);
     void slowDisk(Duration extra) { m_extraSync = extra; }
     void receive(const cluster::MessageName&, const cluster::HybridTime&, const Bytes& body);
@@ -67,9 +68,9 @@ public:
 
     [[nodiscard]] const node::Node* machine() const { return m_node.get(); }
 
-    std::map<RequestId, Duration> served; ///< with the true time of the step that answered
+    std::map<RequestId, Duration> served; ///< the true time of the step that served each request
 
-    /// Of state and durable disk, as World::fingerprint() makes it.
+    /// Hashes the state and the durable disk in the same way as ClusterMirror::fingerprint().
     [[nodiscard]] std::uint64_t fingerprint() const
     {
         Hasher hasher;
@@ -113,7 +114,7 @@ private:
     std::unique_ptr<node::Node> m_node;
     std::unique_ptr<node::Disk> m_disk;
     Dice m_dice;
-    std::map<node::TimerId, Duration> m_alarms; ///< when they fire
+    std::map<node::TimerId, Duration> m_alarms; ///< when each timer fires
     std::deque<cluster::NodeSnapshot::UnsyncedWrite> m_writes;
     std::uint64_t m_synced = 0;
     std::uint64_t m_forced = 0;
@@ -123,7 +124,7 @@ private:
     bool m_isFrozen = false;
     bool m_isDeaf = false;
     Duration m_extraSync{};
-    std::vector<std::function<void()>> m_waiting; ///< at the end of a pause
+    std::vector<std::function<void()>> m_waiting; ///< work that runs when the pause ends
 };
 
 class LiveCluster
@@ -148,7 +149,7 @@ public:
 
     ClusterNode& node(NodeId id) { return *nodes[id.value - 1]; }
 
-    /// Simulates everything in that period.
+    /// Advances the simulation by `time`.
     void pass(Duration time)
     {
         const auto end = now + time;
@@ -187,7 +188,7 @@ public:
     cluster::InputLogLimits limits;
     Duration now{};
     double loss = 0;
-    NodeId unplugged{}; ///< its messages are lost, and no node records that
+    NodeId unplugged{}; ///< this node's messages are lost, and no node records the loss
     std::vector<std::unique_ptr<ClusterNode>> nodes;
 
 private:
@@ -259,7 +260,7 @@ inline void ClusterNode::setPaused(bool paused)
     append(cluster::LifeChanged{paused ? cluster::LifeChange::Paused : cluster::LifeChange::Resumed,
                                 {}});
     setFrozen(paused);
-    m_isFrozen = false; // its disk goes on
+    m_isFrozen = false; // a paused node's disk keeps working
 }
 
 inline void ClusterNode::setFrozen(bool frozen)
@@ -388,7 +389,7 @@ inline void ClusterNode::leave(const Out& out)
 inline void ClusterNode::sync()
 {
     m_syncDue.reset();
-    // Not always everything that was written: a sync covers what was queued when it began.
+    // A sync may miss the last write: it covers only what was queued when it began.
     const auto count =
         m_writes.size() < 2 || m_random.chance(0.5) ? m_writes.size() : m_writes.size() - 1;
     for (std::size_t i = 0; i < count; ++i) {

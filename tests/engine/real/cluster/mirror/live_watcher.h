@@ -37,7 +37,7 @@ public:
         }
     }
 
-    /// Sends all new data to the explorer, as far as it is connected.
+    /// Passes all new data of the connected nodes to the explorer.
     void poll()
     {
         for (auto& talk : m_talks) {
@@ -66,10 +66,10 @@ public:
     void setConnected(std::size_t place, bool connected) { m_talks[place]->wanted = connected; }
     [[nodiscard]] bool connected(std::size_t place) const { return m_talks[place]->wanted; }
 
-    /// As in a tunnel, which also hides that a port is closed.
+    /// Stalls the connection as a tunnel can, which also hides that the node's port is closed.
     void setStalled(std::size_t place, bool stalled) { m_talks[place]->stalled = stalled; }
 
-    /// The node sends nothing, as if its process were stopped.
+    /// Makes the node send nothing, as if its process were stopped.
     void setMuted(std::size_t place, bool muted) { m_talks[place]->muted = muted; }
 
     void act(UserActed acted) { m_merge.add(std::move(acted)); }
@@ -80,7 +80,7 @@ public:
     std::shared_ptr<trace::Trace> trace;
     std::vector<Input> inputs;
     cluster::LiveRecord* record = nullptr; ///< gets the same inputs
-    std::uint32_t wire = cluster::newestWire; ///< that the nodes announce
+    std::uint32_t wire = cluster::newestWire; ///< the wire version that the nodes announce
 
 private:
     class Port final : public cluster::ObservedNode

@@ -5,7 +5,8 @@
 
 namespace lightcone::real::cluster::mirror {
 
-/// Three hosted Raft nodes with true clocks, and an explorer that connects with the first watch().
+/// Three hosted Raft nodes without clock skew, and an explorer that connects at the first call of
+/// watch().
 class WatchedRaft : public ::testing::Test
 {
 protected:
@@ -23,7 +24,8 @@ protected:
         }
     }
 
-    /// busy: with a request every 10 ms.
+    /// Runs the cluster while the explorer watches. If `busy` is true, a request is sent every 10
+    /// ms.
     void watch(Duration time, bool busy = false)
     {
         if (!watcher) {

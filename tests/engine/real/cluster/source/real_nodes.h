@@ -23,7 +23,7 @@ public:
     {
     }
 
-    /// Runs on the nodes' thread.
+    /// Runs `work` on the nodes' thread, and returns its result.
     template <class Work>
     auto run(Work work)
     {

@@ -4,7 +4,7 @@
 
 namespace lightcone::real::systems {
 
-/// "n1>n2 n2>n3 ": the arrows that the card of a watched system asks for.
+/// Returns the arrows that the card of a watched system defines for this state: "n1>n2 n2>n3 ".
 inline std::string arrowsIn(const trace::RunInfo& about, const trace::ClusterState& state)
 {
     std::string arrows;

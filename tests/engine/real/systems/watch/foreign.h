@@ -16,7 +16,7 @@
 
 namespace lightcone::real::systems {
 
-/// Servers on loopback that are set up as other people's are, without any help of Lightcone.
+/// Starts servers on loopback as a user would set them up, without Lightcone's launcher.
 class Foreign
 {
 public:
@@ -38,7 +38,7 @@ public:
         return support::process::findProgram({program}, folder).has_value();
     }
 
-    /// Different ones that are free.
+    /// Returns `count` distinct free ports.
     static std::vector<std::uint16_t> ports(std::size_t count)
     {
         IoLoop loop;
@@ -67,7 +67,7 @@ public:
         return output;
     }
 
-    /// Runs a command until its output has that text.
+    /// Repeats a command until its output contains `text`. Returns false after a minute.
     [[nodiscard]] bool runUntil(const std::string& command, std::string_view text) const
     {
         const auto end = std::chrono::steady_clock::now() + std::chrono::seconds(60);
@@ -80,8 +80,8 @@ public:
         return false;
     }
 
-    /// NAME.pem and NAME.key for 127.0.0.1, which sign themselves. etcd's gateway takes no client
-    /// with a common name.
+    /// Creates a self-signed certificate NAME.pem and its key NAME.key for 127.0.0.1. The
+    /// certificate has no common name, because etcd's gateway rejects clients that have one.
     void certify(const std::string& name) const
     {
         run(fmt::format(
@@ -100,7 +100,8 @@ public:
         servers[port] = launch("redis-server " + file + (isSentinel ? " --sentinel" : ""));
     }
 
-    /// It is known by its first port. Debian has it outside an ordinary user's PATH.
+    /// Starts HAProxy, and stores it in `servers` under `port`, its first port. Debian installs
+    /// HAProxy outside an ordinary user's PATH.
     void startHaproxy(std::uint16_t port, const std::string& configuration)
     {
         const auto file = fmt::format("{}.cfg", port);
@@ -109,7 +110,7 @@ public:
             launch((has("haproxy") ? "haproxy" : "/usr/sbin/haproxy") + (" -db -f " + file));
     }
 
-    /// The members e-1, e-2, … with these ports for clients.
+    /// Starts the members e-1, e-2, … with these client ports.
     void startEtcd(const std::vector<std::uint16_t>& clients, const std::string& scheme = "http",
                    const std::string& flags = {})
     {

@@ -9,7 +9,8 @@
 
 namespace lightcone::real::systems {
 
-/// Changes the environment of the test's own process while it lives, and hides libpq's variables.
+/// Changes the environment of the test's own process for the lifetime of this object, and hides
+/// libpq's variables.
 class Variables
 {
 public:
@@ -37,7 +38,7 @@ public:
         std::ranges::for_each(m_before, set);
     }
 
-    /// What the window and the command line begin with.
+    /// Returns the plan that the window and the command line derive from the environment.
     static WatchPlan planFor(const std::string& system)
     {
         const auto all = watchableSystems([](const std::string& name) {

@@ -123,7 +123,7 @@ file(CONFIGURE OUTPUT system_list.cpp @ONLY CONTENT [[
 #include "engine/real/systems/system.h"
 namespace lightcone::real::systems {
 @systemDeclarations@
-std::span<const System* const> all()
+std::span<const System* const> allSystems()
 {
     static const std::array rows{@systemObjects@};
     return rows;

@@ -66,7 +66,7 @@ def call(*command: object, check: bool = True) -> str:
 
 
 def cli(*words: object) -> None:
-    """The status is 1 for a run that shows a mistake, which some scenes want."""
+    """Ignores the exit status, because some scenes need a run that fails."""
     call(PROGRAMS / "lightcone-cli", *words, check=False)
 
 
@@ -154,12 +154,12 @@ def tour() -> None:
     with window(scenario(STORY)):
         play_to_the_end()
         click(OVERVIEW)
-        scroll(LAST_EPISODE, up=True)
+        scroll(SHOW_MESSAGES, up=True)
         shoot("happened")
-        scroll(LAST_EPISODE, up=False)
-        click(LAST_EPISODE)
+        scroll(SHOW_MESSAGES, up=False)
+        click(SHOW_MESSAGES)
         shoot("messages")
-        click(WHAT_IF, wait=5)
+        click(RERUN_WITHOUT_FAULT, wait=5)
         shoot("what-if")
         press("Escape")
         press("ctrl+End", "shift+F9", "ctrl+f")
@@ -330,10 +330,10 @@ def film() -> None:
          PICTURES / "crash.gif")
 
 
-# Places in a window of 1280 by 800 pixels. The list of episodes is scrolled to its end.
+# Positions in a window of 1280 by 800 pixels. The list of episodes is scrolled to its end.
 FIRST_NODE = (560, 95)
-LAST_EPISODE = (102, 533)
-WHAT_IF = (225, 533)
+SHOW_MESSAGES = (102, 506)
+RERUN_WITHOUT_FAULT = (102, 533)
 SECOND_FAULT = (790, 737)
 OVERVIEW = (1012, 396)
 

@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
 """Renews the manual's lists and tables from the built programs.
 
-The lists have only names, because the programs explain them. A caption says what follows it:
+The lists have only names, because the programs explain them. A caption selects the content:
 
-    Verbs of `lightcone-cli`:
-    Options of `show`, `state`:     those that they share, and that no wider list has
+    Subcommands of `lightcone-cli`:
+    Options of `show`, `state`:     the options that they share, and that no wider list has
     Parameters of `raft`:
     Values written by `init`:
     Requests that need the role `operator`:
@@ -23,10 +23,10 @@ from collections.abc import Callable
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
-TABLE = re.compile(r"^((?:Verbs|Options|Parameters|Values|Requests) [a-z ]+ `.*`:)"
+TABLE = re.compile(r"^((?:Subcommands|Options|Parameters|Values|Requests) [a-z ]+ `.*`:)"
                    r"(?: .*\n|\n\n(?:\|.*\n)+)", re.M)
 OPTION = re.compile(r"(?:(?P<short>-\w)(?:,| \[) )?(?P<long>--[\w-]+)\s.*", re.S)
-VERB = re.compile(r"^  ([a-z]+).*\n {6}", re.M)
+SUBCOMMAND = re.compile(r"^  ([a-z]+).*\n {6}", re.M)
 COMMON = {"--help", "--help-all", "--version", "--json", "--protocol-module"}
 CLI = "lightcone-cli"
 
@@ -43,16 +43,16 @@ def markdown(head: Row, rows: list[Row]) -> str:
     return "\n\n" + lines[0] + "|---" * len(head) + "|\n" + "".join(lines[1:])
 
 
-def section_of(verb: str, pages: dict[Path, str]) -> str:
-    """A link to the heading that names the verb, or else to the last list of its options."""
+def section_of(subcommand: str, pages: dict[Path, str]) -> str:
+    """A link to the heading that names the subcommand, or else to the last list of its options."""
     link = ""
     for page, text in pages.items():
         for section in text.split("\n## ")[1:]:
             words = section.partition("\n")[0].lower().split()
             here = f"{page.name}#{'-'.join(words)}"
-            if page.name == "cli.md" and verb in words:
+            if page.name == "cli.md" and subcommand in words:
                 return here
-            if any(f"`{verb}`" in caption for caption in TABLE.findall(section)):
+            if any(f"`{subcommand}`" in caption for caption in TABLE.findall(section)):
                 link = here
     return link
 
@@ -61,16 +61,16 @@ class Tables:
     def __init__(self, programs: Path, pages: dict[Path, str]) -> None:
         self.pages = pages
         self.programs = programs
-        self.verbs = VERB.findall(self.ask(CLI, "--help"))
+        self.subcommands = SUBCOMMAND.findall(self.ask(CLI, "--help"))
         self.cards = {each["id"]: each for each in json.loads(self.ask(CLI, "protocols", "--json"))}
         self.protocols = set(self.cards)
         repairs = re.findall(r"^  ([a-z]+)  ", self.ask("lightcone-node", "--help"), re.M)
-        commands = ["lightcone", "lightcone-node", *self.verbs,
-                    *(f"lightcone-node {verb}" for verb in ("init", *repairs))]
+        commands = ["lightcone", "lightcone-node", *self.subcommands,
+                    *(f"lightcone-node {subcommand}" for subcommand in ("init", *repairs))]
         self.options = {command: self.options_of(command) for command in commands}
 
     def ask(self, program: str, *words: str) -> str:
-        """Without the language and the own protocols of whoever runs this."""
+        """Runs a program in English, without the protocol modules that the user has installed."""
         plain = {"LC_ALL": "C.UTF-8", "LANGUAGE": "en", "XDG_DATA_HOME": str(self.programs)}
         return subprocess.check_output([self.programs / program, *words], encoding="utf-8",
                                        env=os.environ | plain)
@@ -126,7 +126,7 @@ class Tables:
             return self.by_protocol("parameters", self.values_of_init)
         if caption.startswith("Requests"):
             return self.by_protocol("requests", self.operator_requests)
-        return listing([f"[`{verb}`]({section_of(verb, self.pages)})" for verb in self.verbs])
+        return listing([f"[`{name}`]({section_of(name, self.pages)})" for name in self.subcommands])
 
     def untaken(self) -> list[str]:
         return sorted(self.protocols) + [name for name, rows in self.options.items() if rows]

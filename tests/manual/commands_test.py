@@ -24,7 +24,7 @@ TESTED_ELSEWHERE = {"own-protocol.md", "when-things-go-wrong.md"}
 # Patterns and fragments, other machines, and the sites that the tests of the web make.
 NOT_TYPED = re.compile(r"…|<name>|find --strategy|init --service|ssh |--course|--play")
 
-# What readers fill in, and less of what takes long.
+# Fills in placeholders, and shortens slow commands.
 CHANGES = [
     (r"--propose FILE", "--propose out.txt"),
     (r"CLUSTER", "demo/operator/cluster.toml"),
@@ -44,7 +44,7 @@ CHANGES = [
                       "--set nemesisInterval=200ms --set settle=200ms"),
 ]
 
-# The program behind each host of the examples, and what watching it must tell.
+# The program behind each host of the examples, and the text that `watch` must print for it.
 SERVERS = {"etcd": ("etcd", "n1 leads"), "redis": ("redis-server", "n1 leads"),
            "db": ("postgres", "n1 leads"), "lb": ("haproxy", "maintenance")}
 
@@ -72,20 +72,20 @@ FILES = {
 
 class Reader(Terminal):
     typed = 0
-    said = ""
+    output = ""
     end = 0  # of the last commands in the page
     adding = None
 
     def provide(self, command):
-        """What a page expects its reader to have."""
-        def lacks(name):
+        """Creates the files and clusters that the page expects its reader to have."""
+        def is_missing(name):
             return f" {name}" in command and not (self.folder / name).exists()
 
-        if lacks("run.lightcone"):
+        if is_missing("run.lightcone"):
             self.run("lightcone-cli run the_leader_crashes --record run.lightcone")
-        if lacks("my.mapping"):
+        if is_missing("my.mapping"):
             self.run("lightcone-cli import --propose n1.log > my.mapping")
-        if lacks("demo/"):
+        if is_missing("demo/"):
             self.cluster("demo", "--base-port 7300 --allow-faults")
             self.until("lightcone-cli request demo/client/cluster.toml put x 1")
         if "# without TLS" in command:
@@ -107,15 +107,15 @@ class Reader(Terminal):
             self.until("grep -q n4 demo/operator/cluster.toml")
         elif "lightcone-node --config" in command:
             self.start(command + "; wait")
-            status, said = self.adding() if self.adding else (0, "")
-            assert status == 0, said
+            status, output = self.adding() if self.adding else (0, "")
+            assert status == 0, output
             cluster = re.search(r"--config (\w+)", command)[1]
             self.until(f"lightcone-cli status {cluster}/operator/cluster.toml")
         else:
             status = re.search(r"# exit status (\d)", command)
-            self.said = self.run(command, int(status[1]) if status else 0)
+            self.output = self.run(command, int(status[1]) if status else 0)
             is_quiet = re.search(r" > | -o ", command) or not command.startswith("lightcone-cli")
-            assert self.said or is_quiet, f"{command}\nprints nothing"
+            assert self.output or is_quiet, f"{command}\nprints nothing"
 
     def read(self, part):
         text = part["inline"] or part["block"]
@@ -123,7 +123,7 @@ class Reader(Terminal):
             self.write(part["file"], text)
         elif part["kind"] == "text" and part.start() == self.end + 2:
             for line in text.replace("…", "").splitlines():
-                assert line.strip() in self.said, f"expected '{line}' in:\n{self.said}"
+                assert line.strip() in self.output, f"expected '{line}' in:\n{self.output}"
         elif NOT_TYPED.search(text):
             pass
         elif re.search(r"^lightcone\S* ", text, re.M):

@@ -1,4 +1,4 @@
-"""What the reference lists without tables.py is what the program has: reference_test.py BIN"""
+"""Compares the lists that tables.py does not generate with the programs: reference_test.py BIN"""
 
 from itertools import cycle
 import json
@@ -13,12 +13,12 @@ RESOURCES = Path(__file__).resolve().parents[2] / "resources"
 BIN = Path(sys.argv[1]).resolve()
 BUSY = "load rate=20/s\nat 500ms crash leader\nat 1s crash leader\ncrash follower\nrun 7s\n"
 
-# The keys below these are the run's own words.
+# The keys nested below these come from the protocol or the run, and are not documented.
 OF_THE_RUN = {"state", "default", "kinds", "values", "reply"}
 
 
 def section(page, heading=""):
-    """With what stands below its subheadings. Without a heading, the whole page."""
+    """Returns a section with its subsections, or the whole page if no heading is given."""
     text = (RESOURCES / f"manual/reference/{page}.md").read_text()
     return text.split(f"\n## {heading}\n")[1].split("\n## ")[0] if heading else text
 
@@ -28,7 +28,7 @@ def code_in(text):
 
 
 def rows_in(text, head):
-    """Of each table whose first column has that head."""
+    """Returns the rows of each table whose first column has the given heading."""
     tables = re.findall(rf"^\| {head} \|.*\n.*\n((?:\|.*\n)+)", text, re.M)
     return [[cell.strip() for cell in row.split("|")[1:]] for row in "".join(tables).splitlines()]
 
@@ -54,8 +54,8 @@ class Reference(unittest.TestCase):
         return self.terminal.run(f"lightcone-cli {words}", status)
 
     def settings_of(self, lines):
-        said = self.cli("run --allow-program a.scenario", f"{lines} zzzzzz=1", 2)
-        return set(said.split("expected one of: ")[1].strip().split(", "))
+        output = self.cli("run --allow-program a.scenario", f"{lines} zzzzzz=1", 2)
+        return set(output.split("expected one of: ")[1].strip().split(", "))
 
     def test_the_tables_have_all_settings_and_no_others(self):
         real = section("scenarios", "A real system")
@@ -76,8 +76,8 @@ class Reference(unittest.TestCase):
     def test_the_defaults_of_the_world_change_no_run(self):
         def hash_with(cluster, settings):
             given = " ".join(map("=".join, settings.items()))
-            said = self.cli("run a.scenario --json", cluster.format(given))
-            return json.loads(said)[0]["hash"]
+            output = self.cli("run a.scenario --json", cluster.format(given))
+            return json.loads(output)[0]["hash"]
 
         defaults = defaults_in(section("scenarios", "The simulated world"))
         refusals = "cluster replication strategy=quorum {}\nrequest cas x 1 2\nrun 1s"
@@ -86,7 +86,7 @@ class Reference(unittest.TestCase):
             for own in ({}, {"reorder": "50%"}):
                 self.assertEqual(hash_with(cluster, defaults | own), hash_with(cluster, own))
 
-    def test_each_json_key_is_described_under_its_verb(self):
+    def test_each_json_key_is_described_under_its_subcommand(self):
         self.terminal.write("a.scenario", "cluster raft\n" + BUSY)
         self.terminal.write("a.log", "000200 LEAD S0|T1 becomes leader\n")
         self.terminal.cluster("demo", "--no-tls")
@@ -115,10 +115,10 @@ class Reference(unittest.TestCase):
             described = set(re.findall(r"\w+", " ".join(code_in(text))))
             for command in commands:
                 with self.subTest(command):
-                    said = self.terminal.start(f"lightcone-cli {command} --json")()[1]
-                    self.assertEqual(keys_in(json.loads(said)) - described, set())
+                    output = self.terminal.start(f"lightcone-cli {command} --json")()[1]
+                    self.assertEqual(keys_in(json.loads(output)) - described, set())
 
-    def test_the_queries_can_be_asked(self):
+    def test_the_queries_are_accepted(self):
         page = section("queries")
         queries = [query for row in rows_in(page, "query") for query in code_in(row[0])
                    if "balance" not in query]

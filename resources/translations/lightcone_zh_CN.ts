@@ -6836,7 +6836,7 @@
         <translation>复制为图片</translation>
     </message>
     <message>
-        <source>Filter the events</source>
+        <source>Filter events</source>
         <translation>筛选事件</translation>
     </message>
 </context>

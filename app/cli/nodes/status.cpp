@@ -84,7 +84,7 @@ void printHealth(const real::cluster::ClusterHealth& health)
                              !health.problems.empty() ? "needs attention"
                                  : health.unchecked.empty()
                                  ? "is healthy"
-                                 : "is healthy as far as it was checked");
+                                 : "is healthy, but some checks were skipped");
     if (const auto* leader = health.member(health.leader)) {
         std::cout << fmt::format("; {} has been leader for {}", leader->name,
                                  real::cluster::ageText(leader->status.roleSeconds));

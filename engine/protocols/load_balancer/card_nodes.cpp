@@ -10,7 +10,7 @@ void describeNodes(node::Pictures& pictures)
         {"", "member=backend and slow!=1", "slow ×{slow}", Voice::Refusal},
         {"", "member=balancer and parameters.algorithm=random", "picks at random"},
         {"", "member=balancer and parameters.algorithm=roundRobin and !parameters.weights",
-         "picks in turn"},
+         "round robin"},
         {"", "queue", "{queue} pending"},
     };
     pictures.lines = {{"member=agent", "member=balancer"}, {"member=balancer", "member=backend"}};

@@ -8,7 +8,7 @@ void describeEpisodes(node::Pictures& pictures)
         {"map", "{node} waited for a copy of the map", {"AskMap", "NewMap"}},
         {"owner", "{node} waited for a key on {peers}", {"Do", "Done", "Moved"}},
         {"parts", "{node} waited for the rows on {peers}", {"Gather", "Gathered", "Moved"}},
-        {"executed", "{node} executed it"},
+        {"executed", "{node} executed the request"},
         {"overtaken", "{node} dropped the request in favour of a newer write from that client"},
         {"again", "{node} was refused and waited to retry"},
         {"forwarded", "{node} forwarded requests to the new owner {peers}", {"Do"}},

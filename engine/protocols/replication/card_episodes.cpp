@@ -24,7 +24,7 @@ void describeEpisodes(node::Pictures& pictures)
         {"takingOver", "{node} was still taking over"},
         {"admission", "{node} waited to be admitted to the view", {"Alive"}},
         {"viewChanged", "the view changed before {node} could respond"},
-        {"executed", "{node} executed it"},
+        {"executed", "{node} executed the request"},
         {"spread", "{node} sent its value to the replicas"},
         {"unanswered", "{node} did not respond to the request"},
         {"reports", "the monitor received no report from {peers} in time", {"Alive"}},

@@ -319,7 +319,7 @@ TEST_F(Mistake, EachProtocolWatchesItsDirectoryAndSaysWhatItCompares)
         const auto [exitStatus, text] = status();
         EXPECT_EQ(exitStatus, 0);
         const bool hasReplicas = protocol.find("--set") != std::string::npos;
-        EXPECT_EQ(text.find("as far as it was checked") != std::string::npos, hasReplicas) << text;
+        EXPECT_EQ(text.find("some checks were skipped") != std::string::npos, hasReplicas) << text;
         EXPECT_EQ(text.find("\nnot checked: ") != std::string::npos, hasReplicas) << text;
         std::filesystem::rename(dataOf(1), dataOf(1) + ".old");
         untilStatus("alarm: " + nodes->nameOf(1) + ": the data directory");

@@ -178,7 +178,7 @@ QString RequestDetails::offersHtml() const
     }
     lines << link(QStringLiteral("copy"), tr("Copy as a picture"))
             + QStringLiteral("&nbsp; · &nbsp;")
-            + link(QStringLiteral("events"), tr("Filter the events"));
+            + link(QStringLiteral("events"), tr("Filter events"));
     return QStringLiteral("<div style=\"line-height:135%\">") + lines.join(QStringLiteral("<br>"));
 }
 

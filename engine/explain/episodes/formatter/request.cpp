@@ -67,7 +67,7 @@ public:
         }
         if (m_explanation.similarCount > 0) {
             text.similar = formatPattern(
-                m_explanation.sequel ? "{number} more timed out after the same waits."
+                m_explanation.sequel ? "{number} more timed out for the same reason."
                     : m_explanation.similarCount == 1 ? "1 more request ended like this."
                                                       : "{number} more requests ended like this.",
                 {{"number", render::withThousandsSeparators(m_explanation.similarCount)}});
@@ -149,7 +149,7 @@ private:
         }
         if (m_request.tries > 1) {
             append(text,
-                   formatPattern("The client tried {number} times.",
+                   formatPattern("The client made {number} attempts.",
                                  {{"number", render::withThousandsSeparators(m_request.tries)}}));
         }
         if (m_explanation.baselineLatency > Duration::zero()

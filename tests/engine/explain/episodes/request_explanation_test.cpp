@@ -185,7 +185,7 @@ TEST(ARequestsStory, SaysWhichFaultUndidASagaAndWhichDelayedIt)
     auto run = narrationRun("saga");
     const auto story = run.slowest();
     EXPECT_EQ(run.text(story), R"(Undone after 2.86 s
-The response was “compensated”. The client tried 7 times. The baseline latency is 32 ms.
+The response was “compensated”. The client made 7 attempts. The baseline latency is 32 ms.
 The cause: orchestrator waited for hotels to execute its step, but hotels had gone down.
 → You crashed hotels, at 3.0 s
     11 ms  It went c1 → orchestrator → flights → orchestrator.
@@ -344,7 +344,7 @@ TEST(AStoryOfNewRun, SaysThatAnUnansweredWriteWasExecutedIfAndOnlyIfADiskHasIt)
     for (const auto& request : run.requests.all()) {
         if (request.outcome == analysis::requests::Outcome::Unknown) {
             const auto text = run.text(run.tell({request.begin}));
-            EXPECT_EQ(text.find("s2 executed it") != std::string::npos,
+            EXPECT_EQ(text.find("s2 executed the request") != std::string::npos,
                       written.contains(request.id))
                 << text;
             seen.insert(written.contains(request.id));
@@ -366,9 +366,9 @@ TEST(ARequestsStory, DoesNotCallAWriteExecutedThatACrashHasLost)
                         crashes ? "crash s2" : "", crashes ? "restart s2" : ""));
         EXPECT_THAT(run.text(run.tell({.name = "c1#2"})),
                     HasSubstr(crashes ? "notFound" : "value 7"));
-        EXPECT_THAT(
-            run.text(run.tell({.name = "c1#1"})),
-            HasSubstr(crashes ? "nothing shows that the request took effect" : "s2 executed it"));
+        EXPECT_THAT(run.text(run.tell({.name = "c1#1"})),
+                    HasSubstr(crashes ? "nothing shows that the request took effect"
+                                      : "s2 executed the request"));
     }
 }
 

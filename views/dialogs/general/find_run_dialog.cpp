@@ -6,7 +6,7 @@
 #include "views/common/run/error_text.h"
 #include "views/common/run/event_formatter.h"
 #include "views/common/run/field_error.h"
-#include "views/common/run/query_completer.h"
+#include "views/common/run/queries/query_completer.h"
 #include "views/common/theme/text.h"
 
 #include <QDialogButtonBox>

@@ -188,25 +188,25 @@ void EpisodeRow::setContent(const explain::incidents::IncidentText& text, const 
 
 void EpisodeRow::showSteps()
 {
-    const auto inked = [this](const QString& html, ColorRole color) {
+    const auto colored = [this](const QString& html, ColorRole color) {
         return QStringLiteral("<span style='color:%1'>%2</span>")
             .arg(m_theme.colorOf(color).name(), html);
     };
     QString rows;
     const auto add = [&](const QString& time, const QString& dot, const QString& html) {
-        rows +=
-            QStringLiteral("<tr>%1%2%3</tr>")
-                .arg(cellOf(inked(time, ColorRole::Muted), "align='right' style='white-space:pre'"),
-                     cellOf(dot, "style='padding:1px 3px'"), cellOf(html, "width='100%'"));
+        rows += QStringLiteral("<tr>%1%2%3</tr>")
+                    .arg(cellOf(colored(time, ColorRole::Muted),
+                                "align='right' style='white-space:pre'"),
+                         cellOf(dot, "style='padding:1px 3px'"), cellOf(html, "width='100%'"));
     };
     for (std::size_t i = 0; i < m_text.lines.size(); ++i) {
         const auto& line = m_text.lines[i];
         if (m_unfolded || !line.isFolded) {
             auto html = linkTo(QStringLiteral("l%1").arg(i), htmlOf(line.text), ColorRole::Text);
             for (const auto& detail : line.details) {
-                html += QStringLiteral("<br>") + inked(htmlOf(detail), ColorRole::Muted);
+                html += QStringLiteral("<br>") + colored(htmlOf(detail), ColorRole::Muted);
             }
-            add(htmlOf(line.time), inked(QStringLiteral("•"), dotColorRole(line.tone)), html);
+            add(htmlOf(line.time), colored(QStringLiteral("•"), dotColorRole(line.tone)), html);
         }
     }
     if (!m_text.more.empty()) {

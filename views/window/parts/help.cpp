@@ -1,7 +1,7 @@
 #include "views/window/parts/help.h"
 
 #include "engine/analysis/query/query.h"
-#include "views/common/run/example_queries.h"
+#include "views/common/run/queries/example_queries.h"
 
 #include <QDialogButtonBox>
 #include <QGridLayout>

@@ -2,8 +2,8 @@
 
 #include "engine/analysis/query/query.h"
 #include "views/common/run/error_text.h"
-#include "views/common/run/example_queries.h"
-#include "views/common/run/query_completer.h"
+#include "views/common/run/queries/example_queries.h"
+#include "views/common/run/queries/query_completer.h"
 #include "views/common/theme/text.h"
 #include "views/pages/lesson/style_property.h"
 

@@ -1,7 +1,7 @@
 #include "engine/analysis/query/query.h"
 #include "engine/node/catalog.h"
 #include "engine/session/native/open.h"
-#include "views/common/run/example_queries.h"
+#include "views/common/run/queries/example_queries.h"
 
 #include <gtest/gtest.h>
 

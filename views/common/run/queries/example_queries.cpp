@@ -1,4 +1,4 @@
-#include "views/common/run/example_queries.h"
+#include "views/common/run/queries/example_queries.h"
 
 #include "views/common/theme/text.h"
 

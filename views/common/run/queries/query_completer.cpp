@@ -1,4 +1,4 @@
-#include "views/common/run/query_completer.h"
+#include "views/common/run/queries/query_completer.h"
 
 #include <QAbstractItemView>
 #include <QCoreApplication>

@@ -124,8 +124,9 @@ void addFrozenNames(const Source& source, FrozenNames& frozen)
     const bool isInstalled = isInstalledHeader(source);
     std::ptrdiff_t openParentheses = 0;
     for (const auto& line : source.code) {
-        const bool isDescribed =
-            openParentheses > 0 || line.find("BOOST_DESCRIBE_") != std::string::npos;
+        const bool isDescribed = openParentheses > 0
+            || line.find("BOOST_DESCRIBE_") != std::string::npos
+            || line.find("BOOST_DEFINE_") != std::string::npos;
         if (isDescribed) {
             openParentheses += std::ranges::count(line, '(') - std::ranges::count(line, ')');
         }

@@ -12,7 +12,7 @@ Duration withinRoundTrips(Duration roundTrip)
     return std::clamp(roundTrip, defaultsRoundTrip, longestRoundTrip);
 }
 
-Duration stretched(Duration time, Duration roundTrip)
+Duration scaledToRoundTrip(Duration time, Duration roundTrip)
 {
     const auto steps = std::chrono::ceil<std::chrono::milliseconds>(withinRoundTrips(roundTrip));
     const auto defaultSteps = defaultsRoundTrip / std::chrono::milliseconds(1);
@@ -28,7 +28,7 @@ bool followsNetwork(const node::ParameterCard& parameter)
 
 Duration valueAt(const node::ParameterCard& parameter, Duration roundTrip)
 {
-    const auto value = stretched(parameter.byDefault.asDuration(), roundTrip);
+    const auto value = scaledToRoundTrip(parameter.byDefault.asDuration(), roundTrip);
     const auto* maximum = std::get_if<Duration>(&parameter.range.to);
     return maximum != nullptr ? std::min(value, *maximum) : value;
 }
@@ -116,8 +116,8 @@ node::ClientSettings clientSettingsFor(Duration madeFor, Duration distance)
     constexpr int nodesToAsk = 3;
     node::ClientSettings settings;
     const auto way = roundTripsToAsk * std::min(distance, longestRoundTrip);
-    settings.timeout = stretched(settings.timeout, madeFor) + way;
-    settings.patience = stretched(settings.patience, madeFor) + nodesToAsk * way;
+    settings.timeout = scaledToRoundTrip(settings.timeout, madeFor) + way;
+    settings.patience = scaledToRoundTrip(settings.patience, madeFor) + nodesToAsk * way;
     return settings;
 }
 

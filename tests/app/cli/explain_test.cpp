@@ -106,7 +106,7 @@ TEST_F(ExplainTest, SaysOnlyWhatActedMeanwhileIfNoCauseIsKnown)
         "{:process :nemesis, :type :info, :f :resume, :value {\"n1\" \"\"}, :time 4810000000}\n"
         "{:process 0, :type :ok, :f :write, :value 2, :time 4820000000}\n");
     EXPECT_THAT(cli("explain " + at("history.edn")).out,
-                testing::AllOf(testing::HasSubstr("took 3.2 s, while n1 was paused"),
+                testing::AllOf(testing::HasSubstr("took 3.21 s, while n1 was paused"),
                                testing::Not(testing::HasSubstr("without"))));
 }
 

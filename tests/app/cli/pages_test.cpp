@@ -69,7 +69,7 @@ TEST_F(CliTest, ExportWritesAFolderOfLessonsAsASite)
     expectComplaint("export --course " + at("a") + " --to html -o " + at("b"), "found none");
     expectComplaint("export --course " + folder.string() + " --to html -o "
                         + at("election.scenario"),
-                    "the folder cannot be made");
+                    "the folder cannot be created");
 }
 
 TEST_F(CliTest, ExportRefusesOptionsThatWouldDoNothing)

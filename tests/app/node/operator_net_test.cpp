@@ -103,7 +103,7 @@ TEST_F(Operator, SeesWhoLeadsAndWhyThatChanged)
     ask(file, "put x 1");
     const auto status = cli({"status", file});
     EXPECT_EQ(status.status, 1);
-    EXPECT_THAT(status.output, HasSubstr("alarm: " + leader + " is unreachable"));
+    EXPECT_THAT(status.output, HasSubstr("alarm: " + leader + " is not reached"));
     EXPECT_THAT(cluster.shownText(), HasSubstr("leader changed role=leader"));
     EXPECT_THAT(cluster.shownText(), HasSubstr("the election timer fired"));
 }

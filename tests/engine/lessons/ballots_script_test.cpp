@@ -107,7 +107,7 @@ TEST(BallotsBoard, ShowsTwoChosenValuesOnlyWithAMistake)
 
 TEST(BallotsBoard, StrikesAForgottenPromise)
 {
-    EXPECT_TRUE(ballotsEverSay(Stops("paxos/a_promise_is_kept", "forgetsPromise"), "struck:"));
+    EXPECT_TRUE(ballotsEverSay(Stops("paxos/a_promise_is_kept", "forgetsPromise"), "struck out:"));
     EXPECT_FALSE(ballotsEverSay(Stops("paxos/a_promise_is_kept"), "struck:"));
 }
 

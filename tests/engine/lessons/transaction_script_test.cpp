@@ -28,7 +28,7 @@ TEST(BoardOfTransactions, ShowsVotesDecisionLocksAndValues)
     EXPECT_THAT(played.cellsOf("p1"), ElementsAre("yes", "commit", "a 100→90"));
     EXPECT_THAT(played.cellsOf("p2"), ElementsAre("yes", "(in doubt)", "b", "(b 50→60)"));
     EXPECT_THAT(played.cellsOf("p3"), ElementsAre("c 7"));
-    EXPECT_THAT(played.texts(), Contains("p2 has been in doubt for 1.4 s"));
+    EXPECT_THAT(played.texts(), Contains("p2 has been in doubt for 1.41 s"));
     EXPECT_TRUE(played.board().showsAges);
     EXPECT_EQ(played.count(IconKind::Disk), 4U + 1); // and one in the key
 }

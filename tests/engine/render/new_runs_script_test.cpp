@@ -165,11 +165,11 @@ INSTANTIATE_TEST_SUITE_P(
     testing::Values(
         TwoFaults{"saga",
                   {"crash hotels", "cut orchestrator cards", "restart hotels", "heal"},
-                  "crashed hotels.*for 4\\.[5-9] s.*undone.*You cut.*undone",
+                  "crashed hotels.*Outage of 4\\.[5-9][0-9]? s.*undone.*You cut.*compensated",
                   {"waited for", "^up to 3.", "[0-9] undone"}},
         TwoFaults{"two_phase_commit",
                   {"cut tm1 p2", "crash tm1", "heal", "restart tm1"},
-                  "You cut.*aborted.*locked.*crashed tm1\n *Outage of 3.0 s",
+                  "You cut.*aborted.*locked.*crashed tm1\n *Outage of 3.03 s",
                   {"^in doubt, locks k", "[0-9] aborted"}},
         TwoFaults{"partitioning",
                   {"crash s1", "pause r2", "restart s1", "resume r2"},

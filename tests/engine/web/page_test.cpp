@@ -271,7 +271,8 @@ TEST(Slides, ThoseOfAFreeRunFollowItsEpisodes)
     };
     EXPECT_THAT(texts(),
                 ElementsAre(HasSubstr("No room"),
-                            AllOf(HasSubstr("5 nodes start"), Not(HasSubstr("not started"))),
+                            AllOf(HasSubstr("5 nodes start"), HasSubstr("orchestrator idle"),
+                                  Not(HasSubstr("orchestrator not started"))),
                             AllOf(HasSubstr("You crashed hotels"), HasSubstr("×"),
                                   Not(HasSubstr("hotels service"))),
                             HasSubstr("hotels is back"), HasSubstr("At the end")));

@@ -409,10 +409,11 @@ TEST(Player, HasTheWordsOfTasksAndControlsInChinese)
     auto source = quiz();
     source.language = "zh_CN";
     const auto phrases = PageTranslations::load(source, "raft").value().pictures.phrases;
-    const auto code =
+    const auto sources =
         language::readText(LIGHTCONE_SOURCE_DIR "/engine/lessons/attempt_formatter.cpp")
         + language::readText(LIGHTCONE_SOURCE_DIR "/engine/lessons/sidebar.cpp")
         + language::readText(LIGHTCONE_SOURCE_DIR "/engine/lessons/node_menu.cpp");
+    const auto code = std::regex_replace(sources, std::regex("\"\n +\""), "");
     const std::regex pattern(R"re("((?:[A-Z]|\{[a-z])[^"\n]*)")re");
     int count = 0;
     for (std::sregex_iterator each(code.begin(), code.end(), pattern), end; each != end; ++each) {

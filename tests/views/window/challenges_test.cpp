@@ -174,7 +174,7 @@ TEST_F(ChallengeWindow, ARecordingShowsItsTargetsAndFigures)
     real::support::hosting::save(*ended.states, EventId(ended.trace->size()), file.toStdString())
         .value();
     window().open(file);
-    ASSERT_TRUE(says("Challenge 3a: Broadcast, alone|All targets are met, but not with the "
+    ASSERT_TRUE(says("Challenge 3a: Single-node broadcast|All targets are met, but not with the "
                      "challenge's settings."));
     EXPECT_TRUE(says("stable latency: median 0 ms"));
     press("Follow a value");

@@ -352,7 +352,7 @@ TEST_F(LogsInTheWindow, OfferTheWorstRunOfAFileFirst)
                        [](QDialog& dialog) {
                            const auto* list = dialog.findChild<QTreeWidget*>();
                            EXPECT_EQ(list->topLevelItemCount(), 2);
-                           EXPECT_EQ(list->currentItem()->text(3), "broken");
+                           EXPECT_EQ(list->currentItem()->text(3), "violated");
                            dialog.accept();
                        });
     EXPECT_THAT(run().trace()->about().card.title, HasSubstr("storm"));
@@ -466,7 +466,7 @@ TEST_F(LogsInTheWindow, SayHowClocksWereCorrected)
          write("my.mapping",
                "line ^(?<time>\\S+ \\S+) (?<text>.*)\nmatch sends (?<id>\\d+) to (?<to>\\w+)\n"
                "match got (?<id>\\d+) from (?<from>\\w+)\n")}));
-    EXPECT_THAT(found(), HasSubstr("CLOCKS\nb: all timestamps are shifted 1.999 s later"));
+    EXPECT_THAT(found(), HasSubstr("CLOCKS\nb: all timestamps are shifted 2 s later"));
     run().cursor().setEvent(EventId(run().eventCount()), run().now());
     EXPECT_THAT(lines().findChild<QLabel*>("place")->text().toStdString(),
                 HasSubstr("later than its timestamp"));

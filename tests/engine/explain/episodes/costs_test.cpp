@@ -136,7 +136,7 @@ TEST(Costs, UndoneSagasTellTheirTime)
         std::ranges::max(plainRequestsOf(run), {}, &test::Asked::latency).latency();
     EXPECT_THAT(textOf(run),
                 HasSubstr(fmt::format(
-                    "{} sagas were compensated. The requests took up to {:.1f} s.",
+                    "{} sagas were compensated. The requests took up to {:.3g} s.",
                     endedAs(run, "failed"), std::chrono::duration<double>(longest).count())));
 }
 

@@ -118,9 +118,9 @@ TEST(FigureOfEpisode, FoldsTheTriesOfOneRequest)
     EXPECT_EQ(std::ranges::count_if(figures.at(0).diagram.lanes,
                                     [](const auto& lane) { return isClient(lane.node); }),
               1);
-    EXPECT_THAT(
-        mermaidOf(figures, {}),
-        testing::ContainsRegex("only c.* is drawn.*: crashes.*rect .*-xp.: [^\n]*×.*: restarts"));
+    EXPECT_THAT(mermaidOf(figures, {}),
+                testing::ContainsRegex(
+                    "Only request c.* is drawn.*: crashes.*rect .*-xp.: [^\n]*×.*: restarts"));
 }
 
 TEST(FigureOfEpisode, ShowsFromWhomANodeCatchesUp)
@@ -137,7 +137,7 @@ TEST(FigureOfRequest, NamesTheCutsThatBeganBeforeIt)
              {"partition {n1 n2} {n3 n4 n5}",
               {"n1 cut off from n3 n4 n5", "n2 cut off from n3 n4 n5"}},
              {"cut n1 -> n3\ncut n1 -> n4\ncut n5 -> n1",
-              {"n1 no messages from n5 · cannot reach n3 n4"}}}) {
+              {"n1 cannot reach n3 n4 · no messages from n5"}}}) {
         const ExplainedRun run("cluster raft nodes=5\nrun 10ms\nfire n1 election\nrun 1s\n" + cuts
                                + "\nrun 1ms\nrequest put x 1 to n1\nrun 60ms\nheal\nrun 1s\n");
         const auto figures = figuresOfRun(run).figuresByName("c1#1", "").value();

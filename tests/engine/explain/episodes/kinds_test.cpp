@@ -44,12 +44,12 @@ TEST(Episodes, FailedElectionsFoldAndTheLostQuorumIsTheCause)
 {
     const ExplainedRun run(raftUnderLoad + "crash n1\ncrash n2\nrun 1s\ncrash n3\nrun 3s\n");
     EXPECT_THAT(textOf(run),
-                ContainsRegex("n4 and n5 campaigned [0-9]+ times in 2.[0-9] s, and never won"));
+                ContainsRegex("n4 and n5 campaigned [0-9]+ times in 2\\.[0-9]+ s, and never won"));
     EXPECT_THAT(textOf(run),
                 HasSubstr("so far: too few nodes were up and connected for a quorum."));
     EXPECT_TRUE(run.story.outages.back().open);
     EXPECT_THAT(textOf(run),
-                HasSubstr("Now: There is no leader. No request has succeeded for 3.0 s."));
+                HasSubstr("Now: There is no leader. No request has succeeded for 2.98 s."));
 }
 
 TEST(Episodes, AHandOverIsNoConsequenceOfAFault)
@@ -78,7 +78,7 @@ TEST(Episodes, ANodeCatchesUpWhatItMissed)
     const ExplainedRun run(
         "cluster raft nodes=3 seed=1\nrun 1s\nrequest put a 1\nrun 500ms\ncrash follower\n"
         "request put a 2\nrequest put a 3\nrequest put a 4\nrun 1s\nrestart (not up)\nrun 1s\n");
-    EXPECT_THAT(textOf(run), ContainsRegex("is back\n +n. caught up 3 entries within [0-9]+ ms"));
+    EXPECT_THAT(textOf(run), ContainsRegex("is back\n +n. caught up 3 entries within [0-9.]+ ms"));
 }
 
 TEST(Episodes, ADeposedLeadersEntriesAreReplaced)

@@ -39,9 +39,9 @@ struct QueuedRun : render::FreeRun
             std::make_shared<const language::Phrases>(session::chinese("raft")));
         for (const auto& drawing : {nodes(), whole({.vocabulary = options.vocabulary})}) {
             EXPECT_THAT(diagnosticsOf(drawing, render::SvgMeasure()), IsEmpty());
-            EXPECT_THAT(allTexts(drawing), Not(Contains(ContainsRegex("peak|CPU|link"))));
+            EXPECT_THAT(allTexts(drawing), Not(Contains(ContainsRegex("peak|link"))));
         }
-        EXPECT_THAT(storyOf("c4#2"), Not(ContainsRegex("queue|ahead|CPU")));
+        EXPECT_THAT(storyOf("c4#2"), Not(ContainsRegex("queue|ahead")));
     }
 };
 

@@ -44,7 +44,7 @@ TEST_F(RealWaits, AStandstillCostsWhatARequestWaited)
     run.serveLate(8s, 2s);
     EXPECT_THAT(
         run.narration(),
-        HasSubstr("3.0 s Process pause of 5.0 s on n1\n        No responses were seen for 2.0 s"));
+        HasSubstr("3.0 s Process pause of 5 s on n1\n        No responses were seen for 2 s"));
     EXPECT_THAT(run.narration(), HasSubstr("n1 was paused"));
 }
 
@@ -55,7 +55,7 @@ TEST_F(RealWaits, TheOldestRequestCountsAlsoIfItIsReadLast)
     run.serveLate(8s, 0s);
     run.serveLate(8010ms, 2s);
     run.serveLate(8020ms, 4s);
-    EXPECT_THAT(run.narration(), HasSubstr("No responses were seen for 4.0 s"));
+    EXPECT_THAT(run.narration(), HasSubstr("No responses were seen for 3.98 s"));
 }
 
 TEST_F(RealWaits, AnOldRequestIsNoOutageWhileOthersWereServed)
@@ -75,7 +75,7 @@ TEST_F(RealWaits, ACopyThatIsReadAfterTheAnswerProvesTheWait)
     run.serve(6010ms);
     run.add(20s, trace::Kind::Resume, 1);
     run.add(20s, trace::Kind::Note, clientId(2).value, trace::ageNoteText(17s));
-    EXPECT_THAT(run.narration(), HasSubstr("No responses were seen for 3.0 s"));
+    EXPECT_THAT(run.narration(), HasSubstr("No responses were seen for 3 s"));
 }
 
 TEST_F(RealWaits, ARequestWaitsThroughALongStandstill)
@@ -94,7 +94,7 @@ TEST_F(RealWaits, AClientThatNeverReturnsHasWaitedUntilItsLastTry)
     run.add(3s, trace::Kind::Send, clientId(1).value);
     run.add(8s, trace::Kind::Send, clientId(1).value);
     run.add(60s, trace::Kind::Restart, 2);
-    EXPECT_THAT(run.narration(1h), HasSubstr("No responses were seen for 5.0 s"));
+    EXPECT_THAT(run.narration(1h), HasSubstr("No responses were seen for 5 s"));
     EXPECT_THAT(run.narration(1h), HasSubstr("No requests are being observed."));
 }
 

@@ -185,17 +185,17 @@ TEST(ARequestsStory, SaysWhichFaultUndidASagaAndWhichDelayedIt)
     auto run = narrationRun("saga");
     const auto story = run.slowest();
     EXPECT_EQ(run.text(story), R"(Undone after 2.86 s
-The response was “compensated”. The client made 7 attempts. The baseline latency is 32 ms.
+The response was “compensated”. The client made 7 attempts. The baseline latency is 31.9 ms.
 The cause: orchestrator waited for hotels to execute its step, but hotels had gone down.
 → You crashed hotels, at 3.0 s
-    11 ms  It went c1 → orchestrator → flights → orchestrator.
+  10.7 ms  The request went c1 → orchestrator → flights → orchestrator.
    336 ms  orchestrator waited for hotels to execute its step, but hotels had gone down. It made 3 attempts. Then it gave up.
            → You crashed hotels, at 3.0 s
    1.51 s  orchestrator waited for hotels to compensate its step, but hotels had gone down. It made 7 attempts.
-    86 ms  hotels was back, but orchestrator waited to retry.
+  85.9 ms  hotels was back, but orchestrator waited to retry.
    914 ms  orchestrator waited for flights to compensate its step, but flights was paused. It made 5 attempts.
            → You paused flights, at 4.0 s
-   8.0 ms  It went flights → orchestrator → c1.
+  8.01 ms  The request went flights → orchestrator → c1.
 6 more requests ended like this.)");
     std::vector<std::string> lost;
     for (const auto& row : sequenceDiagramOf(*run.trace, story.diagramEvents, {}).rows) {
@@ -320,7 +320,7 @@ TEST(AStoryOfNewRun, TellsQueuesThatOutlastTheirFaultsBesideTheHealthyLatency)
     const auto late = run.tell({.from = Instant(7500ms), .to = Instant(7700ms)});
     EXPECT_THAT(run.text(late),
                 testing::AllOf(HasSubstr("waited in the queue of"),
-                               HasSubstr("ejected for time-outs"),
+                               HasSubstr("ejected for timeouts"),
                                HasSubstr("You paused lb1, at 2.7 s (ended at 5.8 s)"),
                                Not(HasSubstr("health checks"))));
     EXPECT_LT(late.baselineLatency, 35ms);
@@ -378,7 +378,7 @@ TEST(AStoryOfNewRun, NamesTheCrashOfACoordinatorThatWasWaiting)
                             {"pause p1", "crash tm1", "resume p1", "restart tm1"});
     EXPECT_THAT(run.textOf("c4#3"),
                 testing::AllOf(HasSubstr("but tm1 had gone down; in addition, p1 was paused."),
-                               HasSubstr("1.60 s  c4 waited for tm1, but tm1 had gone down")));
+                               HasSubstr("1.6 s  c4 waited for tm1, but tm1 had gone down")));
     EXPECT_THAT(run.textOf("c15#3"), HasSubstr("The request never reached a node"));
 }
 

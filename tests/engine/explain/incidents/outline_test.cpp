@@ -72,8 +72,8 @@ TEST(Incidents, ShortOutagesAddUpAndAllLockedKeysCount)
     EXPECT_THAT(storyOfOne("cluster two_phase_commit seed=3 clients=4 logsAborts=false\n"
                            "load rate=40/s keys=20\n"
                            "at 1s rule drop Commit to p2 as r\nat 5s unrule r\nat 6s stop\n"),
-                AllOf(ContainsRegex("of 2.0 s, in [0-9]+ intervals"),
-                      HasSubstr("in doubt for 4.0 s, on 6 keys"), HasSubstr("successes")));
+                AllOf(ContainsRegex("of 2.01 s, in [0-9]+ intervals"),
+                      HasSubstr("in doubt for 4.01 s, on 6 keys"), HasSubstr("successes")));
 }
 
 TEST(Incidents, TheKeysOfANodeAreNotOnlyThoseAtWhichClientsHang)
@@ -139,7 +139,7 @@ TEST(Incidents, HarmAfterAllRepairsIsTheHeadline)
                            "load loop=open rate=240/s keys=64\nat 3.6s crash b1\nat 6.6s pause "
                            "b3\nat 10.7s restart b1\nat 13.6s resume b3\nat 20s stop\n",
                            false),
-                AllOf(ContainsRegex("^Requests still fail 6.. s after the last repair"),
+                AllOf(ContainsRegex("^Requests still fail 6\\.[0-9]+ s after the last repair"),
                       Not(HasSubstr("served as before"))));
 }
 

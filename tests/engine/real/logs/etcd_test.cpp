@@ -113,7 +113,7 @@ TEST(EtcdLogs, AllFivePrefixesAreRead)
         EXPECT_EQ(etcd.run.report.format, "a log of etcd") << form;
         EXPECT_EQ(etcd.arrows(), Text{"bbbbbbbbbbbb ~ aaaaaaaaaaaa Vote"}) << form;
         EXPECT_THAT(etcd.summaries(),
-                    Contains(testing::ContainsRegex("campaigned for (about 2|2.0) s")))
+                    Contains(testing::ContainsRegex("campaigned for (about )?2 s")))
             << form;
     }
 }

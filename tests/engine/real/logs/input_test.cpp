@@ -92,7 +92,7 @@ TEST(ImportInput, WhatCannotBeReadIsNamed)
     };
     EXPECT_EQ(
         refusal("PK\3\4 and more"),
-        "file: expected a log, a history or a trace, but this is a zip archive: extract it first");
+        "file: expected a log, a history or a trace, but this is a zip archive: unpack it first");
     EXPECT_THAT(refusal("LPKSHHRH...."), HasSubstr("journalctl --file"));
     EXPECT_THAT(refusal("\1\2\3\4\5\6"), HasSubstr("a binary file"));
     EXPECT_THAT(refusal(" \n"), HasSubstr("an empty file"));
@@ -124,7 +124,7 @@ TEST(ImportInput, AFolderGivesItsFilesInOrderWithinLimits)
     fs::resize_file(folder / "a.log", limits::bytes + 1);
     EXPECT_THAT(readInputs({folder}).error().text(), HasSubstr("at most 1 GiB"));
     fs::create_directories(folder / "1/2/3/4/5/6/7/8");
-    EXPECT_THAT(readInputs({folder}).error().text(), HasSubstr("at most 8 deep"));
+    EXPECT_THAT(readInputs({folder}).error().text(), HasSubstr("at most 8 levels deep"));
     fs::remove_all(folder);
 }
 

@@ -12,7 +12,7 @@ TEST(News, IsReadAsItWasWritten)
         + leaderAnnouncement("n1", false, "view", 0) + roleAnnouncement("p1", "prepared")
         + "n2 is leader now, with term 3. n3 crashes. n1 is elected. So.";
     EXPECT_THAT(splitAnnouncements(text),
-                testing::ElementsAre("n3 is elected.", "leads in term 2.", "n1 takes over.",
+                testing::ElementsAre("n3 is elected.", "It leads in term 2.", "n1 takes over.",
                                      "p1 is prepared now.", "n2 is leader now, with term 3.",
                                      "n3 crashes. n1 is elected. So."));
     for (const auto* other : {"", ". ", "n1 is . So.", "n1 is the leader now. It waits."}) {

@@ -41,7 +41,7 @@ measure from 200ms
     const auto limited = readsWith("cpuTime=500us");
     EXPECT_THAT(limited, testing::Not(saysStepsAreFree));
     EXPECT_THAT(summaryTextOf(limited, {}).assumptions, testing::HasSubstr("per step 500"));
-    EXPECT_THAT(limited, hasRemark("Every request passes r1"));
+    EXPECT_THAT(limited, hasRemark("Every request passes through r1"));
     EXPECT_NEAR(limited.outcome.cases[0].centre, 2000, 100);
     EXPECT_GT(limited.outcome.cases[1].centre, 2 * limited.outcome.cases[0].centre);
 }

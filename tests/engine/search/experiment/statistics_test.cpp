@@ -50,7 +50,7 @@ TEST(Statistics, PairsShowASmallGainAmongLargeOnesOfTheSeeds)
     EXPECT_THAT(summaryTextOf(madeUp(9, figure), {}).result,
                 testing::HasSubstr("needs at least 10 seeds, not 9"));
     EXPECT_THAT(summaryTextOf(madeUp(10, figure), {}).result,
-                testing::ContainsRegex("p99., retries=1.* is better, but by under 5 %"));
+                testing::ContainsRegex("p99 latency, retries=1.* is better, but by under 5 %"));
     EXPECT_THAT(madeUp(10, figure), hasRemark("retries=1 is the lowest value tried"));
     EXPECT_THAT(summaryTextOf(madeUp(10, [](auto, auto) { return 1.0; }), {}).result,
                 testing::HasSubstr("cannot be told apart"));

@@ -66,7 +66,7 @@ TEST(Anomaly, WhatCannotBeJudgedIsRefused)
     };
     EXPECT_THAT(whyNot(Anomaly::LostWrite, "raft"), HasSubstr("does not report lost writes"));
     EXPECT_THAT(whyNot(Anomaly::LostWrite, "replication strategy=quorum"),
-                HasSubstr("cannot be judged"));
+                HasSubstr("cannot be evaluated"));
     EXPECT_THAT(whyNot(Anomaly::NotLinearizable, "load_balancer"), HasSubstr("not about keys"));
 }
 

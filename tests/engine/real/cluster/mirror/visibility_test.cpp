@@ -174,7 +174,7 @@ TEST_F(PartlySeen, AMemberThatCameAndWentBeforeTheWatchBreaksNoCheck)
     watch();
     EXPECT_FALSE(watcher->world.isConsistentCut());
     EXPECT_THAT(explain::episodes::formatClusterStatus(story(), plan->about, {}),
-                Contains("n4 is not seen."));
+                Contains("n4 is not observed."));
 
     peersReportRemoval(4);
     const auto steps = watcher->world.monitor().steps();

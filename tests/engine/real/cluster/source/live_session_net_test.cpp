@@ -395,7 +395,7 @@ TEST(LiveSession, SaysWhyAFaultIsImpossible)
     ASSERT_TRUE(eventually([&] {
         return run.whyNot("crash n1").value_or("").find("allow_faults") != std::string::npos;
     })) << run.whyNot("crash n1").value_or("");
-    EXPECT_THAT(run.whyNot("disk n1 forgets=3").value_or(""), HasSubstr("forget"));
+    EXPECT_THAT(run.whyNot("disk n1 forgets=3").value_or(""), HasSubstr("lose writes"));
     EXPECT_THAT(run.whyNot("fire n1 election").value_or(""),
                 HasSubstr("do not support manual stepping"));
     EXPECT_FALSE(run.whyNot("request put x 1"));

@@ -242,8 +242,8 @@ TEST_F(StorageTest, ReportsALogThatHasLostItsEnd)
             files.become(whole);
             files.bytes(path).replace(end - lost, lost, Bytes(lost, '\0'));
             EXPECT_THAT(refusal(),
-                        HasSubstr("data/log-0000000001 shows that the log has lost its "
-                                  "end: record 10 was durable"))
+                        HasSubstr("data/log-0000000001 shows that the log was "
+                                  "truncated: record 10 was durable"))
                 << lost;
         }
     }

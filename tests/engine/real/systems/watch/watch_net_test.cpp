@@ -119,7 +119,7 @@ protected:
                 }
             }
         }
-        EXPECT_NE(all.find("responds at"), std::string::npos);
+        EXPECT_NE(all.find("answers at"), std::string::npos);
         EXPECT_EQ(all.find("sesame"), std::string::npos);
     }
 

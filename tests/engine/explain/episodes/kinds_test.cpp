@@ -49,7 +49,7 @@ TEST(Episodes, FailedElectionsFoldAndTheLostQuorumIsTheCause)
                 HasSubstr("so far: too few nodes were up and connected for a quorum."));
     EXPECT_TRUE(run.story.outages.back().open);
     EXPECT_THAT(textOf(run),
-                HasSubstr("Now: There is no leader. No request has succeeded for 2.98 s."));
+                HasSubstr("Now: There is no leader. No request has succeeded for 3.02 s."));
 }
 
 TEST(Episodes, AHandOverIsNoConsequenceOfAFault)

@@ -185,8 +185,7 @@ public:
     /// Marks that the subject's wait is over, or that the belief no longer holds.
     void ends(Subject subject) { mark(MarkKind::Ends, subject); }
 
-    // The following functions record a reason, which the manual calls a *ground*: why work fails,
-    // or why the node holds a belief.
+    // The following functions record a reason: why work fails, or why the node holds a belief.
 
     /// Marks that the subject's wait has failed, which also ends the wait.
     void givesUp(Subject subject) { mark(MarkKind::GivesUp, subject); }

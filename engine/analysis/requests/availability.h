@@ -24,17 +24,17 @@ struct Outage
     friend bool operator==(const Outage&, const Outage&) = default;
 };
 
-/// The median of the last `Most` durations. For an even count, the longer of the two middle values
-/// is used.
-template <std::size_t Most>
+/// The median of the last `WindowSize` durations. For an even count, the longer of the two middle
+/// values is used.
+template <std::size_t WindowSize>
 class RecentMedian
 {
 public:
     void add(Duration duration)
     {
-        auto& oldest = m_recent[m_count % Most];
+        auto& oldest = m_recent[m_count % WindowSize];
         auto end = m_sorted.begin() + size();
-        if (m_count++ >= Most) {
+        if (m_count++ >= WindowSize) {
             const auto gone = std::lower_bound(m_sorted.begin(), end, oldest);
             end = std::copy(gone + 1, end, gone);
         }
@@ -46,13 +46,13 @@ public:
     /// Returns the median, or zero if no duration has been added.
     [[nodiscard]] Duration value() const { return m_sorted[size() / 2]; }
     [[nodiscard]] Duration shortest() const { return m_sorted.front(); }
-    [[nodiscard]] bool isFull() const { return m_count >= Most; }
+    [[nodiscard]] bool isFull() const { return m_count >= WindowSize; }
 
 private:
-    [[nodiscard]] std::size_t size() const { return std::min(m_count, Most); }
+    [[nodiscard]] std::size_t size() const { return std::min(m_count, WindowSize); }
 
-    std::array<Duration, Most> m_recent{};
-    std::array<Duration, Most> m_sorted{};
+    std::array<Duration, WindowSize> m_recent{};
+    std::array<Duration, WindowSize> m_sorted{};
     std::size_t m_count = 0;
 };
 

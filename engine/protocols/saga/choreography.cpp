@@ -426,8 +426,8 @@ void Saga::onEvent(const Moment& moment, NodeId from, const Done& message, Out& 
 }
 
 /// Compensates this service's step after the following step has failed or was compensated.
-template <class Told>
-void Saga::compensateOnEvent(const Moment& moment, NodeId from, const Told& event, bool ran,
+template <class SagaEvent>
+void Saga::compensateOnEvent(const Moment& moment, NodeId from, const SagaEvent& event, bool ran,
                              Out& out)
 {
     pruneFinished(event.saga, event.below);

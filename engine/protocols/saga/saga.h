@@ -195,8 +195,8 @@ private:
     void onEvent(const Moment&, NodeId, const Failed&, Out&);
     void onEvent(const Moment&, NodeId, const Undone&, Out&);
     void onEvent(const Moment&, NodeId, const Withdraw&, Out&);
-    template <class Told>
-    void compensateOnEvent(const Moment&, NodeId, const Told&, bool ran, Out&);
+    template <class SagaEvent>
+    void compensateOnEvent(const Moment&, NodeId, const SagaEvent&, bool ran, Out&);
     void onMessage(const Moment&, NodeId, const Over&, Out&);
     void onMessage(const Moment&, NodeId, const Heard&, Out&);
     void onResend(const Moment&, std::uint64_t post, Out&);

@@ -91,7 +91,8 @@ def run_test(suite: str, command: list[str], deadline: float) -> Outcome:
         outcome, output = Outcome.TOO_SLOW, ""
     else:
         # GoogleTest ends with 1 after a failed expectation. Any other status is a crash.
-        outcome = Outcome.NOT_CHECKED if status == 1 and suite in REAL_TIME_SUITES else Outcome.FAILED
+        is_excused = status == 1 and suite in REAL_TIME_SUITES
+        outcome = Outcome.NOT_CHECKED if is_excused else Outcome.FAILED
     print(f"{outcome.value}: {' '.join(command)}\n{output[-3000:]}{reports[:12000]}".rstrip())
     return outcome
 
@@ -109,7 +110,8 @@ def run_suite(build: str, suite: str, turn: int, deadline: float) -> list[Outcom
 def main(build: str, seconds: str, *named: str) -> int:
     deadline = time.monotonic() + float(seconds)
     targets = output_of("ninja", "-C", build, "-t", "targets", "all")
-    suites = list(named) or sorted(set(re.findall(r"^test_(\w+): phony$", targets, re.M)) - {"tidy"})
+    built = set(re.findall(r"^test_(\w+): phony$", targets, re.M))
+    suites = list(named) or sorted(built - {"tidy"})
     turn = int(output_of("git", "rev-list", "--count", "HEAD"))
     os.environ.setdefault("LIGHTCONE_TURN", str(turn))  # for the samples of sweeps
     queue = schedule(suites, 0 if named else turn, lambda: time.monotonic() < deadline)
@@ -125,7 +127,7 @@ def main(build: str, seconds: str, *named: str) -> int:
         for suite in batch if status == 0 else []:
             outcomes = run_suite(build, suite, turn, deadline)
             print(f"{suite}: " + ", ".join(f"{outcomes.count(each)} {each.value}"
-                                          for each in Outcome if each in outcomes), flush=True)
+                                           for each in Outcome if each in outcomes), flush=True)
             if Outcome.FAILED in outcomes or not outcomes:
                 failed = True
             elif Outcome.NOT_RUN not in outcomes and Outcome.PASSED in outcomes:

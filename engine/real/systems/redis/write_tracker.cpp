@@ -35,7 +35,7 @@ void WriteTracker::onEvent(EventId id, const trace::Event& event)
     if (event.kind == Kind::Request) {
         onRequest(id, event);
     } else if (event.kind == Kind::Reply) {
-        onResponse(id, event);
+        onReply(id, event);
     } else if (event.kind == Kind::Send && message != nullptr) {
         onSend(id, event, *message);
     } else if (event.kind == Kind::Deliver || event.kind == Kind::Drop) {
@@ -68,7 +68,7 @@ void WriteTracker::onRequest(EventId id, const trace::Event& event)
     }
 }
 
-void WriteTracker::onResponse(EventId id, const trace::Event& event)
+void WriteTracker::onReply(EventId id, const trace::Event& event)
 {
     const auto open = m_open.extract(event.cause);
     const auto answer = static_cast<node::Answer>(event.detail);

@@ -58,7 +58,7 @@ private:
     };
 
     void onRequest(EventId, const trace::Event&);
-    void onResponse(EventId, const trace::Event&);
+    void onReply(EventId, const trace::Event&);
     void acknowledge(EventId, const trace::Event&, Write&);
     void checkRead(EventId, const trace::Event&, const std::string& key, const kv::Result&);
     void onSend(EventId, const trace::Event&, const Message&);

@@ -14,7 +14,7 @@ namespace {
 /// The events of one run that are compared.
 struct RunOutcomes
 {
-    RunOutcomes(const trace::Trace& whole, Expectations checked)
+    RunOutcomes(const trace::Trace& whole, ExpectationMode checked)
         : trace(whole)
         , expectations(checked)
         , last(whole.size())
@@ -45,7 +45,7 @@ struct RunOutcomes
         if (event.kind == Kind::Violation) {
             failures.emplace(std::to_string(event.tag), id);
         } else if (event.kind == Kind::Expect && event.detail == 0
-                   && expectations == Expectations::Compared) {
+                   && expectations == ExpectationMode::Compared) {
             failures.emplace(content(id), id);
         }
     }
@@ -66,7 +66,7 @@ struct RunOutcomes
     }
 
     const trace::Trace& trace;
-    Expectations expectations;
+    ExpectationMode expectations;
     EventId last;
     std::map<NodeId, std::vector<requests::Request>> calls; ///< by client
     std::map<std::uint16_t, std::vector<trace::LaneChange>> leaders; ///< by role
@@ -76,7 +76,8 @@ struct RunOutcomes
 class DivergenceSearch
 {
 public:
-    DivergenceSearch(const trace::Trace& left, const trace::Trace& right, Expectations expectations)
+    DivergenceSearch(const trace::Trace& left, const trace::Trace& right,
+                     ExpectationMode expectations)
         : m_left(left, expectations)
         , m_right(right, expectations)
         , m_sameKind(left.about().card.id == right.about().card.id)
@@ -181,7 +182,7 @@ private:
 } // namespace
 
 std::vector<Divergence> divergencesOf(const trace::Trace& left, const trace::Trace& right,
-                                      Expectations expectations)
+                                      ExpectationMode expectations)
 {
     return DivergenceSearch(left, right, expectations).result();
 }

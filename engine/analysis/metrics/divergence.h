@@ -28,11 +28,11 @@ struct Divergence
 
 /// Whether to compare expectations. A what-if run does not check the later expectations of its
 /// scenario, so comparing them would be meaningless.
-enum class Expectations : std::uint8_t { Compared, Ignored };
+enum class ExpectationMode : std::uint8_t { Compared, Ignored };
 
 /// Returns the first difference of each kind, earliest first. Differences in timing and messages
 /// are ignored. Runs of different protocols are compared by outcome only.
 std::vector<Divergence> divergencesOf(const trace::Trace& left, const trace::Trace& right,
-                                      Expectations = Expectations::Compared);
+                                      ExpectationMode = ExpectationMode::Compared);
 
 } // namespace lightcone::analysis::metrics

@@ -36,7 +36,7 @@ struct RunComparison
 struct ComparisonOptions
 {
     std::optional<Duration> timeout{}; ///< see analysis::requests::OutageDetector
-    analysis::metrics::Expectations expectations = analysis::metrics::Expectations::Compared;
+    analysis::metrics::ExpectationMode expectations = analysis::metrics::ExpectationMode::Compared;
 };
 
 /// Compares the episodes, checks and metrics of two runs. Returns an error if cancelled.

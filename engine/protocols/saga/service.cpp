@@ -202,8 +202,9 @@ Outcome Saga::executeStep(const Moment& moment, const StepCall& call, Out& out)
         outcome.reason = fmt::format("saga {} holds a semantic lock", holder);
         return outcome;
     }
-    Transaction work(m_data, m_records, m_entries, rulesOf(*this),
-                     {call.saga, call.step, step.kind, false, call.plan, &out}, *call.values);
+    LocalTransactionExecutor work(m_data, m_records, m_entries, rulesOf(*this),
+                                  {call.saga, call.step, step.kind, false, call.plan, &out},
+                                  *call.values);
     auto declined =
         outcome.isOnRequest || strikes(step.action.declines, call.tryNumber, moment.dice)
         ? std::optional<std::string>("it is declined")
@@ -300,8 +301,9 @@ Outcome Saga::runCompensation(const StepCall& call, const Entry& before, Out& ou
 {
     Outcome outcome;
     const auto& step = call.stepPlan();
-    Transaction work(m_data, m_records, m_entries, rulesOf(*this),
-                     {call.saga, call.step, step.kind, true, call.plan, &out}, before.values);
+    LocalTransactionExecutor work(m_data, m_records, m_entries, rulesOf(*this),
+                                  {call.saga, call.step, step.kind, true, call.plan, &out},
+                                  before.values);
     if (auto declined = step.undo ? work.run(*step.undo) : std::nullopt) {
         out.applies("failsUndo", call.saga, call.step + 1);
         outcome.kind = Outcome::Kind::Failed;

@@ -70,9 +70,10 @@ SagaId lockHolderOf(const LocalTransaction& deed, const Values& values, const Re
     return holder;
 }
 
-Transaction::Transaction(const Data& data, const Records& records,
-                         const std::vector<Entry>& entries, const Countermeasures& rules,
-                         const ExecutingStep& doer, Values values)
+LocalTransactionExecutor::LocalTransactionExecutor(const Data& data, const Records& records,
+                                                   const std::vector<Entry>& entries,
+                                                   const Countermeasures& rules,
+                                                   const ExecutingStep& doer, Values values)
     : m_data(&data)
     , m_records(&records)
     , m_entries(&entries)
@@ -82,7 +83,7 @@ Transaction::Transaction(const Data& data, const Records& records,
 {
 }
 
-std::optional<std::string> Transaction::run(const LocalTransaction& deed)
+std::optional<std::string> LocalTransactionExecutor::run(const LocalTransaction& deed)
 {
     for (const auto& operation : deed.operations) {
         if (auto declined = perform(operation)) {
@@ -92,7 +93,7 @@ std::optional<std::string> Transaction::run(const LocalTransaction& deed)
     return std::nullopt;
 }
 
-std::vector<Change> Transaction::changes() const
+std::vector<Change> LocalTransactionExecutor::changes() const
 {
     std::vector<Change> changes;
     for (const auto& [key, number] : m_numbers) {
@@ -103,7 +104,7 @@ std::vector<Change> Transaction::changes() const
     return changes;
 }
 
-std::optional<std::string> Transaction::perform(const Operation& operation)
+std::optional<std::string> LocalTransactionExecutor::perform(const Operation& operation)
 {
     const auto& key = keyOf(operation, m_values);
     switch (operation.verb) {
@@ -138,7 +139,7 @@ std::optional<std::string> Transaction::perform(const Operation& operation)
     return std::nullopt;
 }
 
-Transaction::Number& Transaction::at(const std::string& key)
+LocalTransactionExecutor::Number& LocalTransactionExecutor::at(const std::string& key)
 {
     const auto [found, fresh] = m_numbers.try_emplace(key);
     if (fresh) {
@@ -150,7 +151,7 @@ Transaction::Number& Transaction::at(const std::string& key)
     return found->second;
 }
 
-void Transaction::put(const std::string& key, Number& number, Amount value, bool seen)
+void LocalTransactionExecutor::put(const std::string& key, Number& number, Amount value, bool seen)
 {
     number.value = value;
     number.changed = true;
@@ -163,7 +164,7 @@ void Transaction::put(const std::string& key, Number& number, Amount value, bool
     m_touches.push_back({key, number.record.version, value, true, seen, 0});
 }
 
-void Transaction::add(const std::string& key, Amount amount)
+void LocalTransactionExecutor::add(const std::string& key, Amount amount)
 {
     auto& number = at(key);
     if (m_countermeasures.versionFile) {
@@ -175,7 +176,8 @@ void Transaction::add(const std::string& key, Amount amount)
         false);
 }
 
-std::optional<std::string> Transaction::set(const Operation& operation, Amount requested)
+std::optional<std::string> LocalTransactionExecutor::set(const Operation& operation,
+                                                         Amount requested)
 {
     const auto& key = keyOf(operation, m_values);
     const auto basis = m_countermeasures.countsOnce
@@ -196,8 +198,8 @@ std::optional<std::string> Transaction::set(const Operation& operation, Amount r
 
 /// Executes a `set` but keeps what other sagas have added since its basis was read. Their changes
 /// are the gaps between this saga's Touch records.
-void Transaction::setCommutatively(const std::string& key, Amount requested,
-                                   const DifferenceBasis& basis)
+void LocalTransactionExecutor::setCommutatively(const std::string& key, Amount requested,
+                                                const DifferenceBasis& basis)
 {
     auto& number = at(key);
     const Touch* since = nullptr;
@@ -223,7 +225,7 @@ void Transaction::setCommutatively(const std::string& key, Amount requested,
 
 /// Records the number's value before a change, if setCommutatively() could otherwise not tell this
 /// change from those of other sagas.
-void Transaction::recordPriorValue(const Operation& operation)
+void LocalTransactionExecutor::recordPriorValue(const Operation& operation)
 {
     if (!m_countermeasures.commutative || !m_countermeasures.countsOnce) {
         return;
@@ -239,7 +241,7 @@ void Transaction::recordPriorValue(const Operation& operation)
     }
 }
 
-void Transaction::addDifference(const std::string& key, Amount seen, Amount requested)
+void LocalTransactionExecutor::addDifference(const std::string& key, Amount seen, Amount requested)
 {
     auto& number = at(key);
     m_remarks.push_back(fmt::format("{} has become {} since saga {} saw {}: it adds {} to it", key,
@@ -250,7 +252,8 @@ void Transaction::addDifference(const std::string& key, Amount seen, Amount requ
 
 /// Replaces a number; returns the reason if `reread` declines that. An update is lost if this saga
 /// replaces another saga's value that it has not seen (§4.3.1).
-std::optional<std::string> Transaction::overwrite(const std::string& key, Amount requested)
+std::optional<std::string> LocalTransactionExecutor::overwrite(const std::string& key,
+                                                               Amount requested)
 {
     auto& number = at(key);
     const auto* seen = lastSeen(key);
@@ -286,7 +289,7 @@ std::optional<std::string> Transaction::overwrite(const std::string& key, Amount
 /// Reads a number, and counts anomalies. A read is dirty if another saga may still compensate the
 /// value. It is fuzzy if this saga has read the number before, and another saga has changed it
 /// since (§4.3.1).
-Amount Transaction::read(const std::string& key, bool keeps)
+Amount LocalTransactionExecutor::read(const std::string& key, bool keeps)
 {
     const auto& number = at(key);
     const auto dirty = otherThan(m_step.saga, number.record.pending);
@@ -309,7 +312,7 @@ Amount Transaction::read(const std::string& key, bool keeps)
     return number.value;
 }
 
-Amount Transaction::valueOf(const Sum& sum)
+Amount LocalTransactionExecutor::valueOf(const Sum& sum)
 {
     Amount total = 0;
     for (const auto& term : sum) {
@@ -324,7 +327,7 @@ Amount Transaction::valueOf(const Sum& sum)
     return total;
 }
 
-Amount Transaction::savedValue(const std::string& name) const
+Amount LocalTransactionExecutor::savedValue(const std::string& name) const
 {
     const auto found = m_values.find(name);
     return found == m_values.end() ? 0 : amountOf(found->second).value_or(0);
@@ -332,7 +335,7 @@ Amount Transaction::savedValue(const std::string& name) const
 
 /// Calls function(touch) for each read and change of the number by this saga, since its first step.
 template <class Function>
-void Transaction::forEachTouch(const std::string& key, Function function) const
+void LocalTransactionExecutor::forEachTouch(const std::string& key, Function function) const
 {
     for (const auto& entry : *m_entries) {
         if (entry.saga == m_step.saga) {
@@ -350,7 +353,7 @@ void Transaction::forEachTouch(const std::string& key, Function function) const
     }
 }
 
-const Touch* Transaction::lastSeen(const std::string& key) const
+const Touch* LocalTransactionExecutor::lastSeen(const std::string& key) const
 {
     const Touch* newest = nullptr;
     forEachTouch(key, [&](const Touch& touch) {
@@ -361,8 +364,8 @@ const Touch* Transaction::lastSeen(const std::string& key) const
     return newest;
 }
 
-bool Transaction::changedByOthers(const std::string& key, const Touch& since,
-                                  const Number& number) const
+bool LocalTransactionExecutor::changedByOthers(const std::string& key, const Touch& since,
+                                               const Number& number) const
 {
     std::uint64_t own = 0;
     forEachTouch(key, [&](const Touch& touch) {

@@ -20,7 +20,7 @@ struct Countermeasures
     const Plan* plan = nullptr;
 };
 
-/// Identifies the step whose action or compensation a Transaction executes.
+/// Identifies the step whose action or compensation a LocalTransactionExecutor executes.
 struct ExecutingStep
 {
     SagaId saga = 0;
@@ -54,11 +54,12 @@ SagaId lockHolderOf(const LocalTransaction& deed, const Values& values, const Re
 
 /// Executes one local transaction of a service in memory, and collects its changes. It also detects
 /// the anomalies that arise because sagas are not isolated from each other.
-class Transaction
+class LocalTransactionExecutor
 {
 public:
-    Transaction(const Data& data, const Records& records, const std::vector<Entry>& entries,
-                const Countermeasures& rules, const ExecutingStep& doer, Values values);
+    LocalTransactionExecutor(const Data& data, const Records& records,
+                             const std::vector<Entry>& entries, const Countermeasures& rules,
+                             const ExecutingStep& doer, Values values);
 
     /// Executes the operations. Returns the reason if the transaction is declined, otherwise
     /// nullopt.

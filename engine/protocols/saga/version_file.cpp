@@ -51,7 +51,7 @@ Amount replayVersionFile(const Record& record)
     return valueBefore(record, record.file.size());
 }
 
-Record& Transaction::openVersionFile(const std::string& key)
+Record& LocalTransactionExecutor::openVersionFile(const std::string& key)
 {
     auto& number = at(key);
     if (m_countermeasures.countsOnce && replayVersionFile(number.record) != number.value) {
@@ -63,14 +63,14 @@ Record& Transaction::openVersionFile(const std::string& key)
     return number.record;
 }
 
-bool Transaction::isOwnStep(const Mark& mark) const
+bool LocalTransactionExecutor::isOwnStep(const Mark& mark) const
 {
     return mark.saga == m_step.saga && mark.step == m_step.step;
 }
 
 /// Returns true if the entry's saga has the same origin as the executing saga. Only the numbers of
 /// one origin show which saga began first.
-bool Transaction::hasOwnOrigin(const Mark& mark) const
+bool LocalTransactionExecutor::hasOwnOrigin(const Mark& mark) const
 {
     return m_countermeasures.plan->originIndex(mark.saga)
         == m_countermeasures.plan->originIndex(m_step.saga);
@@ -78,7 +78,7 @@ bool Transaction::hasOwnOrigin(const Mark& mark) const
 
 /// Returns true if the entry really replaces the number. An overwriting entry can also hold the
 /// result of a difference, and only the script distinguishes the two.
-bool Transaction::isReplacement(const std::string& key, const Mark& mark) const
+bool LocalTransactionExecutor::isReplacement(const std::string& key, const Mark& mark) const
 {
     const auto* entry = mark.overwrites ? findEntry(*m_entries, mark.saga, mark.step) : nullptr;
     const auto* plan =
@@ -94,7 +94,7 @@ bool Transaction::isReplacement(const std::string& key, const Mark& mark) const
 
 /// Turns the entries from `place` on that hold the result of a difference back into differences,
 /// because they are about to be replayed on another value.
-void Transaction::rebase(const std::string& key, std::size_t place)
+void LocalTransactionExecutor::rebase(const std::string& key, std::size_t place)
 {
     auto& record = at(key).record;
     auto value = valueBefore(record, place);
@@ -108,7 +108,8 @@ void Transaction::rebase(const std::string& key, std::size_t place)
 }
 
 /// Returns true if the saga has read that version of the number, or a later version.
-bool Transaction::hasRead(SagaId saga, const std::string& key, std::uint64_t version) const
+bool LocalTransactionExecutor::hasRead(SagaId saga, const std::string& key,
+                                       std::uint64_t version) const
 {
     const auto reads = [&](const Touch& touch) {
         return touch.key == key && !touch.changed && touch.version >= version;
@@ -121,8 +122,8 @@ bool Transaction::hasRead(SagaId saga, const std::string& key, std::uint64_t ver
 
 /// Returns true if a new change must come after the entry `mark`. A change that `cancels` an
 /// earlier entry stays next to that entry if it can, so that a replacement hides both or neither.
-bool Transaction::mustFollow(const std::string& key, const Mark& mark, bool overwrites,
-                             bool cancels) const
+bool LocalTransactionExecutor::mustFollow(const std::string& key, const Mark& mark, bool overwrites,
+                                          bool cancels) const
 {
     if (isOwnStep(mark) || (mark.saga == m_step.saga && !m_step.undo)) {
         return true;
@@ -145,7 +146,8 @@ bool Transaction::mustFollow(const std::string& key, const Mark& mark, bool over
 }
 
 /// Inserts an entry into the version file, and returns its index.
-std::size_t Transaction::addFileEntry(const std::string& key, bool overwrites, Amount amount)
+std::size_t LocalTransactionExecutor::addFileEntry(const std::string& key, bool overwrites,
+                                                   Amount amount)
 {
     marker().applies("filesChange", m_step.saga);
     auto& record = openVersionFile(key);
@@ -175,8 +177,8 @@ std::size_t Transaction::addFileEntry(const std::string& key, bool overwrites, A
 
 /// Returns by how much the `set` would change the number if no other saga had changed it since the
 /// read.
-Amount Transaction::differenceOf(const std::string& key, Amount requested,
-                                 const DifferenceBasis& basis)
+Amount LocalTransactionExecutor::differenceOf(const std::string& key, Amount requested,
+                                              const DifferenceBasis& basis)
 {
     if (basis.isFresh) {
         return requested - at(key).value;
@@ -190,8 +192,8 @@ Amount Transaction::differenceOf(const std::string& key, Amount requested,
     return requested - savedValue(basis.name) - own;
 }
 
-void Transaction::fileDifference(const std::string& key, Amount requested,
-                                 const DifferenceBasis& basis)
+void LocalTransactionExecutor::fileDifference(const std::string& key, Amount requested,
+                                              const DifferenceBasis& basis)
 {
     const auto place = addFileEntry(key, false, differenceOf(key, requested, basis));
     auto& record = at(key).record;
@@ -213,8 +215,8 @@ void Transaction::fileDifference(const std::string& key, Amount requested,
 
 /// Executes a compensation's `set`. If the set restores an old value, the step's entries are
 /// removed from the version file instead. Any other value is filed as an ordinary change.
-void Transaction::removeFileEntries(const std::string& key, Amount requested,
-                                    const std::optional<DifferenceBasis>& basis)
+void LocalTransactionExecutor::removeFileEntries(const std::string& key, Amount requested,
+                                                 const std::optional<DifferenceBasis>& basis)
 {
     auto& record = openVersionFile(key);
     const auto isOwn = [&](const Mark& mark) { return isOwnStep(mark); };
@@ -234,8 +236,9 @@ void Transaction::removeFileEntries(const std::string& key, Amount requested,
 
 /// Returns true if removing this step's entries, which begin at `first`, has the effect that the
 /// `set` asks for.
-bool Transaction::restoresOldValue(const std::string& key, Amount requested,
-                                   const std::optional<DifferenceBasis>& basis, std::size_t first)
+bool LocalTransactionExecutor::restoresOldValue(const std::string& key, Amount requested,
+                                                const std::optional<DifferenceBasis>& basis,
+                                                std::size_t first)
 {
     const auto& record = at(key).record;
     const auto isLaterStep = [&](const Mark& mark) {

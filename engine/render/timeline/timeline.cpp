@@ -259,13 +259,13 @@ TimelineFrame::TimelineFrame(const TimelineIndex& theIndex, const TimeScale& the
     }
     right = scale.gutter;
     if (lastKnown && scale.steps) {
-        findEventsInSteps();
+        computeVisibleRangeOnStepAxis();
     } else if (lastKnown) {
         findEventsInTime();
     }
 }
 
-void TimelineFrame::findEventsInSteps()
+void TimelineFrame::computeVisibleRangeOnStepAxis()
 {
     const auto& axis = *scale.steps;
     // Events of one step share a place, and a label may begin before its event is in the picture.

@@ -125,7 +125,7 @@ struct TimelineFrame
 
 private:
     void findEventsInTime();
-    void findEventsInSteps();
+    void computeVisibleRangeOnStepAxis();
 
     std::optional<trace::RunInfo> m_renamed;
 };

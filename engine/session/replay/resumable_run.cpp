@@ -11,7 +11,7 @@ namespace lightcone::session {
 
 std::optional<ResumableRun> ResumableRun::fromStates(const trace::StateSource* states)
 {
-    PriorRun prior;
+    RecordedPrefix prior;
     if (const auto* joined = dynamic_cast<const JoinedStates*>(states)) {
         prior = {joined->before(), joined->end()};
         states = joined->after().get();

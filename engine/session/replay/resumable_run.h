@@ -13,7 +13,7 @@ namespace lightcone::session {
 struct ResumableRun
 {
     SimulationView view{};
-    PriorRun prior{};
+    RecordedPrefix prior{};
 
     /// Returns nullopt unless the states belong to a simulation.
     static std::optional<ResumableRun> fromStates(const trace::StateSource*);

@@ -134,22 +134,22 @@ void PollRecorder::beginPart(Instant ofWatch)
         return;
     }
     if (m_part) {
-        handleWriteResult(m_part->finish(), ofWatch);
+        handleFileWriteResult(m_part->finish(), ofWatch);
         m_part.reset();
     }
     m_folder.removeOldest();
     if (const auto claimed = m_folder.createAndLock(); !claimed) {
-        handleWriteResult(claimed, ofWatch);
+        handleFileWriteResult(claimed, ofWatch);
         return;
     }
     m_problem.clear();
     m_part =
         std::make_unique<PartFile>(PolledRun::partOf(*m_run.states(), m_run.last(), m_run.last()),
                                    m_folder.path() / flightPartName(++m_parts));
-    handleWriteResult(m_part->flush(), ofWatch);
+    handleFileWriteResult(m_part->flush(), ofWatch);
 }
 
-void PollRecorder::handleWriteResult(const Result<void>& written, Instant ofWatch)
+void PollRecorder::handleFileWriteResult(const Result<void>& written, Instant ofWatch)
 {
     if (!written) {
         m_part.reset();
@@ -183,7 +183,7 @@ bool PollRecorder::dropOldEvents(bool needed)
 void PollRecorder::flush(Instant ofWatch)
 {
     if (m_part) {
-        handleWriteResult(m_part->flush(), ofWatch);
+        handleFileWriteResult(m_part->flush(), ofWatch);
     }
     m_captures.flush(m_run.timeOf(ofWatch), ofWatch.time_since_epoch());
 }

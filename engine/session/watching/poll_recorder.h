@@ -38,7 +38,7 @@ private:
     class PartFile;
 
     void beginPart(Instant ofWatch);
-    void handleWriteResult(const Result<void>& written, Instant ofWatch);
+    void handleFileWriteResult(const Result<void>& written, Instant ofWatch);
 
     PolledRun m_run;
     FlightRecordingFolder m_folder;

@@ -358,7 +358,7 @@ TEST(RunComparison, AWhatIfIsNotBlamedForExpectationsThatItLeavesOut)
                                           analysis::metrics::Divergence::Kind::FailedCheck);
     EXPECT_THAT(explain::compare::compareRuns(aligned)->divergences, testing::Contains(isPromise));
     EXPECT_THAT(explain::compare::compareRuns(
-                    aligned, {.expectations = analysis::metrics::Expectations::Ignored})
+                    aligned, {.expectations = analysis::metrics::ExpectationMode::Ignored})
                     ->divergences,
                 testing::Not(testing::Contains(isPromise)));
 }

@@ -68,7 +68,7 @@ render::SequenceEvents sequenceEventsOf(const Episode&, const RequestExplanation
                                         const trace::Trace&, EventId last);
 
 /// Identifies the run that figures were made from.
-struct FigureProvenance
+struct DiagramSource
 {
     std::string line{}; ///< "Fallen leader · Raft · seed 1 · Lightcone 0.5.0"
     std::string scenario{}; ///< the scenario that reproduces the run; may be empty
@@ -82,11 +82,11 @@ std::vector<render::Drawing> drawWrappedDiagram(const render::SequenceDiagram&, 
 constexpr double figureWidth = 900; ///< about the width of a page's text column
 
 /// Draws the figures one below the other.
-render::Drawing drawFigures(std::span<const Figure>, const FigureProvenance&,
+render::Drawing drawFigures(std::span<const Figure>, const DiagramSource&,
                             const render::TextMeasure&);
 
 /// Returns the figures as one Mermaid sequence diagram. The scenario follows in comments, unless it
 /// is unusually long.
-std::string mermaidOf(std::span<const Figure>, const FigureProvenance&);
+std::string mermaidOf(std::span<const Figure>, const DiagramSource&);
 
 } // namespace lightcone::explain::episodes

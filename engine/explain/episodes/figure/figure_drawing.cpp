@@ -70,7 +70,7 @@ std::vector<render::Drawing> drawWrappedDiagram(const render::SequenceDiagram& d
     return bands;
 }
 
-render::Drawing drawFigures(std::span<const Figure> figures, const FigureProvenance& imprint,
+render::Drawing drawFigures(std::span<const Figure> figures, const DiagramSource& imprint,
                             const render::TextMeasure& measure)
 {
     using render::ColorRole;

@@ -86,7 +86,7 @@ public:
         }
     }
 
-    std::string finish(const FigureProvenance& imprint)
+    std::string finish(const DiagramSource& imprint)
     {
         constexpr std::size_t longestScenario = 10'000; // comments count against Mermaid's limit
         noteAcross({imprint.line});
@@ -160,7 +160,7 @@ private:
 
 } // namespace
 
-std::string mermaidOf(std::span<const Figure> figures, const FigureProvenance& imprint)
+std::string mermaidOf(std::span<const Figure> figures, const DiagramSource& imprint)
 {
     MermaidWriter writer(figures);
     for (const auto& figure : figures) {

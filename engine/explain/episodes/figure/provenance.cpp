@@ -7,8 +7,8 @@
 
 namespace lightcone::explain::episodes {
 
-FigureProvenance provenanceOf(const trace::RunInfo& about, const std::string& scenario,
-                              const std::string& version, const render::Vocabulary& vocabulary)
+DiagramSource provenanceOf(const trace::RunInfo& about, const std::string& scenario,
+                           const std::string& version, const render::Vocabulary& vocabulary)
 {
     const auto parsed = scenario::parser::parseScenario(scenario);
     const bool repeats = parsed && !scenario.empty();

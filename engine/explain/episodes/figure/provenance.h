@@ -6,7 +6,7 @@ namespace lightcone::explain::episodes {
 
 /// Returns the information that a reader needs to reproduce a run. Solutions and other branches are
 /// removed from the scenario.
-FigureProvenance provenanceOf(const trace::RunInfo&, const std::string& scenario,
-                              const std::string& version, const render::Vocabulary&);
+DiagramSource provenanceOf(const trace::RunInfo&, const std::string& scenario,
+                           const std::string& version, const render::Vocabulary&);
 
 } // namespace lightcone::explain::episodes

@@ -236,7 +236,7 @@ int stageOfEtcdStart(std::string_view text)
 class EtcdReader
 {
 public:
-    explicit EtcdReader(MemberLog& log)
+    explicit EtcdReader(MemberLogImporter& log)
         : m_log(log)
     {
     }
@@ -405,7 +405,7 @@ private:
         line.starts = true;
     }
 
-    MemberLog& m_log;
+    MemberLogImporter& m_log;
     JsonTree m_tree;
     std::map<std::uint32_t, Stream> m_streams;
     std::map<NodeId, std::pair<NodeId, std::uint64_t>> m_doubted;
@@ -441,7 +441,7 @@ FormatMatch recogniseEtcd(const InputFile& input)
         : FormatMatch::No;
 }
 
-bool readEtcdLines(MemberLog& log)
+bool readEtcdLines(MemberLogImporter& log)
 {
     EtcdReader reader(log);
     return log.read(beginningOfEtcdLine, [&](const TextLine& given, MemberLine& line) {
@@ -451,7 +451,7 @@ bool readEtcdLines(MemberLog& log)
 
 Result<std::vector<ImportedRun>> readEtcd(const ImportJob& job)
 {
-    MemberLog log(job);
+    MemberLogImporter log(job);
     return readEtcdLines(log) ? log.finish("a log of etcd") : cancelled();
 }
 

@@ -8,7 +8,7 @@ namespace lightcone::real::logs {
 FormatMatch recogniseEtcd(const InputFile&);
 Result<std::vector<ImportedRun>> readEtcd(const ImportJob&);
 
-/// Reads etcd's lines into the MemberLog. Returns false if the job was cancelled.
-bool readEtcdLines(MemberLog&);
+/// Reads etcd's lines into the MemberLogImporter. Returns false if the job was cancelled.
+bool readEtcdLines(MemberLogImporter&);
 
 } // namespace lightcone::real::logs

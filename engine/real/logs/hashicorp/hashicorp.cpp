@@ -137,7 +137,7 @@ std::optional<std::uint64_t> hashicorpTerm(std::string_view text)
 class HashicorpReader
 {
 public:
-    HashicorpReader(MemberLog& log, bool preVotes)
+    HashicorpReader(MemberLogImporter& log, bool preVotes)
         : m_log(log)
         , m_preVotes(preVotes)
     {
@@ -365,7 +365,7 @@ private:
         return true;
     }
 
-    MemberLog& m_log;
+    MemberLogImporter& m_log;
     bool m_preVotes;
     JsonTree m_tree;
     std::string m_lower;
@@ -418,7 +418,7 @@ bool isHashicorpLevel(std::string_view text)
     return std::ranges::any_of(levels, [&](auto level) { return text.starts_with(level); });
 }
 
-bool readHashicorpLines(MemberLog& log)
+bool readHashicorpLines(MemberLogImporter& log)
 {
     const bool preVotes = std::ranges::any_of(log.job().inputs, [](const InputFile& input) {
         return anyLineWith(input.text, "pre-vote", [](const TextLine& line) {
@@ -436,7 +436,7 @@ bool readHashicorpLines(MemberLog& log)
 
 Result<std::vector<ImportedRun>> readHashicorp(const ImportJob& job)
 {
-    MemberLog log(job);
+    MemberLogImporter log(job);
     return readHashicorpLines(log) ? log.finish("a log of hashicorp/raft") : cancelled();
 }
 

@@ -8,8 +8,8 @@ namespace lightcone::real::logs {
 FormatMatch recogniseHashicorp(const InputFile&);
 Result<std::vector<ImportedRun>> readHashicorp(const ImportJob&);
 
-/// Reads hashicorp/raft's lines into the MemberLog. Returns false if the job was cancelled.
-bool readHashicorpLines(MemberLog&);
+/// Reads hashicorp/raft's lines into the MemberLogImporter. Returns false if the job was cancelled.
+bool readHashicorpLines(MemberLogImporter&);
 
 /// Returns true if the text begins with a log level such as "[INFO]".
 bool isHashicorpLevel(std::string_view text);

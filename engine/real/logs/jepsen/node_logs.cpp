@@ -15,7 +15,7 @@ using namespace std::chrono_literals;
 constexpr Duration setUpTime = 7min;
 
 /// Any log: a time near the beginning of a line, and the usual words of a program that dies.
-bool readAnyLines(MemberLog& log)
+bool readAnyLines(MemberLogImporter& log)
 {
     constexpr std::array<std::string_view, 5> fatalParts{
         "ASSERTION FAILED", "Assertion failed", "Check failed: ", " PANIC: ", " panicked at "};
@@ -74,7 +74,8 @@ bool alignWith(const JepsenEventIndex& marks, std::span<MemberLine* const> lines
 }
 
 /// Lines that have no place in time are left out, unless they tell of an end.
-void alignLinesWithHistory(MemberLog& log, const JepsenEventIndex& marks, RunBuilder& builder)
+void alignLinesWithHistory(MemberLogImporter& log, const JepsenEventIndex& marks,
+                           RunBuilder& builder)
 {
     std::map<std::uint32_t, std::vector<MemberLine*>> files;
     for (auto& line : log.lines()) {
@@ -121,7 +122,7 @@ bool addNodeLogLines(const ImportJob& job, const JepsenFiles& files, const Jepse
         if (inputs.at(i).empty()) {
             continue;
         }
-        MemberLog log(job, inputs.at(i));
+        MemberLogImporter log(job, inputs.at(i));
         if (!readers.at(i)(log)) {
             return false;
         }

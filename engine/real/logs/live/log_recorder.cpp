@@ -13,7 +13,7 @@ LogRecorder::LogRecorder(const FollowOptions& options)
 {
     m_captures.setTrace(m_newest->run->trace);
     if (!m_folder.path().empty()) {
-        handleWriteResult(m_folder.createAndLock());
+        handleFileWriteResult(m_folder.createAndLock());
     }
 }
 
@@ -90,18 +90,18 @@ void LogRecorder::writePart()
         return;
     }
     if (m_part.valid()) {
-        handleWriteResult(m_part.get());
+        handleFileWriteResult(m_part.get());
     }
     m_folder.removeOldest();
     if (const auto claimed = m_folder.createAndLock(); !claimed) {
-        return handleWriteResult(claimed);
+        return handleFileWriteResult(claimed);
     }
     const auto file = m_folder.path() / session::flightPartName(m_parts);
     m_part = std::async(std::launch::async,
                         [run = m_newest->run, file] { return run->save(file.string()); });
 }
 
-void LogRecorder::handleWriteResult(const Result<void>& written)
+void LogRecorder::handleFileWriteResult(const Result<void>& written)
 {
     m_problem = written ? "" : "The flight recorder cannot write: " + written.error().text();
 }
@@ -109,7 +109,7 @@ void LogRecorder::handleWriteResult(const Result<void>& written)
 void LogRecorder::flush(Duration now)
 {
     if (m_part.valid() && m_part.wait_for(Duration{}) == std::future_status::ready) {
-        handleWriteResult(m_part.get());
+        handleFileWriteResult(m_part.get());
     }
     m_captures.flush((*m_newest->run->trace)[m_newest->run->last()].at, now);
 }

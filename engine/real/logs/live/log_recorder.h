@@ -37,7 +37,7 @@ public:
 private:
     [[nodiscard]] session::CaptureManager::Writer writerOf(const session::CaptureInterval&) const;
     void writePart();
-    void handleWriteResult(const Result<void>&);
+    void handleFileWriteResult(const Result<void>&);
 
     ImportOptions m_options;
     std::shared_ptr<const LogRevision> m_newest;

@@ -4,7 +4,7 @@
 
 namespace lightcone::real::logs {
 
-ClusterFinder::ClusterFinder(MemberLog& log)
+ClusterFinder::ClusterFinder(MemberLogImporter& log)
     : m_log(log)
     , m_groups(log.m_members.size() + 1)
 {

@@ -19,7 +19,7 @@ struct LoggedCluster
 class ClusterFinder
 {
 public:
-    explicit ClusterFinder(MemberLog&);
+    explicit ClusterFinder(MemberLogImporter&);
 
     /// Returns the clusters in the order of their first lines. Also assigns each member of the log
     /// to its run.
@@ -43,7 +43,7 @@ private:
     void linkByLines();
     void assignUnlinkedMembers(const std::vector<NodeId>& writers);
 
-    MemberLog& m_log;
+    MemberLogImporter& m_log;
     std::vector<Group> m_groups; ///< by NodeId
     /// Members that were assigned to a cluster although no line links them to it.
     std::vector<NodeId> m_uncertainMembers;

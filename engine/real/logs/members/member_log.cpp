@@ -42,7 +42,7 @@ void settleZonesOfLines(std::deque<MemberLine>& lines)
 
 } // namespace
 
-MemberLog::MemberLog(const ImportJob& job, std::vector<std::uint32_t> inputs)
+MemberLogImporter::MemberLogImporter(const ImportJob& job, std::vector<std::uint32_t> inputs)
     : m_job(job)
     , m_inputs(std::move(inputs))
 {
@@ -52,7 +52,7 @@ MemberLog::MemberLog(const ImportJob& job, std::vector<std::uint32_t> inputs)
     }
 }
 
-bool MemberLog::read(LineStartFinder beginning, const Reader& reader)
+bool MemberLogImporter::read(LineStartFinder beginning, const Reader& reader)
 {
     for (const auto input : m_inputs) {
         ReadState at{input};
@@ -70,8 +70,8 @@ bool MemberLog::read(LineStartFinder beginning, const Reader& reader)
     return true;
 }
 
-std::uint32_t MemberLog::streamOf(ReadState& at, std::string_view source,
-                                  std::optional<std::uint32_t> parent)
+std::uint32_t MemberLogImporter::streamOf(ReadState& at, std::string_view source,
+                                          std::optional<std::uint32_t> parent)
 {
     const auto next = static_cast<std::uint32_t>(m_streams.size());
     const auto [stream, isNew] = at.streams.try_emplace({parent ? *parent + 1 : 0, source}, next);
@@ -85,8 +85,8 @@ std::uint32_t MemberLog::streamOf(ReadState& at, std::string_view source,
     return stream->second;
 }
 
-void MemberLog::readLine(const TextLine& written, LineStartFinder beginning, const Reader& reader,
-                         ReadState& at)
+void MemberLogImporter::readLine(const TextLine& written, LineStartFinder beginning,
+                                 const Reader& reader, ReadState& at)
 {
     auto given = stripWrappers(written, at.buffer);
     if (given.text.data() == at.buffer.data()) {
@@ -129,7 +129,7 @@ void MemberLog::readLine(const TextLine& written, LineStartFinder beginning, con
 }
 
 /// The runtime's last words have no form of the log.
-bool MemberLog::readFatalLine(const TextLine& given, MemberLine& line)
+bool MemberLogImporter::readFatalLine(const TextLine& given, MemberLine& line)
 {
     if (!isFatalLine(given.text)) {
         return false;
@@ -146,7 +146,7 @@ bool MemberLog::readFatalLine(const TextLine& given, MemberLine& line)
 }
 
 /// A last line without its end counts, unless its term has visibly lost digits.
-void MemberLog::checkTruncation(const TextLine& given, MemberLine& line)
+void MemberLogImporter::checkTruncation(const TextLine& given, MemberLine& line)
 {
     const auto term = line.meaning != nullptr ? line.meaning->facts.term : std::nullopt;
     auto& highest = m_streams[line.stream].highestTerm;
@@ -159,7 +159,7 @@ void MemberLog::checkTruncation(const TextLine& given, MemberLine& line)
     highest = std::max(highest, term.value_or(0));
 }
 
-void MemberLog::assignToProduct(MemberLine& line, std::string_view product)
+void MemberLogImporter::assignToProduct(MemberLine& line, std::string_view product)
 {
     auto& stream = m_streams[line.stream];
     if (!product.empty() && stream.product.empty()) {
@@ -176,7 +176,7 @@ void MemberLog::assignToProduct(MemberLine& line, std::string_view product)
     line.stream = stream.current;
 }
 
-NodeId MemberLog::member(std::string_view id)
+NodeId MemberLogImporter::member(std::string_view id)
 {
     if (id.empty()) {
         return {};
@@ -189,21 +189,21 @@ NodeId MemberLog::member(std::string_view id)
     return found->second;
 }
 
-NodeId MemberLog::aliased(std::string_view id) const
+NodeId MemberLogImporter::aliased(std::string_view id) const
 {
     const auto found = m_ids.find(id);
     return found != m_ids.end() && resolved(found->second) != found->second ? found->second
                                                                             : NodeId();
 }
 
-void MemberLog::alias(NodeId other, NodeId member)
+void MemberLogImporter::alias(NodeId other, NodeId member)
 {
     if (other && !memberInfo(other).sameAs) {
         merge(other, member);
     }
 }
 
-void MemberLog::merge(NodeId other, NodeId member)
+void MemberLogImporter::merge(NodeId other, NodeId member)
 {
     other = resolved(other);
     member = resolved(member);
@@ -212,7 +212,7 @@ void MemberLog::merge(NodeId other, NodeId member)
     }
 }
 
-void MemberLog::setName(NodeId member, std::string_view name)
+void MemberLogImporter::setName(NodeId member, std::string_view name)
 {
     if (member && memberInfo(member).name.empty()) {
         memberInfo(member).name = name;
@@ -221,14 +221,14 @@ void MemberLog::setName(NodeId member, std::string_view name)
     }
 }
 
-void MemberLog::setCluster(NodeId member, std::string_view cluster)
+void MemberLogImporter::setCluster(NodeId member, std::string_view cluster)
 {
     if (member && memberInfo(member).cluster.empty()) {
         memberInfo(member).cluster = cluster;
     }
 }
 
-void MemberLog::addConfiguration(std::span<const NodeId> members)
+void MemberLogImporter::addConfiguration(std::span<const NodeId> members)
 {
     for (const auto each : members) {
         if (each && members.front() && memberInfo(each).configuredWith != members.front()) {
@@ -238,7 +238,7 @@ void MemberLog::addConfiguration(std::span<const NodeId> members)
     }
 }
 
-NodeId MemberLog::resolved(NodeId member) const
+NodeId MemberLogImporter::resolved(NodeId member) const
 {
     // A member has few ids. The bound keeps a hostile chain of them cheap.
     constexpr int maxIds = 16;
@@ -250,7 +250,7 @@ NodeId MemberLog::resolved(NodeId member) const
 
 /// A line without a member belongs to the nearest one that has: first within its block, then
 /// within its stream. The first lines of a process belong to what follows.
-void MemberLog::findMembers()
+void MemberLogImporter::findMembers()
 {
     // Noise before a few lines is no source of its own.
     std::vector<bool> namesMember(m_streams.size());
@@ -303,7 +303,7 @@ void MemberLog::findMembers()
 }
 
 /// Joins the ids that only their spelling parts, and gives each member its best name.
-void MemberLog::nameMembers()
+void MemberLogImporter::nameMembers()
 {
     std::map<std::string_view, std::optional<NodeId>> named; // nothing: several members
     for (const auto& [id, each] : m_ids) {
@@ -334,7 +334,7 @@ void MemberLog::nameMembers()
     }
 }
 
-Result<std::vector<ImportedRun>> MemberLog::finish(const std::string& format)
+Result<std::vector<ImportedRun>> MemberLogImporter::finish(const std::string& format)
 {
     findMembers();
     if (m_lines.empty()) {
@@ -368,7 +368,8 @@ Result<std::vector<ImportedRun>> MemberLog::finish(const std::string& format)
     return runs;
 }
 
-void MemberLog::addTo(RunBuilder& builder, const std::map<std::uint32_t, std::string>& nodeOfInput)
+void MemberLogImporter::addTo(RunBuilder& builder,
+                              const std::map<std::uint32_t, std::string>& nodeOfInput)
 {
     for (auto& line : m_lines) {
         const auto lane = member(nodeOfInput.at(line.location.input));

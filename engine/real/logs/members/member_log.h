@@ -14,7 +14,8 @@ namespace lightcone::real::logs {
 /// The max length of an unknown prefix in front of the format's own part of a line.
 constexpr std::size_t longestPrefix = 400;
 
-/// The meaning of one log line of a Raft library. Its node ids come from MemberLog::member().
+/// The meaning of one log line of a Raft library. Its node ids come from
+/// MemberLogImporter::member().
 struct RaftLineMeaning
 {
     enum class MessageEvent : std::uint8_t {
@@ -46,9 +47,9 @@ struct MemberLine
     bool starts = false; ///< true if the line reports the start of the process
     bool startsEmpty = false; ///< true if the member reports that it has no stored state
     std::string_view cluster{}; ///< the cluster id that such a start line states
-    RaftLineMeaning* meaning = nullptr; ///< allocated by MemberLog::newMeaning()
+    RaftLineMeaning* meaning = nullptr; ///< allocated by MemberLogImporter::newMeaning()
 
-    // MemberLog fills in the following members.
+    // MemberLogImporter fills in the following members.
     LineLocation location{};
     std::uint32_t stream = 0; ///< identifies one host, container or product within one file
     std::uint32_t block = 0; ///< shared by consecutive lines with no unrecognised text between them
@@ -64,10 +65,10 @@ struct MemberLine
 };
 
 /// Imports the logs of Raft cluster members as operators have them: one file per member, or
-/// excerpts in one text. The importer of a format only parses single lines. MemberLog finds the
-/// member of each line, and the cluster and line order of each member. It then pairs the votes and
-/// fills a RunBuilder.
-class MemberLog
+/// excerpts in one text. The importer of a format only parses single lines. MemberLogImporter finds
+/// the member of each line, and the cluster and line order of each member. It then pairs the votes
+/// and fills a RunBuilder.
+class MemberLogImporter
 {
 public:
     /// Returns the position at which the format's own part of a line begins, after a prefix of any
@@ -78,7 +79,7 @@ public:
     using Reader = std::function<bool(const TextLine&, MemberLine&)>;
 
     /// `inputs` holds the indices of the job's inputs to read. If it is empty, all inputs are read.
-    explicit MemberLog(const ImportJob&, std::vector<std::uint32_t> inputs = {});
+    explicit MemberLogImporter(const ImportJob&, std::vector<std::uint32_t> inputs = {});
 
     /// Reads all lines. Returns false if the job was cancelled.
     [[nodiscard]] bool read(LineStartFinder, const Reader&);

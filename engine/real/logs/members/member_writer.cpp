@@ -75,7 +75,7 @@ std::string keyOfVote(char what, bool preVote, std::uint64_t key)
 
 } // namespace
 
-MemberWriter::MemberWriter(const MemberLog& log, RunBuilder& builder,
+MemberWriter::MemberWriter(const MemberLogImporter& log, RunBuilder& builder,
                            std::optional<std::size_t> run)
     : m_log(log)
     , m_builder(builder)

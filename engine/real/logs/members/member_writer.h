@@ -13,7 +13,7 @@ class MemberWriter
 public:
     /// `run` is the index of the cluster's run in the log. If it is nullopt, the builder gets its
     /// faults and starts from another source.
-    MemberWriter(const MemberLog&, RunBuilder&, std::optional<std::size_t> run);
+    MemberWriter(const MemberLogImporter&, RunBuilder&, std::optional<std::size_t> run);
 
     void addMembers(LinesOfMembers&);
 
@@ -57,7 +57,7 @@ private:
     ContentId voteResponseOf(const RaftFacts&, bool granted);
     NodeId laneOf(NodeId member);
 
-    const MemberLog& m_log;
+    const MemberLogImporter& m_log;
     RunBuilder& m_builder;
     std::optional<std::size_t> m_run;
     std::map<std::string_view, std::size_t> m_names; ///< how many members have each name

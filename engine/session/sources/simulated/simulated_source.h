@@ -20,7 +20,7 @@ std::unique_ptr<Session> simulatedSession(const scenario::parser::PlanPtr&);
 std::unique_ptr<Session> restoredSession(std::vector<RestoredBranch>);
 
 /// The part of a run before the simulation took over, if the run did not begin as a simulation.
-struct PriorRun
+struct RecordedPrefix
 {
     std::shared_ptr<const trace::StateSource> states{};
     EventId end{}; ///< the last event that was not simulated
@@ -33,7 +33,7 @@ public:
     /// The state that a branch inherits from its ancestors.
     struct InheritedState
     {
-        PriorRun prior{};
+        RecordedPrefix prior{};
         /// The number of the parent's interventions, which cannot be undone here.
         std::size_t acts = 0;
         std::shared_ptr<Answers> answers = std::make_shared<Answers>(); ///< kept across an undo

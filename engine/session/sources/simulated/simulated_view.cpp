@@ -17,7 +17,7 @@ constexpr std::size_t largeRun = std::size_t{16} << 20;
 struct SimulatedView final : SourceView
 {
     SimulationView simulation;
-    PriorRun prior;
+    RecordedPrefix prior;
     std::shared_ptr<StateFinder> finder;
     std::shared_ptr<const ScenarioRunner> moment;
 

@@ -34,8 +34,8 @@ public:
                         "step a on s: "
                         + deed + " pivot");
         EXPECT_TRUE(script) << deed << ": " << script.error().message;
-        Transaction work(m_data, m_records, m_entries, m_rules, {saga, step, kind, undo},
-                         m_values[saga]);
+        LocalTransactionExecutor work(m_data, m_records, m_entries, m_rules,
+                                      {saga, step, kind, undo}, m_values[saga]);
         const auto declined = work.run(script->sagas[0].steps[1].action);
         remarks = work.remarks();
         anomalies = work.anomalies();
@@ -233,9 +233,9 @@ TEST(SagaTransaction, AVersionFileBeginsAnewAfterChangesWithoutIt)
     const Data data{{"seats", 20}};
     const Records records{{"seats", {9, 5, {}, 50, {{1, 0, false, -1}}}}};
     const std::vector<Entry> entries;
-    Transaction work(data, records, entries,
-                     {.versionFile = true, .countsOnce = true, .plan = &plan},
-                     {.saga = 6, .plan = &trip}, {});
+    LocalTransactionExecutor work(data, records, entries,
+                                  {.versionFile = true, .countsOnce = true, .plan = &plan},
+                                  {.saga = 6, .plan = &trip}, {});
     ASSERT_FALSE(work.run(trip.steps[0].action));
     EXPECT_EQ(work.changes().at(0).value, 19);
 }

@@ -4,9 +4,10 @@
 #include "engine/faults/actions/word_reader.h"
 
 /// The parsers for the arguments that follow a verb. They throw an Error on invalid input.
+/// The comment beside a parser shows examples of the arguments that it accepts.
 namespace lightcone::faults::actions::forms {
 
-Act parseNodeAction(WordReader&, Verb); ///< n1
+Act parseNodeAction(WordReader&, Verb); ///< a single node, as in `crash n1`
 Act parseLinkAction(WordReader&, Verb); ///< n1 n2, or n1 -> n2
 Act parseLinkOrNodeAction(WordReader&, Verb); ///< a link as above, or n1
 Act parseAnyLinksAction(WordReader&, Verb); ///< a link, a node, or no arguments

@@ -29,7 +29,8 @@ enum class Timer : std::uint8_t {
 };
 BOOST_DESCRIBE_ENUM(Timer, Election, Heartbeat, Transfer, LeaderLost, HeldEntries, PeerReplaced)
 
-/// The subjects of marks, apart from requests. A mark records what its subject waits for, or why.
+/// The items, other than requests, that Raft attaches marks to. A mark records what the item waits
+/// for, or why.
 namespace subjects {
 constexpr node::Subject leader{"leader", 0}; ///< why the node has no leader
 constexpr node::Subject transfer{"transfer", 0}; ///< who asked for the leadership transfer

@@ -32,7 +32,7 @@ struct SequenceEvents
     /// In order; if empty, the long gaps between the events are used.
     std::vector<WaitInterval> waits{};
     std::vector<NodeId> nodes{}; ///< these get a lane even without an event
-    /// Sends among `events` that a note counts instead of drawing them.
+    /// The send events in `events` that are not drawn as arrows. A note shows their number instead.
     std::vector<EventId> idleTries{};
     friend bool operator==(const SequenceEvents&, const SequenceEvents&) = default;
 };

@@ -32,7 +32,8 @@ private:
     OverviewIndex m_overview;
     analysis::requests::FaultConditions m_conditions;
     std::vector<EventId> m_cutActs;
-    std::map<EventId, Instant> m_firstHeals; ///< by the action that cut the link
+    /// When each cut was first healed, keyed by the action that cut the link.
+    std::map<EventId, Instant> m_firstHeals;
     bool m_hasOtherCuts = false;
 };
 

@@ -15,7 +15,8 @@ public:
 
     [[nodiscard]] trace::ClusterState at(EventId) const override;
 
-    /// Replays from each event to the next, or from a keyframe if that is closer.
+    /// Calls the visitor with the state at each event, until the visitor returns false. Reaches
+    /// each state by replay from the previous event, or from a closer keyframe.
     void visit(std::span<const EventId>,
                const std::function<bool(EventId, const trace::ClusterState&)>& see) const override;
 

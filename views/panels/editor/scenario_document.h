@@ -77,7 +77,8 @@ private:
     std::vector<Error> m_errors;
     std::optional<std::string> m_awaited; ///< the scenario of the branch that an edit is adding
     session::BranchId m_typed; ///< the branch that the next edit replaces
-    std::optional<std::uint64_t> m_readAt; ///< Snapshot::commands when the text was read
+    /// The value of the counter Snapshot::commands when the text was read.
+    std::optional<std::uint64_t> m_readAt;
     std::uint64_t m_generation = 0;
     bool m_isShown = false;
     QTimer m_pause;

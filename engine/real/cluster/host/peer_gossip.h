@@ -38,9 +38,11 @@ public:
     /// Returns the encoded `digests`, which may be empty, followed by this node's encoded News.
     [[nodiscard]] Bytes appendTo(Bytes digests) const;
 
-    /// Both functions return the members whose disk replacement is new to this node. handleUpdate()
-    /// takes the result of a peer's appendTo(), or the bare Digests of an earlier release.
+    /// Returns the members whose disk replacement this node did not know of.
     std::vector<NodeId> onPeerConnected(const Hello&);
+
+    /// Takes the result of a peer's appendTo(), or the bare Digests of an earlier release. Returns
+    /// the members whose disk replacement this node did not know of.
     Result<std::vector<NodeId>> handleUpdate(NodeId peer, BytesView);
 
     /// Returns the bytes that follow the result of a peer's appendTo(). Returns no bytes if that

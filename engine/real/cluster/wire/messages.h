@@ -141,7 +141,9 @@ struct Welcome
     std::string software{};
     std::string cluster{};
     std::string protocol{};
-    std::uint64_t shapes = 0; ///< exchangedShapes(); on the control port watchedShapes()
+    /// The hash of the protocol's layouts: watchedShapes() on the control port, and otherwise
+    /// exchangedShapes().
+    std::uint64_t shapes = 0;
     NodeId node{};
     std::uint64_t incarnation = 0;
     std::vector<MemberAddress> members{};

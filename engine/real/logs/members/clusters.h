@@ -21,8 +21,8 @@ class ClusterFinder
 public:
     explicit ClusterFinder(MemberLogImporter&);
 
-    /// Returns the clusters in the order of their first lines. Also assigns each member of the log
-    /// to its run.
+    /// Returns the clusters, ordered by their first log line. Also records which cluster each
+    /// member belongs to.
     std::vector<LoggedCluster> find() &&;
 
 private:

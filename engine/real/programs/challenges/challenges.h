@@ -81,7 +81,7 @@ struct TargetOutcome
     friend bool operator==(const TargetOutcome&, const TargetOutcome&) = default;
 };
 
-/// Returns true if no target is open, missed or not checked.
+/// Returns true if every target is met. A target that is only measured counts as met.
 inline bool allMet(const std::vector<TargetOutcome>& outcomes)
 {
     return std::ranges::all_of(outcomes, [](const TargetOutcome& each) {

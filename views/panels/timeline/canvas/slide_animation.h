@@ -10,8 +10,8 @@ class QPainter;
 
 namespace lightcone::panels::timeline {
 
-/// Slides from one picture of the step axis to the next. Steps that pass too fast for the eye to
-/// follow are shown as still pictures instead, with a cooldown between them.
+/// Animates the timeline from one step to the next. If steps arrive too fast for the eye to follow,
+/// it shows still frames at a limited rate.
 class SlideAnimation final : public QObject
 {
     Q_OBJECT

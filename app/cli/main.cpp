@@ -150,7 +150,7 @@ void usage(std::ostream& out)
            "  SCENARIO and FILE may be the name of a lesson: the_leader_crashes, raft/figure_8.\n"
            "  A protocol name runs that protocol with its default workload: run raft, stats 2pc.\n"
            "  - in place of a file is the standard input or output.\n"
-           "  --protocol-module FILE loads the module of your own protocol.\n";
+           "  --protocol-module FILE loads the plug-in of your own protocol.\n";
     out << "\n"
            "  COMMAND --help lists a command's options. Exit status: 0 success, 1 an expectation "
            "or a replay failed or a history is not linearizable, 2 invalid usage or input, 3 "

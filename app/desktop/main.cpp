@@ -124,7 +124,7 @@ struct Options
                                       QStringLiteral("Interface language: en or zh_CN."),
                                       QStringLiteral("NAME")};
     const QCommandLineOption module{QStringLiteral("protocol-module"),
-                                    QStringLiteral("Load the module of your own protocol."),
+                                    QStringLiteral("Load the plug-in of your own protocol."),
                                     QStringLiteral("MODULE")};
 };
 

@@ -581,7 +581,7 @@ int main(const Arguments& arguments, const PasswordRedactor& passwords)
                                     "configurations of a new cluster.\n"
                                     "These commands are for a stopped node:\n"
                               + repairHelp() + "\n")
-                  << known << "  --protocol-module FILE  loads the module of your own protocol\n"
+                  << known << "  --protocol-module FILE  loads the plug-in of your own protocol\n"
                   << "\nExit status: 0 success, 1 the node had to stop, 2 invalid usage or "
                      "configuration.\n";
         return fine;

@@ -248,7 +248,7 @@ void print(const real::programs::ProgramSettings& settings, const ReportedRun& r
         std::cout << "  " << run.verdict.summary << '\n';
     }
     if (!run.verdict.undecided.empty()) {
-        std::cout << "  this run is inconclusive: " << run.verdict.undecided << '\n';
+        std::cout << "  this run is undecided: " << run.verdict.undecided << '\n';
     }
     for (const auto& remark : run.verdict.remarks) {
         std::cout << fmt::format("  note: {}{}\n", remark.text,

@@ -49,7 +49,7 @@ std::string unstartedLabel(const trace::RunInfo& about, const trace::Trace* trac
         return vocabulary.translate("removed");
     }
     return trace::capabilitiesOf(about).seesStart ? vocabulary.notStarted
-                                                  : vocabulary.translate("not seen");
+                                                  : vocabulary.translate("not observed");
 }
 
 } // namespace lightcone::render

@@ -20,8 +20,8 @@ DownNodeLabels downNodeLabels(const trace::RunInfo&, const trace::Event& begin, 
 DownNodeLabels downNodeLabels(const trace::RunInfo&, const trace::Trace*, NodeId, EventId now,
                               const Vocabulary&);
 
-/// Returns the label for a node without a state: "not started", "removed", or "not seen" for a real
-/// node that may be running.
+/// Returns the label for a node without a state: "not started", "removed", or "not observed" for a
+/// real node that may be running.
 std::string unstartedLabel(const trace::RunInfo&, const trace::Trace*, NodeId, EventId now,
                            const Vocabulary&);
 

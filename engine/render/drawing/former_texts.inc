@@ -117,6 +117,7 @@
 {"{} tells the client {} that it cannot confirm its request.", "{} responds to client {} that it cannot confirm the request."},
 {"{} unanswered", "{} timed out"},
 {"{}: {} a second", "{}: {}/s"},
+{"not seen", "not observed"},
 
 // The cards of Raft, Paxos, two-phase commit and sagas
 {"A candidate with a later last term could still replace it.", "A candidate with a higher last term could still overwrite the entry."},

@@ -109,7 +109,7 @@ TEST_F(WatchedRaft, ACardClaimsNoMoreThanIsRecorded)
     auto about = plan->about;
     EXPECT_EQ(render::unstartedLabel(about, nullptr, {}, {}, {}), "not started");
     about.origin = trace::realNodesOrigin;
-    EXPECT_EQ(render::unstartedLabel(about, nullptr, {}, {}, {}), "not seen");
+    EXPECT_EQ(render::unstartedLabel(about, nullptr, {}, {}, {}), "not observed");
     cluster.nodes[0]->setSkew(-30ms); // as the delay of a busy connection makes it look
     cluster.nodes[1]->setSkew(-3s);
     bootAll();

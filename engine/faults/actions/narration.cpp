@@ -21,8 +21,9 @@ struct ActNarrator
     {
         const bool heals = act.verb == Verb::Heal;
         if (heals && !after.hasCuts) {
-            return after.disturbed ? "No link is cut any more, but messages are still disturbed."
-                                   : "The network is repaired.";
+            return after.disturbed
+                ? "All cut links are healed, but other network faults are still active."
+                : "The network is repaired.";
         }
         const auto& reported = cardOf(act.verb).narrated;
         const auto pattern = !act.to ? reported.one : act.oneWay ? reported.oneWay : reported.both;

@@ -8,7 +8,7 @@ void describeNodes(node::Pictures& pictures)
     pictures.facts = {
         {"", "failing", "fails", Voice::Refusal},
         {"", "member=backend and slow!=1", "slow ×{slow}", Voice::Refusal},
-        {"", "member=balancer and parameters.algorithm=random", "picks at random"},
+        {"", "member=balancer and parameters.algorithm=random", "random"},
         {"", "member=balancer and parameters.algorithm=roundRobin and !parameters.weights",
          "round robin"},
         {"", "queue", "{queue} pending"},

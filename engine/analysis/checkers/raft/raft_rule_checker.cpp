@@ -8,11 +8,11 @@ namespace {
 
 constexpr std::array<RuleCard, ruleCount> ruleCards{{
     {"One leader a term", "No two nodes are leader in the same term.", "Raft §5.2, figure 3",
-     "nothing that was read says who led in which term"},
+     "the input records no leader of any term"},
     {"One vote a term", "A node votes for at most one candidate in each term.", "Raft §5.2",
-     "nothing that was read says who voted for whom in which term"},
+     "the input records no votes"},
     {"No term falls", "A node's term never decreases.", "Raft §5.1, figure 2",
-     "no node's own term was read twice"},
+     "the input records no node's own term twice"},
     {"No vote for an older log",
      "A node refuses a candidate whose log ends in an earlier term than its own, or in the same "
      "term at a lower index.",

@@ -67,7 +67,7 @@ public:
         }
         if (m_explanation.similarCount > 0) {
             text.similar = formatPattern(
-                m_explanation.sequel ? "{number} more timed out for the same reason."
+                m_explanation.sequel ? "{number} more requests timed out for the same reason."
                     : m_explanation.similarCount == 1 ? "1 more request ended like this."
                                                       : "{number} more requests ended like this.",
                 {{"number", render::withThousandsSeparators(m_explanation.similarCount)}});

@@ -33,7 +33,7 @@ TEST(Narration, TheNetworkIsRepairedOnlyWhenItIs)
               "The links of n1 are healed. Other links are still cut.");
     for (const std::string fault : {"rule drop Vote", "link n1 n3 loss=50%"}) {
         EXPECT_EQ(lastSentenceOf(fault + "\ncut n1 n2\nheal"),
-                  "No link is cut any more, but messages are still disturbed.");
+                  "All cut links are healed, but other network faults are still active.");
     }
 }
 

@@ -91,11 +91,11 @@ std::span<const MeasureDefinition> measureDefinitions()
          figureOf<&RunTotals::throughput>},
         {Errors, "error rate", Unit::Share, Less,
          [](const RunTotals& totals) { return ratioOf(totals.unsuccessful(), totals.ended()); }},
-        {P50, "p50 response time", Unit::Time, Less, latencyAt<500>},
-        {P90, "p90 response time", Unit::Time, Less, latencyAt<900>},
-        {P99, "p99 response time", Unit::Time, Less, latencyAt<990>},
-        {P999, "p99.9 response time", Unit::Time, Less, latencyAt<999>},
-        {Most, "max response time", Unit::Time, Less, latencyAt<1000>},
+        {P50, "p50 latency (completed)", Unit::Time, Less, latencyAt<500>},
+        {P90, "p90 latency (completed)", Unit::Time, Less, latencyAt<900>},
+        {P99, "p99 latency (completed)", Unit::Time, Less, latencyAt<990>},
+        {P999, "p99.9 latency (completed)", Unit::Time, Less, latencyAt<999>},
+        {Most, "max latency (completed)", Unit::Time, Less, latencyAt<1000>},
         {RoundTrips, "round trips per request", Unit::Ratio, Less,
          [](const RunTotals& totals) {
              return totals.roundTrips > 0 ? Figure(totals.roundTrips) : std::nullopt;

@@ -114,9 +114,10 @@ TEST_F(MeasureTest, FindsTheFirstDifferenceOfTwoRuns)
     const auto outcome =
         cli("compare " + at("load.scenario") + " " + at("load.scenario") + " --right seed=8");
     EXPECT_EQ(outcome.status, 0) << outcome.err;
-    for (const auto* word : {"load.scenario with seed=8: ", "requests submitted",
-                             "p99 response time", "forced writes per request", "AppendEntries",
-                             "the first event that differs: #", "    left   ", "    right  "}) {
+    for (const auto* word :
+         {"load.scenario with seed=8: ", "requests submitted", "p99 latency (completed)",
+          "forced writes per request", "AppendEntries", "the first event that differs: #",
+          "    left   ", "    right  "}) {
         EXPECT_THAT(outcome.out, HasSubstr(word));
     }
     EXPECT_THAT(outcome.out, Not(HasSubstr(" \n"))) << "no line ends in blanks";

@@ -476,8 +476,8 @@ TEST_F(TryingWindow, AControlGoesOnFromTheSameTimeAndComparesBothChoices)
     EXPECT_EQ(run().trace()->about().seed, 5U);
     EXPECT_TRUE(timePasses());
     EXPECT_GT(figures()[1].values.at(1).number, figures()[0].values.at(1).number.value() + 20e6);
-    ASSERT_TRUE(comesToSay("P99 response time"));
-    EXPECT_TRUE(label("P99 response time")->text().contains("Near"));
+    ASSERT_TRUE(comesToSay("P99 latency (completed)"));
+    EXPECT_TRUE(label("P99 latency (completed)")->text().contains("Near"));
     EXPECT_TRUE(button("Far")->isChecked());
     EXPECT_EQ(placeOf(button("Far")), place);
     auto* slider = panel().findChild<QSlider*>();

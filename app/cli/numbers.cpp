@@ -1,5 +1,6 @@
 #include "app/cli/numbers.h"
 
+#include "engine/analysis/requests/failure_label.h"
 #include "engine/describe/printable.h"
 #include "engine/trace/duration_text.h"
 
@@ -36,7 +37,8 @@ std::string failuresText(const std::map<std::string, std::uint64_t>& byWord)
 {
     std::string text;
     for (const auto& [word, count] : byWord) {
-        text += fmt::format("{} {}, ", count, describe::printableLine(word));
+        text += fmt::format("{} {}, ", count,
+                            describe::printableLine(analysis::requests::failureLabel(word)));
     }
     return text;
 }

@@ -7,6 +7,7 @@
 #include "app/cli/scenarios/line_output.h"
 #include "app/cli/scenarios/scenario_input.h"
 #include "app/cli/systems/real_system.h"
+#include "engine/analysis/requests/failure_label.h"
 #include "engine/core/output_file.h"
 #include "engine/language/plural.h"
 #include "engine/real/programs/source/programs.h"
@@ -67,7 +68,8 @@ void print(const session::Recording& recording)
     for (const auto& each : session::unservedRequestsOf(runner, *recording.trace)) {
         const bool answered = !each.responder.empty();
         std::cout << fmt::format(
-            "  {}: {}:{}: {}{}: {} ({}#{} at {})\n", answered ? word(each) : "no response",
+            "  {}: {}:{}: {}{}: {} ({}#{} at {})\n",
+            answered ? analysis::requests::failureLabel(word(each)) : "no response",
             plan.scenario.file, each.line, each.text,
             each.operations == 1 ? "" : fmt::format(", {} operations", each.operations), each.why,
             answered ? each.responder + ", " : "", each.event.value,

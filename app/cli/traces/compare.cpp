@@ -7,6 +7,7 @@
 #include "app/cli/open_run.h"
 #include "app/cli/run_options.h"
 #include "app/cli/traces/episode_output.h"
+#include "engine/analysis/requests/failure_label.h"
 #include "engine/describe/naming.h"
 #include "engine/describe/shape_of.h"
 #include "engine/explain/compare/run_comparison.h"
@@ -233,7 +234,10 @@ void print(const ComparedRun& left, const ComparedRun& right, const RunCompariso
     for (const auto& row : comparedRows(comparison)) {
         const auto difference = differenceText(row);
         const std::string label(analysis::metrics::definitionOf(row.left.measure).label);
-        std::cout << fmt::format("  {:<32}", analysis::metrics::labelOf(label, row.left.qualifier))
+        const auto qualifier = row.left.measure == analysis::metrics::Measure::Failed
+            ? analysis::requests::failureLabel(row.left.qualifier)
+            : row.left.qualifier;
+        std::cout << fmt::format("  {:<32}", analysis::metrics::labelOf(label, qualifier))
                   << padded(valueText(row.left.unit, row.left.value), wide)
                   << padded(valueText(row.left.unit, row.right), wide)
                   << (difference.empty() ? "" : padded(difference, wide)) << '\n';

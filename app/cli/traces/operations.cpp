@@ -7,6 +7,7 @@
 #include "app/cli/run_options.h"
 #include "app/cli/traces/cause_json.h"
 #include "engine/analysis/metrics/request_table.h"
+#include "engine/analysis/requests/failure_label.h"
 #include "engine/analysis/requests/imported_path.h"
 #include "engine/describe/csv.h"
 #include "engine/describe/described.h"
@@ -44,6 +45,17 @@ std::string resultOf(const RequestRow& row, const trace::RunInfo& about)
                                : outcomeOf(row);
 }
 
+/// Returns the outcome for the text output. JSON and CSV keep the values of resultOf().
+std::string outcomeLabel(const RequestRow& row, const trace::RunInfo& about)
+{
+    using analysis::requests::Outcome;
+    const auto outcome = row.request.outcome;
+    return row.request.isOpen()         ? "pending"
+        : outcome == Outcome::Succeeded ? "succeeded"
+        : outcome == Outcome::Unknown   ? "timed out"
+                                        : analysis::requests::failureLabel(resultOf(row, about));
+}
+
 void printCauses(const RequestRow& row, const trace::RunInfo& about)
 {
     const auto textOf = [&](const analysis::requests::CausePtr& cause) {
@@ -53,7 +65,7 @@ void printCauses(const RequestRow& row, const trace::RunInfo& about)
     const auto failure = row.isFailedOrStale() ? textOf(row.impact.failure) : std::string();
     if (row.isFailedOrStale()) {
         std::cout << fmt::format("      {}: {}\n",
-                                 row.impact.isStale ? "stale" : resultOf(row, about), failure);
+                                 row.impact.isStale ? "stale" : outcomeLabel(row, about), failure);
     }
     if (row.impact.isSlow() && textOf(row.impact.delay) != failure) {
         std::cout << fmt::format("      slow: {}\n", textOf(row.impact.delay));
@@ -117,7 +129,7 @@ void print(const std::vector<RequestRow>& rows, const trace::Trace& trace)
             "  {:<12}{:>14}  {:<8}{:>10}{:>7}  {:<11}",
             analysis::requests::nameOf(row.request.id, trace.about()),
             toText(row.request.submittedAt), row.node() ? trace.about().nameOf(row.node()) : "-",
-            trace::durationText(row.latency), row.request.tries, resultOf(row, trace.about()));
+            trace::durationText(row.latency), row.request.tries, outcomeLabel(row, trace.about()));
         for (const auto& part : analysis::metrics::breakdownColumns) {
             std::cout << fmt::format("{:>10}", trace::durationText(row.breakdown.*part.value));
         }

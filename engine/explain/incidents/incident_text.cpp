@@ -2,6 +2,7 @@
 
 #include "engine/explain/incidents/incident_text.h"
 
+#include "engine/analysis/requests/failure_label.h"
 #include "engine/analysis/requests/requests.h"
 #include "engine/explain/episodes/formatter/episode_formatter.h"
 #include "engine/trace/capabilities.h"
@@ -96,8 +97,9 @@ private:
                 number == 1 ? one : several,
                 {{"number", render::withThousandsSeparators(number)},
                  {"failure",
-                  m_vocabulary.translate(hasOneWord ? std::string_view(failures.front().words)
-                                                    : "answered with a failure")},
+                  m_vocabulary.translate(
+                      hasOneWord ? analysis::requests::failureLabel(failures.front().words)
+                                 : "answered with a failure")},
                  {"time",
                   episodes::durationText(m_incident.range.slowAfter, m_about, m_vocabulary)}});
     }
@@ -288,9 +290,9 @@ private:
                                               : "A typical request, {name}, has waited for {time}",
             {{"name", analysis::requests::nameOf(request.id, m_about)},
              {"failure",
-              outcome == Outcome::Failed
-                  ? m_vocabulary.translate(failures.at(request.failure).words)
-                  : ""},
+              outcome == Outcome::Failed ? m_vocabulary.translate(
+                  analysis::requests::failureLabel(failures.at(request.failure).words))
+                                         : ""},
              {"time", episodes::durationText(typical.latency, m_about, m_vocabulary)}});
         auto wait = typical.cause ? m_formatter.waitClause(*typical.cause) : "";
         if (typical.wasQueued) { // its cause is that of other requests, and may be long past

@@ -118,6 +118,7 @@
 {"{} unanswered", "{} timed out"},
 {"{}: {} a second", "{}: {}/s"},
 {"not seen", "not observed"},
+{"undone", "compensated"},
 
 // The cards of Raft, Paxos, two-phase commit and sagas
 {"A candidate with a later last term could still replace it.", "A candidate with a higher last term could still overwrite the entry."},

@@ -1,4 +1,5 @@
 // The overview's strip of answers: how requests ended, and the gaps in which none succeeded.
+#include "engine/analysis/requests/failure_label.h"
 #include "engine/render/timeline/overview_frame.h"
 
 #include <algorithm>
@@ -38,7 +39,9 @@ std::vector<OutcomeSeries> answerKinds(const OverviewFrame& frame)
          false,
          isRoutine}};
     for (const auto& [word, instants] : index.failures()) {
-        kinds.push_back({&instants, "{} " + words.translate(word), {ColorRole::Cursor, 0.7}});
+        kinds.push_back({&instants,
+                         "{} " + words.translate(analysis::requests::failureLabel(word)),
+                         {ColorRole::Cursor, 0.7}});
     }
     kinds.push_back(
         {&frame.options.stale, words.translate("{} stale"), {ColorRole::Strong, 0.6}, true});

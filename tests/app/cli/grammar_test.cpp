@@ -146,7 +146,7 @@ TEST_F(Grammar, AProtocolStandsForARunWithItsUsualTraffic)
         const std::string id(protocol.at("id").as_string());
         EXPECT_EQ(cli("run " + id + " --duration 1s -o a.lightcone").status, 0) << id;
         EXPECT_EQ(cli("replay a.lightcone").status, 0) << id;
-        EXPECT_THAT(cli("operations a.lightcone").out, HasSubstr(" done ")) << id;
+        EXPECT_THAT(cli("operations a.lightcone").out, HasSubstr(" succeeded ")) << id;
     }
     EXPECT_THAT(cli("run raft --nodes 3 --set preVote=false").out, HasSubstr(" events, 10 s, "));
     expectSame(cli("protocols 2pc"), "protocols two_phase_commit");

@@ -165,8 +165,8 @@ INSTANTIATE_TEST_SUITE_P(
     testing::Values(
         TwoFaults{"saga",
                   {"crash hotels", "cut orchestrator cards", "restart hotels", "heal"},
-                  "crashed hotels.*Outage of 4\\.[5-9][0-9]? s.*undone.*You cut.*compensated",
-                  {"waited for", "^up to 3.", "[0-9] undone"}},
+                  "crashed hotels.*Outage of 4\\.[5-9][0-9]? s.*compensated.*You cut.*compensated",
+                  {"waited for", "^up to 3.", "[0-9] compensated"}},
         TwoFaults{"two_phase_commit",
                   {"cut tm1 p2", "crash tm1", "heal", "restart tm1"},
                   "You cut.*aborted.*locked.*crashed tm1\n *Outage of 3.03 s",

@@ -92,7 +92,7 @@ protected:
 TEST_F(OneRequest, ARowOfTheTableShowsItsStoryMessagesAndBoard)
 {
     EXPECT_THAT(clickTheSlowest(),
-                testing::AllOf(HasSubstr("c1#16"), HasSubstr("Undone after 2.86 s"),
+                testing::AllOf(HasSubstr("c1#16"), HasSubstr("Compensated after 2.86 s"),
                                HasSubstr("You crashed hotels"), HasSubstr("You paused flights")));
     auto& diagram = the<panels::timeline::SequenceDiagramView>();
     EXPECT_TRUE(diagram.isVisible() && !the<panels::timeline::Canvas>().isVisible());
@@ -142,10 +142,10 @@ TEST_F(OneRequest, AnEpisodeAChartAndTheTimelineLeadToOne)
     auto& answers = the<panels::strip::FaultStrip>();
     ASSERT_TRUE(waitUntil([&] { return answers.isUpToDate(); }));
     EXPECT_THAT(click(answers, placeOf(answers.drawing(), render::HitTarget::Kind::Operation)),
-                HasSubstr("Undone after"));
+                HasSubstr("Compensated after"));
     the<panels::timeline::Timeline>().showOverview();
     canvas.pan(1); // the overview of the whole run leaves the answers to the strip
-    EXPECT_THAT(clickTheCanvas(), HasSubstr("Undone after"));
+    EXPECT_THAT(clickTheCanvas(), HasSubstr("Compensated after"));
     canvas.chooseSteps(false);
     the<panels::timeline::Timeline>().showMessages(Instant(1s), Instant(1500ms));
     EXPECT_THAT(clickTheCanvas(), HasSubstr("Succeeded after"));

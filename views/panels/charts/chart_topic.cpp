@@ -1,5 +1,6 @@
 #include "views/panels/charts/chart_topic.h"
 
+#include "engine/analysis/requests/failure_label.h"
 #include "engine/describe/naming.h"
 #include "engine/describe/shape_of.h"
 #include "views/common/run/protocol_translations.h"
@@ -153,7 +154,8 @@ QString ChartFormatter::lineName(const ChartTopic& topic, const std::string& nam
             : name == "unknown" ? tr("timed out")
             : name == analysis::metrics::succeededRequests
             ? tr("succeeded")
-            : common::run::ProtocolTranslations::text(protocol, name);
+            : common::run::ProtocolTranslations::text(protocol,
+                                                      analysis::requests::failureLabel(name));
     }
     if (topic.chart == Chart::Waiting) {
         return name == analysis::metrics::queuedOperations ? tr("queued") : tr("pending");
@@ -171,6 +173,9 @@ QString ChartFormatter::column(const ChartTopic& topic, const std::string& name,
         }
         if (topic.chart == Chart::Throughput && (name == "done" || name == "unknown")) {
             return name == "done" ? tr("done") : tr("unknown");
+        }
+        if (topic.chart == Chart::Throughput && analysis::requests::failureLabel(name) != name) {
+            return common::run::ProtocolTranslations::text(protocol, name);
         }
         if (topic.chart == Chart::Waiting) {
             return name == analysis::metrics::queuedOperations ? tr("in line") : tr("under way");

@@ -1,5 +1,6 @@
 #include "views/panels/charts/metric_formatter.h"
 
+#include "engine/analysis/requests/failure_label.h"
 #include "views/common/run/protocol_translations.h"
 #include "views/panels/charts/chart_topic.h"
 
@@ -17,7 +18,8 @@ QString MetricFormatter::name(const analysis::metrics::Measurement& measurement,
     const auto of = measurement.measure == Measure::MessagesOfKind
         ? QString::fromStdString(measurement.qualifier)
         : measurement.measure == Measure::Failed
-        ? common::run::ProtocolTranslations::text(protocol, measurement.qualifier)
+        ? common::run::ProtocolTranslations::text(
+            protocol, analysis::requests::failureLabel(measurement.qualifier))
         : common::run::ProtocolTranslations::fieldLabel(protocol, measurement.qualifier);
     return QString::fromStdString(analysis::metrics::labelOf(
         common::run::ProtocolTranslations::text(protocol, std::string(label)).toStdString(),

@@ -1,5 +1,6 @@
 #include "views/panels/operations/operation_model.h"
 
+#include "engine/analysis/requests/failure_label.h"
 #include "engine/explain/episodes/episode_text.h"
 #include "views/common/theme/text.h"
 
@@ -138,8 +139,8 @@ int OperationModel::columnCount(const QModelIndex& parent) const
 QString OperationModel::outcomeOf(const RequestRow& row) const
 {
     if (row.request.outcome == analysis::requests::Outcome::Failed) {
-        return q(m_vocabulary.translate(
-            m_table->trace->about().card.pictures.failures[row.request.failure].words));
+        return q(m_vocabulary.translate(analysis::requests::failureLabel(
+            m_table->trace->about().card.pictures.failures[row.request.failure].words)));
     }
     if (row.impact.isStale) {
         return tr("stale read");

@@ -1,5 +1,6 @@
 /// The words of what a cluster did, and of what its clients noticed.
 
+#include "engine/analysis/requests/failure_label.h"
 #include "engine/explain/episodes/card_episode_tracker.h"
 #include "engine/explain/episodes/formatter/episode_formatter.h"
 #include "engine/language/plural.h"
@@ -152,8 +153,9 @@ EpisodeText EpisodeFormatter::formatRequests() const
 {
     const auto& episode = m_episode;
     const bool isSingle = episode.count == 1;
-    const Placeholders times{{"time", formatDuration(episode.impact.latency)},
-                             {"failure", m_vocabulary.translate(episode.label)}};
+    const Placeholders times{
+        {"time", formatDuration(episode.impact.latency)},
+        {"failure", m_vocabulary.translate(analysis::requests::failureLabel(episode.label))}};
     const auto* pattern = is(EpisodeType::Stale)
         ? (isSingle ? "A client read a stale value from {node}"
                     : "{count} reads from {node} returned a stale value")

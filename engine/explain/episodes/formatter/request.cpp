@@ -1,5 +1,6 @@
 /// The words of one request's story.
 
+#include "engine/analysis/requests/failure_label.h"
 #include "engine/analysis/requests/requests.h"
 #include "engine/core/ascii.h"
 #include "engine/explain/episodes/episode_collector.h"
@@ -118,8 +119,8 @@ private:
     {
         constexpr std::array names{"Succeeded", "", "Refused", "Outcome unknown", "Still pending"};
         auto what = m_request.outcome == analysis::requests::Outcome::Failed
-            ? capitalised(
-                m_vocabulary.translate(m_about.card.pictures.failures[m_request.failure].words))
+            ? capitalised(m_vocabulary.translate(analysis::requests::failureLabel(
+                m_about.card.pictures.failures[m_request.failure].words)))
             : formatPattern(m_explanation.isStale
                                 ? "Read a stale value"
                                 : names.at(static_cast<std::size_t>(m_request.outcome)));

@@ -184,7 +184,7 @@ TEST(ARequestsStory, SaysWhichFaultUndidASagaAndWhichDelayedIt)
 {
     auto run = narrationRun("saga");
     const auto story = run.slowest();
-    EXPECT_EQ(run.text(story), R"(Undone after 2.86 s
+    EXPECT_EQ(run.text(story), R"(Compensated after 2.86 s
 The response was “compensated”. The client made 7 attempts. The baseline latency is 31.9 ms.
 The cause: orchestrator waited for hotels to execute its step, but hotels had gone down.
 → You crashed hotels, at 3.0 s

@@ -149,8 +149,8 @@ private:
             {"unknown", std::regex("(A|[0-9,]+) requests? timed out.")},
             {"refused", std::regex("(A|[0-9,]+) requests? (?:was|were) refused.")},
             {"failed",
-             std::regex(
-                 "(A|[0-9,]+) requests? (?:was|were) (?:aborted|undone|answered with a failure).")},
+             std::regex("(A|[0-9,]+) requests? (?:was|were) (?:aborted|compensated|answered with a "
+                        "failure).")},
             {"slow", std::regex("(A|[0-9,]+) successful requests? took over (.*).")},
             {"waiting", std::regex("(A|[0-9,]+) requests? (?:was|were) still waiting.")},
             {"stale reads", std::regex("(A|[0-9,]+) reads? returned a stale value.")},

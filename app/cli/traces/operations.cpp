@@ -41,8 +41,7 @@ std::string resultOf(const RequestRow& row, const trace::RunInfo& about)
 {
     return row.request.outcome == analysis::requests::Outcome::Failed
         ? describe::printableLine(about.card.pictures.failures[row.request.failure].words)
-        : row.request.isOpen() ? "pending"
-                               : outcomeOf(row);
+        : outcomeOf(row);
 }
 
 /// Returns the outcome for the text output. JSON and CSV keep the values of resultOf().

@@ -448,8 +448,11 @@ TEST_F(LogsInTheWindow, AMappingIsSavedLoadedAndOpenedWithItsLogs)
             dialog.findChild<QPlainTextEdit*>("mapping")->setPlainText("\nline (?<node>");
             dialog.accept();
             EXPECT_TRUE(dialog.isVisible()) << "a wrong mapping opens nothing";
-            EXPECT_THAT(dialog.findChild<QLabel*>("status")->text().toStdString(), HasSubstr("2"));
+            const auto* source = dialog.findChild<QPlainTextEdit*>("mapping");
+            EXPECT_THAT(source->accessibleDescription().toStdString(), HasSubstr("line 2"));
+            EXPECT_NE(source->parentWidget()->findChild<QLabel*>("fieldError"), nullptr);
             withFile(dialog, "load");
+            EXPECT_EQ(dialog.findChild<QLabel*>("fieldError"), nullptr);
             EXPECT_EQ(arrowsIn(*dialog.preview().trace()), 2);
             dialog.reject();
         });

@@ -4,13 +4,13 @@
 #include "engine/session/sources/recorded/recorded_source.h"
 #include "views/common/run/error_text.h"
 #include "views/common/run/event_formatter.h"
+#include "views/common/run/field_error.h"
 #include "views/common/run/protocol_translations.h"
 #include "views/common/theme/text.h"
 #include "views/dialogs/exports/ask_save_path.h"
 
 #include <QFileDialog>
 #include <QHBoxLayout>
-#include <QInputDialog>
 #include <QKeyEvent>
 #include <QRegularExpression>
 #include <QScreen>
@@ -243,8 +243,17 @@ void MappingDialog::fillMeanings()
     m_meanings->addSeparator();
     m_meanings->addMenu(rest);
     m_meanings->addAction(tr("This is another state field…"), this, [this] {
+        const auto check = [this](const std::string& name) -> std::optional<Error> {
+            auto selected = selection();
+            if (!selected || !m_mapping) {
+                return std::nullopt;
+            }
+            selected->second.meaning = name;
+            return common::run::errorOf(m_module.assignWordMeaning(
+                *m_mapping, m_samples[selected->first].text, selected->second));
+        };
         const auto name =
-            QInputDialog::getText(this, tr("State field"), tr("Field name:")).trimmed();
+            common::run::askValidText(this, tr("State field"), tr("Field name:"), {}, check);
         if (!name.isEmpty()) {
             assignMeaning(name.toStdString());
         }
@@ -305,7 +314,7 @@ void MappingDialog::assignMeaning(const std::string& meaning)
         m_lastMarkedLine = {m_samples[selected->first].file, m_samples[selected->first].line};
         replaceText(q(m_module.mappingText(*marked)));
     } else {
-        showStatus(common::run::errorText(marked.error()), "bad");
+        common::run::setFieldError(*m_lines, common::run::errorText(marked.error()));
     }
 }
 
@@ -321,13 +330,14 @@ void MappingDialog::replaceText(const QString& text)
 void MappingDialog::applyMapping()
 {
     m_typing.stop();
+    common::run::setFieldError(*m_lines, {});
     auto mapping = m_module.parseMapping(text().toStdString(), {});
     auto samples =
         mapping ? m_module.sampleLines(*m_inputs, *mapping, maxSampleLines) : mapping.error();
     m_open->setEnabled(false);
     if (!samples) {
         m_mapping.reset();
-        showStatus(common::run::errorText(samples.error()), "bad");
+        showMappingError(samples.error());
         return;
     }
     m_mapping = std::move(*mapping);
@@ -398,9 +408,10 @@ void MappingDialog::showPreview()
     if (!run) {
         m_preview.open(nullptr);
         m_canvas->setEnabled(false);
-        showStatus(common::run::errorText(run.error()), "bad");
+        showMappingError(run.error());
         return;
     }
+    common::run::setFieldError(*m_source, {});
     m_preview.open(session::recordedSession({run->trace, run->states}));
     m_canvas->setEnabled(true);
     m_open->setEnabled(true);
@@ -425,6 +436,12 @@ void MappingDialog::showPreview()
                  EventFormatter::countText(arrows),
                  EventFormatter::countText(report.withFacts.value_or(0))),
         "muted");
+}
+
+void MappingDialog::showMappingError(const Error& error)
+{
+    common::run::setFieldError(*m_source, common::run::errorText(error));
+    showStatus({}, "muted"); // the counts belong to the previous mapping
 }
 
 void MappingDialog::showStatus(const QString& text, const char* kind)

@@ -55,6 +55,7 @@ private:
     void applyMapping();
     void showSamples();
     void showPreview();
+    void showMappingError(const Error& error);
     void showStatus(const QString& text, const char* kind);
     void load();
     void save();

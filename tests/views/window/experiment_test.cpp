@@ -55,6 +55,24 @@ protected:
     }
 };
 
+TEST_F(Experiments, AMeasureThatDoesNotSuitTheLoadHasTheErrorAtItsField)
+{
+    window().open(write("closed.scenario",
+                        "cluster raft\nvary nodes=3,5\nmeasure unavailable\nseeds 2\n"
+                        "load think=100ms\nrun 1s\n"));
+    ASSERT_TRUE(waitUntil([&] { return page() != nullptr && page()->isUpToDate(); }));
+    auto* measure = page()->findChild<QComboBox*>("measure");
+    const auto choose = [&](const char* name) {
+        measure->setCurrentIndex(measure->findData(name));
+        emit measure->activated(measure->currentIndex());
+    };
+    choose("p99");
+    ASSERT_TRUE(waitUntil([&] { return measure->property("wrong").toBool(); }));
+    EXPECT_THAT(text("fieldError"), HasSubstr("a closed loop hides outages"));
+    choose("unavailable");
+    EXPECT_EQ(page()->findChild<QLabel*>("fieldError"), nullptr);
+}
+
 TEST_F(Experiments, AClickOnADotOpensThatRunAndKeepsTheOwnOne)
 {
     crashTheLeader();

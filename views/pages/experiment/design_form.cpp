@@ -262,6 +262,7 @@ void DesignForm::markErrors()
             : std::nullopt;
         common::run::setFieldError(field, error ? common::run::errorMessage(*error) : QString());
     };
+    common::run::setFieldError(*m_measure, {});
     mark(*m_query, !m_query->isHidden(), measureLine());
     for (const auto& row : m_rows) {
         mark(*row.values, row.setting->currentIndex() > 0 && !row.values->isHidden(),
@@ -280,22 +281,29 @@ bool DesignForm::showError(const Error& error)
         auto found = line.isEmpty()
             ? std::nullopt
             : common::run::errorOf(m_context.engine.addLine(alone, line.toStdString()));
+        if (alone.measure.name.empty()) {
+            alone.measure.name = "unavailable"; // unlike the default, it accepts a closed loop
+        }
         found = found ? found : common::run::errorOf(m_context.engine.prepare(std::move(alone)));
         return found && found->message == error.message;
     };
-    const auto mark = [&](QLineEdit& field, const QString& line) {
+    const auto mark = [&](QWidget& field, const QString& line) {
         if (field.isHidden() || !reproduces(line)) {
             return false;
         }
-        common::run::setFieldError(
-            field,
-            common::run::errorMessage(fail(m_context.language(error.message)),
-                                      m_cluster->about.card.id));
+        common::run::setFieldError(field, errorMessage(error));
         return true;
     };
     const auto markRow = [&](const VariationRow& row) { return mark(*row.values, varyLine(row)); };
     return !reproduces({})
-        && (std::ranges::any_of(m_rows, markRow) || mark(*m_query, measureLine()));
+        && (std::ranges::any_of(m_rows, markRow) || mark(*m_query, measureLine())
+            || mark(*m_measure, measureLine()));
+}
+
+QString DesignForm::errorMessage(const Error& error) const
+{
+    return common::run::errorMessage(fail(m_context.language(error.message)),
+                                     m_cluster->about.card.id);
 }
 
 Result<search::experiment::ExperimentDesign> DesignForm::design() const

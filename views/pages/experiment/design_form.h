@@ -27,6 +27,9 @@ public:
     /// field does.
     bool showError(const Error& error);
 
+    /// Returns the error's message in the window's language.
+    [[nodiscard]] QString errorMessage(const Error& error) const;
+
 signals:
     void changed();
 

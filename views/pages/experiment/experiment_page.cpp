@@ -76,8 +76,8 @@ ExperimentPage::ExperimentPage(ExperimentContext context,
         emit resultsChanged(grown);
     });
     connect(&m_runner, &ExperimentRunner::failed, this, [this](const QString& why) {
-        if (!m_form->showError(fail(why.toStdString()))) {
-            m_problem = common::run::errorMessage(fail(m_context.language(why.toStdString())));
+        if (const auto error = fail(why.toStdString()); !m_form->showError(error)) {
+            m_problem = m_form->errorMessage(error);
         }
         m_isRunning = false;
         refresh();

@@ -32,6 +32,12 @@ int endOr(const node::RangeEnd& end, int otherwise)
     return number != nullptr ? static_cast<int>(*number) : otherwise;
 }
 
+Result<real::systems::SystemPlan> planOfClusterLine(const QString& line)
+{
+    const auto read = scenario::parser::parseScenario(line.toStdString() + "\n");
+    return read ? modules::loaded<real::systems::Module>().planSystem(*read) : read.error();
+}
+
 } // namespace
 
 SystemForm::SystemForm(real::systems::SupportedSystem offer, const QString& last, QWidget* parent)
@@ -98,14 +104,34 @@ QString SystemForm::clusterLine() const
     return words.join(u' ').trimmed();
 }
 
+QWidget* SystemForm::fieldCausing(const Error& error) const
+{
+    // Plans with the counts alone. The `omitted` count has its default value.
+    const auto reproducesWithout = [&](const QSpinBox* omitted) {
+        auto line = QStringLiteral("cluster ") + objectName();
+        for (const auto* box : m_counts) {
+            if (box != omitted) {
+                line += QStringLiteral(" %1=%2").arg(box->objectName()).arg(box->value());
+            }
+        }
+        const auto plan = planOfClusterLine(line);
+        return !plan && plan.error().message == error.message;
+    };
+    if (!reproducesWithout(nullptr)) {
+        return m_more;
+    }
+    // If two counts contradict each other, the later one gets the error.
+    const auto found = std::find_if_not(m_counts.rbegin(), m_counts.rend(), reproducesWithout);
+    return found != m_counts.rend() ? *found : nullptr;
+}
+
 void SystemForm::validateInput()
 {
     const auto& card = *m_offer.card;
-    const auto read = scenario::parser::parseScenario(clusterLine().toStdString() + "\n");
-    const auto plan =
-        read ? modules::loaded<real::systems::Module>().planSystem(*read) : read.error();
+    const auto plan = planOfClusterLine(clusterLine());
     m_plan = plan ? std::optional(*plan) : std::nullopt;
-    QString settingsError;
+    const QWidget* wrongField = nullptr;
+    QString fieldError;
     if (plan) {
         m_note = tr("This starts %1.").arg(joinedNames(plan->files, QStringLiteral(", "))) + u'\n'
             + common::run::SystemFormatter::cutDescription(m_offer.cutsDropMessages);
@@ -115,11 +141,15 @@ void SystemForm::validateInput()
                           joinedNames(m_offer.missingPackages, QStringLiteral(" ")));
     } else {
         m_note = common::run::errorMessage(plan.error(), card.id);
-        if (!m_more->text().trimmed().isEmpty()) {
-            std::swap(settingsError, m_note);
+        wrongField = fieldCausing(plan.error());
+        if (wrongField != nullptr) {
+            std::swap(fieldError, m_note);
         }
     }
-    common::run::setFieldError(*m_more, settingsError);
+    for (auto* box : m_counts) {
+        common::run::setFieldError(*box, box == wrongField ? fieldError : QString());
+    }
+    common::run::setFieldError(*m_more, m_more == wrongField ? fieldError : QString());
     emit changed();
 }
 

@@ -36,6 +36,8 @@ signals:
 private:
     void loadClusterLine(const QString& line);
     void validateInput();
+    /// Returns the field that causes the error, or nullptr if no single field does.
+    [[nodiscard]] QWidget* fieldCausing(const Error& error) const;
 
     real::systems::SupportedSystem m_offer;
     std::vector<QSpinBox*> m_counts; ///< each spin box is named after its parameter

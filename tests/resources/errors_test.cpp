@@ -193,6 +193,21 @@ TEST(ChineseErrors, CoverTheLiteralsOfTheParsers)
     EXPECT_GT(count, 40U);
 }
 
+TEST(ChineseErrors, CoverTheRecorderAndTheExitOfANode)
+{
+    const auto phrases = chineseErrors("raft");
+    for (const auto* text :
+         {"The flight recorder cannot write: /my runs/a: could not be written: is the disk full?",
+          "The events around the trigger cannot be saved: /a: cannot be written: the disk is full",
+          "The trigger is off after 20 files: set it again to save more", "the user asked for it",
+          "lightcone-node: cannot listen on 127.0.0.1:7301 (metrics port): Address already in use",
+          "lightcone-node: /a is in use by process 7: two nodes cannot share a data directory",
+          "lightcone-node: /a/node.toml:3:1: duplicate member name 'n1'",
+          "nodes=3 seed=2: out of memory: use fewer threads or a shorter run"}) {
+        expectTranslated(phrases, text, "the window");
+    }
+}
+
 TEST(ChineseErrors, AreNotAmongTheWordsOfAllProtocols)
 {
     EXPECT_FALSE(chinese({}).find("expected a rule name, found '7'"));

@@ -1,5 +1,6 @@
 #include "views/window/live_run_monitor.h"
 
+#include "views/common/run/error_text.h"
 #include "views/common/theme/text.h"
 #include "views/dialogs/connect/recorder_dialog.h"
 
@@ -96,7 +97,7 @@ void LiveRunMonitor::reportRecorderStatus()
                                 .arg(q(m_reported.capturedFiles.back().string())));
     }
     if (!m_reported.problem.empty() && m_reported.problem != before.problem) {
-        emit warningReported(q(m_reported.problem));
+        emit warningReported(common::run::errorMessage(fail(m_reported.problem)));
     }
 }
 

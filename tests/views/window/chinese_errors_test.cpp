@@ -1,9 +1,13 @@
 // Errors appear in Chinese, at the field that caused them.
 
+#include "engine/modules/modules.h"
+#include "engine/real/cluster/module.h"
+#include "engine/real/logs/module.h"
 #include "tests/views/window/real_window.h"
 #include "views/common/run/error_text.h"
 #include "views/common/run/protocol_translations.h"
 #include "views/dialogs/connect/connect_dialog.h"
+#include "views/dialogs/connect/system_form.h"
 #include "views/pages/start/new_run_dialog.h"
 #include "views/panels/editor/scenario_pane.h"
 #include "views/panels/topology/topology.h"
@@ -19,6 +23,8 @@
 #include <QTimer>
 
 #include <gmock/gmock.h>
+
+#include <algorithm>
 
 namespace lightcone::window {
 namespace {
@@ -124,6 +130,56 @@ TEST_F(ChineseErrorsInTheWindow, TheConnectDialogShowsThemAtTheField)
     file->clear();
     addresses->setText("127.0.0.1:7201");
     EXPECT_EQ(dialog->findChild<QLabel*>("fieldError"), nullptr);
+}
+
+TEST_F(ChineseErrorsInTheWindow, CoverClusterFiles)
+{
+    for (const auto& [text, expected] :
+         {std::pair("cluster = 7", "“cluster”应为：带引号的字符串"),
+          std::pair("cluster", "TOML 语法错误"), std::pair("cluster = 'a'", "应列出集群的节点"),
+          std::pair("[[member]]", "成员需要名称"),
+          std::pair("[[member]]\nname = 'n1'", "成员“n1”需要地址"),
+          std::pair("[[member]]\nname = 'n1'\npeer = '127.0.0.1:1'\nport = 1", "未知的键“port”")}) {
+        const auto plan = modules::loaded<real::cluster::Module>().readConnectPlan(
+            write("cluster.toml", text).toStdString());
+        ASSERT_FALSE(plan) << text;
+        const auto shown = common::run::errorText(plan.error()).toStdString();
+        EXPECT_THAT(shown, HasSubstr(expected));
+        EXPECT_THAT(shown, HasSubstr("cluster.toml:"));
+    }
+}
+
+TEST_F(ChineseErrorsInTheWindow, CoverMappings)
+{
+    for (const auto& [text, expected] :
+         {std::pair("", "文本日志应有"), std::pair("line", "“line”之后应为：模式"),
+          std::pair("line (", "正则表达式有误"), std::pair("clocks two", "one 或 own"),
+          std::pair("set a = b", "“set”之前应有"), std::pair("lien a", "实际为：“lien”"),
+          std::pair("match a\ncause b", "应为以下之一")}) {
+        const auto mapping = modules::loaded<real::logs::Module>().parseMapping(text, {});
+        ASSERT_FALSE(mapping) << text;
+        EXPECT_THAT(common::run::errorText(mapping.error()).toStdString(), HasSubstr(expected));
+    }
+}
+
+TEST_F(ChineseErrorsInTheWindow, ARealSystemShowsThemAtTheCount)
+{
+    const auto systems = modules::loaded<real::systems::Module>().supportedSystems();
+    const auto postgres =
+        std::ranges::find_if(systems, [](const auto& each) { return each.card->id == "postgres"; });
+    ASSERT_NE(postgres, systems.end());
+    const dialogs::connect::SystemForm form({postgres->card, {}, false, {"shards", "synchronous"}},
+                                            "cluster postgres shards=2 synchronous=1", nullptr);
+    auto* count = form.findChild<QSpinBox*>("synchronous");
+    EXPECT_THAT(count->accessibleDescription().toStdString(), HasSubstr("分片没有备节点"));
+    EXPECT_TRUE(form.note().isEmpty());
+
+    count->setValue(0);
+    EXPECT_EQ(form.findChild<QLabel*>("fieldError"), nullptr);
+    auto* more = form.findChild<QLineEdit*>("more");
+    more->setText("standbys=99");
+    EXPECT_THAT(more->accessibleDescription().toStdString(), HasSubstr(" 到 "));
+    EXPECT_FALSE(count->property("wrong").toBool());
 }
 
 TEST_F(ChineseErrorsInTheWindow, TheFilterShowsThem)

@@ -1,5 +1,7 @@
 #include "views/dialogs/connect/node_model.h"
 
+#include "engine/trace/duration_text.h"
+#include "views/common/run/error_text.h"
 #include "views/common/theme/text.h"
 
 #include <algorithm>
@@ -92,11 +94,12 @@ QString NodeModel::tooltipOf(const LiveNode& node) const
 {
     QStringList lines;
     if (!node.why.empty()) {
-        lines << q(node.why);
+        lines << common::run::errorMessage(fail(node.why));
     }
     lines << (node.whyNoFaults.empty()
                   ? tr("Faults can be injected.")
-                  : tr("Faults cannot be injected: %1").arg(q(node.whyNoFaults)));
+                  : tr("Faults cannot be injected: %1")
+                        .arg(common::run::errorMessage(fail(node.whyNoFaults))));
     return lines.join(QLatin1Char('\n'));
 }
 

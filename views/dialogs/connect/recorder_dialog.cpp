@@ -19,6 +19,29 @@ namespace lightcone::dialogs::connect {
 
 using session::FlightRecordingFile;
 
+namespace {
+
+/// Translates the capture's reason. A reason that is the user's query stays as it was typed.
+QString captureReasonText(const session::RecorderStatus& status, const std::string& protocol)
+{
+    const auto& reason = status.captureReason;
+    if (reason == status.trigger.query) {
+        return q(reason);
+    }
+    const auto translate = [&](const std::string& text) {
+        return common::run::errorMessage(fail(text), protocol);
+    };
+    // For logs the reason is "check: verdict", and the check's name can have several words.
+    const auto whole = translate(reason);
+    const auto colon = reason.find(": ");
+    return whole != q(reason) || colon == std::string::npos
+        ? whole
+        : RecorderDialog::tr("%1: %2").arg(translate(reason.substr(0, colon)),
+                                           translate(reason.substr(colon + 2)));
+}
+
+} // namespace
+
 session::LiveWatch* watchOf(const common::run::RunView& run)
 {
     return run.isOpen() ? run.session().liveWatch() : nullptr;
@@ -132,16 +155,18 @@ void RecorderDialog::refresh()
 {
     const auto* watch = watchOf(m_run);
     const auto status = watch != nullptr ? watch->recorderStatus() : session::RecorderStatus{};
+    const auto protocol = m_run.trace() ? m_run.trace()->about().card.id : std::string();
     m_trigger->setEnabled(watch != nullptr);
-    m_status->setText(!m_error.isEmpty()            ? m_error
-                          : watch == nullptr        ? tr("Connect to real nodes to set a trigger.")
-                          : !status.problem.empty() ? q(status.problem)
-                          : !status.captureReason.empty()
-                          ? tr("Keeping the events around: %1").arg(q(status.captureReason))
-                          : status.trigger.query.empty()
-                          ? tr("Events are kept when a check fails.")
-                          : tr("Events are kept when a check fails, or when this query holds: %1")
-                                .arg(q(status.trigger.query)));
+    m_status->setText(
+        !m_error.isEmpty()            ? m_error
+            : watch == nullptr        ? tr("Connect to real nodes to set a trigger.")
+            : !status.problem.empty() ? common::run::errorMessage(fail(status.problem), protocol)
+            : !status.captureReason.empty()
+            ? tr("Keeping the events around: %1").arg(captureReasonText(status, protocol))
+            : status.trigger.query.empty()
+            ? tr("Events are kept when a check fails.")
+            : tr("Events are kept when a check fails, or when this query holds: %1")
+                  .arg(q(status.trigger.query)));
     const auto* entry = selectedEntry();
     m_open->setEnabled(entry != nullptr);
     m_remove->setEnabled(entry != nullptr && entry->kind != FlightRecordingFile::Kind::Growing);

@@ -268,7 +268,7 @@ void LiveCommands::startCluster(const dialogs::connect::StartPlan& plan)
         QMetaObject::invokeMethod(qApp, [=] {
             const auto reason = killed ? tr("the process was killed")
                 : why.empty()          ? tr("no error message")
-                                       : q(why);
+                                       : common::run::errorMessage(fail(why));
             if (self) {
                 emit self->warningReported(tr("%1 exited: %2").arg(q(node), reason));
             }

@@ -751,16 +751,16 @@
         <translation>在本机运行真实进程，使用真实的套接字和磁盘。打开另一个运行或关闭窗口时，进程会停止，数据会保留。</translation>
     </message>
     <message>
-        <source>The cluster in this directory is restarted with its data.</source>
-        <translation>将重启此目录中的集群，并沿用其数据。</translation>
-    </message>
-    <message>
         <source>This directory contains other files. Choose an empty or new directory.</source>
         <translation>此目录中有其他文件。请选择空目录或新目录。</translation>
     </message>
     <message>
         <source>Choose a directory.</source>
         <translation>请选择一个目录。</translation>
+    </message>
+    <message>
+        <source>The cluster in this directory is restarted with its data.</source>
+        <translation>将重启此目录中的集群，并沿用其数据。</translation>
     </message>
     <message>
         <source>The nodes&apos; certificates and data will be stored in this directory.</source>
@@ -7084,6 +7084,10 @@
 </context>
 <context>
     <name>lightcone::dialogs::connect::RecorderDialog</name>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
     <message>
         <source>Flight recorder</source>
         <translation>飞行记录器</translation>

@@ -390,7 +390,7 @@ private:
         }
         if (plan.kind != StepKind::Compensatable && plan.undo) {
             throwError(token,
-                       named + " is never undone, as it is "
+                       named + " is never compensated, as it is "
                            + (plan.kind == StepKind::Pivot ? "the pivot" : "retriable")
                            + ": expected no undo");
         }

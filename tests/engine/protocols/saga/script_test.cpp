@@ -126,7 +126,7 @@ TEST(SagaScript, RejectsStepsInTheWrongOrder)
     EXPECT_EQ(wrongStep("step t on a: add x 1"),
               at + "changes numbers: expected undo, pivot or retriable");
     EXPECT_EQ(wrongStep("step t on a: add x 1 pivot undo add x 1"),
-              at + "is never undone, as it is the pivot: expected no undo");
+              at + "is never compensated, as it is the pivot: expected no undo");
     EXPECT_EQ(wrongStep("step t on a: take x 1 retriable"),
               at
                   + "is retriable, so it must succeed in the end: expected no take, need or "

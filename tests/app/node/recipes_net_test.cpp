@@ -382,7 +382,12 @@ TEST_F(BadDay, AReplacedBalancerKeepsBackendsDrained)
         nodes->start(node);
         untilHealthy();
     }
-    ask("fetch page");
+    // A balancer uses a backend that it has marked as down only after `healthyAfter` health checks.
+    Outcome fetched;
+    EXPECT_TRUE(real::cluster::testing::eventually([&] {
+        fetched = type(fmt::format("lightcone-cli request {} 'fetch page'", operatorFile));
+        return fetched.status == 0;
+    })) << fetched.output;
     killAll();
     EXPECT_THAT(succeed(commandFor("inspect --dump", 2)),
                 ::testing::ContainsRegex(R"("drained":\[[^]])"));

@@ -3,6 +3,7 @@
 #include "app/cli/grammar/standard_streams.h"
 #include "app/cli/logs/logs.h"
 #include "app/cli/long_work.h"
+#include "app/cli/memory_guard.h"
 #include "app/cli/run_options.h"
 #include "engine/session/saving/late_clock.h"
 #include "engine/trace/formats/blocks.h"

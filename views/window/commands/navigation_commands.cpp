@@ -1,6 +1,7 @@
 #include "views/window/commands/navigation_commands.h"
 
 #include "views/common/run/event_formatter.h"
+#include "views/common/run/selection.h"
 #include "views/window/lesson/lesson_stage.h"
 #include "views/window/panels/panel_set.h"
 #include "views/window/stage/filter_bar.h"

@@ -25,15 +25,25 @@ struct VerbOfForm
     }
     Verb operator()(const AddRule&) const { return Verb::AddRule; }
     Verb operator()(const RemoveRule&) const { return Verb::RemoveRule; }
-    Verb operator()(const SetClock&) const { return Verb::SetClock; }
+    Verb operator()(const SetClock& act) const
+    {
+        const bool resets =
+            act.skew.value_or(Duration::zero()) == Duration::zero() && act.drift.value_or(1) == 1;
+        return resets ? Verb::ResetClock : Verb::SetClock;
+    }
     Verb operator()(const SetDisk& act) const
     {
-        return act.state == DiskState::Replaced ? Verb::ReplaceDisk
-            : act.state == DiskState::Saved     ? Verb::SaveDisk
-            : act.state == DiskState::Restored  ? Verb::RestoreDisk
-                                                : Verb::SetDisk;
+        return act.state == DiskState::Ok      ? Verb::ResetDisk
+            : act.state == DiskState::Replaced ? Verb::ReplaceDisk
+            : act.state == DiskState::Saved    ? Verb::SaveDisk
+            : act.state == DiskState::Restored ? Verb::RestoreDisk
+                                               : Verb::SetDisk;
     }
-    Verb operator()(const SetCpu&) const { return Verb::SetCpu; }
+    Verb operator()(const SetCpu& act) const
+    {
+        return act.condition == network::CpuCondition{} ? Verb::ResetCpu : Verb::SetCpu;
+    }
+    Verb operator()(const EndFault&) const { return Verb::End; }
     Verb operator()(const Request&) const { return Verb::Request; }
     Verb operator()(const Load&) const { return Verb::Load; }
     Verb operator()(const Reseed&) const { return Verb::Reseed; }
@@ -44,6 +54,11 @@ struct VerbOfForm
 Verb verbOf(const Act& act)
 {
     return std::visit(VerbOfForm{}, act);
+}
+
+Act faultOf(const EndFault& end)
+{
+    return std::visit([](const auto& form) { return Act(form); }, end.fault);
 }
 
 std::optional<Act> parseAct(std::string_view line)

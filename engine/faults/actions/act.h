@@ -51,6 +51,10 @@ enum class Verb : std::uint8_t {
     Load, ///< starts or stops a load
     Reseed,
     SetCpu,
+    ResetClock, ///< sets no value other than `skew=+0s` and `drift=1`
+    ResetDisk,
+    ResetCpu,
+    End, ///< ends one fault, and leaves the faults that overlap it
 };
 
 struct NodeAction
@@ -201,9 +205,32 @@ struct Reseed
     friend bool operator==(const Reseed&, const Reseed&) = default;
 };
 
+/// The forms of the actions that can start a lasting fault.
+using LastingAct = std::variant<NodeAction, LinkAction, Partition, ConfigureLink, AddRule, SetClock,
+                                SetDisk, SetCpu>;
+
+/// Ends the oldest active fault with this line. For example, `end network latency=20ms` leaves an
+/// overlapping `network loss=30%` active, whereas `network reset` ends both.
+struct EndFault
+{
+    LastingAct fault;
+    friend bool operator==(const EndFault&, const EndFault&) = default;
+};
+
 using Act =
     std::variant<NodeAction, LinkAction, Partition, ConfigureLink, MessageAction, TimerAction,
-                 AddRule, RemoveRule, SetClock, SetDisk, Request, Load, Reseed, SetCpu>;
+                 AddRule, RemoveRule, SetClock, SetDisk, Request, Load, Reseed, SetCpu, EndFault>;
+
+/// How a fault repeats, as in `cut n1 n2 for 300ms every 1s times 12`.
+struct Repetition
+{
+    Duration period{}; ///< from one start to the next
+    std::uint32_t times = 1; ///< includes the first occurrence
+    friend bool operator==(const Repetition&, const Repetition&) = default;
+};
+
+/// Returns the action that started the fault.
+Act faultOf(const EndFault&);
 
 Verb verbOf(const Act&);
 

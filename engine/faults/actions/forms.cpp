@@ -1,6 +1,8 @@
 #include "engine/faults/actions/forms.h"
 
+#include "engine/faults/actions/repair.h"
 #include "engine/faults/actions/suggestion.h"
+#include "engine/faults/actions/verbs.h"
 
 #include <algorithm>
 #include <charconv>
@@ -369,6 +371,22 @@ Act parseSetCpu(WordReader& words, Verb)
     }
     words.expectEnd();
     return act;
+}
+
+Act parseEndFault(WordReader& words, Verb)
+{
+    constexpr std::string_view expected = "a fault that can end, such as 'network loss=30%'";
+    const auto where = words.sourcePosition();
+    const auto* card = findVerb(words.peek());
+    if (card == nullptr || card->role != VerbRole::StartsFault) {
+        words.throwExpected(expected);
+    }
+    words.take(expected);
+    auto end = endOf(card->read(words, card->verb));
+    if (!end) {
+        words.throwError("expected " + std::string(expected), where);
+    }
+    return std::move(*end);
 }
 
 Act parseSetDisk(WordReader& words, Verb)

@@ -20,6 +20,7 @@ Act parseRemoveRule(WordReader&, Verb); ///< votes
 Act parseSetClock(WordReader&, Verb); ///< n1 skew=+50ms
 Act parseSetDisk(WordReader&, Verb); ///< n1 slow=10
 Act parseSetCpu(WordReader&, Verb); ///< n1 slow=5ms
+Act parseEndFault(WordReader&, Verb); ///< network loss=30%
 Act parseRequest(WordReader&, Verb); ///< put x 1 from c2 to n1
 Act parseReseed(WordReader&, Verb);
 Act parseLoad(WordReader&, Verb); ///< rate=20/s

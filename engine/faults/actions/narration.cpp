@@ -155,6 +155,10 @@ struct ActNarrator
             ? disk + " will lose its newest write in a crash."
             : fmt::format("{} will lose its {} newest writes in a crash.", disk, act.writes);
     }
+    std::string operator()(const EndFault& act) const
+    {
+        return "The fault '" + toText(faultOf(act)) + "' ends.";
+    }
     std::string operator()(const Request& act) const
     {
         return fmt::format("{} asks{}: {}.", act.from ? toText(*act.from) : "c1",

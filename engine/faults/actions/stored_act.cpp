@@ -69,6 +69,12 @@ struct StoredActReader
             }
         }
     }
+    void operator()(const EndFault& act) const
+    {
+        stored.verb = verbOf(faultOf(act));
+        std::visit(*this, act.fault);
+        stored.verb = Verb::End;
+    }
     void operator()(const MessageAction& act) const
     {
         stored.message = act.message;

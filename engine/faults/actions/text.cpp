@@ -166,6 +166,11 @@ std::string argumentsText(const Request& act)
     return act.to ? text + " to " + toText(*act.to) : text;
 }
 
+std::string argumentsText(const EndFault& act)
+{
+    return " " + toText(faultOf(act));
+}
+
 std::string argumentsText(const Load& act)
 {
     return act.stop ? " stop" : settingsText(act.settings);

@@ -32,12 +32,23 @@ struct NarrationTemplates
     std::string_view oneWay{};
 };
 
+/// What the actions of a verb do to a run.
+enum class VerbRole : std::uint8_t {
+    StartsFault, ///< the fault lasts until an action ends it, such as `crash`
+    EndsFault, ///< such as `restart`
+    MomentaryFault, ///< nothing is left to end, such as `drop` or `close`
+    Traffic, ///< a request or a load
+    Control, ///< steers the run without harming the cluster, such as `pick` or `reseed`
+};
+
 /// A row of the verb table. If several verbs share a word, only the first has `read`, `step` and
 /// `entries`.
 struct VerbCard
 {
     Verb verb;
     std::string_view word;
+    VerbRole role;
+    Verb inverse = Verb::Other; ///< the verb that undoes this verb; Verb::Other if there is none
     Act (*read)(WordReader&, Verb) = nullptr;
     /// For scenarios that a search writes. If empty, narration.cpp has the sentence.
     NarrationTemplates narrated{};
@@ -58,6 +69,9 @@ std::span<const VerbCard> verbCards();
 
 /// Returns the verb's card. The verb must not be Verb::Other.
 const VerbCard& cardOf(Verb);
+
+/// Returns the verb's role. Verb::Other, such as a line of Jepsen's nemesis, is VerbRole::Control.
+VerbRole roleOf(Verb);
 
 /// Returns the first card with this word, or nullptr if there is none.
 const VerbCard* findVerb(std::string_view word);

@@ -10,7 +10,9 @@ std::set<NodeId> slowedNodesAt(const trace::Trace& trace, EventId last)
     std::set<NodeId> slowed;
     const analysis::requests::RequestModel model(trace, last);
     for (const auto& act : model.acts()) {
-        if (act.verb != faults::actions::Verb::SetCpu || act.event >= model.size()) {
+        if ((act.verb != faults::actions::Verb::SetCpu
+             && act.verb != faults::actions::Verb::ResetCpu)
+            || act.event >= model.size()) {
             continue;
         }
         const auto& change = trace[EventId(act.event.value + 1)];

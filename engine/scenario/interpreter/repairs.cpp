@@ -1,9 +1,9 @@
 #include "engine/scenario/interpreter/repairs.h"
 
+#include "engine/faults/actions/repair.h"
 #include "engine/faults/network/links.h"
 #include "engine/scenario/interpreter/naming_port.h"
 #include "engine/scenario/parser/named_nodes.h"
-#include "engine/scenario/parser/reading/lasting.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -124,7 +124,7 @@ Result<void> rememberTargets(const parser::PlannedLine& line, std::size_t index,
 {
     const bool canName = dynamic_cast<const NamingPort*>(&port) != nullptr;
     auto fault = std::get<parser::Act>(line.line.statement);
-    auto repair = parser::repairOf(fault).value();
+    auto repair = repairOf(fault).value();
     std::size_t place = 0;
     for (const auto* who : parser::referencesIn(canName ? fault : repair)) {
         if (canName) {
@@ -145,7 +145,7 @@ RepairStep nextRepairStep(std::span<const parser::PlannedLine> done, std::size_t
         return {{written.position, written.lastLine, std::nullopt, act},
                 faults::actions::toText(act)};
     };
-    const auto repair = parser::repairOf(faultAsHit(done[index], index, port)).value();
+    const auto repair = repairOf(faultAsHit(done[index], index, port)).value();
     if (port.network() == nullptr || !std::holds_alternative<faults::actions::LinkAction>(repair)) {
         return {lineOf(repair)};
     }

@@ -3,6 +3,7 @@
 #include "engine/core/check.h"
 #include "engine/describe/naming.h"
 #include "engine/describe/text.h"
+#include "engine/faults/actions/repair.h"
 #include "engine/scenario/parser/load.h"
 #include "engine/scenario/parser/suggestion.h"
 
@@ -199,6 +200,11 @@ public:
             return sim::ClearRules{};
         }
         return sim::RemoveRule{act.name};
+    }
+
+    sim::Action operator()(const faults::actions::EndFault& act) const
+    {
+        return std::visit(*this, repairOf(faultOf(act)).value());
     }
 
     sim::Action operator()(const SetClock& act) const

@@ -1,8 +1,8 @@
 /// The order and the times of a draft's lines.
 #include "engine/session/editing/draft.h"
 
+#include "engine/faults/actions/repair.h"
 #include "engine/scenario/parser/named_nodes.h"
-#include "engine/scenario/parser/reading/lasting.h"
 #include "engine/scenario/parser/respelling.h"
 
 #include <set>
@@ -128,8 +128,8 @@ ScenarioDraft::Lines::iterator ScenarioDraft::ownRepairOf(EventId fault)
     return std::find_if(line, m_lines.end(), [&](const DraftLine& each) {
         const auto* act = each.as<faults::actions::Act>();
         return act != nullptr && !each.event
-            && (*act == scenario::parser::repairOf(*line->pinned)
-                || *act == scenario::parser::repairOf(*line->as<faults::actions::Act>()));
+            && (*act == repairOf(*line->pinned)
+                || *act == repairOf(*line->as<faults::actions::Act>()));
     });
 }
 

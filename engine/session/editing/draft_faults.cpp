@@ -1,6 +1,6 @@
 /// The edits of a draft's faults.
+#include "engine/faults/actions/repair.h"
 #include "engine/scenario/parser/named_nodes.h"
-#include "engine/scenario/parser/reading/lasting.h"
 #include "engine/scenario/parser/respelling.h"
 #include "engine/session/editing/draft.h"
 
@@ -43,7 +43,7 @@ bool addsRule(const faults::actions::Act& act)
 
 bool cutsLinks(const faults::actions::Act& act)
 {
-    const auto repair = scenario::parser::repairOf(act);
+    const auto repair = repairOf(act);
     return repair && std::holds_alternative<faults::actions::LinkAction>(*repair);
 }
 
@@ -119,7 +119,7 @@ Result<void> ScenarioDraft::apply(const ChangeFault& change)
     }
     if (changesNode) {
         if (repair != m_lines.end() && repair->line && !repair->pinned) {
-            repair->pinned = scenario::parser::repairOf(old.act);
+            repair->pinned = repairOf(old.act);
         }
         for (const auto each : {line, repair}) {
             if (each != m_lines.end() && each->line) {
@@ -146,7 +146,7 @@ Result<void> ScenarioDraft::setEnd(Lines::iterator fault, std::optional<Instant>
         return {};
     }
     nameRule(*fault);
-    const auto ending = scenario::parser::repairOf(*fault->pinned);
+    const auto ending = repairOf(*fault->pinned);
     if (!ending) {
         return fail("no action ends this fault");
     }
@@ -207,7 +207,7 @@ void ScenarioDraft::separateCuts(const DraftLine& fault, Instant to)
 void ScenarioDraft::narrowRepairs(const DraftLine& fault, Instant to)
 {
     const auto isOfLinks = [](const faults::actions::Act& act) {
-        const auto repair = scenario::parser::repairOf(act);
+        const auto repair = repairOf(act);
         return repair
             && (std::holds_alternative<faults::actions::LinkAction>(*repair)
                 || std::holds_alternative<faults::actions::ConfigureLink>(*repair));
@@ -226,7 +226,7 @@ void ScenarioDraft::narrowRepairs(const DraftLine& fault, Instant to)
             continue;
         }
         if (own != m_lines.end() && other.from <= to && (!other.to || other.to > to)) {
-            own->setStatement(*scenario::parser::repairOf(*fault.pinned));
+            own->setStatement(*repairOf(*fault.pinned));
         }
         const auto line = other.to ? find(m_repairs.at(other.event)) : m_lines.end();
         if (line == m_lines.end() || line->pinned != healAll || line->begin <= fault.begin
@@ -234,9 +234,9 @@ void ScenarioDraft::narrowRepairs(const DraftLine& fault, Instant to)
             continue;
         }
         if (narrowed.insert(line->event).second) {
-            line->setStatement(*scenario::parser::repairOf(other.act));
+            line->setStatement(*repairOf(other.act));
         } else {
-            insert(*scenario::parser::repairOf(other.act), line->begin);
+            insert(*repairOf(other.act), line->begin);
         }
     }
 }
@@ -263,7 +263,7 @@ void ScenarioDraft::nameRemovedRules()
         if (addsRule(fault.act) && line != m_lines.end() && repair != m_lines.end()
             && repair->begin >= m_changed) {
             nameRule(*line);
-            repair->pinned = scenario::parser::repairOf(*line->pinned);
+            repair->pinned = repairOf(*line->pinned);
             repair->setStatement(repair->pinned.value());
         }
     }

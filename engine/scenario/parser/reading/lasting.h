@@ -6,10 +6,6 @@
 /// end.
 namespace lightcone::scenario::parser {
 
-/// Returns the act that ends a fault: `restart n2` for `crash n2`. Returns nullopt if no single act
-/// does.
-std::optional<Act> repairOf(const Act&);
-
 /// Returns the scenario's text without the duration of the given line's fault. All lines keep their
 /// numbers.
 std::string withoutFaultDuration(std::string_view text, Line);

@@ -2,10 +2,10 @@
 
 #include "engine/analysis/query/vocabulary.h"
 #include "engine/faults/actions/forms.h"
+#include "engine/faults/actions/repair.h"
 #include "engine/faults/actions/verbs.h"
 #include "engine/node/catalog.h"
 #include "engine/scenario/parser/reading/hints.h"
-#include "engine/scenario/parser/reading/lasting.h"
 #include "engine/sim/settings.h"
 
 #include <algorithm>

@@ -64,7 +64,10 @@ const SampleLine sampleLines[]{
     {"reseed 7", Verb::Reseed},
     {"cpu n1 slow=5ms", Verb::SetCpu, "n1", "slow=5ms"},
     {"cpu n1 slow=10", Verb::SetCpu, "n1", "slow=10"},
-    {"cpu n1 ok", Verb::SetCpu, "n1"},
+    {"cpu n1 ok", Verb::ResetCpu, "n1"},
+    {"disk n1 ok", Verb::ResetDisk, "n1"},
+    {"clock n1 skew=+0s drift=1", Verb::ResetClock, "n1", "skew=+0s drift=1"},
+    {"end disk n1 slow=5ms", Verb::End, "n1", "slow=5ms"},
 };
 
 scenario::parser::PlanPtr clusterOf(const std::string& words)

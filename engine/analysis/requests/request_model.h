@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/analysis/requests/availability.h"
+#include "engine/analysis/requests/fault_list.h"
 #include "engine/faults/actions/stored_act.h"
 #include "engine/trace/index.h"
 
@@ -47,6 +48,10 @@ public:
 
     /// Returns the action of an Act event. For other events, the result has Verb::Other.
     [[nodiscard]] const faults::actions::StoredAct& actAt(EventId) const;
+
+    /// Returns the faults as they are known at size(). The list is immutable, so it can be kept and
+    /// passed to other threads.
+    [[nodiscard]] std::shared_ptr<const FaultList> faults() const;
 
     [[nodiscard]] std::span<const EventId> begunSince(Instant) const;
     [[nodiscard]] std::span<const EndedRequest> endedAfter(EventId) const;

@@ -36,6 +36,16 @@ StoredAct actOf(const trace::RunInfo&, const trace::Event&);
 /// #812 …`).
 std::vector<Act> scriptedActsOf(std::string_view scenario);
 
+/// A scenario line with `every`.
+struct RepeatedAct
+{
+    Act act{};
+    Repetition repetition{};
+};
+
+/// Returns the lines with `every` in a scenario's text.
+std::vector<RepeatedAct> repeatedActsOf(std::string_view scenario);
+
 /// Parses an Act event into a complete Act, without resolving names. Returns nullopt where actOf()
 /// returns Verb::Other.
 std::optional<Act> parseActEvent(const trace::Event&);

@@ -145,9 +145,12 @@ struct Line
     Statement statement{};
     /// The duration of a fault with `for`; never set in a line with `at #`.
     std::optional<Duration> length{};
+    /// Set for a fault with `every`; never set in a line with `at #`.
+    std::optional<faults::actions::Repetition> repetition{};
     friend bool operator==(const Line& a, const Line& b)
     {
-        return a.when == b.when && a.statement == b.statement && a.length == b.length;
+        return a.when == b.when && a.statement == b.statement && a.length == b.length
+            && a.repetition == b.repetition;
     }
 };
 

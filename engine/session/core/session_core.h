@@ -16,7 +16,7 @@ struct EditBranchOptions
     std::string name;
     EventId forkedAt{};
     bool hasOwnScenario = false;
-    bool amends = false; ///< see addEditAsBranch()
+    bool amends = false; ///< see EditOptions
 };
 
 /// A session without threads: branches, playback, stepping and undo. The owner calls runSlice()

@@ -18,7 +18,8 @@ struct EditableFault
     std::optional<Instant> to{}; ///< nullopt if no act has ended the fault
 };
 
-/// Moves or resizes a fault, or reassigns it to another node.
+/// Moves or resizes a fault, reassigns it to another node, or replaces its action. For a repeated
+/// fault, `from` and `to` are those of the first occurrence, and the others follow.
 struct ChangeFault
 {
     EventId fault{};
@@ -26,6 +27,10 @@ struct ChangeFault
     std::optional<Instant> to{}; ///< nullopt if the fault does not end within the run
     NodeId oldNode{}; ///< if unset, the first node that the fault names
     NodeId newNode{}; ///< if unset, the nodes stay. If the act names both nodes, they are swapped
+    /// The new kind, targets and strength. If set, `oldNode` and `newNode` are ignored.
+    std::optional<faults::actions::Act> act{};
+    /// If unset, the fault repeats as before. With `times` = 1, the fault happens once.
+    std::optional<faults::actions::Repetition> repetition{};
     friend bool operator==(const ChangeFault&, const ChangeFault&) = default;
 };
 
@@ -41,6 +46,7 @@ struct AddFault
     faults::actions::Act act{};
     Instant from{};
     std::optional<Instant> to{};
+    std::optional<faults::actions::Repetition> repetition{};
     friend bool operator==(const AddFault&, const AddFault&) = default;
 };
 

@@ -1,7 +1,6 @@
 #include "engine/session/editing/run_editor.h"
 
 #include "engine/session/editing/draft.h"
-#include "engine/session/native/branching_session.h"
 #include "engine/session/replay/resumable_run.h"
 #include "engine/session/runner/simulation_states.h"
 #include "engine/session/saving/session_metadata.h"
@@ -166,19 +165,6 @@ Result<EditedRun> runWholePlan(const RunPrefix& old, const scenario::parser::Pla
                      other ? EventId(other->value - 1) : run.last()};
 }
 
-/// Whether views can keep what they know of the nodes and of the lesson.
-bool continuesScenario(const trace::RunInfo& old, const scenario::parser::Scenario& edited)
-{
-    const auto narrates = [](const scenario::parser::Scenario& scenario) {
-        return scenario.stage || std::ranges::any_of(scenario.lines, [](const auto& line) {
-                   return std::holds_alternative<scenario::parser::Say>(line.statement)
-                       || std::holds_alternative<scenario::parser::Ask>(line.statement);
-               });
-    };
-    const auto before = scenario::parser::parseScenario(old.scenario);
-    return before && before->cluster == edited.cluster && !narrates(*before) && !narrates(edited);
-}
-
 } // namespace
 
 struct RunEditor::OriginalRun
@@ -320,24 +306,6 @@ Result<EditedRun> runEditedText(const RunPrefix& old, const std::string& text,
         }
     }
     return runWholePlan(old, *plan, end, true, progress);
-}
-
-bool addEditAsBranch(Session& session, const trace::TracePtr& parent, const EditedRun& edited,
-                     const std::string& name, bool amends)
-{
-    auto* branching = dynamic_cast<BranchingSession*>(&session);
-    const auto source = ResumableRun::fromStates(edited.run.recording.states.get());
-    if (branching == nullptr || !source) {
-        return false;
-    }
-    const auto& run = *edited.run.recording.run;
-    auto simulation = std::make_unique<TracedSimulation>(
-        source->view, std::make_unique<ScenarioRunner>(run), source->view.trace->about().origin);
-    return branching->addEdit(
-        std::make_unique<SimulatedSource>(
-            std::move(simulation), SimulatedSource::InheritedState{{}, run.interventionsDone()}),
-        parent,
-        {name, edited.fork, !continuesScenario(parent->about(), run.plan().scenario), amends});
 }
 
 } // namespace lightcone::session

@@ -42,7 +42,7 @@ public:
     /// error if the fault is impossible at its new position, or if cancelled.
     [[nodiscard]] Result<EditedRun> preview(const FaultEdit&, const Progress& = {}) const;
 
-    /// Produces the same events as preview(), with all their states, for addEditAsBranch().
+    /// Produces the same events as preview(), with all their states, for applyEdit().
     [[nodiscard]] Result<EditedRun> apply(const FaultEdit&, const Progress& = {}) const;
 
 private:
@@ -55,11 +55,5 @@ private:
 /// names a program or a real system.
 Result<EditedRun> runEditedText(const RunPrefix& old, const std::string& text,
                                 const Progress& = {});
-
-/// Adds the run as a child of the branch whose trace is `parent`, and switches to it. One undo()
-/// removes the new branch. With `amends`, the run replaces the parent if the parent is an edit that
-/// holds no other work. Returns false for a preview, or if the parent branch no longer exists.
-bool addEditAsBranch(Session&, const trace::TracePtr& parent, const EditedRun&,
-                     const std::string& name, bool amends = false);
 
 } // namespace lightcone::session

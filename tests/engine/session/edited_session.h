@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/session/editing/run_editor.h"
+#include "engine/session/editing/apply_edit.h"
 #include "engine/session/native/open.h"
 #include "engine/trace/hash.h"
 #include "tests/engine/session/watched.h"
@@ -53,8 +53,8 @@ struct EditedSession : Watched
         const auto base = editor();
         auto preview = base.preview(edit);
         if (preview) {
-            EXPECT_TRUE(addEditAsBranch(*session, branch().trace, base.apply(edit).value(), "edit",
-                                        amends));
+            EXPECT_TRUE(
+                applyEdit(*session, branch().trace, base.apply(edit).value(), {"edit", amends}));
             const auto kept = hash();
             const auto saved = session->toSessionText({}).value();
             EXPECT_EQ(trace::traceHash(preview->run.trace()), kept) << preview->text;

@@ -1,7 +1,7 @@
 #include "views/panels/editor/scenario_document.h"
 
 #include "engine/scenario/parser/reading/all_errors.h"
-#include "engine/session/editing/run_editor.h"
+#include "engine/session/editing/apply_edit.h"
 #include "views/common/theme/text.h"
 
 namespace lightcone::panels::editor {
@@ -150,9 +150,9 @@ void ScenarioDocument::simulate()
 
 void ScenarioDocument::applyEditedRun(const session::EditedRun& edited)
 {
-    if (!session::addEditAsBranch(m_run.session(), m_run.trace(), edited,
-                                  tr("edited text").toStdString(),
-                                  m_typed == m_run.snapshot().current)) {
+    if (!session::applyEdit(
+            m_run.session(), m_run.trace(), edited,
+            {tr("edited text").toStdString(), m_typed == m_run.snapshot().current})) {
         setState(State::Invalid,
                  {fail(tr("The scenario of this run cannot be edited.").toStdString())});
         return;

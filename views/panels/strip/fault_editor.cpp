@@ -1,5 +1,6 @@
 #include "views/panels/strip/fault_editor.h"
 
+#include "engine/session/editing/apply_edit.h"
 #include "views/common/run/error_text.h"
 #include "views/common/run/event_formatter.h"
 #include "views/common/run/selection.h"
@@ -249,8 +250,8 @@ void FaultEditor::receiveResult(const DraftResultPtr& result, bool isFinal)
     m_percent.reset();
     if (isFinal) {
         m_awaitsBranch = result->error.empty()
-            && session::addEditAsBranch(m_run.session(), m_editContext->branch.trace,
-                                        result->edited, branchName().toStdString());
+            && session::applyEdit(m_run.session(), m_editContext->branch.trace, result->edited,
+                                  {branchName().toStdString()});
         if (!m_awaitsBranch) {
             const auto why = result->error.empty()
                 ? tr("its branch no longer exists")

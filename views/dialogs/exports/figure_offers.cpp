@@ -2,6 +2,7 @@
 
 #include "engine/explain/episodes/figure/figure.h"
 #include "engine/explain/episodes/figure/provenance.h"
+#include "engine/explain/incidents/incident.h"
 #include "engine/trace/formats/writers.h"
 #include "views/common/run/event_formatter.h"
 #include "views/common/run/selection.h"

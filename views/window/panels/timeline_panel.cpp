@@ -1,5 +1,6 @@
 #include "views/window/panels/timeline_panel.h"
 
+#include "views/common/run/selection.h"
 #include "views/panels/timeline/sequence_diagram_view.h"
 #include "views/window/commands/commands.h"
 #include "views/window/lesson/lesson_stage.h"

@@ -1,6 +1,7 @@
 #include "engine/node/parameters.h"
 
 #include "engine/core/check.h"
+#include "engine/describe/printable.h"
 #include "engine/describe/shape.h"
 #include "engine/describe/text.h"
 #include "engine/node/releases.h"
@@ -144,10 +145,7 @@ Result<void> checkRanges(const Card& card, const describe::Value& parameters)
             const auto* name = std::get_if<std::string>(&end);
             return name == nullptr ? limit : fmt::format("{} ({})", *name, limit);
         });
-        return fail(fmt::format(
-            "{}: expected {}{}, found {}", parameter.name,
-            value->kind() == describe::ShapeKind::Duration ? "a duration " : "a number ",
-            (expected.starts_with("from") ? "" : "of ") + expected, numberText(*value)));
+        return outOfRange(parameter, expected, numberText(*value));
     }
     return checkRelease(releaseIn(card, parameters));
 }
@@ -170,6 +168,12 @@ Result<describe::Value> parseParameter(const Card& card, std::string_view name,
         return describe::Value::text(shape, text);
     }
     auto value = describe::parse(shape, text);
+    const bool isWhole =
+        shape->kind == describe::ShapeKind::Int || shape->kind == describe::ShapeKind::UInt;
+    if (!value && isWhole && hasEnd(parameter->range.from) && hasEnd(parameter->range.to)) {
+        return fail(fmt::format("{}: expected a whole number {}, found '{}'", name,
+                                valuesText(*parameter), describe::printableLine(text)));
+    }
     if (!value) {
         return fail(std::string(name) + ": " + value.error().message);
     }

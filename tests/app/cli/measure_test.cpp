@@ -87,6 +87,14 @@ TEST_F(MeasureTest, StatsOfTwoRangesAddUpToTheWholeRun)
     expectComplaint("stats --from 60s " + at("load.scenario"), "covers no part of the run");
 }
 
+TEST_F(MeasureTest, APendingRequestKeepsItsReleasedValueInJson)
+{
+    put("open.scenario", "cluster raft nodes=3\nrequest put x 1\nrun 1ms\n");
+    const auto rows = boost::json::parse(cli("operations --json " + at("open.scenario")).out);
+    EXPECT_EQ(rows.at(0).at("outcome"), "under way");
+    EXPECT_THAT(cli("operations " + at("open.scenario")).out, HasSubstr("pending"));
+}
+
 TEST_F(MeasureTest, PatienceDefinesUnavailability)
 {
     const auto strict = cli("stats --patience 1us " + at("load.scenario"));

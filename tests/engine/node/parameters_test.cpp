@@ -34,7 +34,8 @@ TEST(Parameters, SayWhatIsWrong)
     Parameters parameters(findProtocol("raft")->card());
     EXPECT_THAT(parameters.set("nods", "7").error().message,
                 HasSubstr("'nods' is not a parameter of raft: expected one of nodes, spares"));
-    EXPECT_THAT(parameters.set("nodes", "many").error().message, HasSubstr("nodes: expected"));
+    EXPECT_EQ(parameters.set("nodes", "many").error().message,
+              "nodes: expected a whole number from 1 to 99, found 'many'");
     EXPECT_THAT(parameters.set("heartbeat", "20").error().message, HasSubstr("heartbeat:"));
 }
 

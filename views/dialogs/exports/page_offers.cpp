@@ -146,8 +146,8 @@ std::vector<ExportOffer> ExportOfferFactory::webPageOffers(const QString& resour
          tr("The slides follow the steps of a lesson, or the episodes of any other run."),
          {{"PDF", "pdf"}}});
     add(WebExportKind::Stage,
-        {ExportCategory::Picture, tr("Nodes and board"), tr("Their state at the cursor."),
-         pictureFormats()});
+        {ExportCategory::Picture, tr("Nodes and board"),
+         tr("The nodes and the board at the cursor."), pictureFormats()});
     add(WebExportKind::Slide,
         {ExportCategory::Picture, tr("One slide"),
          tr("The nodes, their board and the messages before the cursor, in 16:9."),

@@ -43,7 +43,7 @@ CompareCharts::CompareCharts(const common::theme::Theme& theme,
     , m_log(new QToolButton(this))
     , m_stateWorker([this](const auto& order) { return measureStates(*order); })
 {
-    m_log->setText(tr("Log"));
+    m_log->setText(tr("Log scale"));
     m_log->setCheckable(true);
     m_log->setToolTip(tr("Uses a logarithmic scale (L)"));
     headerLayout().addWidget(m_log);

@@ -38,7 +38,7 @@ ChartsView::ChartsView(const common::theme::Theme& theme, common::theme::Cursor&
     , m_run(run)
     , m_choice(new QToolButton(this))
     , m_window(new QAction(tr("Timeline's range"), this))
-    , m_logScale(new QAction(tr("Log"), this))
+    , m_logScale(new QAction(tr("Log scale"), this))
     , m_save(new QAction(tr("Export…"), this))
     , m_more(new QToolButton(this))
     , m_progress(new QLabel(this))
@@ -77,7 +77,7 @@ ChartsView::ChartsView(const common::theme::Theme& theme, common::theme::Cursor&
 
 void ChartsView::makeHeader()
 {
-    m_choice->setText(tr("Charts"));
+    m_choice->setText(tr("Choose"));
     m_choice->setToolTip(tr("Chooses which charts are shown"));
     m_choice->setAccessibleName(m_choice->toolTip());
     m_choice->setPopupMode(QToolButton::InstantPopup);

@@ -225,7 +225,7 @@ QVariant OperationModel::headerData(int section, Qt::Orientation orientation, in
     }
     switch (role) {
     case Qt::DisplayRole:
-        return QStringList{tr("Operation"),  tr("Request"), tr("Latency"),  tr("Outcome"),
+        return QStringList{tr("ID"),         tr("Request"), tr("Latency"),  tr("Outcome"),
                            tr("Cause"),      tr("Node"),    tr("Attempts"), tr("Start"),
                            tr("Queue"),      tr("Retries"), tr("Network"),  tr("Disk"),
                            tr("Other nodes")}

@@ -33,8 +33,8 @@ OperationsView::OperationsView(const common::theme::Theme& theme, common::run::R
     , m_error(new QLabel(this))
     , m_table(new QTableView(this))
 {
-    m_which->setAccessibleName(tr("Which operations"));
-    m_which->addItem(tr("All operations"), 0.0);
+    m_which->setAccessibleName(tr("Which requests"));
+    m_which->addItem(tr("All requests"), 0.0);
     for (const double percentile : {50.0, 90.0, 99.0, 99.9}) {
         m_which->addItem(tr("p%1 and slower").arg(percentile), percentile);
     }

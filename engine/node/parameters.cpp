@@ -145,7 +145,10 @@ Result<void> checkRanges(const Card& card, const describe::Value& parameters)
             const auto* name = std::get_if<std::string>(&end);
             return name == nullptr ? limit : fmt::format("{} ({})", *name, limit);
         });
-        return outOfRange(parameter, expected, numberText(*value));
+        return fail(fmt::format(
+            "{}: expected {}{}, found {}", parameter.name,
+            value->kind() == describe::ShapeKind::Duration ? "a duration " : "a number ",
+            (expected.starts_with("from") ? "" : "of ") + expected, numberText(*value)));
     }
     return checkRelease(releaseIn(card, parameters));
 }

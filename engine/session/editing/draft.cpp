@@ -18,57 +18,7 @@ bool needsEventNumbers(const DraftLine& line)
     return (act != nullptr && !act->name) || (line.isManual() && line.begin == Instant::max());
 }
 
-void rewriteDraftLine(DraftLine& line, const scenario::parser::Line& requested)
-{
-    if (line.line != requested) {
-        line.text = scenario::parser::rewriteStatement(line.text, requested);
-        line.line = requested;
-    }
-}
-
 } // namespace
-
-void DraftLine::setTime(std::optional<Instant> at)
-{
-    auto requested = line.value();
-    requested.when.reset();
-    if (at) {
-        requested.when = scenario::parser::LineTiming{scenario::parser::LineTiming::Kind::At,
-                                                      at->time_since_epoch()};
-    }
-    rewriteDraftLine(*this, requested);
-}
-
-void DraftLine::setLength(std::optional<Duration> length)
-{
-    auto requested = line.value();
-    requested.length = length;
-    rewriteDraftLine(*this, requested);
-}
-
-void DraftLine::setStatement(scenario::parser::Statement statement)
-{
-    auto requested = line.value();
-    requested.statement = std::move(statement);
-    rewriteDraftLine(*this, requested);
-}
-
-std::optional<Instant> startOfLine(const scenario::parser::Line& line, std::optional<Instant> clock)
-{
-    if (line.when && line.when->kind == scenario::parser::LineTiming::Kind::At) {
-        return std::max(clock.value_or(Instant{}), Instant(line.when->time));
-    }
-    return clock && line.when ? saturatedSum(*clock, line.when->time) : clock;
-}
-
-std::string ScenarioDraft::text() const
-{
-    std::string text;
-    for (const auto& line : m_lines) {
-        text += line.comment + line.text;
-    }
-    return text;
-}
 
 std::vector<DraftLine*> ScenarioDraft::scriptedLines()
 {
@@ -91,18 +41,6 @@ DraftLine* ScenarioDraft::lineAt(std::size_t number)
         }
     }
     return nullptr;
-}
-
-std::size_t ScenarioDraft::editedLine() const
-{
-    std::size_t number = 1;
-    for (const auto& line : m_lines) {
-        if (line.isEdited) {
-            return number + static_cast<std::size_t>(std::ranges::count(line.comment, '\n'));
-        }
-        number += static_cast<std::size_t>(std::ranges::count(line.comment + line.text, '\n'));
-    }
-    return 0;
 }
 
 ScenarioDraft::Lines::iterator ScenarioDraft::find(EventId event)

@@ -1,64 +1,26 @@
 #pragma once
 
+#include "engine/session/editing/draft_line.h"
 #include "engine/session/editing/fault_edit.h"
 #include "engine/session/replay/what_if.h"
 
-#include <algorithm>
-#include <list>
 #include <map>
 
 namespace lightcone::session {
 
 struct SimulationView;
 
-/// A scenario statement together with its effect in a run, or the text between two statements.
-struct DraftLine
-{
-    std::string text{}; ///< whole physical lines
-    std::optional<scenario::parser::Line> line{};
-    std::string comment{}; ///< the comment lines right above the statement, which move with it
-    Instant begin = Instant::max(); ///< Instant::max() if unknown
-    Instant end = Instant::max(); ///< later than `begin` only for `run` and `until`
-    EventId event{}; ///< the statement's Act event
-    /// The act, with the names of the targets that it hit.
-    std::optional<faults::actions::Act> pinned{};
-    std::string obsolete{}; ///< why the run omitted the statement
-    bool lostRepair = false; ///< true if the run omitted the repair at the end of the `for`
-    bool needsTime = false; ///< true if the statement needs an `at` even if it is not an act
-    bool isEdited = false;
-
-    template <class T>
-    [[nodiscard]] const T* as() const
-    {
-        return line ? std::get_if<T>(&line->statement) : nullptr;
-    }
-    [[nodiscard]] bool isManual() const
-    {
-        return line && line->when && line->when->kind == scenario::parser::LineTiming::Kind::Event;
-    }
-    [[nodiscard]] bool isScripted() const { return line && !isManual(); }
-    [[nodiscard]] bool waits() const
-    {
-        return as<scenario::parser::RunFor>() != nullptr
-            || as<scenario::parser::Until>() != nullptr;
-    }
-
-    void setTime(std::optional<Instant>);
-    void setLength(std::optional<Duration>);
-    void setStatement(scenario::parser::Statement);
-};
-
 /// The scenario of a run while it is being edited. README.md has the rules.
 class ScenarioDraft
 {
 public:
-    using Lines = std::list<DraftLine>;
+    using Lines = DraftLines;
 
     static Result<ScenarioDraft> fromRun(const RunPrefix&, const SimulationView&, const Progress&);
 
     [[nodiscard]] const std::vector<EditableFault>& faults() const { return m_faults; }
     [[nodiscard]] const std::vector<SkippedAct>& skipped() const { return m_skipped; }
-    [[nodiscard]] std::string text() const;
+    [[nodiscard]] std::string text() const { return textOf(m_lines); }
 
     /// Returns the end of the original run, or the time of its last manual act if that time was
     /// rounded up.
@@ -71,7 +33,7 @@ public:
     [[nodiscard]] DraftLine* lineAt(std::size_t number);
 
     /// Returns the line number of the edited fault in text(); 0 if there is none.
-    [[nodiscard]] std::size_t editedLine() const;
+    [[nodiscard]] std::size_t editedLine() const { return editedLineOf(m_lines); }
 
     /// Replaces the event numbers of all manual acts by times, if that is possible for every such
     /// act.
@@ -88,7 +50,6 @@ public:
 
 private:
     // draft_reading.cpp
-    void split(const scenario::parser::Scenario&);
     void readScript(const ScenarioRunner&, const SimulationView&);
     void readManualActs(const SimulationView&);
     Result<void> readTargets(const SimulationView&, const Progress&);
@@ -123,19 +84,10 @@ private:
     std::vector<SkippedAct> m_skipped;
 };
 
-/// Returns when a line begins if the previous line finishes at `clock`; nullopt if unknown.
-std::optional<Instant> startOfLine(const scenario::parser::Line&, std::optional<Instant> clock);
-
 /// Returns true for a fault that `heal` ends.
 bool cutsLinks(const faults::actions::Act&);
 
 /// Returns the Act event of the act whose last event is `last`.
 EventId actEventBefore(const trace::Trace&, EventId last);
-
-/// Returns from + time, clamped to avoid an overflow.
-inline Instant saturatedSum(Instant from, Duration time)
-{
-    return from + std::clamp(time, Duration::zero(), Instant::max() - from);
-}
 
 } // namespace lightcone::session

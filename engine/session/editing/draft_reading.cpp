@@ -92,7 +92,7 @@ Result<ScenarioDraft> ScenarioDraft::fromRun(const RunPrefix& run, const Simulat
     scenarioDraft.m_trace = run.recording.trace;
     scenarioDraft.m_end = run.end;
     scenarioDraft.m_leftScript = view.scriptEnd.has_value();
-    scenarioDraft.split(*parsed);
+    scenarioDraft.m_lines = splitIntoLines(*parsed);
     if (scenarioDraft.scriptedLines().size() != atEnd->lines().size()
         || atEnd->last() != run.last()) {
         return fail("this run does not match its scenario");
@@ -104,33 +104,6 @@ Result<ScenarioDraft> ScenarioDraft::fromRun(const RunPrefix& run, const Simulat
     }
     scenarioDraft.readFaults();
     return scenarioDraft;
-}
-
-void ScenarioDraft::split(const scenario::parser::Scenario& scenario)
-{
-    std::string_view rest = scenario.text;
-    std::size_t number = 0;
-    const auto take = [&] {
-        const auto line = rest.substr(0, std::min(rest.find('\n'), rest.size() - 1) + 1);
-        rest.remove_prefix(line.size());
-        ++number;
-        return line;
-    };
-    for (const auto& line : scenario.lines) {
-        auto& between = m_lines.emplace_back();
-        auto& own = m_lines.emplace_back(DraftLine{.line = line});
-        while (number + 1 < line.position.line) {
-            const auto text = take();
-            own.comment += text;
-            if (!text.starts_with('#')) {
-                between.text += std::exchange(own.comment, {});
-            }
-        }
-        while (number < line.lastLine) {
-            own.text += take();
-        }
-    }
-    m_lines.push_back({std::string(rest)});
 }
 
 /// The branch may have other manual acts than its text. They go to the end, in their order.

@@ -16,7 +16,7 @@ namespace {
 constexpr double faultPitch = 22;
 constexpr double faultHeight = 19;
 
-struct FaultBar
+struct FaultSpanBar
 {
     const FaultTarget* target = nullptr;
     const TimeSpans* spans = nullptr;
@@ -25,7 +25,7 @@ struct FaultBar
     std::size_t others = 0; ///< the faults that found no row, and are drawn as part of it
     double end = 0; ///< with them
     std::size_t row = 0;
-    std::vector<FaultBar> joined{}; ///< the bars of `others`
+    std::vector<FaultSpanBar> joined{}; ///< the bars of `others`
 };
 
 using FaultTexts = std::vector<std::string>; ///< the longest first
@@ -79,7 +79,7 @@ bool isLossOfContact(const OverviewFrame& frame, const TimeSpans& spans, const S
     return true;
 }
 
-FaultTexts textsOfNodes(const OverviewFrame& frame, const FaultBar& bar)
+FaultTexts textsOfNodes(const OverviewFrame& frame, const FaultSpanBar& bar)
 {
     const bool one = bar.nodes.size() == 1;
     const bool isSilent =
@@ -97,7 +97,7 @@ FaultTexts textsOfNodes(const OverviewFrame& frame, const FaultBar& bar)
     return {fillPlaceholders(pattern, {names}), one ? names : fillPlaceholders(pattern, {count})};
 }
 
-FaultTexts textsOfFault(const OverviewFrame& frame, const FaultBar& bar)
+FaultTexts textsOfFault(const OverviewFrame& frame, const FaultSpanBar& bar)
 {
     const auto& target = *bar.target;
     if (target.kind == Kind::Reply) {
@@ -125,7 +125,7 @@ FaultTexts textsOfFault(const OverviewFrame& frame, const FaultBar& bar)
     return {bar.spanBar.count == 1 ? text : shortForm(text), shortForm(text)};
 }
 
-FaultTexts textsOfBar(const OverviewFrame& frame, const FaultBar& bar)
+FaultTexts textsOfBar(const OverviewFrame& frame, const FaultSpanBar& bar)
 {
     if (bar.others > 0) {
         const auto count = bar.others + bar.spanBar.count * bar.nodes.size();
@@ -143,7 +143,7 @@ FaultTexts textsOfBar(const OverviewFrame& frame, const FaultBar& bar)
 }
 
 /// None outside of the strip, and for a fault that no act began.
-EventId actOfBar(const OverviewFrame& frame, const FaultBar& bar)
+EventId actOfBar(const OverviewFrame& frame, const FaultSpanBar& bar)
 {
     const auto kind = bar.target->kind;
     // A span of cuts is a state of the network, which several acts may have made.
@@ -190,12 +190,12 @@ void addCutsOfActs(const OverviewFrame& frame, std::map<FaultTarget, TimeSpans>&
 }
 
 /// One for each fault that is drawn as part of `drawn`.
-void addActBars(OverviewFrame& frame, const FaultBar& bar, const Rect& drawn, HitTarget target,
+void addActBars(OverviewFrame& frame, const FaultSpanBar& bar, const Rect& drawn, HitTarget target,
                 bool isShared)
 {
     for (auto i = bar.spanBar.first; i < bar.spanBar.first + bar.spanBar.count; ++i) {
         const auto& span = (*bar.spans)[i];
-        const FaultBar own{
+        const FaultSpanBar own{
             bar.target, bar.spans, {frame.x(span.from), frame.x(span.to), i}, bar.nodes};
         const auto act = actOfBar(frame, own);
         if (!act) {
@@ -218,10 +218,10 @@ void addActBars(OverviewFrame& frame, const FaultBar& bar, const Rect& drawn, Hi
 }
 
 /// In the order of their beginnings.
-std::vector<FaultBar> faultsInView(const OverviewFrame& frame,
-                                   const std::map<FaultTarget, TimeSpans>& reported)
+std::vector<FaultSpanBar> faultsInView(const OverviewFrame& frame,
+                                       const std::map<FaultTarget, TimeSpans>& reported)
 {
-    std::vector<FaultBar> all;
+    std::vector<FaultSpanBar> all;
     for (const auto* faults : {&frame.index.faults(), &reported}) {
         for (const auto& [target, spans] : *faults) {
             if (target.kind == Kind::Cut && frame.stripIndex != nullptr
@@ -235,13 +235,13 @@ std::vector<FaultBar> faultsInView(const OverviewFrame& frame,
             }
         }
     }
-    const auto timesOf = [&frame](const FaultBar& bar) {
+    const auto timesOf = [&frame](const FaultSpanBar& bar) {
         const auto& span = (*bar.spans)[bar.spanBar.first];
         return std::tuple(span.from, span.to, bar.target->kind, bar.spanBar.count,
                           trace::isSilence(frame.index.trace(), span.event), actOfBar(frame, bar));
     };
     std::ranges::stable_sort(all, {}, timesOf);
-    std::vector<FaultBar> bars;
+    std::vector<FaultSpanBar> bars;
     for (auto& bar : all) {
         const bool ofNode = bar.target->kind == Kind::Crash || bar.target->kind == Kind::Pause;
         if (ofNode && bar.spanBar.count == 1 && !bars.empty()
@@ -255,9 +255,9 @@ std::vector<FaultBar> faultsInView(const OverviewFrame& frame,
 }
 
 /// Each bar takes the first row that is free. If none is, it joins the last bar of the last row.
-std::vector<FaultBar> faultsInRows(std::vector<FaultBar> bars, std::size_t maxRows)
+std::vector<FaultSpanBar> faultsInRows(std::vector<FaultSpanBar> bars, std::size_t maxRows)
 {
-    std::vector<FaultBar> placed;
+    std::vector<FaultSpanBar> placed;
     std::vector<std::size_t> lastOfRow;
     for (auto& bar : bars) {
         const auto free = std::ranges::find_if(

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "engine/render/timeline/overview.h"
+#include "engine/render/timeline/overview_faults.h"
 #include "engine/render/timeline/run_strip.h"
 #include "engine/render/timeline/timeline_frame.h"
 
@@ -77,12 +79,10 @@ struct OverviewFrame
                       const HitTarget& = {});
 };
 
-/// Draws the faults in at most `maxRows` rows. Returns the y coordinate where the rows end.
-double drawFaultRows(OverviewFrame&, double top, std::size_t maxRows);
-
 void drawOverviewLanes(OverviewFrame&, double top, double bottom);
 
-void drawResponseStrip(OverviewFrame&, const Rect& strip);
+/// Returns the visible intervals with an outage, errors, or slow or stale responses.
+TimeSpans drawResponseStrip(OverviewFrame&, const Rect& strip);
 
 /// Returns the text that follows a node's name in the gutter: " · 21 keys". Returns an empty text
 /// if the label needs a count and `keys` is below 2.

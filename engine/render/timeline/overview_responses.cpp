@@ -106,6 +106,31 @@ public:
         }
     }
 
+    [[nodiscard]] TimeSpans impactSpans() const
+    {
+        TimeSpans all;
+        for (const auto& gap : m_gaps) {
+            all.push_back({gap.first->from, std::min(gap.first->to, m_frame.end)});
+        }
+        for (const auto& column : m_columns) {
+            if (std::ranges::any_of(m_kinds, [&](const OutcomeSeries& kind) {
+                    return !kind.isRoutine
+                        && countBetween(*kind.instants, column.from, column.to) > 0;
+                })) {
+                all.push_back({column.from, std::min(column.to, m_frame.end)});
+            }
+        }
+        std::ranges::sort(all, {}, &TimeSpan::from);
+        TimeSpans merged;
+        for (const auto& span : all) {
+            if (merged.empty() || span.from > merged.back().to) {
+                merged.push_back(span);
+            }
+            merged.back().to = std::max(merged.back().to, span.to);
+        }
+        return merged;
+    }
+
 private:
     /// The burst after an outage must not flatten all other columns.
     [[nodiscard]] double fullColumnOf(const OverviewIndex* index) const
@@ -276,11 +301,13 @@ private:
 
 } // namespace
 
-void drawResponseStrip(OverviewFrame& frame, const Rect& strip)
+TimeSpans drawResponseStrip(OverviewFrame& frame, const Rect& strip)
 {
     frame.drawRowTitle(strip.centre().y, frame.vocabulary.translate("responses"), ColorRole::Muted,
                        Typeface::Ui);
-    ResponseStripPainter(frame, strip).draw();
+    ResponseStripPainter painter(frame, strip);
+    painter.draw();
+    return painter.impactSpans();
 }
 
 } // namespace lightcone::render

@@ -127,8 +127,9 @@ Breakpoint* Playback::breakpointNeedingHistory(const trace::TracePtr& trace)
 
 bool Playback::stopsAtEnd() const
 {
-    return m_running && !m_passedEnd
-        && (m_goal.kind == PlaybackGoal::Kind::Play || m_goal.kind == PlaybackGoal::Kind::NextText);
+    using Kind = PlaybackGoal::Kind;
+    const bool stopsOnce = m_goal.kind == Kind::Play || m_goal.kind == Kind::NextText;
+    return m_running && (m_goal.kind == Kind::End || (stopsOnce && !m_passedEnd));
 }
 
 } // namespace lightcone::session

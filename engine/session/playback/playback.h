@@ -17,7 +17,7 @@ constexpr Pace lessonPace{Pace::Kind::Scaled, 0};
 /// The condition at which playback stops.
 struct PlaybackGoal
 {
-    enum class Kind : std::uint8_t { Play, Steps, Until, NextText };
+    enum class Kind : std::uint8_t { Play, Steps, Until, NextText, End };
     Kind kind = Kind::Play;
     std::uint64_t steps = 0; ///< for Steps: the number of remaining steps
     std::optional<Duration> time{}; ///< for Until: either `time` or `query` is set
@@ -84,8 +84,8 @@ public:
     /// must pass the states at earlier events. Otherwise returns nullptr.
     Breakpoint* breakpointNeedingHistory(const trace::TracePtr&);
 
-    /// Returns true if the playback stops at the end of the scenario. It stops there only once, and
-    /// then plays beyond the end.
+    /// Returns true if the playback stops at the end of the scenario. Unless the end is its goal,
+    /// it stops there only once, and then plays beyond the end.
     [[nodiscard]] bool stopsAtEnd() const;
     [[nodiscard]] bool passedEnd() const { return m_passedEnd; }
     void setPassedEnd(bool passed) { m_passedEnd = passed; }

@@ -41,12 +41,17 @@ struct DeleteFault
     friend bool operator==(const DeleteFault&, const DeleteFault&) = default;
 };
 
+/// Adds a fault, or any other action such as `restart n3`. An added repair shortens the faults that
+/// it ends.
 struct AddFault
 {
     faults::actions::Act act{};
     Instant from{};
     std::optional<Instant> to{};
     std::optional<faults::actions::Repetition> repetition{};
+    /// Further actions that follow `act` at the same instant, such as the lines of *Repair all*.
+    /// `to` applies only to `act`.
+    std::vector<faults::actions::Act> further{};
     friend bool operator==(const AddFault&, const AddFault&) = default;
 };
 

@@ -11,7 +11,9 @@
 #include <boost/program_options/parsers.hpp>
 
 #include <algorithm>
+#include <cstdint>
 #include <iostream>
+#include <typeinfo>
 
 namespace lightcone::cli {
 
@@ -70,6 +72,26 @@ Arguments withFullNames(Arguments arguments, const options::options_description&
     return arguments;
 }
 
+/// Boost reads -1 as the largest value of an unsigned type. Any number is a valid seed.
+void refuseNegativeCounts(const options::parsed_options& parsed)
+{
+    for (const auto& word : parsed.options) {
+        if (word.string_key == "seed" || word.value.empty() || !word.value[0].starts_with('-')) {
+            continue;
+        }
+        const auto* option = parsed.description->find_nothrow(word.string_key, false);
+        const auto* typed = option == nullptr
+            ? nullptr
+            : dynamic_cast<const options::typed_value_base*>(option->semantic().get());
+        if (typed != nullptr
+            && (typed->value_type() == typeid(std::uint32_t)
+                || typed->value_type() == typeid(std::uint64_t))) {
+            refuse("--" + word.string_key + ": expected a count, found the negative value '"
+                   + describe::printableLine(withoutPassword(word.value[0])) + "'");
+        }
+    }
+}
+
 } // namespace
 
 int runReportingErrors(std::string_view verb, const std::function<int()>& work, int refusal)
@@ -119,6 +141,7 @@ void Options::parse(const Arguments& arguments)
         if (std::ranges::none_of(parsed.options, isHelp)) {
             applyCommonForms(m_verb, parsed.options);
         }
+        refuseNegativeCounts(parsed);
         options::store(parsed, m_values);
         options::notify(m_values);
     } catch (const options::unknown_option& error) {

@@ -106,14 +106,15 @@ private:
 
     [[nodiscard]] Value content(const Value& value, std::uint64_t number) const
     {
-        if (!isFillable(value)) {
+        // The length npos keeps the sample's contents, as zero keys keep its keys.
+        const auto length = m_workload.m_plan.length;
+        if (!isFillable(value) || length == std::string::npos) {
             return value;
         }
         if (value.kind() != ShapeKind::Text) {
             return whole(value, number);
         }
         auto text = std::to_string(number);
-        const auto length = m_workload.m_plan.length;
         if (text.size() < length) {
             text.insert(0, length - text.size(), 'v');
         }

@@ -1,7 +1,7 @@
-/// What a run says besides its failures: idle rules, late lines and marks in words.
+/// What a run says besides its failures: idle rules, late and unreachable lines, and stray
+/// punctuation.
 #include "engine/scenario/interpreter/interpreter.h"
 #include "engine/scenario/interpreter/late_line.h"
-#include "engine/scenario/interpreter/repairs.h"
 
 #include <fmt/format.h>
 
@@ -15,6 +15,48 @@ constexpr std::size_t maxWarnings = 100;
 
 /// In real time every line is a little late.
 constexpr Duration usualDelay = std::chrono::milliseconds(250);
+
+/// Adds the warnings that the text alone predicts: for the lines after `stop`, and for the lines
+/// from `firstPending` on that earlier lines are certain to delay. Returns how many were omitted.
+std::size_t addPredictedWarnings(std::span<const parser::PlannedLine> lines,
+                                 std::size_t firstPending, std::vector<RunWarning>& warnings)
+{
+    std::size_t omitted = 0;
+    Instant earliest{};
+    const auto pass = [&](Duration time) { earliest += std::min(time, Instant::max() - earliest); };
+    bool isStopped = false;
+    for (std::size_t i = 0; i < lines.size(); ++i) {
+        const auto& line = lines[i].line;
+        const auto& text = lines[i].text;
+        const bool hasAt = line.when && line.when->kind == parser::LineTiming::Kind::At;
+        const bool isLate = hasAt && Instant(line.when->time) < earliest;
+        const bool isStop = statementOf<parser::Stop>(lines[i]) != nullptr;
+        // A second `stop` only matters if it would have ended the run earlier.
+        if (isStopped ? !isStop || isLate : isLate && i >= firstPending) {
+            if (warnings.size() >= maxWarnings) {
+                ++omitted;
+            } else {
+                auto sentence = isStopped
+                    ? fmt::format("'{}' never runs, because it is written after 'stop'", text)
+                    : fmt::format("'{}' will run late: it is scheduled for {}, but the lines above "
+                                  "it last until {}",
+                                  text, toText(Instant(line.when->time)), toText(earliest));
+                warnings.push_back({line.position.line, {}, std::move(sentence), hasAt});
+            }
+        }
+        if (isStopped) {
+            continue;
+        }
+        if (line.when) {
+            pass(hasAt ? std::max(Instant(line.when->time), earliest) - earliest : line.when->time);
+        }
+        if (const auto* run = statementOf<parser::RunFor>(lines[i])) {
+            pass(run->time);
+        }
+        isStopped = isStop;
+    }
+    return omitted;
+}
 
 } // namespace
 
@@ -40,7 +82,8 @@ void Interpreter::warnIfLate(std::size_t line, Instant expected, Instant earlies
     const bool late = m_options.realTime ? expected < earliest || began - expected > usualDelay
                                          : began > expected;
     if (planned.line.when && late) {
-        addWarning({planned.line.position.line, at, lateLineText(planned, expected, began)});
+        addWarning({planned.line.position.line, at, lateLineText(planned, expected, began),
+                    planned.line.when->kind == parser::LineTiming::Kind::At});
     }
 }
 
@@ -49,14 +92,11 @@ Result<void> Interpreter::performAct(const parser::PlannedLine& line, RunPort& p
     if (const auto* let = statementOf<parser::Let>(line)) {
         return port.nameNode(*let);
     }
-    if (line.line.length) {
-        if (auto kept = rememberTargets(line, m_next, port); !kept) {
-            return kept;
-        }
-    }
     const auto* what = statementOf<parser::Act>(line);
     const auto* network = port.network();
-    const bool removes = network != nullptr && std::get_if<parser::RemoveRule>(what) != nullptr;
+    const bool removes = network != nullptr
+        && (std::get_if<parser::RemoveRule>(what) != nullptr
+            || std::get_if<faults::actions::EndFault>(what) != nullptr);
     const auto before = removes ? network->rules() : std::vector<ActiveRule>();
     const EventId event(port.last().value + 1);
     if (auto done = port.perform(line); !done) {
@@ -110,9 +150,13 @@ std::vector<RunWarning> Interpreter::warnings(bool over, const faults::network::
             all.push_back(rule.ifIdle);
         }
     }
+    const bool hasBegun =
+        m_next < m_states.size() && m_states[m_next].status != LineState::Status::NotReached;
+    const auto firstPending = over ? m_lines.size() : m_next + (hasBegun ? 1 : 0);
+    const auto omitted = m_omittedWarnings + addPredictedWarnings(m_lines, firstPending, all);
     std::ranges::stable_sort(all, {}, &RunWarning::at);
-    if (m_omittedWarnings != 0) {
-        all.push_back({0, last, fmt::format("further remarks omitted: {}", m_omittedWarnings)});
+    if (omitted != 0) {
+        all.push_back({0, last, fmt::format("further remarks omitted: {}", omitted)});
     }
     return all;
 }

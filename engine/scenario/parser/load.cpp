@@ -1,11 +1,14 @@
 #include "engine/scenario/parser/load.h"
 
 #include "engine/core/dice.h"
+#include "engine/scenario/parser/binding.h"
 #include "engine/scenario/parser/plan.h"
 #include "engine/scenario/parser/workload.h"
 
 #include <algorithm>
 #include <charconv>
+#include <fmt/format.h>
+#include <functional>
 #include <optional>
 
 namespace lightcone::scenario::parser {
@@ -22,6 +25,7 @@ struct LoadModel
     std::optional<sim::LatencyModel> think{};
     Duration duration{}; ///< zero: until `load stop`
     node::WorkloadPlan workload{};
+    bool keepsValues = false; ///< values=written
     std::uint64_t seed = 0; ///< for its own dice, in addition to the run's seed
 };
 
@@ -72,6 +76,7 @@ public:
         auto plan = m_model.workload;
         plan.dice = dice;
         plan.keyPrefix = keyPrefix;
+        plan.length = m_model.keepsValues ? std::string::npos : plan.length;
         auto made = node::Workload::make(m_context.protocol, std::move(plan));
         if (!made) {
             throw made.error();
@@ -183,6 +188,11 @@ private:
                 number<std::uint64_t>(setting, 1, 1'000'000'000,
                                       std::string("a number of keys from 1 to 1000000000")
                                           + (m_context.clients ? ", or written" : ""));
+        } else if (setting.key == "values") {
+            m_model.keepsValues = setting.value == "written" && m_context.clients;
+            if (!m_model.keepsValues && setting.value != "unique") {
+                wrong(setting, m_context.clients ? "unique or written" : "unique");
+            }
         } else if (setting.key == "length") {
             workload.length = number<std::size_t>(setting, 0, 1U << 20,
                                                   "a number of characters from 0 to 1048576");
@@ -205,6 +215,9 @@ private:
         }
         if (!m_model.open && m_model.arrivals) {
             throw failAt(positionOf("arrivals"), "arrivals= requires loop=open");
+        }
+        if (m_model.keepsValues && m_model.workload.length > 0) {
+            throw failAt(positionOf("length"), "length= requires values=unique");
         }
     }
 
@@ -257,7 +270,50 @@ node::LoadPlan real(const LoadSettingsReader& reader, const std::string& keyPref
     return load;
 }
 
+/// Both values are requests that were made from the same sample.
+bool differInAnAmount(const describe::Value& a, const describe::Value& b)
+{
+    if (a.kind() == describe::ShapeKind::Int || a.kind() == describe::ShapeKind::UInt) {
+        return a != b;
+    }
+    return !std::ranges::equal(a.children(), b.children(), std::not_fn(differInAnAmount));
+}
+
+/// Returns true if a load replaces a whole number that is not a key.
+bool replacesAnAmount(const node::Protocol& protocol, const describe::Value& sample)
+{
+    const auto workload = node::Workload::make(protocol, {.mix = {{sample}}, .keys = 0});
+    return workload
+        && differInAnAmount((*workload)->body(0)->describe(), (*workload)->body(1)->describe());
+}
+
 } // namespace
+
+std::string replacedAmountWarning(const Act& act, const Plan& plan)
+{
+    const auto* load = std::get_if<Load>(&act);
+    // With a number of keys, the author evidently means the requests as templates.
+    const auto isDecided = [](const Setting& each) {
+        return each.key == "values" || (each.key == "keys" && each.value != "written");
+    };
+    if (load == nullptr || plan.protocol == nullptr
+        || std::ranges::any_of(load->settings, isDecided)) {
+        return {};
+    }
+    const auto mix = std::ranges::find(load->settings, "mix", &Setting::key);
+    if (mix == load->settings.end()) {
+        return {};
+    }
+    for (const auto words : writtenRequestsIn(mix->value)) {
+        const auto request = requestOf(SourceText{std::string(words)}, plan);
+        if (request && replacesAnAmount(*plan.protocol, (*request)->describe())) {
+            return fmt::format("the load replaces the amounts in '{}' by 1, 2, 3, …: add "
+                               "values=written to keep them, or values=unique to confirm this",
+                               words);
+        }
+    }
+    return {};
+}
 
 Result<sim::Action> loadOf(const Load& load, const Plan& plan)
 {

@@ -18,7 +18,11 @@ struct Plan;
 /// Dice to choose request kinds and keys. An error names the setting and the expected value.
 Result<sim::Action> loadOf(const Load&, const Plan&);
 
-/// Parses the same settings for a load on real nodes. Without a rate, each client sends as soon as
+/// Returns a warning if the act is a load that replaces an amount that its author wrote, as in
+/// `mix="{transfer a b 5}"`. Otherwise returns an empty string.
+std::string replacedAmountWarning(const Act&, const Plan&);
+
+/// Parses the settings of a load on real nodes. Without a rate, each client sends as soon as
 /// it gets a response. Text keys begin with `keyPrefix`. An error has no source position.
 Result<node::LoadPlan> liveLoadOf(const std::vector<Setting>&, const node::Protocol&,
                                   const describe::NodeNames&, const std::string& keyPrefix = "k");

@@ -2,6 +2,8 @@
 
 #include "engine/analysis/query/lexer.h"
 #include "engine/analysis/query/vocabulary.h"
+#include "engine/describe/text.h"
+#include "engine/scenario/parser/workload.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -88,6 +90,66 @@ std::optional<Error> roleComparedIn(const std::vector<analysis::query::Token>& t
     return std::nullopt;
 }
 
+/// Also finds the nodes of the `let` names. `named` must outlive the result.
+describe::NodeNames withLetNames(describe::NodeNames names, const NamedNodes& named)
+{
+    names.find = [&named, find = std::move(names.find)](std::string_view word) {
+        const auto found = named.find(std::string(word));
+        return find(found != named.end() ? std::string_view(found->second) : word);
+    };
+    return names;
+}
+
+/// Replaces the `let` names where the request expects a node. A key or a value with the same
+/// spelling stays.
+std::string requestWithNamesResolved(std::string words, const NamedNodes& named,
+                                     const trace::RunInfo& about)
+{
+    const auto start = words.find(' ');
+    const auto request =
+        std::ranges::find(about.card.requests, words.substr(0, start), &node::RequestCard::name);
+    if (start == std::string::npos || request == about.card.requests.end()) {
+        return words;
+    }
+    const auto names = withLetNames(about.names(), named);
+    const auto fieldsOf = [&](std::string_view text) {
+        return describe::parseFields(request->byDefault, text.substr(start), names);
+    };
+    constexpr std::string_view separators = " \t\",:=/(){}[]";
+    const auto meant = fieldsOf(words);
+    // Replace the names also in an invalid request, so that its error does not blame a name.
+    const auto plain =
+        describe::parseFields(request->byDefault, words.substr(start), about.names());
+    if (plain || (!meant && meant.error().column <= plain.error().column)) {
+        return words;
+    }
+    for (auto at = words.find_first_not_of(separators, start); at != std::string::npos;) {
+        auto length = std::min(words.find_first_of(separators, at), words.size()) - at;
+        if (const auto found = named.find(words.substr(at, length)); found != named.end()) {
+            auto replaced = std::string(words).replace(at, length, found->second);
+            if (const auto fields = fieldsOf(replaced); !meant || (fields && *fields == *meant)) {
+                words = std::move(replaced);
+                length = found->second.size();
+            }
+        }
+        at = words.find_first_not_of(separators, at + length);
+    }
+    return words;
+}
+
+std::string mixWithNamesResolved(const std::string& mix, const NamedNodes& named,
+                                 const trace::RunInfo& about)
+{
+    std::string resolved;
+    const auto* copied = mix.data();
+    for (const auto words : writtenRequestsIn(mix)) {
+        resolved.append(copied, words.data());
+        resolved += requestWithNamesResolved(std::string(words), named, about);
+        copied = words.data() + words.size();
+    }
+    return resolved.append(copied, mix.data() + mix.size());
+}
+
 } // namespace
 
 Result<analysis::query::Query> queryWithNames(std::string_view text, const NamedNodes& named,
@@ -106,11 +168,19 @@ Result<analysis::query::Query> queryWithNames(std::string_view text, const Named
             return std::move(*doubt);
         }
     }
-    context.names.find = [&usable, find = context.names.find](std::string_view word) {
-        const auto found = usable.find(std::string(word));
-        return find(found != usable.end() ? std::string_view(found->second) : word);
+    const auto parseWith = [&, own = context.names](const NamedNodes& some) {
+        context.names = withLetNames(own, some);
+        return analysis::query::Query::parse(text, context);
     };
-    auto read = analysis::query::Query::parse(text, context);
+    auto read = parseWith(usable);
+    if (!read && usable.size() < named.size()) {
+        // In `first.up`, a message's field `first` makes no sense. Of two errors, the later one
+        // belongs to the intended meaning.
+        if (auto asNodes = parseWith(named);
+            asNodes || asNodes.error().column > read.error().column) {
+            read = std::move(asNodes);
+        }
+    }
     if (read && read->usesPastStates()) {
         // Those states are judged from the start of the run, when no node has a name yet.
         return fail("a name defined by 'let' cannot be used in a state query after 'preceded by'",
@@ -155,6 +225,18 @@ Act withNamesResolved(Act act, const NamedNodes& named, const trace::RunInfo& ab
 {
     for (auto* who : referencesIn(act)) {
         *who = withNameResolved(*who, named, about);
+    }
+    if (named.empty()) {
+        return act;
+    }
+    if (auto* request = std::get_if<Request>(&act)) {
+        request->body.text = requestWithNamesResolved(request->body.text, named, about);
+    } else if (auto* load = std::get_if<Load>(&act)) {
+        for (auto& setting : load->settings) {
+            if (setting.key == "mix") {
+                setting.value = mixWithNamesResolved(setting.value, named, about);
+            }
+        }
     }
     return act;
 }

@@ -7,12 +7,13 @@ namespace lightcone::scenario::parser {
 /// Returns all node references in an act, in the order of its text.
 std::vector<NodeReference*> referencesIn(Act&);
 
-/// Returns the act with each `let` name replaced by the name of its node, also in queries.
+/// Returns the act with each `let` name replaced by the name of its node, also in queries and
+/// in requests.
 Act withNamesResolved(Act, const NamedNodes&, const trace::RunInfo&);
 NodeReference withNameResolved(NodeReference, const NamedNodes&, const trace::RunInfo&);
 
 /// Parses a query in which `let` names stand for their nodes. A field or keyword takes precedence
-/// over such a name, as does any meaning that the query has without the names.
+/// over such a name, unless the query is invalid with that meaning.
 Result<analysis::query::Query> queryWithNames(std::string_view text, const NamedNodes&,
                                               const trace::RunInfo&, analysis::query::Scope);
 

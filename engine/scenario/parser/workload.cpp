@@ -122,6 +122,17 @@ parseMix(std::string_view text, const node::Protocol& protocol, const describe::
     return mix;
 }
 
+std::vector<std::string_view> writtenRequestsIn(std::string_view mix)
+{
+    std::vector<std::string_view> requests;
+    for (auto part = takePart(mix); !part.empty(); part = takePart(mix)) {
+        if (const auto end = part.rfind('}'); part.starts_with('{') && end != std::string::npos) {
+            requests.push_back(part.substr(1, end - 1));
+        }
+    }
+    return requests;
+}
+
 Result<std::vector<node::RequestShare>> plainMix(const node::Protocol& protocol,
                                                  const describe::NodeNames& names)
 {

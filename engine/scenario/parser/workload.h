@@ -17,6 +17,9 @@ namespace lightcone::scenario::parser {
 Result<std::vector<node::RequestShare>> parseMix(std::string_view, const node::Protocol&,
                                                  const describe::NodeNames&);
 
+/// Returns the words of each request that a mix has in braces. The results point into the mix.
+std::vector<std::string_view> writtenRequestsIn(std::string_view mix);
+
 /// Returns a mix of only the card's first request, or an error if the card has no request.
 Result<std::vector<node::RequestShare>> plainMix(const node::Protocol&, const describe::NodeNames&);
 

@@ -1,5 +1,6 @@
 #include "engine/explain/incidents/range_summary.h"
 
+#include "engine/analysis/metrics/metrics_collector.h"
 #include "engine/analysis/requests/request_model.h"
 #include "engine/explain/episodes/formatter/episode_formatter.h"
 
@@ -99,6 +100,14 @@ WaitGroup waitGroupOf(std::vector<const analysis::requests::Request*>& requests,
     return group;
 }
 
+Histogram latencyIn(const trace::Trace& trace, EventId last, const ImpactRange& range)
+{
+    const analysis::requests::RequestModel model(trace,
+                                                 std::min(last, trace::eventAt(trace, range.to)));
+    const auto after = std::min(model.size(), trace::eventAt(trace, range.from - Duration(1)));
+    return analysis::metrics::requestTotalsOf(model, after, range.from, range.to).latency;
+}
+
 } // namespace
 
 RangeSummary summarizeRange(analysis::requests::RequestAnalysis& facts, EventId last, Instant now,
@@ -134,6 +143,9 @@ RangeSummary summarizeRange(analysis::requests::RequestAnalysis& facts, EventId 
     }
     std::ranges::sort(stale);
     RangeSummary summary{impactOf(facts.trace(), requests, stale, range, now)};
+    if (!progress.cancelled()) {
+        summary.latency = latencyIn(facts.trace(), last, range);
+    }
     for (auto& [key, members] : byWait) {
         auto& group = summary.groups.emplace_back(waitGroupOf(members, now));
         group.label =

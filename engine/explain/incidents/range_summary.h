@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/analysis/requests/request_analysis.h"
+#include "engine/core/histogram.h"
 #include "engine/core/progress.h"
 #include "engine/explain/episodes/episode.h"
 #include "engine/explain/incidents/impact.h"
@@ -28,6 +29,8 @@ struct RangeSummary
     /// Each request that was in progress in the range belongs to one group. The largest group comes
     /// first, and the group without a label last.
     std::vector<WaitGroup> groups{};
+    /// Of the requests that were completed in the range; see analysis::metrics::RunTotals.
+    Histogram latency{};
 };
 
 /// Summarises the requests in [from, to]. Extends the analysis to `last`; the run ends at `now`.

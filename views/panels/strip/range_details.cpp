@@ -115,19 +115,36 @@ void RangeDetails::showText()
     const auto& about = m_run.trace()->about();
     render::Vocabulary vocabulary;
     common::run::EventFormatter::translateVocabulary(vocabulary, about.card.id);
+    const auto row = [](const QString& label, const std::string& value) {
+        return value.empty()
+            ? QString()
+            : QStringLiteral("<tr><td>%1</td><td align='right'><b>%2</b></td></tr>")
+                  .arg(label, q(value));
+    };
+    // A log without timestamps has no durations.
+    const auto durationRow = [&](const QString& label, Duration duration) {
+        return row(label, explain::episodes::durationText(duration, about, vocabulary));
+    };
+    auto html = QStringLiteral("<h4>%1</h4><table width='100%'>").arg(tr("Metrics for this range"))
+        + durationRow(tr("length"), range->to - range->from);
     if (summary->groups.empty()) {
-        m_text->setText(tr("There are no requests in this range."));
+        m_text->setText(
+            html
+            + QStringLiteral("</table><p>%1</p>").arg(tr("There are no requests in this range.")));
         return;
     }
-    auto html = QStringLiteral("<h4>%1</h4><table width='100%'>").arg(tr("Metrics for this range"));
     for (const auto column : explain::incidents::allImpactMetrics) {
         const auto [label, value] =
             explain::incidents::metricText(summary->impact, column, about, vocabulary);
-        if (column == explain::incidents::ImpactMetric::Successes
-            || (value != "0" && !value.empty())) {
-            html += QStringLiteral("<tr><td>%1</td><td align='right'><b>%2</b></td></tr>")
-                        .arg(q(label), q(value));
+        if (column == explain::incidents::ImpactMetric::Successes || value != "0") {
+            html += row(q(label), value);
         }
+    }
+    if (const auto& latency = summary->latency; !latency.empty()) {
+        html += durationRow(tr("median latency"), latency.quantile(0.5))
+            + durationRow(tr("p90 latency"), latency.quantile(0.9))
+            + durationRow(tr("p99 latency"), latency.quantile(0.99))
+            + durationRow(tr("max latency"), latency.most());
     }
     html += QStringLiteral("</table><h4>%1</h4>")
                 .arg(tr("Requests in this range, by their longest wait"));

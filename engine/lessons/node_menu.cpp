@@ -5,6 +5,7 @@
 #include "engine/render/topology/offers.h"
 #include "engine/render/topology/split.h"
 #include "engine/trace/capabilities.h"
+#include "engine/trace/node_conditions.h"
 
 #include <algorithm>
 
@@ -82,18 +83,24 @@ std::vector<MenuGroup> nodeMenuOf(const trace::RunInfo& about, const trace::Clus
         requests.acts.push_back({"request " + sample + " to " + target.arguments,
                                  translateAndFill(vocabulary, "Request {sample}", {sample})});
     }
-    return {
-        {Kind::Bar, of(faults::actions::MenuSection::NodeBar)},
-        {Kind::Life, of(faults::actions::MenuSection::Life)},
-        protocol,
-        {Kind::Network, of(faults::actions::MenuSection::Node)},
-        {Kind::Links, actsOnLinks(about, state, node, vocabulary),
-         translateAndFill(vocabulary, "Links")},
-        {Kind::Clock, of(faults::actions::MenuSection::Clock),
-         translateAndFill(vocabulary, "Clock")},
-        {Kind::Disk, of(faults::actions::MenuSection::Disk), translateAndFill(vocabulary, "Disk")},
-        {Kind::Cpu, of(faults::actions::MenuSection::Cpu), translateAndFill(vocabulary, "CPU")},
-        requests};
+    std::vector<MenuGroup> groups{{Kind::Bar, of(faults::actions::MenuSection::NodeBar)},
+                                  {Kind::Life, of(faults::actions::MenuSection::Life)},
+                                  protocol,
+                                  {Kind::Network, of(faults::actions::MenuSection::Node)},
+                                  {Kind::Links, actsOnLinks(about, state, node, vocabulary),
+                                   translateAndFill(vocabulary, "Links")}};
+    for (const auto& condition : trace::nodeConditionCards()) {
+        const auto* verb = faults::actions::findVerb(condition.word);
+        check(verb != nullptr, "a node's condition has a verb");
+        std::string title(condition.noun);
+        if (title.front() >= 'a') {
+            title.front() = static_cast<char>(title.front() - 'a' + 'A');
+        }
+        groups.push_back({Kind::Condition, of(verb->entries.front().menu),
+                          translateAndFill(vocabulary, title), condition.kind});
+    }
+    groups.push_back(std::move(requests));
+    return groups;
 }
 
 } // namespace lightcone::lessons

@@ -8,20 +8,11 @@ namespace lightcone::lessons {
 
 struct MenuGroup
 {
-    enum class Kind : std::uint8_t {
-        Bar,
-        Life,
-        Protocol,
-        Network,
-        Links,
-        Clock,
-        Disk,
-        Requests,
-        Cpu
-    };
+    enum class Kind : std::uint8_t { Bar, Life, Protocol, Network, Links, Condition, Requests };
     Kind kind = Kind::Bar; ///< Bar has the actions of Life, with short labels
     std::vector<faults::actions::MenuAction> acts{};
     std::string title{}; ///< of a submenu
+    trace::Kind condition{}; ///< for Kind::Condition: the kind of event that sets it
 };
 
 /// Returns the menu that the window and playable pages offer for a member, with the names that the

@@ -3,6 +3,7 @@
 #include "engine/describe/naming.h"
 #include "engine/trace/event_text.h"
 #include "engine/trace/formats/text/event_text_formatter.h"
+#include "engine/trace/node_conditions.h"
 
 #include <algorithm>
 #include <map>
@@ -30,27 +31,6 @@ int weightOf(Kind kind)
         return 0;
     default:
         return 1;
-    }
-}
-
-bool isFault(Kind kind)
-{
-    switch (kind) {
-    case Kind::Crash:
-    case Kind::Restart:
-    case Kind::Pause:
-    case Kind::Resume:
-    case Kind::Cut:
-    case Kind::Heal:
-    case Kind::Rule:
-    case Kind::Link:
-    case Kind::Clock:
-    case Kind::Disk:
-    case Kind::Cpu:
-    case Kind::Violation:
-        return true;
-    default:
-        return false;
     }
 }
 
@@ -99,7 +79,7 @@ void MetricsCollector::readEvents(EventId last)
     }
     trace::forEach(*m_trace, EventId(known.value + 1), last, [&](EventId id, const Event& event) {
         m_traffic.add(event);
-        if (isFault(event.kind)) {
+        if (event.kind == Kind::Violation || trace::isFaultOrRepair(event.kind)) {
             addMarker(id, event);
         }
     });

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/core/ids.h"
+#include "engine/trace/node_conditions.h"
 #include "engine/trace/trace.h"
 
 #include <string>
@@ -18,11 +19,7 @@ inline std::string noteWithNodeName(const trace::RunInfo& about, NodeId node, st
     return noteWithNodeName(about, node, note, note);
 }
 
-/// Returns the new condition of a clock, disk or link in the scenario language ("skew=-400ms",
-/// "slow=90ms", "latency=40ms loss=20%"); empty for other events.
-std::string conditionText(const trace::Event&);
-
-/// Returns true if the event corrects a clock or makes a disk healthy again.
-bool restoresCondition(const trace::Event&);
+using trace::conditionText;
+using trace::restoresCondition;
 
 } // namespace lightcone::render

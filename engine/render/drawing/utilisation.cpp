@@ -1,25 +1,16 @@
 #include "engine/render/drawing/utilisation.h"
 
 #include "engine/analysis/requests/request_model.h"
-#include "engine/render/drawing/sentence.h"
 
 namespace lightcone::render {
 
 std::set<NodeId> slowedNodesAt(const trace::Trace& trace, EventId last)
 {
     std::set<NodeId> slowed;
-    const analysis::requests::RequestModel model(trace, last);
-    for (const auto& act : model.acts()) {
-        if ((act.verb != faults::actions::Verb::SetCpu
-             && act.verb != faults::actions::Verb::ResetCpu)
-            || act.event >= model.size()) {
-            continue;
-        }
-        const auto& change = trace[EventId(act.event.value + 1)];
-        if (change.kind == trace::Kind::Cpu && !restoresCondition(change)) {
-            slowed.insert(change.node);
-        } else {
-            slowed.erase(change.node);
+    const auto known = analysis::requests::RequestModel(trace, last).faults();
+    for (const auto* fault : known->activeAt(last)) {
+        if (verbOf(fault->act) == faults::actions::Verb::SetCpu) {
+            slowed.insert(fault->nodes.begin(), fault->nodes.end());
         }
     }
     return slowed;

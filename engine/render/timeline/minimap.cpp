@@ -1,7 +1,5 @@
 #include "engine/render/timeline/minimap.h"
 
-#include "engine/render/drawing/sentence.h"
-
 #include <algorithm>
 #include <cmath>
 #include <map>
@@ -14,30 +12,12 @@ constexpr double margin = 4;
 constexpr double minimapStep = 7;
 constexpr double rowHeight = 20;
 
-bool beginsTrouble(const analysis::requests::RequestModel& model, const trace::Event& event)
+bool beginsTrouble(const analysis::requests::FaultList& faults, EventId id,
+                   const trace::Event& event)
 {
-    using trace::Kind;
-    switch (event.kind) {
-    case Kind::Crash:
-    case Kind::Pause:
-    case Kind::Cut:
-    case Kind::Violation:
-    case Kind::Gap:
-        return true;
-    case Kind::Rule:
-        return event.detail != 0;
-    case Kind::Clock:
-    case Kind::Disk:
-    case Kind::Cpu:
-        return !restoresCondition(event);
-    case Kind::Link: {
-        const auto verb = event.cause ? model.actAt(event.cause).verb : faults::actions::Verb::Heal;
-        return verb != faults::actions::Verb::ResetLink
-            && verb != faults::actions::Verb::ResetNetwork && verb != faults::actions::Verb::Heal;
-    }
-    default:
-        return false;
-    }
+    const auto* occurrence = faults.findOccurrence(id);
+    return event.kind == trace::Kind::Violation || event.kind == trace::Kind::Gap
+        || (occurrence != nullptr && occurrence->start == id);
 }
 
 } // namespace
@@ -107,11 +87,13 @@ Drawing drawMinimap(const TimelineIndex& index, const MinimapScale& scale, Insta
                              {color, column.found ? 0.8 : 0.42}},
                     target);
     }
+    const auto faults = index.model().faults();
     double free = -1;
     for (std::size_t i = 0; i < index.landmarks().size();) {
-        const auto& event = index.trace()[EventId(index.landmarks()[i])];
+        const EventId id(index.landmarks()[i]);
+        const auto& event = index.trace()[id];
         const double x = scale.x(event.at);
-        if (x >= free && beginsTrouble(index.model(), event)) {
+        if (x >= free && beginsTrouble(*faults, id, event)) {
             drawing.add(RectItem{{std::round(x) - 1, 2, 2, scale.height - 4}, 0, {ColorRole::Bad}},
                         target);
             free = x + 3;

@@ -1,333 +1,552 @@
-// The overview's rows of faults.
+#include "engine/render/timeline/overview_faults.h"
+
+#include "engine/faults/actions/verbs.h"
 #include "engine/render/drawing/fitting.h"
-#include "engine/render/drawing/sentence.h"
+#include "engine/render/timeline/fault_labels.h"
 #include "engine/render/timeline/overview_frame.h"
-#include "engine/trace/event_text.h"
-#include "engine/trace/silence.h"
 
 #include <algorithm>
+#include <map>
+#include <tuple>
+#include <utility>
 
 namespace lightcone::render {
 
-using trace::Kind;
-
 namespace {
+
+using faults::actions::Fault;
+using faults::actions::Verb;
 
 constexpr double faultPitch = 22;
 constexpr double faultHeight = 19;
 
-struct FaultSpanBar
+/// One bar of a row: a fault, several faults that cannot be told apart, or a mark such as a
+/// violation.
+struct RowBar
 {
-    const FaultTarget* target = nullptr;
-    const TimeSpans* spans = nullptr;
-    SpanBar spanBar{};
-    std::vector<NodeId> nodes{}; ///< that crashed or paused together
-    std::size_t others = 0; ///< the faults that found no row, and are drawn as part of it
-    double end = 0; ///< with them
+    double from = 0;
+    double to = 0;
+    const TimeSpans* spans = nullptr; ///< nullptr if the fault is only planned
+    SpanBar range{}; ///< the bar's part of `spans`
+    const FaultSeries* series = nullptr; ///< has `spans`; nullptr for a mark
+    std::vector<const Fault*> together{}; ///< the first fault, and those with the same times
+    std::string markLabel{};
+    NodeId node{};
+    std::vector<SpanBar> segments{};
+    const ScheduledFault* planned = nullptr;
+    std::vector<SpanBar> plannedSegments{};
     std::size_t row = 0;
-    std::vector<FaultSpanBar> joined{}; ///< the bars of `others`
+    std::vector<RowBar> crowd{}; ///< the bars that found no row, and are drawn as part of this one
+
+    [[nodiscard]] bool repeats() const
+    {
+        return (planned != nullptr && planned->repetition && planned->repetition->times > 1)
+            || (!together.empty() && together.front()->occurrences.size() > 1);
+    }
+
+    /// Returns the number of successive faults that are too close to be told apart.
+    [[nodiscard]] std::size_t successiveCount() const { return repeats() ? 1 : range.count; }
+
+    [[nodiscard]] std::size_t faultCount() const
+    {
+        return successiveCount() * std::max<std::size_t>(together.size(), 1);
+    }
 };
 
-using FaultTexts = std::vector<std::string>; ///< the longest first
-
-FaultTexts textsOfCuts(const OverviewFrame& frame, const CutLinks& cuts, EventId begun)
+/// The occurrences of a scheduled fault.
+class FaultTimetable
 {
-    const auto& words = frame.vocabulary;
-    // A connection is lost whichever direction drops its packets.
-    if (cuts.sides.empty() && cuts.count == 1 && frame.index.trace()[begun].kind == Kind::Note) {
-        const auto link = frame.about.nameOf(cuts.from) + "–" + frame.about.nameOf(cuts.to);
-        return {fillPlaceholders(words.translate("the connection {} is lost"), {link}), link};
-    }
-    if (cuts.sides.empty()) {
-        const auto link = frame.about.nameOf(cuts.from) + (cuts.isOneWay ? "→" : "–")
-            + frame.about.nameOf(cuts.to);
-        return {cuts.count == 1 ? fillPlaceholders(words.translate("the link {} is cut"), {link})
-                                : fillPlaceholders(words.translate("{} links are cut"),
-                                                   {withThousandsSeparators(cuts.count)}),
-                words.translate("links cut")};
-    }
-    const auto smallest = std::ranges::min_element(cuts.sides, {}, &std::vector<NodeId>::size);
-    if (cuts.sides.size() == 2 && smallest->size() == 1) {
-        return {fillPlaceholders(words.translate("{} is cut off"),
-                                 {namesInRow(frame.about, *smallest)}),
-                words.translate("partition")};
-    }
-    FaultTexts texts;
-    for (const std::size_t maxNamed : {std::size_t{6}, smallest->size(), std::size_t{0}}) {
-        auto& text = texts.emplace_back();
-        for (const auto& side : cuts.sides) {
-            text += text.empty() ? "" : " | ";
-            text += side.size() <= std::clamp<std::size_t>(maxNamed, 1, 6)
-                ? namesInRow(frame.about, side)
-                : fillPlaceholders(words.translate("{} nodes"),
-                                   {withThousandsSeparators(side.size())});
+public:
+    explicit FaultTimetable(const ScheduledFault& fault)
+        : m_fault(fault)
+    {
+        if (fault.repetition && fault.repetition->period > Duration::zero()) {
+            m_period = fault.repetition->period;
+            m_count = fault.repetition->times;
         }
     }
-    texts.push_back(words.translate("partition"));
-    return texts;
-}
 
-/// That is a state of the observer, and no fault. The node's lane shows it.
-bool isLossOfContact(const OverviewFrame& frame, const TimeSpans& spans, const SpanBar& place)
+    [[nodiscard]] std::int64_t count() const { return m_count; }
+
+    /// Returns how many occurrences begin at or before the instant.
+    [[nodiscard]] std::int64_t begunAt(Instant at) const
+    {
+        return at < m_fault.from ? 0 : std::min(m_count - 1, (at - m_fault.from) / m_period) + 1;
+    }
+
+    [[nodiscard]] TimeSpan occurrence(std::int64_t index) const
+    {
+        const auto from = m_fault.from + m_period * index;
+        const bool isMomentary =
+            roleOf(verbOf(m_fault.act)) == faults::actions::VerbRole::MomentaryFault;
+        return {from,
+                m_fault.to        ? *m_fault.to + m_period * index
+                    : isMomentary ? from
+                                  : Instant::max()};
+    }
+
+private:
+    const ScheduledFault& m_fault;
+    Duration m_period{1};
+    std::int64_t m_count = 1;
+};
+
+class FaultRowPainter
 {
-    for (auto i = place.first; i < place.first + place.count; ++i) {
-        const auto begin = spans[i].event;
-        if (!begin || !trace::contactOf(frame.about, frame.index.trace()[begin])) {
-            return false;
+public:
+    FaultRowPainter(OverviewFrame& frame, double top, bool isEditable)
+        : m_frame(frame)
+        , m_top(top)
+        , m_isEditable(isEditable)
+    {
+    }
+
+    FaultRows draw(std::size_t maxRows, std::span<const ScheduledFault> schedule)
+    {
+        m_frame.drawRowTitle(m_top + faultHeight / 2, m_frame.vocabulary.translate("faults"),
+                             ColorRole::Muted, Typeface::Ui);
+        readEpisodes();
+        auto bars = simulatedBars();
+        addPlannedBars(bars, schedule);
+        std::size_t rows = 1;
+        for (const auto& bar : inRows(std::move(bars), maxRows)) {
+            rows = std::max(rows, bar.row + 1);
+            drawBar(bar);
         }
+        labelRemainingBars();
+        std::ranges::stable_sort(m_listed, {}, [](const FaultBar& bar) {
+            return std::tuple(!bar.fault, bar.fault, bar.from);
+        });
+        return {m_top + faultPitch * static_cast<double>(rows), std::move(m_listed)};
     }
-    return true;
-}
 
-FaultTexts textsOfNodes(const OverviewFrame& frame, const FaultSpanBar& bar)
-{
-    const bool one = bar.nodes.size() == 1;
-    const bool isSilent =
-        trace::isSilence(frame.index.trace(), (*bar.spans)[bar.spanBar.first].event);
-    const auto* singular = bar.target->kind == Kind::Pause ? "{} is paused"
-        : isSilent                                         ? "{} is unresponsive"
-                                                           : "{} is down";
-    const auto* plural = bar.target->kind == Kind::Pause ? "{} are paused"
-        : isSilent                                       ? "{} are unresponsive"
-                                                         : "{} are down";
-    const auto pattern = frame.vocabulary.translate(one ? singular : plural);
-    const auto names = namesInRow(frame.about, bar.nodes);
-    const auto count = fillPlaceholders(frame.vocabulary.translate("{} nodes"),
-                                        {withThousandsSeparators(bar.nodes.size())});
-    return {fillPlaceholders(pattern, {names}), one ? names : fillPlaceholders(pattern, {count})};
-}
-
-FaultTexts textsOfFault(const OverviewFrame& frame, const FaultSpanBar& bar)
-{
-    const auto& target = *bar.target;
-    if (target.kind == Kind::Reply) {
-        return {target.rule};
-    }
-    if (target.kind == Kind::Cut) {
-        return bar.spanBar.count == 1 ? textsOfCuts(frame, frame.index.cutsOf(bar.spanBar.first),
-                                                    (*bar.spans)[bar.spanBar.first].event)
-                                      : FaultTexts{frame.vocabulary.translate("links cut")};
-    }
-    if (target.kind == Kind::Crash || target.kind == Kind::Pause) {
-        return textsOfNodes(frame, bar);
-    }
-    const auto& event = frame.index.trace()[(*bar.spans)[bar.spanBar.first].event];
-    auto text = landmarkLabel(frame.about, event, 1, frame.vocabulary);
-    if (target.kind == Kind::Link && target.node) {
-        const bool isOneWay = event.detail == static_cast<std::uint8_t>(trace::Direction::OneWay);
-        text = frame.about.nameOf(target.node) + (isOneWay ? "→" : "–")
-            + frame.about.nameOf(target.peer) + ": " + conditionText(event);
-    } else if (target.kind == Kind::Disk || target.kind == Kind::Clock
-               || target.kind == Kind::Cpu) {
-        text = frame.about.nameOf(target.node) + " · " + text;
-    }
-    // Faults that are drawn as one need not have the same settings.
-    return {bar.spanBar.count == 1 ? text : shortForm(text), shortForm(text)};
-}
-
-FaultTexts textsOfBar(const OverviewFrame& frame, const FaultSpanBar& bar)
-{
-    if (bar.others > 0) {
-        const auto count = bar.others + bar.spanBar.count * bar.nodes.size();
-        return {fillPlaceholders(frame.vocabulary.translate("{} faults"),
-                                 {withThousandsSeparators(count)})};
-    }
-    auto texts = textsOfFault(frame, bar);
-    for (auto& text : texts) {
-        text += bar.spanBar.count > 1 ? " "
-                + fillPlaceholders(frame.vocabulary.times,
-                                   {withThousandsSeparators(bar.spanBar.count)})
-                                      : "";
-    }
-    return texts;
-}
-
-/// None outside of the strip, and for a fault that no act began.
-EventId actOfBar(const OverviewFrame& frame, const FaultSpanBar& bar)
-{
-    const auto kind = bar.target->kind;
-    // A span of cuts is a state of the network, which several acts may have made.
-    if (frame.stripIndex == nullptr || kind == Kind::Cut || kind == Kind::Violation) {
-        return {};
-    }
-    const auto fault =
-        frame.stripIndex->conditions().faultOf((*bar.spans)[bar.spanBar.first].event);
-    return frame.index.trace()[fault].kind == Kind::Act ? fault : EventId{};
-}
-
-/// The cuts of each act as a fault of their own.
-void addCutsOfActs(const OverviewFrame& frame, std::map<FaultTarget, TimeSpans>& faults)
-{
-    const auto& trace = frame.index.trace();
-    const auto& states = frame.index.faultsOf(Kind::Cut);
-    const auto cutActs = frame.stripIndex->cutActs();
-    auto healedAt = Instant::min();
-    for (std::size_t i = 0; i < cutActs.size(); ++i) {
-        const auto id = cutActs[i];
-        const TimeSpan span{trace[id].at, frame.stripIndex->endOfCut(id), id};
-        const auto& act = frame.index.model().actAt(id);
-        const auto state = std::ranges::lower_bound(states, span.from, {}, &TimeSpan::from);
-        const bool isAlone = healedAt <= span.from && state != states.end()
-            && state->from == span.from
-            && (i + 1 == cutActs.size() || trace[cutActs[i + 1]].at > span.from);
-        FaultTarget target{Kind::Reply, {}, {}, trace::textOf(trace[id])};
-        if (act.verb == faults::actions::Verb::Isolate && act.nodes.size() == 1) {
-            target.rule = fillPlaceholders(frame.vocabulary.translate("{} is cut off"),
-                                           {namesInRow(frame.about, act.nodes)});
-        } else if (isAlone) {
-            const auto& cuts = frame.index.cutsOf(static_cast<std::size_t>(state - states.begin()));
-            target.rule = textsOfCuts(frame, cuts, id).front();
-            if (!cuts.sides.empty()) {
-                target.node = std::ranges::min(cuts.sides, {}, &std::vector<NodeId>::size).front();
-            }
-        }
-        while (faults.contains(target) && faults[target].back().to > span.from) {
-            ++target.peer.value; // the spans of one target must not overlap
-        }
-        faults[target].push_back(span);
-        healedAt = std::max(healedAt, span.to);
-    }
-}
-
-/// One for each fault that is drawn as part of `drawn`.
-void addActBars(OverviewFrame& frame, const FaultSpanBar& bar, const Rect& drawn, HitTarget target,
-                bool isShared)
-{
-    for (auto i = bar.spanBar.first; i < bar.spanBar.first + bar.spanBar.count; ++i) {
-        const auto& span = (*bar.spans)[i];
-        const FaultSpanBar own{
-            bar.target, bar.spans, {frame.x(span.from), frame.x(span.to), i}, bar.nodes};
-        const auto act = actOfBar(frame, own);
-        if (!act) {
-            continue;
-        }
-        const auto& named = frame.index.model().actAt(act).nodes;
-        const bool isNamed = named.empty() || std::ranges::count(named, bar.target->node) > 0;
-        const Rect part{own.spanBar.from, drawn.y,
-                        std::max(own.spanBar.to - own.spanBar.from, OverviewFrame::shortestBar),
-                        drawn.height};
-        target.event = span.event;
-        frame.actBars.push_back(
-            {act, isNamed ? bar.target->node : named.front(), frame.index.trace()[act].at,
-             span.isOpen() ? std::nullopt : std::optional(span.to),
-             textsOfFault(frame, own).front(), isShared ? part : drawn, target});
-    }
-    for (const auto& each : bar.joined) {
-        addActBars(frame, each, drawn, target, true);
-    }
-}
-
-/// In the order of their beginnings.
-std::vector<FaultSpanBar> faultsInView(const OverviewFrame& frame,
-                                       const std::map<FaultTarget, TimeSpans>& reported)
-{
-    std::vector<FaultSpanBar> all;
-    for (const auto* faults : {&frame.index.faults(), &reported}) {
-        for (const auto& [target, spans] : *faults) {
-            if (target.kind == Kind::Cut && frame.stripIndex != nullptr
-                && !frame.stripIndex->cutActs().empty()) {
+private:
+    /// A protocol's card labels the faults that the protocol defines. Such an episode begins with
+    /// the Act, or with the Reply to the Act's Request.
+    void readEpisodes()
+    {
+        const auto& trace = m_frame.index.trace();
+        for (const auto& episode : m_frame.options.faults) {
+            if (episode.span.event > m_frame.index.size()) {
                 continue;
             }
-            for (const auto& place : frame.barsOf(spans)) {
-                if (!isLossOfContact(frame, spans, place)) {
-                    all.push_back({&target, &spans, place, {target.node}, 0, place.to});
+            auto event = episode.span.event;
+            for (const auto kind : {trace::Kind::Reply, trace::Kind::Request}) {
+                if (event && m_frame.index.faults()->find(event) == nullptr
+                    && trace[event].kind == kind) {
+                    event = trace[event].cause;
                 }
+            }
+            if (const auto* fault = m_frame.index.faults()->find(event);
+                fault != nullptr && fault->kind() == Verb::Request) {
+                m_episodeLabels.try_emplace(fault, episode.text);
+            } else {
+                m_otherEpisodes[{episode.node, episode.text}].push_back(episode.span);
             }
         }
     }
-    const auto timesOf = [&frame](const FaultSpanBar& bar) {
-        const auto& span = (*bar.spans)[bar.spanBar.first];
-        return std::tuple(span.from, span.to, bar.target->kind, bar.spanBar.count,
-                          trace::isSilence(frame.index.trace(), span.event), actOfBar(frame, bar));
-    };
-    std::ranges::stable_sort(all, {}, timesOf);
-    std::vector<FaultSpanBar> bars;
-    for (auto& bar : all) {
-        const bool ofNode = bar.target->kind == Kind::Crash || bar.target->kind == Kind::Pause;
-        if (ofNode && bar.spanBar.count == 1 && !bars.empty()
-            && timesOf(bars.back()) == timesOf(bar)) {
-            bars.back().nodes.push_back(bar.target->node);
-        } else {
-            bars.push_back(std::move(bar));
-        }
-    }
-    return bars;
-}
 
-/// Each bar takes the first row that is free. If none is, it joins the last bar of the last row.
-std::vector<FaultSpanBar> faultsInRows(std::vector<FaultSpanBar> bars, std::size_t maxRows)
-{
-    std::vector<FaultSpanBar> placed;
-    std::vector<std::size_t> lastOfRow;
-    for (auto& bar : bars) {
-        const auto free = std::ranges::find_if(
-            lastOfRow, [&](std::size_t last) { return placed[last].end <= bar.spanBar.from; });
-        bar.row = static_cast<std::size_t>(free - lastOfRow.begin());
-        if (bar.row == maxRows) {
-            auto& crowd = placed[lastOfRow.back()];
-            crowd.others += bar.spanBar.count * bar.nodes.size();
-            crowd.end = std::max(crowd.end, bar.end);
-            crowd.joined.push_back(std::move(bar));
-            continue;
+    void addBarsOf(const FaultSeries& series, std::vector<RowBar>& bars) const
+    {
+        const auto add = [&](const SpanBar& range, std::vector<SpanBar> segments) {
+            const auto* fault = series.faults[range.first];
+            const auto& nodes = fault->first().nodes;
+            bars.push_back({.from = range.from,
+                            .to = range.to,
+                            .spans = &series.spans,
+                            .range = range,
+                            .series = &series,
+                            .together = {fault},
+                            .node = nodes.empty() ? NodeId{} : nodes.front(),
+                            .segments = std::move(segments)});
+        };
+        auto segments = m_frame.barsOf(series.spans);
+        if (series.faults.front()->occurrences.size() == 1) {
+            for (const auto& segment : segments) {
+                add(segment, {segment});
+            }
+            return;
         }
-        lastOfRow.resize(std::max(lastOfRow.size(), bar.row + 1));
-        lastOfRow[bar.row] = placed.size();
-        placed.push_back(std::move(bar));
+        for (auto whole : m_frame.barsOf({{series.spans.front().from, series.spans.back().to}})) {
+            whole.count = series.spans.size();
+            whole.to = std::max(whole.to, segments.empty() ? 0 : segments.back().to);
+            add(whole, std::exchange(segments, {}));
+        }
     }
-    return placed;
-}
+
+    void addMarks(const TimeSpans& spans, NodeId node, const std::string& label,
+                  std::vector<RowBar>& bars) const
+    {
+        for (const auto& range : m_frame.barsOf(spans)) {
+            const auto text = !label.empty()
+                ? label
+                : landmarkLabel(m_frame.about, m_frame.index.trace()[spans[range.first].event], 1,
+                                m_frame.vocabulary);
+            bars.push_back({.from = range.from,
+                            .to = range.to,
+                            .spans = &spans,
+                            .range = range,
+                            .markLabel = range.count > 1 && label.empty() ? shortForm(text) : text,
+                            .node = node,
+                            .segments = {range}});
+        }
+    }
+
+    /// Returns the visible bars in the order of their starts.
+    [[nodiscard]] std::vector<RowBar> simulatedBars() const
+    {
+        std::vector<RowBar> all;
+        for (const auto& series : m_frame.index.faultSeries().all()) {
+            addBarsOf(series, all);
+        }
+        addMarks(m_frame.index.violations(), {}, {}, all);
+        addMarks(m_frame.index.gaps(), {}, {}, all);
+        for (const auto& [key, spans] : m_otherEpisodes) {
+            addMarks(spans, key.first, key.second, all);
+        }
+        const auto keyOf = [](const RowBar& bar) {
+            const auto& span = (*bar.spans)[bar.range.first];
+            const auto* fault = bar.together.empty() ? nullptr : bar.together.front();
+            return std::tuple(span.from, span.to, fault != nullptr ? fault->kind() : Verb::Other,
+                              bar.range.count, fault != nullptr && fault->isInjected);
+        };
+        std::ranges::stable_sort(all, {}, keyOf);
+        std::vector<RowBar> bars;
+        for (auto& bar : all) {
+            const auto* fault = bar.together.empty() ? nullptr : bar.together.front();
+            if (fault != nullptr && canShareLabel(fault->kind())
+                && !(m_isEditable && fault->isInjected) && bar.range.count == 1 && !bars.empty()
+                && keyOf(bars.back()) == keyOf(bar)) {
+                bars.back().together.push_back(fault);
+            } else {
+                bars.push_back(std::move(bar));
+            }
+        }
+        return bars;
+    }
+
+    /// Unlike OverviewFrame::x(), this does not stop at the run's end.
+    [[nodiscard]] double plannedX(Instant at) const
+    {
+        const auto& scale = m_frame.scale;
+        return std::clamp(scale.x(std::clamp(at, scale.first, scale.last())), scale.gutter,
+                          std::max(scale.gutter, scale.width));
+    }
+
+    /// Returns the visible segments after the run's end, from the occurrence `first` on. The cost
+    /// depends on the plot's width.
+    [[nodiscard]] std::vector<SpanBar> plannedSegmentsOf(const FaultTimetable& timetable,
+                                                         std::int64_t first) const
+    {
+        const auto& scale = m_frame.scale;
+        const auto since = std::max(scale.first, m_frame.end);
+        const auto last = since <= scale.last() ? timetable.begunAt(scale.last()) : 0;
+        std::vector<SpanBar> segments;
+        for (auto index = std::max(first, timetable.begunAt(since) - 1); index < last;) {
+            const auto span = timetable.occurrence(index);
+            const double from = plannedX(std::max(span.from, since));
+            const double to = std::max(plannedX(span.to), from + OverviewFrame::shortestBar);
+            if (span.to > since || span.from >= since) {
+                if (segments.empty() || from > segments.back().to + 1) {
+                    segments.push_back({from, to});
+                }
+                segments.back().to = to;
+            }
+            index = std::max(index + 1, timetable.begunAt(scale.at(from + 1)) - 1);
+        }
+        return segments;
+    }
+
+    /// Finds the simulated fault of each scheduled fault that has begun, by its latest occurrence.
+    [[nodiscard]] std::map<const ScheduledFault*, const Fault*>
+    begunFaultsOf(std::span<const ScheduledFault> schedule) const
+    {
+        std::multimap<std::pair<Instant, Verb>, const ScheduledFault*> wanted;
+        for (const auto& planned : schedule) {
+            const FaultTimetable timetable(planned);
+            const auto begun = timetable.begunAt(m_frame.end);
+            if (begun > 0
+                && (begun < timetable.count()
+                    || timetable.occurrence(begun - 1).to >= m_frame.end)) {
+                wanted.emplace(std::pair(timetable.occurrence(begun - 1).from, verbOf(planned.act)),
+                               &planned);
+            }
+        }
+        std::map<const ScheduledFault*, const Fault*> found;
+        const auto all = m_frame.index.faults()->all();
+        for (auto fault = all.begin(); fault != all.end() && !wanted.empty(); ++fault) {
+            const auto& latest = fault->occurrences.back();
+            const auto [low, high] = wanted.equal_range({latest.from, fault->kind()});
+            auto match = std::find_if(
+                low, high, [&](const auto& each) { return each.second->act == latest.act; });
+            match = match != high ? match : low; // the line may name a role
+            if (match != high) {
+                found.emplace(match->second, &*fault);
+                wanted.erase(match);
+            }
+        }
+        return found;
+    }
+
+    void addPlannedBars(std::vector<RowBar>& bars, std::span<const ScheduledFault> schedule) const
+    {
+        if (schedule.empty()) {
+            return;
+        }
+        std::map<const Fault*, std::size_t> barOfFault;
+        for (std::size_t i = 0; i < bars.size(); ++i) {
+            if (bars[i].series != nullptr && bars[i].faultCount() == 1) {
+                barOfFault.emplace(bars[i].together.front(), i);
+            }
+        }
+        const auto begun = begunFaultsOf(schedule);
+        for (const auto& planned : schedule) {
+            const FaultTimetable timetable(planned);
+            const auto* fault = begun.contains(&planned) ? begun.at(&planned) : nullptr;
+            // Without a simulated fault, a line at the very end of the run has yet to run.
+            const auto first = fault == nullptr
+                ? timetable.begunAt(m_frame.end - Duration(1))
+                : timetable.begunAt(m_frame.end) - (fault->to() ? 0 : 1);
+            auto segments = plannedSegmentsOf(timetable, first);
+            if (segments.empty()) {
+                continue;
+            }
+            const auto own = barOfFault.find(fault);
+            auto& bar = own != barOfFault.end()
+                ? bars[own->second]
+                : bars.emplace_back(RowBar{.from = segments.front().from});
+            bar.to = std::max(bar.to, segments.back().to);
+            bar.planned = &planned;
+            bar.plannedSegments = std::move(segments);
+        }
+        std::ranges::stable_sort(bars, {}, &RowBar::from);
+    }
+
+    /// Each bar takes the first row that is free. If none is, it joins the last bar of the last
+    /// row.
+    static std::vector<RowBar> inRows(std::vector<RowBar> bars, std::size_t maxRows)
+    {
+        std::vector<RowBar> placed;
+        std::vector<std::size_t> lastOfRow;
+        for (auto& bar : bars) {
+            const auto free = std::ranges::find_if(
+                lastOfRow, [&](std::size_t last) { return placed[last].to <= bar.from; });
+            bar.row = static_cast<std::size_t>(free - lastOfRow.begin());
+            if (bar.row == maxRows) {
+                auto& last = placed[lastOfRow.back()];
+                last.to = std::max(last.to, bar.to);
+                last.crowd.push_back(std::move(bar));
+                continue;
+            }
+            lastOfRow.resize(std::max(lastOfRow.size(), bar.row + 1));
+            lastOfRow[bar.row] = placed.size();
+            placed.push_back(std::move(bar));
+        }
+        return placed;
+    }
+
+    [[nodiscard]] FaultLabels labelsOf(std::span<const Fault* const> together) const
+    {
+        const auto episode = m_episodeLabels.find(together.front());
+        return episode != m_episodeLabels.end() ? FaultLabels{episode->second}
+                                                : labelsOfFaults(m_frame, together);
+    }
+
+    /// Returns the labels of the bar without its crowd.
+    [[nodiscard]] FaultLabels ownLabelsOf(const RowBar& bar) const
+    {
+        const auto& words = m_frame.vocabulary;
+        auto labels = bar.series != nullptr ? labelsOf(bar.together)
+            : bar.planned != nullptr        ? FaultLabels{toText(bar.planned->act)}
+                                            : FaultLabels{bar.markLabel, shortForm(bar.markLabel)};
+        if (bar.repeats()) {
+            const std::size_t planned = bar.planned != nullptr && bar.planned->repetition
+                ? bar.planned->repetition->times
+                : 0;
+            const auto times = withThousandsSeparators(std::max(planned, bar.range.count));
+            for (auto& label : labels) {
+                label = fillPlaceholders(words.translate("{}, {} times"), {label, times});
+            }
+        } else if (bar.range.count > 1) {
+            // Faults that are drawn as one need not have the same settings.
+            const auto verb = bar.series != nullptr ? bar.together.front()->kind() : Verb::Other;
+            if (cutsLinks(verb)) {
+                labels = {words.translate("links cut")};
+            } else if (verb != Verb::Other && !canShareLabel(verb)) {
+                labels = {labels.back()};
+            }
+            for (auto& label : labels) {
+                label +=
+                    " " + fillPlaceholders(words.times, {withThousandsSeparators(bar.range.count)});
+            }
+        }
+        return labels;
+    }
+
+    [[nodiscard]] std::string timeTextOf(const RowBar& bar) const
+    {
+        if (bar.spans != nullptr) {
+            return m_frame.timeRangeText(*bar.spans, bar.range);
+        }
+        const auto first = FaultTimetable(*bar.planned).occurrence(0);
+        return fillPlaceholders(m_frame.vocabulary.translate("planned: {}"),
+                                {m_frame.timeRangeText({first}, {})});
+    }
+
+    static Rect rectOf(double from, double to, double y)
+    {
+        const double width = to - from;
+        return {from, y, width > 6 ? width - 1 : width, faultHeight};
+    }
+
+    void drawSegment(const Rect& rect, bool isPlanned, double narrowOpacity,
+                     const HitTarget& target)
+    {
+        const bool isWide = rect.width > 12;
+        const Stroke outline{ColorRole::Bad, 1.1, Dash::Dashed, 0.7};
+        m_frame.drawing.add(
+            isPlanned
+                ? RectItem{rect, isWide ? 4.0 : 0.0, {ColorRole::Bad, 0.04}, true, outline, true}
+                : isWide ? RectItem{rect, 4, {ColorRole::Bad, 0.15}}
+                         : RectItem{rect, 0, {ColorRole::Bad, narrowOpacity}},
+            target);
+    }
+
+    void drawBar(const RowBar& bar)
+    {
+        const auto rect =
+            rectOf(bar.from, bar.to, m_top + faultPitch * static_cast<double>(bar.row));
+        auto count = bar.faultCount();
+        for (const auto& other : bar.crowd) {
+            count += other.faultCount();
+        }
+        auto labels = bar.crowd.empty()
+            ? ownLabelsOf(bar)
+            : FaultLabels{fillPlaceholders(m_frame.vocabulary.translate("{} faults"),
+                                           {withThousandsSeparators(count)})};
+        const auto event = bar.spans != nullptr
+            ? m_frame.index.effectOf((*bar.spans)[bar.range.first].event)
+            : EventId{};
+        const auto target =
+            m_frame.hitTargetOf(HitTarget::Kind::Fault, event, bar.node,
+                                labels.front() + (bar.crowd.empty() ? "\n" + timeTextOf(bar) : ""));
+        const double opacity = bar.spans == &m_frame.index.violations() ? 0.9 : 0.45;
+        if (!bar.crowd.empty()) {
+            drawSegment(rect, bar.spans == nullptr, opacity, target);
+        } else {
+            if (bar.repeats()) {
+                m_frame.drawing.add(RectItem{rect, 4, {ColorRole::Bad, 0.05}}, target);
+            }
+            // The label of a repeated fault lies on its segments, so they are lighter.
+            for (const auto& segment : bar.segments) {
+                drawSegment(rectOf(segment.from, segment.to, rect.y), false,
+                            bar.repeats() ? 0.2 : opacity, target);
+            }
+            for (const auto& segment : bar.plannedSegments) {
+                drawSegment(rectOf(segment.from, segment.to, rect.y), true, opacity, target);
+            }
+        }
+        if (m_isEditable) {
+            listFaultsOf(bar, rect.y, target);
+            for (const auto& other : bar.crowd) {
+                listFaultsOf(other, rect.y, target);
+            }
+        }
+        m_frame.labels.reserve(rect);
+        // All of a fault's name beside its bar says more than a part of it within.
+        if (!m_frame.labelInside(rect, {labels.front()}, ColorRole::Bad, target)) {
+            m_unlabelled.emplace_back(rect, std::move(labels), target);
+        }
+    }
+
+    void labelRemainingBars()
+    {
+        constexpr std::size_t maxLabelled = 60;
+        std::ranges::stable_sort(m_unlabelled, std::ranges::greater{},
+                                 [](const auto& each) { return std::get<Rect>(each).width; });
+        m_unlabelled.resize(std::min(m_unlabelled.size(), maxLabelled));
+        for (const auto& [rect, labels, target] : m_unlabelled) {
+            if (!m_frame.labelBeside(rect, {labels.front()}, ColorRole::Bad, target)
+                && !m_frame.labelInside(rect, labels, ColorRole::Bad, target)) {
+                m_frame.labelBeside(rect, labels, ColorRole::Bad, target);
+            }
+        }
+    }
+
+    [[nodiscard]] FaultBar listedFault(const Fault& fault, std::string label,
+                                       HitTarget target) const
+    {
+        const auto& first = fault.first();
+        target.event = m_frame.index.effectOf(fault.id());
+        return {.fault = fault.id(),
+                .isInjected = fault.isInjected,
+                .node = first.nodes.empty() ? NodeId{} : first.nodes.front(),
+                .from = first.from,
+                .to = first.to,
+                .label = std::move(label),
+                .hitTarget = target};
+    }
+
+    void listFaultsOf(const RowBar& bar, double y, const HitTarget& target)
+    {
+        if (bar.series != nullptr && bar.faultCount() > 1) {
+            const auto shared = bar.together.size() > 1
+                ? std::span(bar.together)
+                : std::span(bar.series->faults).subspan(bar.range.first, bar.range.count);
+            for (const auto* fault : shared) {
+                auto& listed = m_listed.emplace_back(
+                    listedFault(*fault, labelsOf({&fault, 1}).front(), target));
+                const double from = m_frame.x(fault->from());
+                listed.rect = rectOf(from,
+                                     std::max(m_frame.x(fault->to().value_or(Instant::max())),
+                                              from + OverviewFrame::shortestBar),
+                                     y);
+                listed.segments = {listed.rect};
+            }
+            return;
+        }
+        if (bar.series == nullptr && bar.planned == nullptr) {
+            return;
+        }
+        auto label = ownLabelsOf(bar).front();
+        auto& listed = m_listed.emplace_back(
+            bar.series != nullptr ? listedFault(*bar.together.front(), std::move(label), target)
+                                  : FaultBar{.from = bar.planned->from,
+                                             .to = bar.planned->to,
+                                             .label = std::move(label),
+                                             .hitTarget = target});
+        listed.line = bar.planned != nullptr ? bar.planned->line : 0;
+        listed.rect =
+            rectOf(bar.from,
+                   bar.plannedSegments.empty() ? bar.range.to : bar.plannedSegments.back().to, y);
+        for (const auto* segments : {&bar.segments, &bar.plannedSegments}) {
+            for (const auto& segment : *segments) {
+                listed.segments.push_back(rectOf(segment.from, segment.to, y));
+            }
+        }
+    }
+
+    OverviewFrame& m_frame;
+    double m_top;
+    bool m_isEditable;
+    std::map<const Fault*, std::string> m_episodeLabels;
+    /// The episodes that are not in the list of faults, by node and label.
+    std::map<std::pair<NodeId, std::string>, TimeSpans> m_otherEpisodes;
+    std::vector<std::tuple<Rect, FaultLabels, HitTarget>> m_unlabelled;
+    std::vector<FaultBar> m_listed;
+};
 
 } // namespace
 
 double drawFaultRows(OverviewFrame& frame, double top, std::size_t maxRows)
 {
-    frame.drawRowTitle(top + faultHeight / 2, frame.vocabulary.translate("faults"),
-                       ColorRole::Muted, Typeface::Ui);
-    std::vector<std::tuple<Rect, FaultTexts, HitTarget>> unlabelled;
-    std::size_t rows = 1;
-    std::map<FaultTarget, TimeSpans> reported;
-    for (const auto& fault : frame.options.faults) {
-        if (fault.span.event <= frame.index.size()) {
-            reported[{Kind::Reply, fault.node, {}, fault.text}].push_back(fault.span);
-        }
-    }
-    if (frame.stripIndex != nullptr) {
-        addCutsOfActs(frame, reported);
-    }
-    for (const auto& bar : faultsInRows(faultsInView(frame, reported), maxRows)) {
-        rows = std::max(rows, bar.row + 1);
-        const double width = bar.end - bar.spanBar.from;
-        const Rect rect{bar.spanBar.from, top + faultPitch * static_cast<double>(bar.row),
-                        width > 6 ? width - 1 : width, faultHeight};
-        auto texts = textsOfBar(frame, bar);
-        const auto time = bar.others > 0 ? "" : "\n" + frame.timeRangeText(*bar.spans, bar.spanBar);
-        const auto subject =
-            frame.hitTargetOf(HitTarget::Kind::Fault, (*bar.spans)[bar.spanBar.first].event,
-                              bar.target->node, texts.front() + time);
-        if (frame.stripIndex != nullptr) {
-            addActBars(frame, bar, rect, subject, bar.others > 0 || bar.spanBar.count > 1);
-        }
-        const double opacity = bar.target->kind == Kind::Violation ? 0.9 : 0.45;
-        frame.drawing.add(width > 12 ? RectItem{rect, 4, {ColorRole::Bad, 0.15}}
-                                     : RectItem{rect, 0, {ColorRole::Bad, opacity}},
-                          subject);
-        frame.labels.reserve(rect);
-        // All of a fault's name beside its bar says more than a part of it within.
-        if (!frame.labelInside(rect, {texts.front()}, ColorRole::Bad, subject)) {
-            unlabelled.emplace_back(rect, std::move(texts), subject);
-        }
-    }
-    constexpr std::size_t maxLabelled = 60;
-    std::ranges::stable_sort(unlabelled, std::ranges::greater{},
-                             [](const auto& each) { return std::get<Rect>(each).width; });
-    unlabelled.resize(std::min(unlabelled.size(), maxLabelled));
-    for (const auto& [rect, texts, subject] : unlabelled) {
-        if (!frame.labelBeside(rect, {texts.front()}, ColorRole::Bad, subject)
-            && !frame.labelInside(rect, texts, ColorRole::Bad, subject)) {
-            frame.labelBeside(rect, texts, ColorRole::Bad, subject);
-        }
-    }
-    return top + faultPitch * static_cast<double>(rows);
+    return FaultRowPainter(frame, top, false).draw(maxRows, {}).bottom;
+}
+
+FaultRows drawEditableFaultRows(OverviewFrame& frame, double top, std::size_t maxRows,
+                                std::span<const ScheduledFault> schedule)
+{
+    return FaultRowPainter(frame, top, true).draw(maxRows, schedule);
 }
 
 } // namespace lightcone::render

@@ -38,7 +38,7 @@ struct FaultBar
     /// apart share a segment.
     std::vector<Rect> segments{};
     /// The target of the bar's items in the drawing. Faults that are drawn as one bar, for lack of
-    /// space, have the same target.
+    /// space, have the same HitTarget::count.
     HitTarget hitTarget{};
 };
 

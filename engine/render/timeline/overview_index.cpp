@@ -2,9 +2,9 @@
 
 #include "engine/render/drawing/meaning.h"
 #include "engine/render/drawing/names.h"
-#include "engine/render/drawing/sentence.h"
 #include "engine/render/timeline/overview_meters.h"
 #include "engine/render/timeline/timeline_frame.h"
+#include "engine/trace/node_conditions.h"
 #include "engine/trace/silence.h"
 #include "engine/trace/symptom_log.h"
 
@@ -28,20 +28,13 @@ void endSpan(TimeSpans& spans, Instant at)
     }
 }
 
-/// Ends the span that lasts, and begins another one if the fault is there.
+/// Ends the span that lasts, and begins another one if the state is there.
 void renewSpan(TimeSpans& spans, EventId id, Instant at, bool isThere)
 {
     endSpan(spans, at);
     if (isThere) {
         spans.push_back({.from = at, .event = id});
     }
-}
-
-bool payloadHolds(const trace::RunInfo& about, const trace::Event& event,
-                  std::string_view condition)
-{
-    const auto value = event.payload ? event.payload->describe() : describe::Value{};
-    return ValueFormatter(about, &value).holds(condition);
 }
 
 /// The newest span that began at or before `to`, if it reaches `from`.
@@ -95,14 +88,18 @@ void OverviewIndex::grow(EventId last)
     flushPendingCuts();
     m_size = last;
     takeLanes(last);
+    if (auto known = m_model.faults(); known != m_series.list()) {
+        m_series = FaultSeriesIndex(trace(), std::move(known));
+    }
 }
 
 void OverviewIndex::indexEvent(EventId id, const trace::Event& event)
 {
-    const auto renew = [&](bool isThere, std::string rule = {}) {
-        renewSpan(m_faults[{event.kind, event.node, {}, std::move(rule)}], id, event.at, isThere);
-    };
-    const auto mark = [&] { m_faults[{event.kind}].push_back({event.at, event.at, id}); };
+    // A partition first heals the links of the previous one.
+    if (trace::isFaultOrRepair(event.kind) && event.kind != Kind::Heal && event.cause
+        && trace()[event.cause].kind == Kind::Act) {
+        m_effects.try_emplace(event.cause, id);
+    }
     // A trace without states has no lane changes.
     const auto lives = [&](Life life) {
         if (m_trace->lanes().size() == 0) {
@@ -141,22 +138,12 @@ void OverviewIndex::indexEvent(EventId id, const trace::Event& event)
             }
         }
         return;
-    case Kind::Link:
-        return indexLinkChange(id, event);
-    case Kind::Rule:
-        return renew(event.detail != 0,
-                     event.payload ? describe::toText(event.payload->describe()) : "");
-    case Kind::Clock:
-        return renew(!payloadHolds(m_trace->about(), event, "!offset and rate=1|1.0"));
-    case Kind::Disk:
-        return renew(!payloadHolds(m_trace->about(), event, "kind=healthy"));
-    case Kind::Cpu:
-        return renew(!restoresCondition(event));
     case Kind::Violation:
-        return mark();
+        m_violations.push_back({event.at, event.at, id});
+        return;
     case Kind::Gap:
         if (trace::capabilitiesOf(m_trace->about()).seesCrashes) {
-            mark();
+            m_gaps.push_back({event.at, event.at, id});
         }
         return;
     default:
@@ -200,7 +187,7 @@ void OverviewIndex::flushPendingCuts()
         return;
     }
     const auto at = trace()[id].at;
-    auto& spans = m_faults[{Kind::Cut}];
+    auto& spans = m_cutStates;
     // The trace may have been published in the middle of a partition's cuts.
     if (!spans.empty() && spans.back().from == at) {
         id = spans.back().event;
@@ -240,38 +227,20 @@ std::vector<std::vector<NodeId>> OverviewIndex::partitionSides() const
     return sides;
 }
 
-/// The event has the link's new settings, but the plan's are not in the trace. So the line of the
-/// scenario tells whether they are restored.
-void OverviewIndex::indexLinkChange(EventId id, const trace::Event& event)
-{
-    const auto verb = m_model.actAt(event.cause).verb;
-    const bool isReset =
-        verb == faults::actions::Verb::ResetLink || verb == faults::actions::Verb::ResetNetwork;
-    const bool bothWays = event.detail != static_cast<std::uint8_t>(trace::Direction::OneWay);
-    for (auto& [target, spans] : m_faults) {
-        const bool isWayBack = bothWays && target.node == event.peer && target.peer == event.node;
-        if (target.kind == Kind::Link && (isWayBack || (isReset && !event.node))) {
-            endSpan(spans, event.at);
-        }
-    }
-    renewSpan(m_faults[{Kind::Link, event.node, event.peer}], id, event.at, !isReset);
-}
-
 void OverviewIndex::indexLifecycleEvent(EventId id, NodeId node, Life life)
 {
-    for (const auto& [kind, isThere] : {std::pair(Kind::Crash, life == Life::Crashed),
-                                        std::pair(Kind::Pause, life == Life::Paused)}) {
-        const auto& spans = faultsOf(kind, node);
+    for (const auto absence : {Life::Crashed, Life::Paused}) {
+        const bool isThere = life == absence;
+        auto& spans = m_absences[{node, absence}];
         if (isThere != (!spans.empty() && spans.back().isOpen())) {
-            renewSpan(m_faults[{kind, node}], id, trace()[id].at, isThere);
+            renewSpan(spans, id, trace()[id].at, isThere);
         } else if (isThere && trace()[id].kind == Kind::Crash
                    && trace()[spans.back().event].kind == Kind::Note) {
             // The crash explains a silence that has just begun.
-            auto& own = m_faults[{kind, node}];
-            if (trace()[id].at - own.back().from < trace::silentAfter) {
-                own.back().event = id;
+            if (trace()[id].at - spans.back().from < trace::silentAfter) {
+                spans.back().event = id;
             } else {
-                renewSpan(own, id, trace()[id].at, true);
+                renewSpan(spans, id, trace()[id].at, true);
             }
         }
     }
@@ -322,10 +291,25 @@ const TimeSpans& OverviewIndex::rolesOf(NodeId node) const
     return found != m_roles.end() ? found->second : noSpans;
 }
 
-const TimeSpans& OverviewIndex::faultsOf(Kind kind, NodeId node) const
+const TimeSpans& OverviewIndex::absencesOf(NodeId node, Life absence) const
 {
-    const auto found = m_faults.find({kind, node});
-    return found != m_faults.end() ? found->second : noSpans;
+    const auto found = m_absences.find({node, absence});
+    return found != m_absences.end() ? found->second : noSpans;
+}
+
+std::vector<const TimeSpans*> OverviewIndex::impairmentsOf(NodeId node) const
+{
+    std::vector all{&absencesOf(node, Life::Crashed), &absencesOf(node, Life::Paused)};
+    for (const auto series : m_series.conditionsOf(node)) {
+        all.push_back(&m_series.all()[series].spans);
+    }
+    return all;
+}
+
+EventId OverviewIndex::effectOf(EventId act) const
+{
+    const auto found = m_effects.find(act);
+    return found != m_effects.end() ? found->second : act;
 }
 
 std::vector<std::vector<NodeId>> groupSimilarMembers(const OverviewIndex& index, Instant since,
@@ -336,7 +320,7 @@ std::vector<std::vector<NodeId>> groupSimilarMembers(const OverviewIndex& index,
     if (members.size() <= maximum) {
         return {};
     }
-    const auto& partitions = index.faultsOf(Kind::Cut);
+    const auto& partitions = index.cutStates();
     const auto* cut = newestSpanIn(partitions, now, now);
     const auto* cuts =
         cut != nullptr ? &index.cutsOf(static_cast<std::size_t>(cut - partitions.data())) : nullptr;
@@ -346,13 +330,11 @@ std::vector<std::vector<NodeId>> groupSimilarMembers(const OverviewIndex& index,
         std::map<std::tuple<std::uint32_t, std::string, std::size_t>, std::vector<NodeId>> equal;
         for (const auto& member : index.trace().about().members) {
             const auto* role = newestSpanIn(index.rolesOf(member.id), since, now);
-            const auto hasFault = [&](Kind kind) {
-                return newestSpanIn(index.faultsOf(kind, member.id), since, now) != nullptr;
+            const auto isRecent = [&](const TimeSpans* spans) {
+                return newestSpanIn(*spans, since, now) != nullptr;
             };
             const bool differs = std::ranges::count(apart, member.id) > 0
-                || std::ranges::any_of(std::array{Kind::Crash, Kind::Pause, Kind::Disk, Kind::Clock,
-                                                  Kind::Cpu},
-                                       hasFault)
+                || std::ranges::any_of(index.impairmentsOf(member.id), isRecent)
                 || (role != nullptr
                     && (!foldsBusy || (role->isOpen() && role->tone != describe::Tone::Busy)));
             if (!differs && std::ranges::count(members, member.id) > 0) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/analysis/requests/request_model.h"
+#include "engine/render/timeline/fault_series.h"
 
 #include <map>
 #include <optional>
@@ -9,34 +10,6 @@
 #include <vector>
 
 namespace lightcone::render {
-
-/// The interval for which a fault or a role lasted.
-struct TimeSpan
-{
-    Instant from{};
-    Instant to = Instant::max(); ///< Instant::max() while the span is open
-    EventId event{}; ///< the event that began the span
-    std::uint16_t role = 0;
-    describe::Tone tone = describe::Tone::Neutral;
-    std::uint64_t firstEpoch = 0;
-    std::uint64_t lastEpoch = 0;
-
-    [[nodiscard]] bool isOpen() const { return to == Instant::max(); }
-};
-
-/// Spans in time order, without overlaps.
-using TimeSpans = std::vector<TimeSpan>;
-
-/// Identifies a series of faults by their kind and by the node, link or rule that they affect.
-struct FaultTarget
-{
-    trace::Kind kind = trace::Kind::Crash; ///< the kind of event that begins each fault
-    NodeId node{};
-    NodeId peer{};
-    std::string rule{};
-
-    friend auto operator<=>(const FaultTarget&, const FaultTarget&) = default;
-};
 
 /// All links that are cut at one time.
 struct CutLinks
@@ -81,13 +54,34 @@ public:
     /// span.
     [[nodiscard]] const TimeSpans& rolesOf(NodeId) const;
 
-    /// Returns the spans of all faults. All cuts form one series, with a span for each state of the
-    /// network. Violations and missing events are spans of zero length.
-    [[nodiscard]] const std::map<FaultTarget, TimeSpans>& faults() const { return m_faults; }
-    [[nodiscard]] const TimeSpans& faultsOf(trace::Kind, NodeId = {}) const;
+    /// Returns when the node was down (Life::Crashed) or paused, as its lane shows it. A node also
+    /// counts as down while the observer has no contact with it.
+    [[nodiscard]] const TimeSpans& absencesOf(NodeId, trace::Life) const;
 
-    /// Returns the cut links of the span with this index in faultsOf(Kind::Cut).
+    /// Returns a span for each state of the network in which links are cut.
+    [[nodiscard]] const TimeSpans& cutStates() const { return m_cutStates; }
+    [[nodiscard]] const TimeSpans& faultsOf(trace::Kind) const { return m_cutStates; }
+
+    /// Returns the cut links of the span with this index in cutStates().
     [[nodiscard]] const CutLinks& cutsOf(std::size_t span) const { return m_cuts[span]; }
+
+    /// Returns the faults as they are known at size().
+    [[nodiscard]] const std::shared_ptr<const analysis::requests::FaultList>& faults() const
+    {
+        return m_series.list();
+    }
+    [[nodiscard]] const FaultSeriesIndex& faultSeries() const { return m_series; }
+
+    /// Returns the node's absences, and the series of the faults that set one of its conditions.
+    [[nodiscard]] std::vector<const TimeSpans*> impairmentsOf(NodeId) const;
+
+    /// Returns the first fault event that an Act has caused, such as its Crash. Returns the given
+    /// event if there is none.
+    [[nodiscard]] EventId effectOf(EventId) const;
+
+    /// These return spans of zero length.
+    [[nodiscard]] const TimeSpans& violations() const { return m_violations; }
+    [[nodiscard]] const TimeSpans& gaps() const { return m_gaps; }
 
     [[nodiscard]] bool hasRequests() const { return !m_model.begun().empty(); }
 
@@ -109,7 +103,6 @@ private:
     void indexEvent(EventId, const trace::Event&);
     void indexRequest(const analysis::requests::Request&);
     void indexCut(EventId, const trace::Event&);
-    void indexLinkChange(EventId, const trace::Event&);
     void indexLaneChange(const trace::LaneChange&);
     void indexLifecycleEvent(EventId, NodeId, trace::Life);
     void flushPendingCuts();
@@ -121,7 +114,12 @@ private:
     std::uint64_t m_laneChanges = 0; ///< how many have been read
     std::set<NodeId> m_started;
     std::map<NodeId, TimeSpans> m_roles;
-    std::map<FaultTarget, TimeSpans> m_faults;
+    std::map<std::pair<NodeId, trace::Life>, TimeSpans> m_absences;
+    FaultSeriesIndex m_series;
+    std::map<EventId, EventId> m_effects; ///< by Act
+    TimeSpans m_violations;
+    TimeSpans m_gaps;
+    TimeSpans m_cutStates;
     std::vector<CutLinks> m_cuts;
     std::set<std::pair<NodeId, NodeId>> m_cutLinks;
     EventId m_unsettledCut{}; ///< the first of the cuts and heals of one instant

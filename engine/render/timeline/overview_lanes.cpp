@@ -12,7 +12,7 @@
 
 namespace lightcone::render {
 
-using trace::Kind;
+using trace::Life;
 
 namespace {
 
@@ -120,7 +120,7 @@ class LaneChooser
 public:
     explicit LaneChooser(const OverviewFrame& frame)
         : m_frame(frame)
-        , m_partitions(frame.barsOf(frame.index.faultsOf(Kind::Cut)))
+        , m_partitions(frame.barsOf(frame.index.cutStates()))
     {
     }
 
@@ -158,9 +158,8 @@ private:
             const bool isStrong = span.tone == describe::Tone::Strong;
             rank = std::max<int>(rank, !isStrong ? Busy : span.isOpen() ? Leads : Led);
         }
-        for (const auto kind : {Kind::Crash, Kind::Pause, Kind::Disk, Kind::Clock, Kind::Cpu}) {
-            rank = std::max<int>(
-                rank, m_frame.barsOf(index.faultsOf(kind, node)).empty() ? Plain : Failed);
+        for (const auto* spans : index.impairmentsOf(node)) {
+            rank = std::max<int>(rank, m_frame.barsOf(*spans).empty() ? Plain : Failed);
         }
         return std::max<int>(rank, hasNotableMeter(node) ? Failed : Plain);
     }
@@ -190,8 +189,9 @@ private:
         for (const auto& bar : m_partitions) {
             look.push_back(static_cast<double>(index.cutsOf(bar.first).sideOf(node)));
         }
-        for (const auto kind : {Kind::Crash, Kind::Pause, Kind::Disk, Kind::Clock, Kind::Cpu}) {
-            for (const auto& bar : m_frame.barsOf(index.faultsOf(kind, node))) {
+        for (const auto* spans : index.impairmentsOf(node)) {
+            for (const auto& bar : m_frame.barsOf(*spans)) {
+                const auto kind = index.trace()[index.effectOf((*spans)[bar.first].event)].kind;
                 look.insert(look.end(),
                             {static_cast<double>(kind), std::round(bar.from), std::round(bar.to)});
             }
@@ -285,8 +285,8 @@ public:
                 drawRole(bar);
             }
         }
-        drawAbsences(Kind::Pause, {ColorRole::Muted, 1.2, Dash::Dotted});
-        drawAbsences(Kind::Crash, {ColorRole::Bad, 1.1, Dash::Dashed});
+        drawAbsences(Life::Paused, {ColorRole::Muted, 1.2, Dash::Dotted});
+        drawAbsences(Life::Crashed, {ColorRole::Bad, 1.1, Dash::Dashed});
         for (const auto& state : m_frame.options.states) {
             if (state.node == m_node && m_lane.nodes.size() == 1
                 && state.span.event <= m_frame.index.size()) {
@@ -560,14 +560,14 @@ private:
         }
     }
 
-    void drawAbsences(Kind kind, const Stroke& ofFault)
+    void drawAbsences(Life absence, const Stroke& ofFault)
     {
-        const auto& spans = m_frame.index.faultsOf(kind, m_node);
+        const auto& spans = m_frame.index.absencesOf(m_node, absence);
         for (const auto& bar : m_frame.barsOf(spans)) {
             const auto& begin = m_frame.index.trace()[spans[bar.first].event];
             auto stroke = ofFault;
             stroke.color = trace::contactOf(m_frame.about, begin) ? ColorRole::Muted : stroke.color;
-            const auto word = kind == Kind::Crash
+            const auto word = absence == Life::Crashed
                 ? downNodeLabels(m_frame.about, begin, m_frame.vocabulary).state
                 : m_frame.vocabulary.isPaused;
             const auto text = bar.count > 1 ? word + " "
@@ -627,7 +627,7 @@ private:
 void drawSides(OverviewFrame& frame, const std::vector<OverviewLane>& lanes, double top,
                double pitch)
 {
-    for (const auto& bar : frame.barsOf(frame.index.faultsOf(Kind::Cut))) {
+    for (const auto& bar : frame.barsOf(frame.index.cutStates())) {
         const auto& cuts = frame.index.cutsOf(bar.first);
         if (cuts.sides.empty() || bar.count > 1) {
             continue;

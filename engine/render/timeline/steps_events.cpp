@@ -1,4 +1,5 @@
 #include "engine/render/timeline/steps_layout.h"
+#include "engine/trace/node_conditions.h"
 
 #include <algorithm>
 
@@ -178,10 +179,7 @@ AxisEvents chooseAxisEvents(const TimelineFrame& frame, const StepAxisView& view
 
 bool isOfOneNode(const trace::Event& event)
 {
-    return event.node
-        && (event.kind == Kind::Crash || event.kind == Kind::Restart || event.kind == Kind::Pause
-            || event.kind == Kind::Resume || event.kind == Kind::Clock || event.kind == Kind::Disk
-            || event.kind == Kind::Cpu || event.kind == Kind::Gap);
+    return event.node && (trace::isNodeFaultOrRepair(event.kind) || event.kind == Kind::Gap);
 }
 
 std::size_t countSimultaneous(const TimelineFrame& frame, EventId id)

@@ -4,6 +4,7 @@
 #include "engine/render/drawing/names.h"
 #include "engine/trace/capabilities.h"
 #include "engine/trace/logged.h"
+#include "engine/trace/node_conditions.h"
 #include "engine/trace/silence.h"
 
 #include <algorithm>
@@ -26,17 +27,6 @@ bool begins(Kind kind)
 bool isLandmark(Kind kind)
 {
     switch (kind) {
-    case Kind::Crash:
-    case Kind::Restart:
-    case Kind::Pause:
-    case Kind::Resume:
-    case Kind::Cut:
-    case Kind::Heal:
-    case Kind::Rule:
-    case Kind::Link:
-    case Kind::Clock:
-    case Kind::Disk:
-    case Kind::Cpu:
     case Kind::Act:
     case Kind::Say:
     case Kind::Ask:
@@ -45,7 +35,7 @@ bool isLandmark(Kind kind)
     case Kind::Gap:
         return true;
     default:
-        return false;
+        return trace::isFaultOrRepair(kind);
     }
 }
 

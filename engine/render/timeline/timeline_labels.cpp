@@ -5,6 +5,7 @@
 #include "engine/render/drawing/meaning.h"
 #include "engine/render/drawing/sentence.h"
 #include "engine/render/timeline/timeline_frame.h"
+#include "engine/trace/node_conditions.h"
 
 #include <algorithm>
 
@@ -44,15 +45,14 @@ LandmarkStyle landmarkStyleOf(const trace::Event& event)
         return {IconKind::Rule, ColorRole::Strong, 4};
     case Kind::Link:
         return {IconKind::Link, ColorRole::Strong, 4};
-    case Kind::Cpu:
-    case Kind::Clock:
-        return {IconKind::Clock, ColorRole::Strong, 4};
     case Kind::Disk:
         return {IconKind::Disk, ColorRole::Strong, 4};
     case Kind::Say:
         return {IconKind::Say, ColorRole::Calm, 2};
     default:
-        return {IconKind::Act, ColorRole::Muted, 1};
+        return trace::setsNodeCondition(event.kind)
+            ? LandmarkStyle{IconKind::Clock, ColorRole::Strong, 4}
+            : LandmarkStyle{IconKind::Act, ColorRole::Muted, 1};
     }
 }
 
@@ -84,13 +84,10 @@ std::string ruleLabel(const trace::RunInfo& about, const trace::Event& event,
                                                     : text;
 }
 
-std::string diskLabel(const trace::RunInfo& about, const trace::Event& event,
-                      const Vocabulary& vocabulary)
+bool makesDiskForgetful(const trace::RunInfo& about, const trace::Event& event)
 {
     const auto disk = event.payload ? event.payload->describe() : describe::Value{};
-    return ValueFormatter(about, &disk).holds("kind=forgetful")
-        ? vocabulary.translate("disk loses writes in a crash")
-        : vocabulary.translate("disk") + ": " + conditionText(event);
+    return event.kind == Kind::Disk && ValueFormatter(about, &disk).holds("kind=forgetful");
 }
 
 } // namespace
@@ -98,6 +95,11 @@ std::string diskLabel(const trace::RunInfo& about, const trace::Event& event,
 std::string landmarkLabel(const trace::RunInfo& about, const trace::Event& event, std::size_t count,
                           const Vocabulary& vocabulary)
 {
+    if (const auto* condition = trace::findNodeCondition(event.kind)) {
+        return makesDiskForgetful(about, event)
+            ? vocabulary.translate("disk loses writes in a crash")
+            : vocabulary.translate(condition->noun) + ": " + trace::conditionText(event);
+    }
     const auto link = about.nameOf(event.node)
         + (event.detail == static_cast<std::uint8_t>(trace::Direction::OneWay) ? "→" : "–")
         + about.nameOf(event.peer);
@@ -121,13 +123,7 @@ std::string landmarkLabel(const trace::RunInfo& about, const trace::Event& event
     case Kind::Rule:
         return ruleLabel(about, event, vocabulary);
     case Kind::Link:
-        return vocabulary.translate("network") + ": " + conditionText(event);
-    case Kind::Cpu:
-        return vocabulary.translate("CPU") + ": " + conditionText(event);
-    case Kind::Clock:
-        return vocabulary.translate("clock") + ": " + conditionText(event);
-    case Kind::Disk:
-        return diskLabel(about, event, vocabulary);
+        return vocabulary.translate("network") + ": " + trace::conditionText(event);
     case Kind::Gap:
         return vocabulary.translate("events are missing");
     case Kind::Violation:

@@ -2,6 +2,7 @@
 #include "engine/render/drawing/fitting.h"
 #include "engine/render/drawing/sentence.h"
 #include "engine/render/timeline/timeline_frame.h"
+#include "engine/trace/node_conditions.h"
 
 #include <algorithm>
 #include <cmath>
@@ -35,6 +36,9 @@ std::string signText(const TimelineFrame& frame, const trace::Event& event)
     const auto& words = frame.options.vocabulary;
     const auto& about = frame.about();
     const auto name = about.nameOf(event.node);
+    if (event.kind == Kind::Link || trace::setsNodeCondition(event.kind)) {
+        return trace::conditionText(event);
+    }
     switch (event.kind) {
     case Kind::Crash:
         return fillPlaceholders(downNodeLabels(about, event, words).sign, {name});
@@ -51,11 +55,6 @@ std::string signText(const TimelineFrame& frame, const trace::Event& event)
         }
         return fillPlaceholders(event.kind == Kind::Cut ? words.cut : words.healed,
                                 {name, about.nameOf(event.peer)});
-    case Kind::Clock:
-    case Kind::Disk:
-    case Kind::Cpu:
-    case Kind::Link:
-        return conditionText(event);
     case Kind::Act:
         return {};
     default:
@@ -80,9 +79,7 @@ struct LandmarkIcon
 
 bool isOnLane(Kind kind)
 {
-    return kind == Kind::Crash || kind == Kind::Restart || kind == Kind::Pause
-        || kind == Kind::Resume || kind == Kind::Clock || kind == Kind::Disk || kind == Kind::Cpu
-        || kind == Kind::Gap || kind == Kind::Cut || kind == Kind::Heal || kind == Kind::Link;
+    return kind == Kind::Gap || (kind != Kind::Rule && trace::isFaultOrRepair(kind));
 }
 
 /// The row of an event's mark; between two lanes if it concerns both.

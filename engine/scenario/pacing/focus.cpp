@@ -2,6 +2,7 @@
 
 #include "engine/node/effects.h"
 #include "engine/node/payload.h"
+#include "engine/trace/node_conditions.h"
 
 #include <algorithm>
 #include <map>
@@ -186,12 +187,9 @@ int weightOf(const trace::Event& event)
     case Kind::Start:
     case Kind::Deliver:
     case Kind::Timer:
-    case Kind::Clock:
-    case Kind::Disk:
-    case Kind::Cpu:
         return 1;
     default:
-        return 0;
+        return trace::setsNodeCondition(event.kind) ? 1 : 0;
     }
 }
 

@@ -1,5 +1,7 @@
 #include "engine/trace/formats/event_block.h"
 
+#include <boost/mp11/list.hpp>
+
 #include <limits>
 
 namespace lightcone::trace::formats {
@@ -9,7 +11,8 @@ namespace {
 constexpr std::uint64_t asCause = 1;
 constexpr std::uint64_t fresh = 2;
 constexpr std::uint64_t farther = 3;
-constexpr auto lastKind = static_cast<std::uint8_t>(Kind::Cpu);
+constexpr auto lastKind = static_cast<std::uint8_t>(
+    boost::mp11::mp_size<boost::describe::describe_enumerators<Kind>>::value - 1);
 
 } // namespace
 

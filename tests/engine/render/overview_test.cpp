@@ -239,8 +239,8 @@ TEST(Overview, TellsARealNodesSilenceFromItsCrash)
                                testing::Not(testing::Contains("n2 is unresponsive"))));
     OverviewIndex index(trace);
     index.grow();
-    EXPECT_EQ(index.faultsOf(trace::Kind::Crash, NodeId(1)).size(), 1U);
-    EXPECT_EQ(index.faultsOf(trace::Kind::Crash, NodeId(2)).at(0).to, Instant(4s));
+    EXPECT_EQ(index.absencesOf(NodeId(1), trace::Life::Crashed).size(), 1U);
+    EXPECT_EQ(index.absencesOf(NodeId(2), trace::Life::Crashed).at(0).to, Instant(4s));
     TimelineIndex steps(trace);
     steps.grow(back);
     const auto& lane = steps.lanes().at(NodeId(2));

@@ -8,6 +8,7 @@
 #include "engine/scenario/pacing/announcements.h"
 #include "engine/trace/capabilities.h"
 #include "engine/trace/late_record.h"
+#include "engine/trace/node_conditions.h"
 #include "engine/trace/queues.h"
 #include "views/common/run/protocol_translations.h"
 #include "views/common/theme/text.h"
@@ -85,12 +86,6 @@ QString EventFormatter::kindName(Kind kind)
         return tr("message rule");
     case Kind::Link:
         return tr("link");
-    case Kind::Clock:
-        return tr("clock");
-    case Kind::Disk:
-        return tr("disk");
-    case Kind::Cpu:
-        return tr("CPU");
     case Kind::Act:
         return tr("action");
     case Kind::Say:
@@ -103,8 +98,11 @@ QString EventFormatter::kindName(Kind kind)
         return tr("violation");
     case Kind::Gap:
         return tr("gap");
+    default:
+        const auto* condition = trace::findNodeCondition(kind);
+        return condition != nullptr ? ProtocolTranslations::text({}, std::string(condition->noun))
+                                    : QString();
     }
-    return {};
 }
 
 QString EventFormatter::protocolText(const trace::RunInfo& about, const std::string& text)
@@ -203,7 +201,7 @@ QString EventFormatter::payloadText(const trace::RunInfo& about, const trace::Ev
             : hasProtocolText(event.kind) ? protocolText(about, text)
                                           : q(text);
     }
-    if (auto condition = render::conditionText(event); !condition.empty()) {
+    if (auto condition = trace::conditionText(event); !condition.empty()) {
         return q(condition);
     }
     render::Vocabulary vocabulary;
@@ -301,16 +299,15 @@ QString EventFormatter::plainSentence(const render::Vocabulary* vocabulary,
                 .arg(protocolText(about, about.card.invariants[event.tag].name), what);
         }
         return q(render::noteWithNodeName(about, event.node, textOf(event), what.toStdString()));
-    case Kind::Clock:
-        return tr("the clock of %1: %2").arg(node, what);
-    case Kind::Disk:
-        return tr("the disk of %1: %2").arg(node, what);
-    case Kind::Cpu:
-        return tr("the CPU of %1: %2").arg(node, what);
     case Kind::Link:
         return node.isEmpty() ? tr("all links: %1").arg(what)
                               : tr("the link from %1 to %2: %3").arg(node, peer, what);
     default:
+        if (const auto* condition = trace::findNodeCondition(event.kind)) {
+            const auto pattern = protocolText(about, std::string(condition->sentence));
+            return q(render::fillPlaceholders(pattern.toStdString(),
+                                              {node.toStdString(), what.toStdString()}));
+        }
         return node.isEmpty() ? what : node + QStringLiteral(": ") + what;
     }
 }

@@ -140,9 +140,10 @@ QMenu* Topology::nodeMenu(NodeId node)
     const trace::ClusterState none{};
     for (const auto& group :
          lessons::nodeMenuOf(about, state ? *state : none, node, options().vocabulary)) {
-        const bool hasDialog = group.kind == NodeGroup::Clock || group.kind == NodeGroup::Disk;
+        const bool hasDialog =
+            group.condition == trace::Kind::Clock || group.condition == trace::Kind::Disk;
         if (group.acts.empty() || group.kind == NodeGroup::Bar
-            || ((hasDialog || group.kind == NodeGroup::Cpu) && !m_run.abilities().simulate)
+            || (group.kind == NodeGroup::Condition && !m_run.abilities().simulate)
             || (group.kind == NodeGroup::Protocol && !m_hiddenFields.empty())) {
             continue;
         }
@@ -154,9 +155,9 @@ QMenu* Topology::nodeMenu(NodeId node)
         part->addSeparator();
         if (hasDialog) {
             connect(part->addAction(tr("Set…")), &QAction::triggered, this,
-                    [this, node, kind = group.kind] {
-                        emit kind == NodeGroup::Clock ? clockDialogRequested(node)
-                                                      : diskDialogRequested(node);
+                    [this, node, kind = group.condition] {
+                        emit kind == trace::Kind::Clock ? clockDialogRequested(node)
+                                                        : diskDialogRequested(node);
                     });
         }
     }

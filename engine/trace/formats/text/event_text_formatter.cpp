@@ -4,6 +4,7 @@
 #include "engine/node/effects.h"
 #include "engine/trace/late_record.h"
 #include "engine/trace/logged.h"
+#include "engine/trace/node_conditions.h"
 #include "engine/trace/queues.h"
 
 #include <algorithm>
@@ -150,6 +151,9 @@ std::string EventTextFormatter::describeOtherEvent(const Event& event) const
 {
     const auto what = payloadSummary(event);
     const bool oneWay = event.detail == static_cast<std::uint8_t>(Direction::OneWay);
+    if (const auto* condition = findNodeCondition(event.kind)) {
+        return fmt::format("{} changes: {}", condition->noun, what);
+    }
     switch (event.kind) {
     case Kind::Cut:
         return fmt::format("link to {} is cut{}", name(event.peer), oneWay ? " one way" : "");
@@ -159,12 +163,6 @@ std::string EventTextFormatter::describeOtherEvent(const Event& event) const
         return fmt::format("rule {}: {}", event.detail == 1 ? "added" : "removed", what);
     case Kind::Link:
         return fmt::format("link to {} changes: {}", name(event.peer), what);
-    case Kind::Clock:
-        return fmt::format("clock changes: {}", what);
-    case Kind::Cpu:
-        return fmt::format("CPU changes: {}", what);
-    case Kind::Disk:
-        return fmt::format("disk changes: {}", what);
     case Kind::Expect:
         // Exports keep the words of detail(), because importers read them back.
         return fmt::format("expectation {}: {}",

@@ -146,7 +146,7 @@ protected:
                   "removed");
         render::OverviewIndex overview(trace);
         overview.grow();
-        EXPECT_TRUE(std::ranges::none_of(overview.faultsOf(trace::Kind::Crash, id),
+        EXPECT_TRUE(std::ranges::none_of(overview.absencesOf(id, trace::Life::Crashed),
                                          &render::TimeSpan::isOpen));
     }
 

@@ -1,0 +1,23 @@
+#pragma once
+
+#include "engine/faults/actions/fault.h"
+
+#include <span>
+#include <string>
+#include <vector>
+
+namespace lightcone::render {
+
+struct OverviewFrame;
+
+/// Alternative labels of a bar, the longest first.
+using FaultLabels = std::vector<std::string>;
+
+/// Returns true if simultaneous faults of this kind can have one label: "n1 n2 are down".
+bool canShareLabel(faults::actions::Verb);
+
+/// Returns the labels of one fault, or of faults of one kind that begin and end together. The
+/// labels do not say how often a fault repeats.
+FaultLabels labelsOfFaults(const OverviewFrame&, std::span<const faults::actions::Fault* const>);
+
+} // namespace lightcone::render

@@ -122,7 +122,7 @@ public:
 
 private:
     /// A protocol's card labels the faults that the protocol defines. Such an episode begins with
-    /// the Act, or with the Reply to the Act's Request.
+    /// the Act, or with the Reply to the Act's Request, which may have been queued.
     void readEpisodes()
     {
         const auto& trace = m_frame.index.trace();
@@ -131,7 +131,7 @@ private:
                 continue;
             }
             auto event = episode.span.event;
-            for (const auto kind : {trace::Kind::Reply, trace::Kind::Request}) {
+            for (const auto kind : {trace::Kind::Reply, trace::Kind::Request, trace::Kind::Note}) {
                 if (event && m_frame.index.faults()->find(event) == nullptr
                     && trace[event].kind == kind) {
                     event = trace[event].cause;

@@ -12,6 +12,7 @@
 #include "engine/trace/event.h"
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <variant>
@@ -89,6 +90,7 @@ struct RestoreDisk
 /// Slows down a member's CPU, or restores its speed. The setting survives a restart.
 struct SetCpu
 {
+    using Form = faults::actions::SetCpu;
     NodeId node;
     faults::network::CpuCondition condition{};
 };
@@ -188,13 +190,33 @@ struct Annotation
     std::uint16_t tag = 0;
 };
 
+struct FaultWithRepair;
+
+/// Ends one active fault, and leaves the faults that overlap it.
+struct EndFault
+{
+    std::shared_ptr<const FaultWithRepair> target;
+    std::uint32_t number = 1; ///< which of several equal faults, oldest first
+};
+
 using Action =
     std::variant<Request, Load, StopLoad, Crash, Restart, StartNode, Pause, Resume, Cut, Heal,
                  Partition, Isolate, Rejoin, HealAll, ChangeNetwork, ChangeLink, ResetLink,
                  ResetNetwork, AddRule, RemoveRule, ClearRules, SetClock, SetDisk, DeliverMessage,
                  DropMessage, DuplicateMessage, DelayMessage, FireTimer, FinishSync, WakeClient,
                  StartArrival, Annotation, CloseConnection, ReplaceDisk, RegionAction, Reseed,
-                 SaveDisk, RestoreDisk, SetCpu>;
+                 SaveDisk, RestoreDisk, SetCpu, EndFault>;
+
+struct FaultWithRepair
+{
+    Action fault;
+    Action repair; ///< the fault's plain inverse
+};
+
+/// An action that has the same `node` and `condition` as its `Form`, so that generic code binds and
+/// prints it.
+template <class T>
+concept ConditionAction = faults::actions::NodeConditionForm<typename T::Form>;
 
 /// The verb of an action that consists only of a node, or only of the ends of a link. Generic code
 /// binds and prints such an action from its members.

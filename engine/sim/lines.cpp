@@ -1,7 +1,8 @@
 #include "engine/sim/lines.h"
 
+#include "engine/core/check.h"
 #include "engine/describe/described.h"
-#include "engine/faults/actions/verbs.h"
+#include "engine/faults/actions/repair.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -13,6 +14,7 @@ namespace {
 /// Gives an action the names of its nodes. engine/faults/actions has the words.
 struct ActionFormatter
 {
+    using Act = faults::actions::Act;
     using Verb = faults::actions::Verb;
 
     const describe::NodeNames& names;
@@ -28,15 +30,15 @@ struct ActionFormatter
     }
     static bool isOneWay(const auto& act) { return act.direction == trace::Direction::OneWay; }
 
-    static std::string onMessage(Verb verb, EventId message, Duration by = {})
+    static Act onMessage(Verb verb, EventId message, Duration by = {})
     {
-        return toText(faults::actions::MessageAction{verb, message, by});
+        return faults::actions::MessageAction{verb, message, by};
     }
-    [[nodiscard]] std::string fire(NodeId node, std::string timer, EventTiming when,
-                                   std::uint64_t about = 0) const
+    [[nodiscard]] Act fire(NodeId node, std::string timer, EventTiming when,
+                           std::uint64_t about = 0) const
     {
-        return toText(faults::actions::TimerAction{of(node), std::move(timer), about,
-                                                   when == EventTiming::Due});
+        return faults::actions::TimerAction{of(node), std::move(timer), about,
+                                            when == EventTiming::Due};
     }
 
     static std::vector<faults::actions::Setting> settings(const LinkChange& change)
@@ -70,167 +72,174 @@ struct ActionFormatter
         return text;
     }
 
-    std::string operator()(const Request& act) const
+    Act operator()(const Request& act) const
     {
-        return toText(
-            faults::actions::Request{{request(*act.body)},
-                                     ofAny(act.client != clientId(1) ? act.client : NodeId{}),
-                                     ofAny(act.to)});
+        return faults::actions::Request{{request(*act.body)},
+                                        ofAny(act.client != clientId(1) ? act.client : NodeId{}),
+                                        ofAny(act.to)};
     }
-    std::string operator()(const Load& act) const
+    Act operator()(const Load&) const { return faults::actions::Load{}; }
+    Act operator()(const StopLoad&) const { return faults::actions::Load{true}; }
+    Act operator()(const Reseed& act) const { return faults::actions::Reseed{act.seed}; }
+    Act operator()(const RegionAction& act) const
     {
-        return fmt::format("(load of {} clients)", act.clients.size());
-    }
-    std::string operator()(const StopLoad&) const { return "(no more load)"; }
-    std::string operator()(const Reseed& act) const
-    {
-        return toText(faults::actions::Reseed{act.seed});
-    }
-    std::string operator()(const RegionAction& act) const
-    {
-        const std::string between = isOneWay(act) ? " -> " : " ";
-        return faults::actions::lineOf(act.verb,
-                                       act.region + (act.other.empty() ? "" : between + act.other));
+        const faults::actions::NodeReference region{{act.region}};
+        if (act.verb != Verb::Cut && act.verb != Verb::Heal) {
+            return faults::actions::NodeAction{act.verb, region};
+        }
+        faults::actions::LinkAction links{act.verb, region};
+        if (!act.other.empty()) {
+            links.to = faults::actions::NodeReference{{act.other}};
+            links.oneWay = isOneWay(act);
+        }
+        return links;
     }
     template <class Plain>
-    std::string operator()(const Plain& act) const
+    Act operator()(const Plain& act) const
     {
         constexpr auto verb = plainVerb<Plain>;
         static_assert(verb != Verb::Other);
-        if constexpr (requires { act.node; }) {
-            return faults::actions::lineOf(verb, names.name(act.node));
+        if constexpr (std::is_same_v<Plain, Rejoin>) {
+            return faults::actions::LinkAction{verb, of(act.node)};
+        } else if constexpr (requires { act.node; }) {
+            return faults::actions::NodeAction{verb, of(act.node)};
         } else {
-            return toText(
-                faults::actions::LinkAction{verb, of(act.from), ofAny(act.to), isOneWay(act)});
+            return faults::actions::LinkAction{verb, of(act.from), ofAny(act.to), isOneWay(act)};
         }
     }
-    std::string operator()(const HealAll&) const
-    {
-        return toText(faults::actions::LinkAction{Verb::Heal});
-    }
-    std::string operator()(const Partition& act) const
+    Act operator()(const HealAll&) const { return faults::actions::LinkAction{Verb::Heal}; }
+    Act operator()(const Partition& act) const
     {
         faults::actions::Partition written;
         for (const auto& group : act.groups) {
             std::ranges::transform(group, std::back_inserter(written.groups.emplace_back()),
                                    [this](NodeId node) { return of(node); });
         }
-        return toText(written);
+        return written;
     }
-    std::string operator()(const ChangeNetwork& act) const
+    Act operator()(const ChangeNetwork& act) const
     {
-        return toText(faults::actions::ConfigureLink{.settings = settings(act.change)});
+        return faults::actions::ConfigureLink{.settings = settings(act.change)};
     }
-    std::string operator()(const ChangeLink& act) const
+    Act operator()(const ChangeLink& act) const
     {
-        return toText(faults::actions::ConfigureLink{of(act.from), of(act.to), isOneWay(act),
-                                                     settings(act.change)});
+        return faults::actions::ConfigureLink{of(act.from), ofAny(act.to), isOneWay(act),
+                                              settings(act.change)};
     }
-    std::string operator()(const ResetLink& act) const
+    Act operator()(const ResetLink& act) const
     {
-        return toText(faults::actions::ConfigureLink{of(act.from), of(act.to), isOneWay(act)});
+        return faults::actions::ConfigureLink{of(act.from), ofAny(act.to), isOneWay(act)};
     }
-    std::string operator()(const ResetNetwork&) const
-    {
-        return toText(faults::actions::ConfigureLink{});
-    }
-    std::string operator()(const AddRule& act) const
+    Act operator()(const ResetNetwork&) const { return faults::actions::ConfigureLink{}; }
+    Act operator()(const AddRule& act) const
     {
         const auto& rule = act.rule;
-        return toText(faults::actions::AddRule{
-            rule.action, rule.delay, rule.message.empty() ? "any" : rule.message,
-            rule.from ? std::optional(of(*rule.from)) : std::nullopt,
-            rule.to ? std::optional(of(*rule.to)) : std::nullopt,
-            rule.limit > 0 ? std::optional(rule.limit) : std::nullopt,
-            rule.chance < 1 ? std::optional(rule.chance) : std::nullopt, act.name});
+        return faults::actions::AddRule{rule.action,
+                                        rule.delay,
+                                        rule.message.empty() ? "any" : rule.message,
+                                        rule.from ? std::optional(of(*rule.from)) : std::nullopt,
+                                        rule.to ? std::optional(of(*rule.to)) : std::nullopt,
+                                        rule.limit > 0 ? std::optional(rule.limit) : std::nullopt,
+                                        rule.chance < 1 ? std::optional(rule.chance) : std::nullopt,
+                                        act.name};
     }
-    std::string operator()(const RemoveRule& act) const
+    Act operator()(const RemoveRule& act) const { return faults::actions::RemoveRule{act.rule}; }
+    Act operator()(const ClearRules&) const { return faults::actions::RemoveRule{}; }
+    Act operator()(const SetClock& act) const
     {
-        return toText(faults::actions::RemoveRule{act.rule});
+        return faults::actions::SetClock{of(act.node), act.offset, act.rate};
     }
-    std::string operator()(const ClearRules&) const
+    template <ConditionAction Conditioned>
+    Act operator()(const Conditioned& act) const
     {
-        return toText(faults::actions::RemoveRule{});
+        return typename Conditioned::Form{of(act.node), act.condition};
     }
-    std::string operator()(const SetClock& act) const
+    Act operator()(const EndFault& act) const
     {
-        return toText(faults::actions::SetClock{of(act.node), act.offset, act.rate});
+        auto end = endOf(std::visit(*this, act.target->fault)).value();
+        end.number = act.number;
+        return end;
     }
-    std::string operator()(const SetCpu& act) const
-    {
-        return toText(faults::actions::SetCpu{of(act.node), act.condition});
-    }
-    std::string operator()(const SetDisk& act) const
+    Act operator()(const SetDisk& act) const
     {
         const auto& disk = act.condition;
         const auto state = disk.kind == DiskKind::Healthy ? faults::actions::DiskState::Ok
             : disk.kind == DiskKind::Full                 ? faults::actions::DiskState::Full
             : disk.kind == DiskKind::Slow                 ? faults::actions::DiskState::Slow
                                                           : faults::actions::DiskState::Forgets;
-        return toText(
-            faults::actions::SetDisk{of(act.node), state, disk.factor, disk.latency, disk.writes});
+        return faults::actions::SetDisk{of(act.node), state, disk.factor, disk.latency,
+                                        disk.writes};
     }
-    std::string operator()(const ReplaceDisk& act) const
+    Act operator()(const ReplaceDisk& act) const
     {
-        return toText(faults::actions::SetDisk{of(act.node), faults::actions::DiskState::Replaced});
+        return faults::actions::SetDisk{of(act.node), faults::actions::DiskState::Replaced};
     }
-    std::string operator()(const SaveDisk& act) const
+    Act operator()(const SaveDisk& act) const
     {
-        return toText(faults::actions::SetDisk{of(act.node), faults::actions::DiskState::Saved});
+        return faults::actions::SetDisk{of(act.node), faults::actions::DiskState::Saved};
     }
-    std::string operator()(const RestoreDisk& act) const
+    Act operator()(const RestoreDisk& act) const
     {
-        return toText(faults::actions::SetDisk{of(act.node), faults::actions::DiskState::Restored});
+        return faults::actions::SetDisk{of(act.node), faults::actions::DiskState::Restored};
     }
-    std::string operator()(const DeliverMessage& act) const
+    Act operator()(const DeliverMessage& act) const
     {
         return onMessage(act.when == EventTiming::Now ? Verb::DeliverMessage : Verb::Pick,
                          act.message);
     }
-    std::string operator()(const DropMessage& act) const
+    Act operator()(const DropMessage& act) const
     {
         return onMessage(Verb::DropMessage, act.message);
     }
-    std::string operator()(const DuplicateMessage& act) const
+    Act operator()(const DuplicateMessage& act) const
     {
         return onMessage(Verb::DuplicateMessage, act.message);
     }
-    std::string operator()(const DelayMessage& act) const
+    Act operator()(const DelayMessage& act) const
     {
         return onMessage(Verb::DelayMessage, act.message, act.by);
     }
-    std::string operator()(const FireTimer& act) const
+    Act operator()(const FireTimer& act) const
     {
         const auto kind = act.timer.kind;
         return fire(act.node, kind < timers.size() ? timers[kind] : std::to_string(kind), act.when,
                     act.timer.about);
     }
-    std::string operator()(const FinishSync& act) const { return fire(act.node, "disk", act.when); }
-    std::string operator()(const WakeClient& act) const
+    Act operator()(const FinishSync& act) const { return fire(act.node, "disk", act.when); }
+    Act operator()(const WakeClient& act) const { return fire(act.client, "retry", act.when); }
+    Act operator()(const StartArrival& act) const { return fire(act.client, "arrival", act.when); }
+    Act operator()(const Annotation&) const
     {
-        return fire(act.client, "retry", act.when);
-    }
-    std::string operator()(const StartArrival& act) const
-    {
-        return fire(act.client, "arrival", act.when);
-    }
-    std::string operator()(const Annotation& act) const
-    {
-        return fmt::format("({}: {})", describe::toValue(act.kind).name(), act.text);
+        checkFailed("an action that has a scenario line", BOOST_CURRENT_LOCATION);
     }
 };
 
 } // namespace
 
-std::string toLine(const Action& action, const describe::NodeNames& names,
-                   std::span<const std::string> timers)
+faults::actions::Act toAct(const Action& action, const describe::NodeNames& names,
+                           std::span<const std::string> timers)
 {
     return std::visit(ActionFormatter{names, timers}, action);
 }
 
+std::string toLine(const Action& action, const describe::NodeNames& names,
+                   std::span<const std::string> timers)
+{
+    if (const auto* load = std::get_if<Load>(&action)) {
+        return fmt::format("(load of {} clients)", load->clients.size());
+    }
+    if (std::holds_alternative<StopLoad>(action)) {
+        return "(no more load)";
+    }
+    if (const auto* note = std::get_if<Annotation>(&action)) {
+        return fmt::format("({}: {})", describe::toValue(note->kind).name(), note->text);
+    }
+    return toText(toAct(action, names, timers));
+}
+
 std::string toLine(const Rule& rule, const describe::NodeNames& names)
 {
-    return ActionFormatter{names, {}}(AddRule{rule});
+    return toText(ActionFormatter{names, {}}(AddRule{rule}));
 }
 
 } // namespace lightcone::sim

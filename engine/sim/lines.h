@@ -9,6 +9,11 @@
 
 namespace lightcone::sim {
 
+/// Returns the action with the names of its nodes. A Load loses its settings, and an Annotation is
+/// not allowed.
+faults::actions::Act toAct(const Action&, const describe::NodeNames&,
+                           std::span<const std::string> timers = {});
+
 /// Returns the scenario line for an action: "crash n3", "partition {n1 n2} {n3 n4 n5}". `timers`
 /// has the timer names from the protocol's card. A Load and an Annotation have no scenario line,
 /// and become a text in brackets.

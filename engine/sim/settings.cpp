@@ -102,6 +102,12 @@ Result<bool> readFlag(std::string_view words)
     return fail("expected true or false, found '" + std::string(words) + "'");
 }
 
+SettingSpec flagSetting(std::string_view name, std::string_view text, bool Settings::*member)
+{
+    return parsed(name, text, member, readFlag,
+                  [](bool isSet) { return std::string(isSet ? "true" : "false"); });
+}
+
 const std::vector<SettingSpec>& rows()
 {
     static const std::vector<SettingSpec> all{
@@ -137,9 +143,8 @@ const std::vector<SettingSpec>& rows()
              "The deadline of a request, including retries. After it, the request times out and "
              "its outcome is unknown.",
              &Settings::clientPatience),
-        parsed("retryRefused", "Whether a client retries a request that a node refused.",
-               &Settings::retryRefused, readFlag,
-               [](bool flag) { return std::string(flag ? "true" : "false"); }),
+        flagSetting("retryRefused", "Whether a client retries a request that a node refused.",
+                    &Settings::retryRefused),
         parsed("bandwidth",
                "The bandwidth of each direction of a link: 500kB/s, 10Mbit/s or unlimited. "
                "Messages queue behind earlier ones.",
@@ -170,6 +175,10 @@ const std::vector<SettingSpec>& rows()
 
 const SettingSpec* findRow(std::string_view name)
 {
+    if (name == oldRepairsSetting) {
+        static const auto hidden = flagSetting(oldRepairsSetting, {}, &Settings::oldRepairs);
+        return &hidden;
+    }
     const auto& all = rows();
     const auto found = std::find_if(all.begin(), all.end(),
                                     [&](const SettingSpec& row) { return row.name == name; });

@@ -40,6 +40,10 @@ struct Settings
     std::uint32_t cpuQueue = 1000;
     Bandwidth nodeBandwidth = faults::network::unlimited;
 
+    /// Makes `for` end a fault as release 0.6 did, which can also end overlapping faults. Only old
+    /// runs need this setting, so it has no card and is not a described member.
+    bool oldRepairs = false;
+
     /// Returns true if the nodes have a CPU or bandwidth limit. Only such nodes lose unsent bytes
     /// in a crash.
     [[nodiscard]] bool hasLimits() const
@@ -56,7 +60,9 @@ BOOST_DESCRIBE_STRUCT(Settings, (),
                        clientTimeout, clientBackOff, clientPatience, retryRefused, bandwidth,
                        geography, cpuTime, cpuQueue, nodeBandwidth))
 
-/// Returns one card for each field of Settings, in order.
+constexpr std::string_view oldRepairsSetting = "oldRepairs";
+
+/// Returns one card for each described field of Settings, in order.
 const std::vector<node::ParameterCard>& settingCards();
 
 /// Returns true if Settings has a field with this name.

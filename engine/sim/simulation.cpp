@@ -65,6 +65,18 @@ std::vector<trace::Region> checkedRegions(const node::Setup& setup, const Settin
     return std::move(*regions);
 }
 
+faults::actions::ClusterLayout simulatedLayoutOf(const node::Setup& setup, std::uint32_t clients,
+                                                 const std::vector<trace::Region>& regions)
+{
+    trace::RunInfo about;
+    about.members = setup.members;
+    for (std::uint32_t number = 1; number <= clients; ++number) {
+        about.clients.push_back("c" + std::to_string(number));
+    }
+    about.regions = regions;
+    return faults::actions::clusterLayoutOf(about);
+}
+
 } // namespace
 
 Simulation::Simulation(const node::Protocol& protocol, node::SetupPtr setup,
@@ -75,6 +87,7 @@ Simulation::Simulation(const node::Protocol& protocol, node::SetupPtr setup,
     , m_clients(protocol, *setup, settings)
     , m_network(endsOf(*setup, settings.clients), settings.link(),
                 diceFor(settings, DiceStream::Network))
+    , m_activeFaults(simulatedLayoutOf(*setup, settings.clients, m_config->regions))
 {
     m_network.setRegions(m_config->regions);
     for (const auto& member : setup->members) {

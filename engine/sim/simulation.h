@@ -8,6 +8,7 @@
 #include "engine/node/invariant.h"
 #include "engine/node/protocol.h"
 #include "engine/sim/actions.h"
+#include "engine/sim/active_faults.h"
 #include "engine/sim/clients.h"
 #include "engine/sim/copy_on_write.h"
 #include "engine/sim/disk_recovery.h"
@@ -138,6 +139,7 @@ public:
     /// Returns the messages in flight, oldest first.
     [[nodiscard]] std::vector<Packet> packets() const;
     [[nodiscard]] const faults::network::Network& network() const { return m_network; }
+    [[nodiscard]] const ActiveFaults& activeFaults() const { return m_activeFaults; }
 
     /// Returns true if a load may still start operations.
     [[nodiscard]] bool hasLoad() const;
@@ -312,7 +314,6 @@ private:
 
     // Processors, and the marks of all queues: simulation_limits.cpp
     void addProcessors();
-    void setCpu(const SetCpu&);
     [[nodiscard]] bool needsCpu(Slot, const QueueEntry&) const;
     [[nodiscard]] bool shouldShed(const QueueEntry& message) const;
     bool dropOverflow(const QueueEntry& message, trace::EventSink*);
@@ -347,6 +348,7 @@ private:
     Clients m_clients;
     LoadGenerator m_loads;
     faults::network::Network m_network;
+    ActiveFaults m_activeFaults;
     std::vector<Packet> m_packets;
     std::vector<std::uint32_t> m_freePackets;
     std::vector<Timer> m_timers;

@@ -34,6 +34,9 @@ Result<void> Simulation::apply(const Action& action, std::string_view text, trac
         m_recovery.beforeStepOrAct(MemberView(*this));
     }
     std::visit(ActionHandler{*this, act, sink}, action);
+    if (!std::holds_alternative<EndFault>(action)) {
+        m_activeFaults.record(action, act, m_instant);
+    }
     if (act && m_recovery.isActive()) {
         m_recovery.afterAct({*this, sink});
     }
@@ -41,16 +44,20 @@ Result<void> Simulation::apply(const Action& action, std::string_view text, trac
     return {};
 }
 
-template <class T>
-void Simulation::ActionHandler::recordEvent(Kind kind, const T& payload, NodeId node, NodeId peer,
-                                            std::uint8_t detail) const
+void Simulation::ActionHandler::operator()(const EndFault& end) const
 {
-    simulation.record(sink, [&] {
-        Event event{act, simulation.m_instant, node, peer, kind};
-        event.detail = detail;
-        event.payload = node::makePayload(payload);
-        return event;
+    const bool isPlain = !simulation.m_activeFaults.overlaps(end);
+    auto parts = simulation.m_activeFaults.apply(end, act, simulation.m_instant);
+    if (isPlain) {
+        std::visit(*this, parts.front());
+        return;
+    }
+    // A region's fault may have missed a member, such as a spare.
+    std::erase_if(parts, [this](const Action& part) {
+        return (std::holds_alternative<Restart>(part) || std::holds_alternative<Resume>(part))
+            && simulation.whyNot(part);
     });
+    applyParts(parts);
 }
 
 void Simulation::ActionHandler::operator()(const Request& request) const
@@ -136,13 +143,7 @@ void Simulation::ActionHandler::operator()(const SetClock& set) const
 void Simulation::ActionHandler::operator()(const SetDisk& set) const
 {
     simulation.m_machines[simulation.slotOf(set.node)].storage.setCondition(set.condition);
-    recordEvent(Kind::Disk, set.condition, set.node, {}, 0);
-}
-
-void Simulation::ActionHandler::operator()(const SetCpu& set) const
-{
-    simulation.setCpu(set);
-    recordEvent(Kind::Cpu, set.condition, set.node, {}, 0);
+    recordCondition(Kind::Disk, set.node, set.condition);
 }
 
 void Simulation::ActionHandler::operator()(const ReplaceDisk& replace) const

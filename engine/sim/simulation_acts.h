@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 /// Part of Simulation: for each action, one function that validates the action and one that applies
 /// it.
@@ -21,6 +22,7 @@ struct Simulation::ActionValidator
     Reason operator()(const StopLoad&) const { return std::nullopt; }
     Reason operator()(const Reseed&) const { return std::nullopt; }
     Reason operator()(const RegionAction&) const;
+    Reason operator()(const EndFault&) const;
     Reason operator()(const Crash&) const;
     Reason operator()(const Restart&) const;
     Reason operator()(const StartNode&) const;
@@ -66,6 +68,7 @@ private:
                                    std::string_view otherwise) const;
     [[nodiscard]] bool isWaitingToBoot(NodeId) const;
     [[nodiscard]] Reason checkEndpoints(NodeId from, NodeId to) const;
+    [[nodiscard]] Reason checkLinks(NodeId from, NodeId toOrAll) const;
     [[nodiscard]] Reason checkMessage(EventId name) const;
 };
 
@@ -81,6 +84,7 @@ struct Simulation::ActionHandler
     void operator()(const StopLoad&) const;
     void operator()(const Reseed& again) const { simulation.reseed(again.seed); }
     void operator()(const RegionAction&) const;
+    void operator()(const EndFault&) const;
     void operator()(const Crash&) const;
     void operator()(const Restart&) const;
     void operator()(const StartNode&) const;
@@ -106,10 +110,19 @@ struct Simulation::ActionHandler
 
 private:
     friend class Simulation;
+    void applyParts(const std::vector<Action>&) const;
     void advanceIfDue(EventTiming, Instant due) const;
+
+    /// Records the new condition of a node.
     template <class T>
-    void recordEvent(trace::Kind, const T& payload, NodeId node, NodeId peer,
-                     std::uint8_t detail) const;
+    void recordCondition(trace::Kind kind, NodeId node, const T& condition) const
+    {
+        simulation.record(sink, [&] {
+            trace::Event event{act, simulation.m_instant, node, {}, kind};
+            event.payload = node::makePayload(condition);
+            return event;
+        });
+    }
 };
 
 } // namespace lightcone::sim

@@ -1,4 +1,4 @@
-#include "engine/sim/simulation.h"
+#include "engine/sim/simulation_acts.h"
 
 #include <algorithm>
 
@@ -20,16 +20,37 @@ faults::network::CpuCondition Simulation::cpuOf(NodeId member) const
                                 : m_processors[slotOf(member)].condition;
 }
 
-void Simulation::setCpu(const SetCpu& set)
+Simulation::ActionValidator::Reason Simulation::ActionValidator::operator()(const SetCpu& act) const
 {
-    addProcessors();
+    if (auto reason = checkMember(act.node)) {
+        return reason;
+    }
+    const auto& [factor, time] = act.condition;
+    if (!(factor >= 1 && factor <= 1e6) || time < Duration::zero()
+        || time > std::chrono::hours(24)) {
+        return "expected a factor from 1 to 1000000, or a step time from 0 to 24 hours";
+    }
+    if (factor != 1 && time == Duration::zero()
+        && simulation.settings().cpuTime == Duration::zero()) {
+        return "steps take no time in this cluster: expected a duration such as slow=5ms, or the "
+               "setting cpuTime";
+    }
+    return std::nullopt;
+}
+
+void Simulation::ActionHandler::operator()(const SetCpu& set) const
+{
+    simulation.addProcessors();
     const auto& [factor, time] = set.condition;
-    auto& cpu = m_processors[slotOf(set.node)];
+    const auto slot = simulation.slotOf(set.node);
+    auto& cpu = simulation.m_processors[slot];
     cpu.condition = set.condition;
     cpu.stepTime = time > Duration::zero()
         ? time
-        : faults::network::queueTime(static_cast<double>(settings().cpuTime.count()) * factor);
-    planCpu(slotOf(set.node));
+        : faults::network::queueTime(static_cast<double>(simulation.settings().cpuTime.count())
+                                     * factor);
+    simulation.planCpu(slot);
+    recordCondition(trace::Kind::Cpu, set.node, set.condition);
 }
 
 /// Whether this entry of the agenda has to pass the processor of its owner.

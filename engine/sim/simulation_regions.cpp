@@ -75,7 +75,12 @@ Simulation::ActionValidator::operator()(const RegionAction& act) const
 
 void Simulation::ActionHandler::operator()(const RegionAction& whole) const
 {
-    for (const auto& part : simulation.expandRegionAction(whole)) {
+    applyParts(simulation.expandRegionAction(whole));
+}
+
+void Simulation::ActionHandler::applyParts(const std::vector<Action>& parts) const
+{
+    for (const auto& part : parts) {
         const auto* restart = std::get_if<Restart>(&part);
         if (restart == nullptr || simulation.isRejoining(restart->node)) {
             std::visit(*this, part);

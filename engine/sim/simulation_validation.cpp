@@ -90,6 +90,11 @@ Reason Simulation::ActionValidator::checkEndpoints(NodeId from, NodeId to) const
     return from == to ? Reason("expected two different ends of a link") : std::nullopt;
 }
 
+Reason Simulation::ActionValidator::checkLinks(NodeId from, NodeId toOrAll) const
+{
+    return toOrAll ? checkEndpoints(from, toOrAll) : checkNodeExists(from);
+}
+
 Reason Simulation::ActionValidator::checkMessage(EventId name) const
 {
     return simulation.findPacket(name)
@@ -144,6 +149,12 @@ Reason Simulation::ActionValidator::operator()(const Load& act) const
         : Reason("expected a time from 0 to 24 hours");
 }
 
+Reason Simulation::ActionValidator::operator()(const EndFault& act) const
+{
+    return simulation.m_activeFaults.whyNot(
+        act, [this](const Action& repair) { return simulation.whyNot(repair); });
+}
+
 Reason Simulation::ActionValidator::operator()(const Crash& act) const
 {
     return isWaitingToBoot(act.node) ? std::nullopt
@@ -191,7 +202,7 @@ Reason Simulation::ActionValidator::operator()(const Heal& act) const
 
 Reason Simulation::ActionValidator::operator()(const CloseConnection& act) const
 {
-    return act.to ? checkEndpoints(act.from, act.to) : checkNodeExists(act.from);
+    return checkLinks(act.from, act.to);
 }
 
 Reason Simulation::ActionValidator::operator()(const Partition& act) const
@@ -231,13 +242,13 @@ Reason Simulation::ActionValidator::operator()(const ChangeNetwork& act) const
 
 Reason Simulation::ActionValidator::operator()(const ChangeLink& act) const
 {
-    auto reason = checkEndpoints(act.from, act.to);
+    auto reason = checkLinks(act.from, act.to);
     return reason ? reason : whyNotChange(act.change);
 }
 
 Reason Simulation::ActionValidator::operator()(const ResetLink& act) const
 {
-    return checkEndpoints(act.from, act.to);
+    return checkLinks(act.from, act.to);
 }
 
 Reason Simulation::ActionValidator::operator()(const AddRule& act) const
@@ -312,23 +323,6 @@ Reason Simulation::ActionValidator::operator()(const SetDisk& act) const
         return "expected a factor above 0 and up to 1000000, or a latency from 0 to 24 hours";
     }
     return disk.writes <= 100'000 ? std::nullopt : Reason("expected from 0 to 100000 lost writes");
-}
-
-Reason Simulation::ActionValidator::operator()(const SetCpu& act) const
-{
-    if (auto reason = checkMember(act.node)) {
-        return reason;
-    }
-    const auto& [factor, time] = act.condition;
-    if (!(factor >= 1 && factor <= 1e6) || !isTime(time)) {
-        return "expected a factor from 1 to 1000000, or a step time from 0 to 24 hours";
-    }
-    if (factor != 1 && time == Duration::zero()
-        && simulation.settings().cpuTime == Duration::zero()) {
-        return "steps take no time in this cluster: expected a duration such as slow=5ms, or the "
-               "setting cpuTime";
-    }
-    return std::nullopt;
 }
 
 Reason Simulation::ActionValidator::operator()(const ReplaceDisk& act) const

@@ -10,7 +10,11 @@ namespace {
 
 struct VerbOfForm
 {
-    Verb operator()(const auto& act) const { return act.verb; }
+    template <class Form>
+    Verb operator()(const Form& act) const
+    {
+        return act.verb;
+    }
     Verb operator()(const Partition&) const { return Verb::Partition; }
     Verb operator()(const ConfigureLink& act) const
     {
@@ -25,23 +29,10 @@ struct VerbOfForm
     }
     Verb operator()(const AddRule&) const { return Verb::AddRule; }
     Verb operator()(const RemoveRule&) const { return Verb::RemoveRule; }
-    Verb operator()(const SetClock& act) const
+    template <NodeConditionForm Form>
+    Verb operator()(const Form& act) const
     {
-        const bool resets =
-            act.skew.value_or(Duration::zero()) == Duration::zero() && act.drift.value_or(1) == 1;
-        return resets ? Verb::ResetClock : Verb::SetClock;
-    }
-    Verb operator()(const SetDisk& act) const
-    {
-        return act.state == DiskState::Ok      ? Verb::ResetDisk
-            : act.state == DiskState::Replaced ? Verb::ReplaceDisk
-            : act.state == DiskState::Saved    ? Verb::SaveDisk
-            : act.state == DiskState::Restored ? Verb::RestoreDisk
-                                               : Verb::SetDisk;
-    }
-    Verb operator()(const SetCpu& act) const
-    {
-        return act.condition == network::CpuCondition{} ? Verb::ResetCpu : Verb::SetCpu;
+        return act.kind();
     }
     Verb operator()(const EndFault&) const { return Verb::End; }
     Verb operator()(const Request&) const { return Verb::Request; }
@@ -94,7 +85,7 @@ try {
         } else if (setting.key == "reorder") {
             take(setting, network::parseChance(setting.value), change.reorder);
         } else if (setting.key == "reorderBy") {
-            take(setting, parseDuration(setting.value), change.reorderBy);
+            take(setting, network::parseBoundedDuration(setting.value), change.reorderBy);
         } else if (setting.key == "bandwidth") {
             take(setting, network::parseBandwidth(setting.value), change.bandwidth);
         } else {

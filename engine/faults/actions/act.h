@@ -17,6 +17,8 @@
 /// arguments have the same form share a struct.
 namespace lightcone::faults::actions {
 
+class WordReader;
+
 /// The kind of an action. Each verb except Other has a row in verbs.cpp, in the same order.
 enum class Verb : std::uint8_t {
     Other,
@@ -83,8 +85,8 @@ struct Partition
     friend bool operator==(const Partition&, const Partition&) = default;
 };
 
-/// Changes how a link treats messages, or all links if no ends are given. Empty `settings` reset
-/// the link to the plan.
+/// Changes how a link treats messages. With only `from`, the action affects all links of that node,
+/// and with neither end the whole network. Empty `settings` reset the links.
 struct ConfigureLink
 {
     std::optional<NodeReference> from{};
@@ -156,11 +158,25 @@ struct RemoveRule
     friend bool operator==(const RemoveRule&, const RemoveRule&) = default;
 };
 
+/// A form that sets a condition of one node, such as `clock n1 skew=+50ms`. One source file parses,
+/// prints and narrates the form, and other code treats all such forms alike. conditionText()
+/// returns the words after the node.
+template <class Form>
+concept NodeConditionForm = requires(const Form& act)
+{
+    act.conditionText();
+};
+
 struct SetClock
 {
     NodeReference node;
     std::optional<Duration> skew{};
     std::optional<double> drift{}; ///< seconds of the node's clock per second
+
+    static SetClock parse(WordReader&);
+    [[nodiscard]] Verb kind() const;
+    [[nodiscard]] std::string conditionText() const;
+    [[nodiscard]] std::string narration() const;
     friend bool operator==(const SetClock&, const SetClock&) = default;
 };
 
@@ -172,6 +188,11 @@ struct SetDisk
     double factor = 1; ///< for Slow
     Duration latency{}; ///< for Slow: if not zero, it replaces the factor
     std::uint32_t writes = 0; ///< for Forgets: how many of the newest writes a crash loses
+
+    static SetDisk parse(WordReader&);
+    [[nodiscard]] Verb kind() const;
+    [[nodiscard]] std::string conditionText() const;
+    [[nodiscard]] std::string narration() const;
     friend bool operator==(const SetDisk&, const SetDisk&) = default;
 };
 
@@ -179,6 +200,11 @@ struct SetCpu
 {
     NodeReference node;
     network::CpuCondition condition{};
+
+    static SetCpu parse(WordReader&);
+    [[nodiscard]] Verb kind() const;
+    [[nodiscard]] std::string conditionText() const;
+    [[nodiscard]] std::string narration() const;
     friend bool operator==(const SetCpu&, const SetCpu&) = default;
 };
 
@@ -214,6 +240,7 @@ using LastingAct = std::variant<NodeAction, LinkAction, Partition, ConfigureLink
 struct EndFault
 {
     LastingAct fault;
+    std::uint32_t number = 1; ///< which of several equal faults, oldest first
     friend bool operator==(const EndFault&, const EndFault&) = default;
 };
 
@@ -228,6 +255,8 @@ struct Repetition
     std::uint32_t times = 1; ///< includes the first occurrence
     friend bool operator==(const Repetition&, const Repetition&) = default;
 };
+
+constexpr std::uint32_t maxRepetitions = 10'000;
 
 /// Returns the action that started the fault.
 Act faultOf(const EndFault&);
@@ -244,6 +273,7 @@ std::optional<Act> parseAct(std::string_view line);
 /// Returns the action's canonical text: parseAct(toText(x)) == x.
 std::string toText(const Act&);
 std::string toText(const NodeReference&);
+std::string toText(const Repetition&); ///< "every 1s times 12"
 
 /// Formats settings as in a line: "strategy=quorum versions=lastWriterWins".
 std::string toText(const std::vector<Setting>&);

@@ -1,31 +1,15 @@
 #include "engine/faults/actions/forms.h"
 
 #include "engine/faults/actions/repair.h"
+#include "engine/faults/actions/setting_values.h"
 #include "engine/faults/actions/suggestion.h"
 #include "engine/faults/actions/verbs.h"
 
 #include <algorithm>
-#include <charconv>
-#include <cmath>
 #include <utility>
 
 namespace lightcone::faults::actions::forms {
 namespace {
-
-template <class T>
-T parseNumber(const WordReader& words, const Setting& setting, std::string_view expected)
-{
-    T value{};
-    const auto* begin = setting.value.data();
-    const auto* end = begin + setting.value.size();
-    const auto [last, error] = std::from_chars(begin, end, value);
-    if (error != std::errc{} || last != end) {
-        words.throwError("expected " + std::string(expected) + " for '" + setting.key + "', found '"
-                             + setting.value.substr(0, 40) + "'",
-                         setting.valuePosition);
-    }
-    return value;
-}
 
 /// 0.2 or 20%
 double parseChance(const WordReader& words, Setting setting)
@@ -44,24 +28,25 @@ double parseChance(const WordReader& words, Setting setting)
     return value;
 }
 
-double parseReal(const WordReader& words, const Setting& setting, double minimum, double maximum,
-                 std::string_view expected)
-{
-    const auto value = parseNumber<double>(words, setting, expected);
-    if (!std::isfinite(value) || value < minimum || value > maximum) {
-        words.throwError("expected " + std::string(expected) + " for '" + setting.key + "', found '"
-                             + setting.value.substr(0, 40) + "'",
-                         setting.valuePosition);
-    }
-    return value;
-}
-
 /// "a b" or "a -> b"
 LinkAction ends(WordReader& words, Verb verb)
 {
     auto from = words.readNodeReference();
     const bool oneWay = words.takeIf("->");
     return {verb, std::move(from), words.readNodeReference(), oneWay};
+}
+
+/// Reads the number after the word "number".
+std::uint32_t readOrdinal(WordReader& words)
+{
+    const auto where = words.sourcePosition();
+    const Setting setting{"number", std::string(words.take("a number")), where, where};
+    const auto number =
+        parseNumber<std::uint32_t>(words, setting, "a whole number from 1 to 4294967295");
+    if (number == 0) {
+        words.throwError("expected a number of at least 1", where);
+    }
+    return number;
 }
 
 MessageName messageName(WordReader& words)
@@ -75,15 +60,32 @@ MessageName messageName(WordReader& words)
     }
     name.to = words.readNodeReference();
     if (words.takeIf("number")) {
-        const auto where = words.sourcePosition();
-        const Setting number{"number", std::string(words.take("a number")), where, where};
-        name.number =
-            parseNumber<std::uint32_t>(words, number, "a whole number from 1 to 4294967295");
-        if (name.number == 0) {
-            words.throwError("expected a number of at least 1", where);
-        }
+        name.number = readOrdinal(words);
     }
     return name;
+}
+
+/// Returns a reader at the last occurrence of `keyword` that a number follows, or nullopt. The
+/// keyword alone could be the name of a node.
+std::optional<WordReader> findSuffix(const WordReader& words, std::string_view keyword)
+{
+    for (auto i = words.count(); i > words.wordIndex() + 2; --i) {
+        const auto next = words.at(i - 1).front();
+        if (words.at(i - 2) == keyword
+            && (isDigit(next) || next == '-' || next == '+' || next == '.')
+            && words.at(i - 1) != "->") {
+            auto suffix = words;
+            suffix.seek(i - 2);
+            return suffix;
+        }
+    }
+    return std::nullopt;
+}
+
+bool canHaveSuffix(const WordReader& words)
+{
+    const auto* card = findVerb(words.peek());
+    return card != nullptr && card->verb != Verb::Request;
 }
 
 void ruleOption(WordReader& words, AddRule& rule)
@@ -217,7 +219,13 @@ Act parsePartition(WordReader& words, Verb)
 Act parseLinkSettings(WordReader& words, Verb verb)
 {
     ConfigureLink link;
-    if (verb == Verb::ChangeLink) {
+    const auto second = words.peek(1);
+    const bool namesOneNode = second == "reset"
+        ? words.remaining() == 2
+        : !second.starts_with('(') && second.find('=') != std::string_view::npos;
+    if (verb == Verb::ChangeLink && namesOneNode) {
+        link.from = words.readNodeReference();
+    } else if (verb == Verb::ChangeLink) {
         auto between = ends(words, verb);
         link.from = std::move(between.from);
         link.to = std::move(between.to);
@@ -297,7 +305,7 @@ Act parseAddRule(WordReader& words, Verb)
         rule.verb = network::RuleAction::Drop;
     } else if (verb == "delay") {
         rule.verb = network::RuleAction::Delay;
-        rule.by = words.readDuration("a duration such as 20ms");
+        rule.by = words.readNonNegativeDuration("a duration such as 20ms");
     } else if (verb == "duplicate") {
         rule.verb = network::RuleAction::Duplicate;
     } else {
@@ -332,47 +340,6 @@ Act parseRemoveRule(WordReader& words, Verb)
     return act;
 }
 
-Act parseSetClock(WordReader& words, Verb)
-{
-    constexpr std::string_view expected = "skew=DURATION or drift=FACTOR";
-    SetClock act{words.readNodeReference()};
-    for (const auto& setting : words.readSettings(expected)) {
-        if (setting.key == "skew") {
-            act.skew = words.durationOf(setting.value, setting.valuePosition);
-        } else if (setting.key == "drift") {
-            act.drift = parseReal(words, setting, 0.01, 100.0, "a factor from 0.01 to 100");
-        } else {
-            words.throwError("expected " + std::string(expected) + ", found '" + setting.key + "'",
-                             setting.position);
-        }
-    }
-    if (!act.skew && !act.drift) {
-        words.throwExpected(expected);
-    }
-    return act;
-}
-
-Act parseSetCpu(WordReader& words, Verb)
-{
-    constexpr std::string_view expected = "slow=FACTOR, slow=DURATION or ok";
-    SetCpu act{words.readNodeReference()};
-    if (!words.takeIf("ok")) {
-        const auto setting = words.readSetting(expected);
-        if (setting.key != "slow") {
-            words.throwError("expected " + std::string(expected) + ", found '" + setting.key + "'",
-                             setting.position);
-        } else if (const auto time = parseDuration(setting.value);
-                   time && *time > Duration::zero()) {
-            act.condition.time = *time;
-        } else {
-            act.condition.factor =
-                parseReal(words, setting, 1.0, 1e6, "a duration or a factor from 1 to 1000000");
-        }
-    }
-    words.expectEnd();
-    return act;
-}
-
 Act parseEndFault(WordReader& words, Verb)
 {
     constexpr std::string_view expected = "a fault that can end, such as 'network loss=30%'";
@@ -382,49 +349,22 @@ Act parseEndFault(WordReader& words, Verb)
         words.throwExpected(expected);
     }
     words.take(expected);
+    const auto count = words.count();
+    std::uint32_t number = 1;
+    if (auto suffix = findSuffix(words, "number")) {
+        words.endAt(suffix->wordIndex());
+        suffix->take("number");
+        number = readOrdinal(*suffix);
+        suffix->expectEnd();
+    }
     auto end = endOf(card->read(words, card->verb));
     if (!end) {
         words.throwError("expected " + std::string(expected), where);
     }
+    words.endAt(count);
+    words.seek(count);
+    end->number = number;
     return std::move(*end);
-}
-
-Act parseSetDisk(WordReader& words, Verb)
-{
-    constexpr std::string_view expected =
-        "slow=FACTOR, slow=DURATION, full, forgets=COUNT, replace, save, restore or ok";
-    SetDisk act{words.readNodeReference()};
-    if (words.takeIf("ok")) {
-        act.state = DiskState::Ok;
-    } else if (words.takeIf("full")) {
-        act.state = DiskState::Full;
-    } else if (words.takeIf("replace")) {
-        act.state = DiskState::Replaced;
-    } else if (words.takeIf("save")) {
-        act.state = DiskState::Saved;
-    } else if (words.takeIf("restore")) {
-        act.state = DiskState::Restored;
-    } else {
-        const auto setting = words.readSetting(expected);
-        if (setting.key == "forgets") {
-            act.state = DiskState::Forgets;
-            act.writes =
-                parseNumber<std::uint32_t>(words, setting, "a number of writes from 0 to 100000");
-        } else if (setting.key != "slow") {
-            words.throwError("expected " + std::string(expected) + ", found '" + setting.key + "'",
-                             setting.position);
-        } else if (const auto latency = parseDuration(setting.value);
-                   latency && *latency > Duration::zero()) {
-            act.state = DiskState::Slow;
-            act.latency = *latency;
-        } else {
-            act.state = DiskState::Slow;
-            act.factor =
-                parseReal(words, setting, 1.0, 1e6, "a duration or a factor from 1 to 1000000");
-        }
-    }
-    words.expectEnd();
-    return act;
 }
 
 Act parseRequest(WordReader& words, Verb)
@@ -458,11 +398,59 @@ Act parseReseed(WordReader& words, Verb)
     return act;
 }
 
+std::optional<Repetition> takeRepetition(WordReader& words)
+{
+    auto suffix = canHaveSuffix(words) ? findSuffix(words, "every") : std::nullopt;
+    if (!suffix) {
+        return std::nullopt;
+    }
+    words.endAt(suffix->wordIndex());
+    suffix->take("every");
+    Repetition repetition{suffix->readPositiveDuration("a duration such as 1s")};
+    const auto refuseLength = [&] {
+        if (suffix->peek() == "for") {
+            words.throwError("expected 'for' before 'every', as in: for 300ms every 1s times 12",
+                             suffix->sourcePosition());
+        }
+    };
+    refuseLength();
+    if (!suffix->takeIf("times")) {
+        suffix->throwExpected("'times' and a count, as in: every 1s times 12");
+    }
+    const auto where = suffix->sourcePosition();
+    const auto expected = "a whole number from 1 to " + std::to_string(maxRepetitions);
+    const Setting times{"times", std::string(suffix->take(expected)), where, where};
+    repetition.times = parseNumber<std::uint32_t>(words, times, expected);
+    if (repetition.times == 0 || repetition.times > maxRepetitions) {
+        words.throwError("expected " + expected + " for 'times', found '" + times.value + "'",
+                         where);
+    }
+    refuseLength();
+    suffix->expectEnd();
+    return repetition;
+}
+
+std::optional<Duration> takeLength(WordReader& words)
+{
+    auto suffix = canHaveSuffix(words) ? findSuffix(words, "for") : std::nullopt;
+    if (!suffix) {
+        return std::nullopt;
+    }
+    words.endAt(suffix->wordIndex());
+    suffix->take("for");
+    const auto length = suffix->readPositiveDuration("a duration such as 1s");
+    if (suffix->takeIf("every")) {
+        suffix->throwExpected("a duration such as 1s");
+    }
+    suffix->expectEnd();
+    return length;
+}
+
 const std::vector<std::string>& loadSettingKeys()
 {
     static const std::vector<std::string> known{"clients",      "loop",     "rate", "arrivals",
                                                 "think",        "duration", "mix",  "keys",
-                                                "distribution", "length",   "seed"};
+                                                "distribution", "length",   "seed", "values"};
     return known;
 }
 

@@ -48,7 +48,8 @@ struct ActNarrator
     }
     std::string operator()(const ConfigureLink& act) const
     {
-        const auto what = !act.from || !act.to ? "Each link"
+        const auto what = !act.from ? "Each link"
+            : !act.to               ? "Each link of " + toText(*act.from)
             : act.oneWay
             ? fmt::format("The link from {} to {}", toText(*act.from), toText(*act.to))
             : fmt::format("The link between {} and {}", toText(*act.from), toText(*act.to));
@@ -104,56 +105,10 @@ struct ActNarrator
         }
         return act.name.empty() ? "All rules for messages end." : "The rule " + act.name + " ends.";
     }
-    std::string operator()(const SetClock& act) const
+    template <NodeConditionForm Form>
+    std::string operator()(const Form& act) const
     {
-        std::vector<std::string> changes;
-        if (act.skew) {
-            changes.push_back(*act.skew == Duration::zero()
-                                  ? "is set right"
-                                  : fmt::format("is set {} {}",
-                                                lightcone::toText(std::chrono::abs(*act.skew)),
-                                                *act.skew > Duration::zero() ? "ahead" : "behind"));
-        }
-        if (act.drift) {
-            changes.push_back(*act.drift == 1
-                                  ? "runs at the right speed"
-                                  : fmt::format("runs at {} times the right speed", *act.drift));
-        }
-        return fmt::format("The clock of {} {}.", toText(act.node), fmt::join(changes, " and "));
-    }
-    std::string operator()(const SetCpu& act) const
-    {
-        const auto& [factor, time] = act.condition;
-        const auto cpu = "The processor of " + toText(act.node);
-        return time != Duration::zero()
-            ? cpu + " now takes " + lightcone::toText(time) + " for a step."
-            : factor != 1 ? fmt::format("{} becomes {} times slower.", cpu, factor)
-                          : cpu + " is as fast as before.";
-    }
-    std::string operator()(const SetDisk& act) const
-    {
-        const auto disk = "The disk of " + toText(act.node);
-        switch (act.state) {
-        case DiskState::Ok:
-            return disk + " is well again.";
-        case DiskState::Full:
-            return disk + " is full.";
-        case DiskState::Slow:
-            return act.latency > Duration::zero()
-                ? disk + " now takes " + lightcone::toText(act.latency) + " for a sync."
-                : fmt::format("{} becomes {} times slower.", disk, act.factor);
-        case DiskState::Replaced:
-            return disk + " is replaced by an empty one.";
-        case DiskState::Saved:
-            return disk + " is saved.";
-        case DiskState::Restored:
-            return disk + " is restored from its saved copy.";
-        case DiskState::Forgets:
-            break;
-        }
-        return act.writes == 1
-            ? disk + " will lose its newest write in a crash."
-            : fmt::format("{} will lose its {} newest writes in a crash.", disk, act.writes);
+        return act.narration();
     }
     std::string operator()(const EndFault& act) const
     {

@@ -1,5 +1,6 @@
 #include "engine/faults/actions/stored_act.h"
 
+#include "engine/faults/actions/forms.h"
 #include "engine/faults/actions/logical_line.h"
 #include "engine/faults/actions/verbs.h"
 #include "engine/node/catalog.h"
@@ -54,10 +55,8 @@ struct StoredActReader
         }
         if constexpr (requires { act.settings; }) {
             stored.settings = toText(act.settings);
-        } else if constexpr (
-            std::is_same_v<
-                Form, SetClock> || std::is_same_v<Form, SetDisk> || std::is_same_v<Form, SetCpu>) {
-            const auto rest = toText(act).substr(lineOf(stored.verb, toText(act.node)).size() + 1);
+        } else if constexpr (NodeConditionForm<Form>) {
+            const auto rest = act.conditionText();
             stored.settings = rest.find('=') != std::string::npos ? rest : "";
         }
     }
@@ -69,12 +68,7 @@ struct StoredActReader
             }
         }
     }
-    void operator()(const EndFault& act) const
-    {
-        stored.verb = verbOf(faultOf(act));
-        std::visit(*this, act.fault);
-        stored.verb = Verb::End;
-    }
+    void operator()(const EndFault& act) const { std::visit(*this, act.fault); }
     void operator()(const MessageAction& act) const
     {
         stored.message = act.message;
@@ -101,6 +95,36 @@ struct StoredActReader
     }
 };
 
+/// Calls `visit` with the action and the repetition of each valid line, except for `at #` lines.
+template <class Visit>
+void forEachScriptedAct(std::string_view scenario, Visit visit)
+{
+    auto read = splitLogicalLines(scenario);
+    if (!read) {
+        return;
+    }
+    for (auto& line : read->lines) {
+        separateArrows(line);
+        WordReader words(line);
+        try {
+            if (words.takeIf("at")) {
+                if (words.peek().starts_with('#')) {
+                    continue;
+                }
+                words.readDuration("a time");
+            }
+            if (const auto* card = findVerb(words.peek())) {
+                const auto repetition = forms::takeRepetition(words);
+                forms::takeLength(words);
+                words.take("a verb");
+                visit(card->read(words, card->verb), repetition);
+            }
+        } catch (const Error&) {
+            continue;
+        }
+    }
+}
+
 } // namespace
 
 std::optional<Act> parseActEvent(const trace::Event& event)
@@ -111,19 +135,19 @@ std::optional<Act> parseActEvent(const trace::Event& event)
 std::vector<Act> scriptedActsOf(std::string_view scenario)
 {
     std::vector<Act> all;
-    const auto read = splitLogicalLines(scenario);
-    for (const auto& line : read ? read->lines : std::vector<LogicalLine>()) {
-        const std::size_t verb = line.word(0) == "at" ? 2 : 0;
-        if (verb >= line.words.size() || (verb > 0 && line.word(1).starts_with('#'))) {
-            continue;
-        }
-        auto text = line.source.text.substr(line.words[verb].begin);
-        if (const auto arrow = text.find("->"); arrow != std::string::npos) {
-            text.replace(arrow, 2, " -> ");
-        }
-        if (auto act = parseAct(text)) {
-            all.push_back(std::move(*act));
-        }
+    forEachScriptedAct(scenario, [&](Act act, const auto&) { all.push_back(std::move(act)); });
+    return all;
+}
+
+std::vector<RepeatedAct> repeatedActsOf(std::string_view scenario)
+{
+    std::vector<RepeatedAct> all;
+    if (scenario.find("every") != std::string_view::npos) {
+        forEachScriptedAct(scenario, [&](Act act, const std::optional<Repetition>& repetition) {
+            if (repetition) {
+                all.push_back({std::move(act), *repetition});
+            }
+        });
     }
     return all;
 }

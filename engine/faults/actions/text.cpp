@@ -115,46 +115,10 @@ std::string argumentsText(const RemoveRule& act)
     return act.name.empty() ? "" : " " + act.name;
 }
 
-std::string argumentsText(const SetClock& act)
+template <NodeConditionForm Form>
+std::string argumentsText(const Form& act)
 {
-    std::string text = " " + toText(act.node);
-    if (act.skew) {
-        text += (*act.skew < Duration::zero() ? " skew=" : " skew=+") + toScenarioText(*act.skew);
-    }
-    return act.drift ? text + fmt::format(" drift={}", *act.drift) : text;
-}
-
-std::string argumentsText(const SetCpu& act)
-{
-    const auto& [factor, time] = act.condition;
-    return " " + toText(act.node)
-        + (time != Duration::zero() ? " slow=" + toScenarioText(time)
-               : factor != 1        ? fmt::format(" slow={}", factor)
-                                    : " ok");
-}
-
-std::string argumentsText(const SetDisk& act)
-{
-    const auto text = " " + toText(act.node);
-    switch (act.state) {
-    case DiskState::Ok:
-        return text + " ok";
-    case DiskState::Full:
-        return text + " full";
-    case DiskState::Forgets:
-        return text + fmt::format(" forgets={}", act.writes);
-    case DiskState::Replaced:
-        return text + " replace";
-    case DiskState::Saved:
-        return text + " save";
-    case DiskState::Restored:
-        return text + " restore";
-    case DiskState::Slow:
-        break;
-    }
-    return text + " slow="
-        + (act.latency != Duration::zero() ? toScenarioText(act.latency)
-                                           : fmt::format("{}", act.factor));
+    return " " + toText(act.node) + " " + act.conditionText();
 }
 
 std::string argumentsText(const Request& act)
@@ -168,7 +132,8 @@ std::string argumentsText(const Request& act)
 
 std::string argumentsText(const EndFault& act)
 {
-    return " " + toText(faultOf(act));
+    return " " + toText(faultOf(act))
+        + (act.number == 1 ? "" : fmt::format(" number {}", act.number));
 }
 
 std::string argumentsText(const Load& act)
@@ -181,6 +146,11 @@ std::string argumentsText(const Load& act)
 std::string toText(const NodeReference& who)
 {
     return who.query ? "(" + who.source.text + ")" : who.source.text;
+}
+
+std::string toText(const Repetition& repetition)
+{
+    return fmt::format("every {} times {}", toScenarioText(repetition.period), repetition.times);
 }
 
 std::string toText(const Act& act)

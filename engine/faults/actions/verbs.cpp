@@ -7,9 +7,23 @@
 
 namespace lightcone::faults::actions {
 
+namespace {
+
+VerbCard onlySimulated(VerbCard card, const char* reason)
+{
+    card.notOnRealNodes = card.notInPrograms = card.notInSystems = reason;
+    return card;
+}
+
+} // namespace
+
 std::span<const VerbCard> verbCards()
 {
     using enum VerbRole;
+    constexpr auto ownDevices =
+        "a program has its own timers, clock and disk, which cannot be changed";
+    constexpr auto noBackups =
+        "only a simulation can save and restore disks: continue as a simulation to try it";
     static const std::vector<VerbCard> cards{
         {Verb::Crash,
          "crash",
@@ -37,7 +51,8 @@ std::span<const VerbCard> verbCards()
          {{MenuSection::NodeBar, "Start"}, {MenuSection::Life, "Start {node}"}},
          {},
          nullptr,
-         "all programs start with the run: expected restart"},
+         "all programs start with the run: expected restart",
+         "all members start with the run: expected restart"},
         {Verb::Pause,
          "pause",
          StartsFault,
@@ -144,55 +159,74 @@ std::span<const VerbCard> verbCards()
           {MenuSection::Message, "Delay by 100 ms", "100ms"}},
          {"{actor} delayed a message"}},
         {Verb::Pick, "pick", Control, {}, forms::parsePickOrFire},
-        {Verb::FireTimer, "fire", Control, {}, forms::parsePickOrFire},
+        {.verb = Verb::FireTimer,
+         .word = "fire",
+         .role = Control,
+         .read = forms::parsePickOrFire,
+         .notInPrograms = ownDevices,
+         .notInSystems = ownDevices},
         {Verb::AddRule, "rule", StartsFault, Verb::RemoveRule, forms::parseAddRule},
         {Verb::RemoveRule, "unrule", EndsFault, {}, forms::parseRemoveRule},
         {.verb = Verb::SetClock,
          .word = "clock",
          .role = StartsFault,
          .inverse = Verb::ResetClock,
-         .read = forms::parseSetClock,
+         .read = forms::parseNodeCondition<SetClock>,
          .entries = {{MenuSection::Clock, "100 ms ahead", "skew=+100ms"},
                      {MenuSection::Clock, "100 ms behind", "skew=-100ms"},
                      {MenuSection::Clock, "10 % fast", "drift=1.1"},
-                     {MenuSection::Clock, "Reset the clock", "skew=+0ms drift=1"}}},
+                     {MenuSection::Clock, "Reset the clock", "skew=+0ms drift=1"}},
+         .notInPrograms = ownDevices,
+         .notInSystems = ownDevices},
         {.verb = Verb::SetDisk,
          .word = "disk",
          .role = StartsFault,
          .inverse = Verb::ResetDisk,
-         .read = forms::parseSetDisk,
+         .read = forms::parseNodeCondition<SetDisk>,
          .entries = {{MenuSection::Disk, "Ten times slower", "slow=10"},
                      {MenuSection::Disk, "Full", "full"},
                      {MenuSection::Disk, "Lose the last write in a crash", "forgets=1"},
                      {MenuSection::Disk, "Replace with an empty disk", "replace"},
                      {MenuSection::Disk, "Save a copy", "save"},
                      {MenuSection::Disk, "Restore the saved copy", "restore"},
-                     {MenuSection::Disk, "Repair", "ok"}}},
+                     {MenuSection::Disk, "Repair", "ok"}},
+         .notInPrograms = ownDevices,
+         .notInSystems = ownDevices},
         {.verb = Verb::ReplaceDisk,
          .word = "disk",
          .role = MomentaryFault,
-         .titles = {"{actor} replaced a disk", "{actor} replaced the disk of {node}"}},
-        {Verb::SaveDisk, "disk", Control},
+         .titles = {"{actor} replaced a disk", "{actor} replaced the disk of {node}"},
+         .notOnRealNodes = "only 'lightcone-node replace' replaces the disk of a real node: "
+                           "continue as a simulation to try it"},
+        {.verb = Verb::SaveDisk, .word = "disk", .role = Control, .notOnRealNodes = noBackups},
         {.verb = Verb::RestoreDisk,
          .word = "disk",
          .role = MomentaryFault,
-         .titles = {"{actor} restored an older disk", "{actor} restored an older disk of {node}"}},
+         .titles = {"{actor} restored an older disk", "{actor} restored an older disk of {node}"},
+         .notOnRealNodes = noBackups},
         {Verb::Request, "request", Traffic, {}, forms::parseRequest, {}, "Send “{request}”"},
         {Verb::Load, "load", Traffic, {}, forms::parseLoad, {}, "Set the traffic: {load}"},
-        {Verb::Reseed, "reseed", Control, {}, forms::parseReseed},
-        {.verb = Verb::SetCpu,
-         .word = "cpu",
-         .role = StartsFault,
-         .inverse = Verb::ResetCpu,
-         .read = forms::parseSetCpu,
-         .entries = {{MenuSection::Cpu, "1 ms per step", "slow=1ms"},
-                     {MenuSection::Cpu, "10 ms per step", "slow=10ms"},
-                     {MenuSection::Cpu, "Reset", "ok"}}},
+        onlySimulated({Verb::Reseed, "reseed", Control, {}, forms::parseReseed},
+                      "only a simulation can be reseeded"),
+        onlySimulated({.verb = Verb::SetCpu,
+                       .word = "cpu",
+                       .role = StartsFault,
+                       .inverse = Verb::ResetCpu,
+                       .read = forms::parseNodeCondition<SetCpu>,
+                       .entries = {{MenuSection::Cpu, "1 ms per step", "slow=1ms"},
+                                   {MenuSection::Cpu, "10 ms per step", "slow=10ms"},
+                                   {MenuSection::Cpu, "Reset", "ok"}}},
+                      "only a simulation can slow down a CPU"),
         // `clock n1 drift=1 for 1s` is a valid line, and its end also resets the skew.
         {Verb::ResetClock, "clock", EndsFault, Verb::ResetClock},
         {Verb::ResetDisk, "disk", EndsFault},
         {Verb::ResetCpu, "cpu", EndsFault},
-        {Verb::End, "end", EndsFault, {}, forms::parseEndFault},
+        {.verb = Verb::End,
+         .word = "end",
+         .role = EndsFault,
+         .read = forms::parseEndFault,
+         .notOnRealNodes = "real nodes cannot end one of several faults: expected its repair, such "
+                           "as heal or network reset"},
     };
     return cards;
 }
@@ -215,6 +249,19 @@ const VerbCard* findVerb(std::string_view word)
     const auto cards = verbCards();
     const auto found = std::ranges::find(cards, word, &VerbCard::word);
     return found != cards.end() ? &*found : nullptr;
+}
+
+const char* whyUnsupported(const Act& act, Driver driver)
+{
+    const auto reason = driver == Driver::RealNodes ? &VerbCard::notOnRealNodes
+        : driver == Driver::Programs                ? &VerbCard::notInPrograms
+                                                    : &VerbCard::notInSystems;
+    const auto& card = cardOf(verbOf(act));
+    if (card.*reason != nullptr) {
+        return card.*reason;
+    }
+    const auto* end = std::get_if<EndFault>(&act);
+    return end != nullptr ? whyUnsupported(faultOf(*end), driver) : findVerb(card.word)->*reason;
 }
 
 std::vector<std::string> verbWords()

@@ -59,10 +59,10 @@ struct VerbCard
     /// member, one member, or several. An empty title falls back to the first.
     std::array<std::string_view, 3> titles{};
 
-    /// Why real nodes, or users' programs, refuse this verb; nullptr if they support it. Only for a
-    /// verb with a sim::plainVerb.
+    /// Why real nodes, users' programs or real systems refuse this verb; see whyUnsupported().
     const char* notOnRealNodes = nullptr;
     const char* notInPrograms = nullptr;
+    const char* notInSystems = nullptr;
 };
 
 std::span<const VerbCard> verbCards();
@@ -72,6 +72,14 @@ const VerbCard& cardOf(Verb);
 
 /// Returns the verb's role. Verb::Other, such as a line of Jepsen's nemesis, is VerbRole::Control.
 VerbRole roleOf(Verb);
+
+/// What performs actions outside the simulator.
+enum class Driver : std::uint8_t { RealNodes, Programs, Systems };
+
+/// Returns why the driver refuses all actions of this action's verb, or nullptr. A verb without a
+/// reason of its own has that of the first verb with its word, and `end` has that of its fault. A
+/// driver may still refuse an action for its arguments.
+const char* whyUnsupported(const Act&, Driver);
 
 /// Returns the first card with this word, or nullptr if there is none.
 const VerbCard* findVerb(std::string_view word);

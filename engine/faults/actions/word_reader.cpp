@@ -109,6 +109,27 @@ Duration WordReader::readDuration(std::string_view example)
     return durationOf(word, where);
 }
 
+Duration WordReader::readNonNegativeDuration(std::string_view example)
+{
+    const auto where = sourcePosition();
+    const auto time = readDuration(example);
+    if (time < Duration::zero()) {
+        throwError("expected a duration of at least 0s, found '" + toScenarioText(time) + "'",
+                   where);
+    }
+    return time;
+}
+
+Duration WordReader::readPositiveDuration(std::string_view example)
+{
+    const auto where = sourcePosition();
+    const auto time = readDuration(example);
+    if (time <= Duration::zero()) {
+        throwError("expected a duration greater than 0", where);
+    }
+    return time;
+}
+
 Duration WordReader::durationOf(std::string_view word, SourcePosition where) const
 {
     auto parsed = parseDuration(word);
@@ -226,6 +247,40 @@ std::vector<Setting> WordReader::readSettings(std::string_view expected)
         }
     }
     return all;
+}
+
+void separateArrows(LogicalLine& sentence)
+{
+    const auto verbAt = sentence.word(0) == "at" ? std::size_t{2} : std::size_t{0};
+    bool namesLinks = false;
+    for (auto i = verbAt; i < std::min(verbAt + 2, sentence.words.size()); ++i) {
+        const auto verb = sentence.word(i);
+        namesLinks = namesLinks || verb == "cut" || verb == "heal" || verb == "close"
+            || verb == "link" || verb == "say" || verb == "ask" || verb == "end";
+    }
+    if (!namesLinks) {
+        return;
+    }
+    std::vector<LogicalLine::Word> words;
+    bool inChoices = false;
+    for (const auto& word : sentence.words) {
+        const std::string_view text(sentence.source.text);
+        const auto arrow = text.substr(word.begin, word.end - word.begin).find("->");
+        const char first = text[word.begin];
+        inChoices = inChoices || text.substr(word.begin, word.end - word.begin) == "choices";
+        if (arrow == std::string_view::npos || first == '(' || first == '"' || inChoices) {
+            words.push_back(word);
+            continue;
+        }
+        const auto at = word.begin + arrow;
+        for (const auto& part : {LogicalLine::Word{word.begin, at}, LogicalLine::Word{at, at + 2},
+                                 LogicalLine::Word{at + 2, word.end}}) {
+            if (part.begin < part.end) {
+                words.push_back(part);
+            }
+        }
+    }
+    sentence.words = std::move(words);
 }
 
 } // namespace lightcone::faults::actions

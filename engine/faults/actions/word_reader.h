@@ -22,6 +22,10 @@ bool isTimeUnit(std::string_view word);
 /// Returns true if the word is a valid name for a node, role, protocol or key.
 bool isName(std::string_view word);
 
+/// Splits "n1->n2" into three words in a line that can name a link. The choices of a question stay
+/// as they are.
+void separateArrows(LogicalLine&);
+
 /// Reads the words of one logical line from left to right. Throws an Error on invalid input, which
 /// the parser catches.
 class WordReader
@@ -82,6 +86,8 @@ public:
     [[nodiscard]] const LogicalLine& logicalLine() const { return *m_line; }
 
     Duration readDuration(std::string_view example);
+    Duration readNonNegativeDuration(std::string_view example);
+    Duration readPositiveDuration(std::string_view example);
     [[nodiscard]] Duration durationOf(std::string_view word, SourcePosition where) const;
 
     std::string readQuotedText(std::string_view expected);

@@ -84,17 +84,20 @@ struct HealAll
 struct ChangeNetwork
 {
     LinkChange change{};
+    bool replaces = false; ///< true to discard the network's earlier changes
 };
 
+/// Without `to`, changes all links of the node `from`.
 struct ChangeLink
 {
     NodeId from;
     NodeId to;
     trace::Direction direction = trace::Direction::Both;
     LinkChange change{};
+    bool replaces = false; ///< true to discard the link's earlier changes
 };
 
-/// Resets the link to the network's settings.
+/// Resets the link to the network's settings. Without `to`, resets all links of the node `from`.
 struct ResetLink
 {
     NodeId from;

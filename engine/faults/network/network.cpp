@@ -55,10 +55,38 @@ struct Network::FaultApplier
 
     void operator()(const ChangeNetwork& all)
     {
-        changeAll(all.change.mergedOver(network.m_change));
+        changeAll(all.replaces ? all.change : all.change.mergedOver(network.m_change));
     }
-    void operator()(const ChangeLink& link) { change(link, &link.change); }
-    void operator()(const ResetLink& link) { change(link, nullptr); }
+
+    void operator()(const ChangeLink& link)
+    {
+        if (link.to) {
+            change(link, &link.change, link.replaces);
+            return;
+        }
+        for (const auto peer : *network.m_ends) {
+            if (peer != link.from && !(isClient(peer) && isClient(link.from))) {
+                change(ChangeLink{link.from, peer}, &link.change, link.replaces);
+            }
+        }
+    }
+
+    void operator()(const ResetLink& link)
+    {
+        if (link.to) {
+            change(link, nullptr, true);
+            return;
+        }
+        boost::container::flat_set<NodeId> peers;
+        for (const auto& changed : network.m_changes) {
+            if (const auto [from, to] = changed.first; from == link.from || to == link.from) {
+                peers.insert(from == link.from ? to : from);
+            }
+        }
+        for (const auto peer : peers) {
+            change(ResetLink{link.from, peer}, nullptr, true);
+        }
+    }
 
     void operator()(const ResetNetwork&)
     {
@@ -140,7 +168,7 @@ struct Network::FaultApplier
 
     /// Without a change, the link gets the network's settings again.
     template <class Fault>
-    void change(const Fault& link, const LinkChange* how)
+    void change(const Fault& link, const LinkChange* how, bool replaces)
     {
         if (!exists(link.from, link.to)) {
             return;
@@ -149,7 +177,7 @@ struct Network::FaultApplier
         const auto back = link.direction == Direction::Both ? Link{link.to, link.from} : there;
         for (const auto& way : {there, back}) {
             if (how != nullptr) {
-                network.m_changes[way] = how->mergedOver(network.m_changes[way]);
+                network.m_changes[way] = replaces ? *how : how->mergedOver(network.m_changes[way]);
             } else {
                 network.m_changes.erase(way);
             }

@@ -74,10 +74,6 @@ void Interpreter::checkWatches(RunPort& port)
 {
     for (std::size_t i = 0; i < m_watches.size();) {
         const auto line = m_watches[i].line;
-        if (statementOf<parser::Act>(m_lines[line]) != nullptr) {
-            ++i; // a fault that waits for its end
-            continue;
-        }
         const auto* expect = statementOf<parser::Expect>(m_lines[line]);
         const auto when = expect != nullptr ? expect->kind : When::Eventually;
         const auto truth = when == When::Eventually
@@ -252,10 +248,11 @@ void Interpreter::finish(RunPort& port)
 {
     checkWatches(port);
     failQuestions(port);
+    m_faultSteps.clear();
     for (const auto& [line, deadline] : std::exchange(m_watches, {})) {
         if (!deadline) {
             conclude(line, true, {.problem = queryOf(line).problem()}, port);
-        } else if (!m_stopped && statementOf<parser::Act>(m_lines[line]) == nullptr) {
+        } else if (!m_stopped) {
             conclude(line, false, whyNotYet(line, "was not true when the run ended", port), port);
         }
     }
@@ -294,6 +291,9 @@ std::vector<LineReport> Interpreter::report(bool over) const
         auto& line = all.back();
         if (const auto length = m_lines[i].line.length) {
             line.text += " for " + toScenarioText(*length);
+        }
+        if (const auto& repetition = m_lines[i].line.repetition) {
+            line.text += " " + toText(*repetition);
         }
         if (state.status == LineStatus::Failed) {
             line.verdict = *failed.at(line.line);

@@ -1,56 +1,9 @@
 /// The order and the times of a scenario's lines.
 #include "engine/scenario/interpreter/interpreter.h"
 
-#include "engine/scenario/interpreter/repairs.h"
-
 #include <array>
-#include <fmt/format.h>
 
 namespace lightcone::scenario::interpreter {
-namespace {
-
-/// Without an overflow.
-Instant laterBy(Instant from, Duration time)
-{
-    return from + std::min(time, Instant::max() - from);
-}
-
-/// A watch on an act has no query. Its deadline is the time at which the fault ends.
-auto awaitsRepair(std::span<const parser::PlannedLine> lines)
-{
-    return [lines](const auto& watch) {
-        return statementOf<parser::Act>(lines[watch.line]) != nullptr;
-    };
-}
-
-/// The watch of the fault that ends first, or nullptr.
-template <class Watch>
-const Watch* nextRepair(const std::vector<Watch>& watches,
-                        std::span<const parser::PlannedLine> lines)
-{
-    const Watch* first = nullptr;
-    for (const auto& watch : watches) {
-        if (awaitsRepair(lines)(watch) && (first == nullptr || watch.deadline < first->deadline)) {
-            first = &watch;
-        }
-    }
-    return first;
-}
-
-template <class Watch>
-RepairStep stepOfRepair(const Watch& due, const std::vector<Watch>& watches,
-                        std::span<const parser::PlannedLine> done, RunPort& port)
-{
-    std::map<std::size_t, Instant> ends;
-    for (const auto& watch : watches) {
-        if (watch.line < done.size() && awaitsRepair(done)(watch)) {
-            ends.emplace(watch.line, watch.deadline.value());
-        }
-    }
-    return nextRepairStep(done, due.line, ends, port);
-}
-
-} // namespace
 
 std::string_view nameOf(LineReport::Status is)
 {
@@ -110,17 +63,14 @@ std::optional<Instant> Interpreter::waitEnds(Instant now) const
     } else if (const auto* run = statementOf<parser::RunFor>(m_lines[m_next])) {
         end = laterBy(m_began, run->time);
     }
-    const auto* repair = nextRepair(m_watches, m_lines);
-    return repair != nullptr && repair->deadline > now && (!end || repair->deadline < end)
-        ? repair->deadline
-        : end;
+    const auto* step = nextFaultStep();
+    return step != nullptr && step->at > now && (!end || step->at < end) ? step->at : end;
 }
 
 const parser::PlannedLine* Interpreter::dueLine(Instant now) const
 {
-    if (const auto* repair = nextRepair(m_watches, m_lines);
-        repair != nullptr && repair->deadline <= now) {
-        return &m_lines[repair->line];
+    if (const auto* step = nextFaultStep(); step != nullptr && step->at <= now) {
+        return &m_lines[step->line];
     }
     const bool isDue = isReady(now) && statementOf<parser::Until>(m_lines[m_next]) == nullptr
         && statementOf<parser::RunFor>(m_lines[m_next]) == nullptr;
@@ -134,8 +84,7 @@ std::optional<Interpreter::Deadline> Interpreter::deadline(Instant now) const
         first = {std::max(endOfWait(m_began, until->within), now), m_next};
     }
     for (const auto& watch : m_watches) {
-        if (watch.deadline && !awaitsRepair(m_lines)(watch)
-            && (!first || std::max(*watch.deadline, now) < first->at)) {
+        if (watch.deadline && (!first || std::max(*watch.deadline, now) < first->at)) {
             first = {std::max(*watch.deadline, now), watch.line};
         }
     }
@@ -144,7 +93,7 @@ std::optional<Interpreter::Deadline> Interpreter::deadline(Instant now) const
 
 bool Interpreter::isDone() const
 {
-    return m_next >= m_lines.size()
+    return m_next >= m_lines.size() && nextFaultStep() == nullptr
         && std::ranges::none_of(m_watches,
                                 [](const WatchedQuery& each) { return bool(each.deadline); });
 }
@@ -216,27 +165,14 @@ void Interpreter::completeLine(LineState::Status is, RunPort& port)
 void Interpreter::skipRest()
 {
     m_next = m_lines.size();
-    std::erase_if(m_watches, awaitsRepair(m_lines));
+    m_faultSteps.clear();
     takeQuestions();
 }
 
 bool Interpreter::performLine(RunPort& port)
 {
-    if (const auto* repair = nextRepair(m_watches, m_lines);
-        repair != nullptr && repair->deadline <= port.now()) {
-        const auto fault = repair->line;
-        const auto [ending, isLast] = stepOfRepair(*repair, m_watches, m_lines.first(m_next), port);
-        const auto done = ending ? performAct(*ending, port) : Result<void>();
-        if (!done) {
-            addWarning(
-                {ending->line.position.line, port.last(),
-                 fmt::format("'{}' had nothing to end: {}", ending->text, done.error().message)});
-        } else if (isLast) {
-            m_states[fault].decidedAt = port.last();
-        }
-        if (!done || isLast) {
-            m_watches.erase(m_watches.begin() + (repair - m_watches.data()));
-        }
+    if (const auto* step = nextFaultStep(); step != nullptr && step->at <= port.now()) {
+        performFaultStep(port);
         return true;
     }
     m_asked.reset();
@@ -270,14 +206,13 @@ bool Interpreter::performLine(RunPort& port)
         completeLine(LineState::Status::Done, port);
         m_next = m_lines.size();
         m_stopped = true;
-        std::erase_if(m_watches, awaitsRepair(m_lines));
+        m_faultSteps.clear();
         failQuestions(port);
         port.stop();
     } else if (const auto done = performAct(line, port); done) {
         completeLine(LineState::Status::Done, port);
-        if (const auto length = line.line.length) {
-            m_watches.push_back({index, laterBy(port.now(), *length)});
-        }
+        scheduleEnd(index, 1, port);
+        scheduleRepetition(index, 1, port.now());
     } else {
         auto why = "cannot " + line.text + ": " + done.error().message;
         const auto at = m_options.realTime ? port.record(trace::Kind::Expect, why, 0, {}) : before;
@@ -315,8 +250,8 @@ Instant Interpreter::nextDue(Instant now) const
     const bool begins = isReady(now) && m_states[m_next].status == LineState::Status::NotReached
         && !m_awaitedHistoryEnd;
     const auto first = deadline(now);
-    const auto* repair = nextRepair(m_watches, m_lines);
-    return begins || (repair != nullptr && repair->deadline <= now)
+    const auto* step = nextFaultStep();
+    return begins || (step != nullptr && step->at <= now)
         ? now
         : std::min(waitEnds(now).value_or(Instant::max()), first ? first->at : Instant::max());
 }
@@ -365,7 +300,7 @@ void Interpreter::adopt(std::span<const parser::PlannedLine> lines)
 void Interpreter::skipRemainingLines(EventId at)
 {
     m_asked.reset();
-    if (m_next < m_lines.size() || nextRepair(m_watches, m_lines) != nullptr) {
+    if (m_next < m_lines.size() || nextFaultStep() != nullptr) {
         skipRemainingLines(ScriptEnd{at, m_next});
     }
 }
@@ -373,7 +308,6 @@ void Interpreter::skipRemainingLines(EventId at)
 void Interpreter::skipRemainingLines(const ScriptEnd& end)
 {
     m_end = end;
-    std::erase_if(m_watches, awaitsRepair(m_lines));
     m_next = m_lines.size();
     m_asked.reset();
 }

@@ -10,7 +10,9 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <span>
+#include <tuple>
 #include <vector>
 
 namespace lightcone::scenario::interpreter {
@@ -22,7 +24,9 @@ struct LineState
     using Status = LineReport::Status;
     Status status = Status::NotReached;
     EventId at{};
-    EventId decidedAt{}; ///< for a question: the event that decided it
+    /// For a question: the event that decided it. For a fault with `for`: the last event when its
+    /// latest occurrence had ended; unset while that occurrence lasts.
+    EventId decidedAt{};
     EventId verdictAt{}; ///< for a question: the Expect event that records the verdict
     std::shared_ptr<const pacing::Focus> about{}; ///< set for a text that names its focus
     /// For a line that held: the number of events, states or operations checked.
@@ -43,12 +47,21 @@ struct ScriptEnd
     std::size_t line = 0; ///< the first line that was not executed
 };
 
+/// A line with `for` or `every` that has begun, and whose ends or repetitions have not all run.
+struct UnfinishedFault
+{
+    std::size_t line = 0;
+    std::uint32_t completed = 0; ///< the number of leading occurrences that are over
+    std::vector<EventId> lasting{}; ///< the Act events of the later occurrences that have begun
+};
+
 struct InterpreterOptions
 {
     Duration maxWait = std::chrono::minutes(10); ///< the timeout of a line without `within`
 
     /// true if the run does not wait for its lines. README.md lists the consequences.
     bool realTime = false;
+    bool oldRepairs = false; ///< see sim::Settings
 };
 
 /// Executes the lines of a scenario on any source of runs. An Interpreter is a value: a copy
@@ -153,12 +166,35 @@ public:
     [[nodiscard]] const LessonStop& newestStop() const { return m_stop; }
     [[nodiscard]] const std::optional<ScriptEnd>& end() const { return m_end; }
 
+    /// Also lists the faults whose ends and repetitions skipRemainingLines() has skipped.
+    [[nodiscard]] std::vector<UnfinishedFault> unfinishedFaults() const;
+
+    /// Returns true if InterpreterOptions::oldRepairs has changed the run.
+    [[nodiscard]] bool hasUsedOldRepairs() const { return m_hasUsedOldRepairs; }
+
 private:
     /// A query that is evaluated after every step.
     struct WatchedQuery
     {
         std::size_t line;
         std::optional<Instant> deadline{};
+    };
+
+    /// The end or the next occurrence of a fault. At the same instant, ends come first.
+    struct FaultStep
+    {
+        Instant at{};
+        bool starts = false;
+        std::size_t line = 0;
+        std::uint32_t occurrence = 1; ///< counted from 1
+        EventId start{}; ///< for an end: the fault's Act event
+        std::shared_ptr<const parser::Act> fault{}; ///< for an end: with the nodes that were hit
+
+        bool operator<(const FaultStep& other) const
+        {
+            return std::tie(at, starts, line, occurrence)
+                < std::tie(other.at, other.starts, other.line, other.occurrence);
+        }
     };
 
     /// Why a line failed.
@@ -196,6 +232,16 @@ private:
     std::vector<std::size_t> takeQuestions();
     void failQuestions(RunPort&);
 
+    // fault_steps.cpp
+    [[nodiscard]] const FaultStep* nextFaultStep() const
+    {
+        return m_faultSteps.empty() || m_end ? nullptr : &*m_faultSteps.begin();
+    }
+    void scheduleEnd(std::size_t line, std::uint32_t occurrence, RunPort&);
+    void scheduleRepetition(std::size_t line, std::uint32_t occurrence, Instant began);
+    void performFaultStep(RunPort&);
+    void endFault(const FaultStep&, RunPort&);
+
     // warnings.cpp
     void warnIfLate(std::size_t line, Instant expected, Instant earliest, Instant began,
                     EventId at);
@@ -209,6 +255,8 @@ private:
     Instant m_began{}; ///< when the current line began to wait
     std::optional<EventId> m_awaitedHistoryEnd; ///< the end of the history whose verdict is awaited
     std::vector<WatchedQuery> m_watches;
+    std::set<FaultStep> m_faultSteps;
+    bool m_hasUsedOldRepairs = false;
     /// By line, for lines that are open or refer to the past.
     std::map<std::size_t, LineQuery> m_queries;
     /// The lines whose query applies "preceded by" to a state.

@@ -5,6 +5,7 @@
 #include "engine/faults/network/network.h"
 #include "engine/scenario/pacing/focus.h"
 #include "engine/scenario/parser/plan.h"
+#include "engine/sim/active_faults.h"
 #include "engine/trace/trace.h"
 
 #include <memory>
@@ -73,6 +74,9 @@ public:
 
     /// Returns nullptr if the run does not support message rules.
     [[nodiscard]] virtual const faults::network::Network* network() const { return nullptr; }
+
+    /// Returns nullptr if perform() always fails.
+    [[nodiscard]] virtual const sim::ActiveFaults* activeFaults() const { return nullptr; }
 
     // Checking
 

@@ -3,10 +3,17 @@
 #include "engine/core/time.h"
 #include "engine/scenario/parser/plan.h"
 
+#include <algorithm>
 #include <chrono>
 #include <variant>
 
 namespace lightcone::scenario::interpreter {
+
+/// Adds without an overflow.
+inline Instant laterBy(Instant from, Duration time)
+{
+    return from + std::min(time, Instant::max() - from);
+}
 
 /// Returns the line's statement if it has the type `T`, otherwise nullptr.
 template <class T>

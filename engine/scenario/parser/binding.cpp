@@ -58,6 +58,18 @@ sim::Action plainAction([[maybe_unused]] Verb verb, [[maybe_unused]] Members... 
     }
 }
 
+/// The sim::ConditionAction of that form.
+template <std::size_t Index = 0, class Form>
+sim::Action conditionAction(NodeId node, const Form& act)
+{
+    using Each = std::variant_alternative_t<Index, sim::Action>;
+    if constexpr (requires { requires std::is_same_v<typename Each::Form, Form>; }) {
+        return Each{node, act.condition};
+    } else {
+        return conditionAction<Index + 1>(node, act);
+    }
+}
+
 /// Binds one act. Errors are thrown and caught in actionOf().
 class ActBinder
 {
@@ -72,17 +84,7 @@ public:
     {
     }
 
-    sim::Action operator()(const NodeAction& act) const
-    {
-        if (regionOf(act.node) != nullptr && act.verb != Verb::Start) {
-            return sim::RegionAction{act.verb, act.node.source.text};
-        }
-        const auto fit = act.verb == Verb::Restart ? RequiredLife::Crashed
-            : act.verb == Verb::Start              ? RequiredLife::NotStarted
-            : act.verb == Verb::Resume             ? RequiredLife::Paused
-                                                   : RequiredLife::Up;
-        return plainAction(act.verb, member(act.node, fit));
-    }
+    sim::Action operator()(const NodeAction& act) const { return bindNode(act, act.verb); }
 
     sim::Action operator()(const LinkAction& act) const
     {
@@ -116,12 +118,12 @@ public:
 
     sim::Action operator()(const ConfigureLink& act) const
     {
-        if (!act.from || !act.to) {
+        if (!act.from) {
             return act.settings.empty() ? sim::Action(sim::ResetNetwork{})
                                         : sim::ChangeNetwork{change(act)};
         }
         const auto from = any(*act.from);
-        const auto to = any(*act.to);
+        const auto to = act.to ? any(*act.to) : NodeId{};
         if (act.settings.empty()) {
             return sim::ResetLink{from, to, direction(act.oneWay)};
         }
@@ -204,7 +206,14 @@ public:
 
     sim::Action operator()(const faults::actions::EndFault& act) const
     {
-        return std::visit(*this, repairOf(faultOf(act)).value());
+        const auto fault = faultOf(act);
+        const auto repair = repairOf(fault).value();
+        const auto* onNode = std::get_if<NodeAction>(&fault);
+        auto bound =
+            onNode != nullptr ? bindNode(*onNode, verbOf(repair)) : std::visit(*this, fault);
+        return sim::EndFault{std::make_shared<const sim::FaultWithRepair>(
+                                 sim::FaultWithRepair{std::move(bound), std::visit(*this, repair)}),
+                             act.number};
     }
 
     sim::Action operator()(const SetClock& act) const
@@ -212,9 +221,10 @@ public:
         return sim::SetClock{member(act.node), act.skew, act.drift};
     }
 
-    sim::Action operator()(const faults::actions::SetCpu& act) const
+    template <faults::actions::NodeConditionForm Form>
+    sim::Action operator()(const Form& act) const
     {
-        return sim::SetCpu{member(act.node), act.condition};
+        return conditionAction(member(act.node), act);
     }
 
     sim::Action operator()(const SetDisk& act) const
@@ -284,6 +294,19 @@ private:
     static trace::Direction direction(bool oneWay)
     {
         return oneWay ? trace::Direction::OneWay : trace::Direction::Both;
+    }
+
+    /// A role or a query selects a node for which the verb `possible` is possible.
+    [[nodiscard]] sim::Action bindNode(const NodeAction& act, Verb possible) const
+    {
+        if (regionOf(act.node) != nullptr && act.verb != Verb::Start) {
+            return sim::RegionAction{act.verb, act.node.source.text};
+        }
+        const auto fit = possible == Verb::Restart ? RequiredLife::Crashed
+            : possible == Verb::Start              ? RequiredLife::NotStarted
+            : possible == Verb::Resume             ? RequiredLife::Paused
+                                                   : RequiredLife::Up;
+        return plainAction(act.verb, member(act.node, fit));
     }
 
     [[nodiscard]] const trace::Region* regionOf(const std::optional<NodeReference>& who) const

@@ -2,6 +2,7 @@
 
 #include "engine/describe/text_source.h"
 #include "engine/describe/utf8.h"
+#include "engine/faults/actions/forms.h"
 #include "engine/faults/actions/logical_line.h"
 #include "engine/faults/actions/regions.h"
 #include "engine/faults/actions/repair.h"
@@ -342,8 +343,9 @@ Statement readStatement(WordReader& words, const std::string& request)
         return readLet(words);
     }
     if (verb == "run"
-        || (verb == "wait" && !words.atEnd() && faults::actions::isDigit(words.peek().front()))) {
-        RunFor run{words.readDuration("a duration such as 500ms")};
+        || (verb == "wait" && !words.atEnd()
+            && (faults::actions::isDigit(words.peek().front()) || words.peek().front() == '-'))) {
+        RunFor run{words.readNonNegativeDuration("a duration such as 500ms")};
         words.expectEnd();
         return run;
     }
@@ -372,55 +374,6 @@ Statement readStatement(WordReader& words, const std::string& request)
                      where);
 }
 
-/// "n1->n2" may have no blanks around the arrow. The choices of a question stay as they are.
-void separateArrows(faults::actions::LogicalLine& sentence)
-{
-    std::vector<faults::actions::LogicalLine::Word> words;
-    bool inChoices = false;
-    for (const auto& word : sentence.words) {
-        const std::string_view text(sentence.source.text);
-        const auto arrow = text.substr(word.begin, word.end - word.begin).find("->");
-        const char first = text[word.begin];
-        inChoices = inChoices || text.substr(word.begin, word.end - word.begin) == "choices";
-        if (arrow == std::string_view::npos || first == '(' || first == '"' || inChoices) {
-            words.push_back(word);
-            continue;
-        }
-        const auto at = word.begin + arrow;
-        for (const auto& part : {faults::actions::LogicalLine::Word{word.begin, at},
-                                 faults::actions::LogicalLine::Word{at, at + 2},
-                                 faults::actions::LogicalLine::Word{at + 2, word.end}}) {
-            if (part.begin < part.end) {
-                words.push_back(part);
-            }
-        }
-    }
-    sentence.words = std::move(words);
-}
-
-/// Reads "for D" at the end of an act, if it is there. A request's words may end like that.
-std::optional<Duration> readLength(WordReader& words)
-{
-    const auto* card = faults::actions::findVerb(words.peek());
-    const auto count = words.count();
-    const std::size_t taken = faults::actions::isTimeUnit(words.at(count - 1)) ? 3 : 2;
-    if (card == nullptr || card->verb == faults::actions::Verb::Request
-        || words.remaining() <= taken || words.at(count - taken) != "for"
-        || faults::actions::isName(words.at(count - taken + 1))) {
-        return std::nullopt;
-    }
-    auto end = words;
-    end.seek(count - taken + 1);
-    const auto where = end.sourcePosition();
-    const auto length = end.readDuration("a duration such as 1s");
-    end.expectEnd();
-    if (length <= Duration::zero()) {
-        words.throwError("expected a duration greater than 0", where);
-    }
-    words.endAt(count - taken);
-    return length;
-}
-
 /// where: of the word "for".
 void addLength(Line& line, Duration length, SourcePosition where)
 {
@@ -443,29 +396,41 @@ void addLength(Line& line, Duration length, SourcePosition where)
     }
 }
 
+/// where: of the word "every".
+void addRepetition(Line& line, faults::actions::Repetition repetition, SourcePosition where)
+{
+    using faults::actions::VerbRole;
+    if (line.when && line.when->kind == LineTiming::Kind::Event) {
+        throw failAt(where, "'every' cannot be combined with 'at #'");
+    }
+    const auto role = roleOf(verbOf(std::get<Act>(line.statement)));
+    if (role != VerbRole::StartsFault && role != VerbRole::MomentaryFault) {
+        throw failAt(where, "'every' is only allowed after a fault, such as crash, cut or close");
+    }
+    line.repetition = repetition;
+}
+
 Line readLine(faults::actions::LogicalLine& sentence, std::string_view protocol)
 {
     Line line;
     line.position = sentence.source.position();
-    const auto isAt = sentence.word(0) == "at";
-    const auto verbAt = isAt ? std::size_t{2} : std::size_t{0};
-    for (auto i = verbAt; i < std::min(verbAt + 2, sentence.words.size()); ++i) {
-        const auto verb = sentence.word(i);
-        if (verb == "cut" || verb == "heal" || verb == "close" || verb == "link" || verb == "say"
-            || verb == "ask") {
-            separateArrows(sentence);
-            break;
-        }
-    }
+    separateArrows(sentence);
     WordReader words(sentence);
-    if (isAt) {
-        words.take("at");
+    if (words.takeIf("at")) {
         line.when = readWhen(words);
     }
-    const auto length = readLength(words);
+    const auto positionOfSuffix = [&] {
+        return sentence.source.positionAt(sentence.words[words.count()].begin);
+    };
+    const auto repetition = faults::actions::forms::takeRepetition(words);
+    const auto everyAt = repetition ? positionOfSuffix() : SourcePosition{};
+    const auto length = faults::actions::forms::takeLength(words);
     line.statement = readStatement(words, asRequest(words, protocol));
     if (length) {
-        addLength(line, *length, sentence.source.positionAt(sentence.words[words.count()].begin));
+        addLength(line, *length, positionOfSuffix());
+    }
+    if (repetition) {
+        addRepetition(line, *repetition, everyAt);
     }
     line.lastLine = sentence.source.segments.back().position.line;
     return line;

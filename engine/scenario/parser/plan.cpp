@@ -6,6 +6,7 @@
 #include "engine/node/loss.h"
 #include "engine/node/parameters.h"
 #include "engine/scenario/parser/binding.h"
+#include "engine/scenario/parser/load.h"
 #include "engine/scenario/parser/named_nodes.h"
 #include "engine/scenario/parser/reading/hints.h"
 #include "engine/scenario/parser/real_systems.h"
@@ -126,7 +127,8 @@ Result<void> readCluster(Plan& plan, const std::vector<std::string>& others)
             if (const auto set = parameters.set(setting.key, setting.value); !set) {
                 return settingError(setting, set.error().message, plan.scenario.file);
             }
-        } else if (std::ranges::find(others, setting.key) != others.end()) {
+        } else if (std::ranges::find(others, setting.key) != others.end()
+                   || (setting.key == sim::oldRepairsSetting && !isRealSystem(plan.scenario))) {
             const auto done = sim::isSetting(setting.key)
                 ? sim::assign(plan.settings, setting.key, setting.value)
                 : Result<void>();
@@ -339,6 +341,9 @@ Result<PlannedLine> planLine(const Plan& plan, Line line)
             return error;
         }
         planned.warning = punctuationWarning(*act, plan);
+        if (planned.warning.empty()) {
+            planned.warning = replacedAmountWarning(*act, plan);
+        }
     } else if (const auto* until = std::get_if<Until>(&statement)) {
         if (until->query) {
             auto query = readQuery(*until->query, plan);
@@ -414,6 +419,9 @@ Result<PlannedLine> readAct(const Plan& plan, std::string_view text)
     auto line = parseLine(text, plan.scenario.cluster.protocol);
     if (!line) {
         return line.error();
+    }
+    if (line->repetition) {
+        return fail("a manual action happens once; remove 'every'", 1, 1);
     }
     if (line->length) {
         return fail("a manual action lasts until you end it; remove 'for'", 1, 1);

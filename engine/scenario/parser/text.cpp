@@ -102,8 +102,9 @@ std::string toText(const Statement& statement)
 
 std::string toText(const Line& line)
 {
-    const auto what =
-        toText(line.statement) + (line.length ? " for " + toScenarioText(*line.length) : "");
+    const auto what = toText(line.statement)
+        + (line.length ? " for " + toScenarioText(*line.length) : "")
+        + (line.repetition ? " " + toText(*line.repetition) : "");
     if (!line.when) {
         return what;
     }

@@ -2,6 +2,7 @@
 
 #include "engine/modules/modules.h"
 #include "engine/session/library/real_lesson.h"
+#include "engine/session/load_limit.h"
 #include "engine/session/runner/simulation_states.h"
 #include "engine/session/runner/traced_simulation.h"
 #include "engine/session/saving/old_steps.h"
@@ -100,6 +101,9 @@ Result<scenario::parser::PlanPtr> loadPlan(const std::string& path,
 
 Result<Recording> recordScenario(const scenario::parser::PlanPtr& plan, const Progress& work)
 {
+    if (const auto fits = checkLoadsFit(plan->scenario); !fits) {
+        return fits.error();
+    }
     TracedSimulation simulation(plan);
     std::uint64_t nextReport = betweenReports;
     while (!simulation.run().isOver() && simulation.advance()) {

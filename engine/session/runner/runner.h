@@ -133,6 +133,15 @@ public:
         m_interpreter.skipRemainingLines(end);
     }
 
+    /// Also lists the faults whose ends and repetitions skipRemainingLines() has skipped.
+    [[nodiscard]] std::vector<scenario::interpreter::UnfinishedFault> unfinishedFaults() const
+    {
+        return m_interpreter.unfinishedFaults();
+    }
+
+    /// Returns true if sim::Settings::oldRepairs has changed the run.
+    [[nodiscard]] bool hasUsedOldRepairs() const { return m_interpreter.hasUsedOldRepairs(); }
+
     /// Returns the latest text, question or verdict.
     [[nodiscard]] const scenario::interpreter::LessonStop& newestStop() const
     {

@@ -42,6 +42,10 @@ public:
     {
         return &m_runner.m_simulation.network();
     }
+    [[nodiscard]] const sim::ActiveFaults* activeFaults() const override
+    {
+        return &m_runner.m_simulation.activeFaults();
+    }
     bool isViolated(const scenario::parser::PlannedLine&) override;
     std::optional<analysis::checkers::Verdict> checkLinearizability(EventId) override;
     analysis::checkers::Verdict checkLostWrites() override;

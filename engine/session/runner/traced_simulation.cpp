@@ -2,8 +2,9 @@
 
 #include "engine/core/check.h"
 #include "engine/node/releases.h"
-#include "engine/scenario/parser/reading/lasting.h"
+#include "engine/scenario/parser/reading/line_replacement.h"
 #include "engine/session/runner/lost_writes.h"
+#include "engine/session/runner/unfinished_faults.h"
 #include "engine/session/saving/session_metadata.h"
 
 #include <algorithm>
@@ -199,7 +200,7 @@ std::unique_ptr<TracedSimulation> openedSimulation(const scenario::parser::PlanP
 
 std::string scenarioOf(const scenario::parser::Plan& plan, const SimulationView& view)
 {
-    const auto& interventions = *view.interventions;
+    auto interventions = *view.interventions;
     const EventId end(view.events);
     auto script = plan.scenario;
     for (auto i = view.scriptEnd ? view.scriptEnd->line : plan.lines.size(); i < plan.lines.size();
@@ -208,17 +209,22 @@ std::string scenarioOf(const scenario::parser::Plan& plan, const SimulationView&
         auto& left = script.lines.emplace_back(plan.lines[i].line);
         left.when = scenario::parser::LineTiming{scenario::parser::LineTiming::Kind::Event};
     }
-    // Leaving the script also leaves out the end of each fault that still lasts.
-    std::unique_ptr<ScenarioRunner> run;
-    for (std::size_t i = 0; view.scriptEnd && i < view.scriptEnd->line; ++i) {
-        if (const auto& line = plan.lines[i].line; line.length) {
-            if (!run) {
-                run = view.replayTo(end);
-            }
-            if (!run->lines()[i].decidedAt) {
-                script.text = withoutFaultDuration(script.text, line);
+    // Leaving the script also leaves out the ends and repetitions of faults that were still to
+    // come.
+    const auto hasLaterSteps = [](const auto& each) {
+        return each.line.length || each.line.repetition;
+    };
+    if (view.scriptEnd && std::ranges::any_of(plan.lines, hasLaterSteps)) {
+        for (const auto& fault :
+             view.replayTo(std::min(end, view.scriptEnd->at))->unfinishedFaults()) {
+            const auto lines = linesSoFar(fault, plan, *view.trace);
+            script.text = withLineReplaced(script.text, lines.front());
+            for (std::size_t i = 1; i < lines.size(); ++i) {
+                interventions.push_back({lines[i]});
             }
         }
+        std::ranges::stable_sort(interventions, {},
+                                 [](const auto& each) { return each.line.when->event; });
     }
     auto text = textOf(script, false);
     for (const auto& intervention : interventions) {
@@ -229,7 +235,7 @@ std::string scenarioOf(const scenario::parser::Plan& plan, const SimulationView&
     }
     text += fmt::format("at #{} stop\n", end.value);
     auto marks = metadataOf(*view.trace, interventions, end);
-    marks.release = node::hasReleases(plan.about.card) ? node::knownReleases().back() : "";
+    marks.release = node::knownReleases().back();
     return withMetadata(text, marks);
 }
 

@@ -1,33 +1,117 @@
 #include "engine/session/saving/old_steps.h"
 
+#include "engine/faults/actions/verbs.h"
 #include "engine/node/releases.h"
+#include "engine/session/runner/traced_simulation.h"
+#include "engine/session/saving/session_metadata.h"
 
 #include <algorithm>
 #include <array>
+#include <map>
+#include <set>
 
 namespace lightcone::session {
+namespace {
 
-scenario::parser::PlanPtr withBehaviourOfRelease(const scenario::parser::PlanPtr& plan,
-                                                 std::string_view release)
+using scenario::parser::PlanPtr;
+
+/// Returns the plan itself if its cluster line has the setting already, or contradicts it.
+PlanPtr withOldSetting(const PlanPtr& plan, std::string_view key, std::string_view value)
 {
-    const std::string key(node::releaseParameter);
-    if (plan->protocol == nullptr || node::changesSince(plan->protocol->card(), release).empty()
+    if (plan->protocol == nullptr
         || std::ranges::count(plan->scenario.cluster.settings, key, &scenario::parser::Setting::key)
             != 0) {
         return plan;
     }
-    // The defaults of that release may contradict a setting that it did not have.
-    const auto old =
-        preparePlan(plan->scenario, {{key, std::string(release)}}, std::array{plan->protocol});
+    const auto old = preparePlan(plan->scenario, {{std::string(key), std::string(value)}},
+                                 std::array{plan->protocol});
     return old ? *old : plan;
 }
 
-std::vector<scenario::parser::PlanPtr> plansForAllReleases(const scenario::parser::PlanPtr& plan)
+PlanPtr withProtocolOfRelease(const PlanPtr& plan, std::string_view release)
 {
-    std::vector<scenario::parser::PlanPtr> plans{plan};
+    return plan->protocol == nullptr || node::changesSince(plan->protocol->card(), release).empty()
+        ? plan
+        : withOldSetting(plan, node::releaseParameter, release);
+}
+
+/// Returns false if the lines alone show that the end of a `for` cannot affect another fault.
+bool canFaultsOverlap(const scenario::parser::Plan& plan)
+{
+    using faults::actions::Verb;
+    struct FaultsOfKind
+    {
+        bool hasLength = false;
+        std::size_t count = 0;
+        std::set<std::string> members{}; ///< those that a crash or a pause names
+    };
+    std::map<Verb, FaultsOfKind> byRepair;
+    for (const auto& line : plan.scenario.lines) {
+        const auto* act = std::get_if<scenario::parser::Act>(&line.statement);
+        const auto repair = act != nullptr ? cardOf(verbOf(*act)).inverse : Verb::Other;
+        if (repair == Verb::Other) {
+            continue;
+        }
+        auto& kind = byRepair[repair == Verb::ResetLink ? Verb::ResetNetwork : repair];
+        kind.hasLength = kind.hasLength || line.length;
+        ++kind.count;
+        if (const auto* onNode = std::get_if<scenario::parser::NodeAction>(act); onNode != nullptr
+            && repair != Verb::Heal && !onNode->node.query
+            && plan.about.names().find(onNode->node.source.text)) {
+            kind.members.insert(onNode->node.source.text);
+        }
+    }
+    return std::ranges::any_of(byRepair, [](const auto& each) {
+        const auto& kind = each.second;
+        return kind.hasLength && kind.count > 1 && kind.members.size() < kind.count;
+    });
+}
+
+PlanPtr withOldRepairs(const PlanPtr& plan)
+{
+    return canFaultsOverlap(*plan) ? withOldSetting(plan, sim::oldRepairsSetting, "true") : plan;
+}
+
+/// Simulates a saved session until the old repairs change it. Fingerprints cannot decide this,
+/// because they cover only parts of a long run.
+bool usesOldRepairs(const PlanPtr& plan)
+{
+    const auto steps = readMetadata(plan->scenario.text).steps;
+    const auto end = steps.empty() ? EventId{} : steps.rbegin()->first;
+    TracedSimulation simulation(plan);
+    const auto& run = simulation.run();
+    while (!run.hasUsedOldRepairs() && run.last() < end && simulation.advance()) { }
+    return run.hasUsedOldRepairs();
+}
+
+bool hasOldRepairs(std::string_view release)
+{
+    const auto all = node::knownReleases();
+    return std::ranges::find(all, release) <= std::ranges::find(all, "0.6");
+}
+
+} // namespace
+
+PlanPtr withBehaviourOfRelease(const PlanPtr& plan, std::string_view release)
+{
+    auto steps = withProtocolOfRelease(plan, release);
+    auto repairs = hasOldRepairs(release) ? withOldRepairs(steps) : steps;
+    return repairs != steps && usesOldRepairs(repairs) ? repairs : steps;
+}
+
+std::vector<PlanPtr> plansForAllReleases(const PlanPtr& plan)
+{
+    std::vector<PlanPtr> plans;
+    const auto add = [&](const PlanPtr& steps) {
+        plans.push_back(steps);
+        if (auto repairs = withOldRepairs(steps); repairs != steps) {
+            plans.push_back(std::move(repairs));
+        }
+    };
+    add(plan);
     for (const auto release : node::releasesWithOtherSteps(plan->about.card)) {
-        if (auto old = withBehaviourOfRelease(plan, release); old != plan) {
-            plans.push_back(std::move(old));
+        if (const auto old = withProtocolOfRelease(plan, release); old != plan) {
+            add(old);
         }
     }
     return plans;

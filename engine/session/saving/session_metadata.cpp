@@ -1,6 +1,7 @@
 #include "engine/session/saving/session_metadata.h"
 
 #include "engine/session/saving/saved_selection.h"
+#include "engine/session/saving/typed_text.h"
 #include "engine/trace/hash.h"
 
 #include <algorithm>
@@ -98,7 +99,7 @@ std::string withMetadata(std::string_view scenario, const SessionMetadata& marks
         if (own.annotations.empty() && !own.opensAt && own.steps.empty() && own.events.empty()
             && own.fingerprints.empty() && own.answers.empty() && own.release.empty()
             && !line.starts_with("#: branch ") && !line.starts_with("#: |")
-            && !line.starts_with(selectionPrefix)) {
+            && !line.starts_with(selectionPrefix) && !line.starts_with(typedTextPrefix)) {
             text.append(line).append("\n");
         }
     }

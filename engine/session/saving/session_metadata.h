@@ -27,7 +27,7 @@ struct SessionMetadata
     std::map<EventId, EventAnchor> events{};
     std::map<EventId, std::uint32_t> fingerprints{}; ///< see fingerprintOf()
     std::map<std::size_t, std::string> answers{}; ///< by the question's index in Plan::lines
-    std::string release{}; ///< the release that saved the session; empty before 0.6
+    std::string release{}; ///< the release that saved the session; may be empty before 0.7
 };
 
 /// A saved session is compared and opened only up to this event, which keeps opening fast.

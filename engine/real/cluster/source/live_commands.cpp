@@ -125,7 +125,10 @@ void LiveSource::act(const session::UserAct& act, session::Playback& playback)
         m_merge.add(mirror::UserActed{line, {}, command->targets.front()});
     }
     if (command->kind == Kind::Fault || !m_cluster.connectPlan.supervisor) {
-        injectFault(std::move(*command), line);
+        for (const auto& part : splitIntoLinks(*action, *m_plan)) {
+            injectFault(nodeCommandOf(part, *m_plan).value(),
+                        sim::toLine(part, m_plan->about.names(), {}));
+        }
     } else if (const auto node = command->targets.front(); command->kind == Kind::Crash) {
         m_cluster.connectPlan.supervisor->kill(m_plan->about.nameOf(node));
     } else {

@@ -1,6 +1,7 @@
 #include "engine/real/cluster/source/node_command.h"
 
 #include "engine/faults/actions/verbs.h"
+#include "engine/sim/lines.h"
 
 #include <algorithm>
 #include <utility>
@@ -149,43 +150,12 @@ public:
         return faultCommand({act.node}, act);
     }
 
-    Result<NodeCommand> operator()(const sim::ReplaceDisk&) const
-    {
-        return fail("only 'lightcone-node replace' replaces the disk of a real node: continue as a "
-                    "simulation to try it");
-    }
-
-    Result<NodeCommand> operator()(const sim::SaveDisk&) const
-    {
-        return fail(
-            "only a simulation can save and restore disks: continue as a simulation to try it");
-    }
-    Result<NodeCommand> operator()(const sim::RestoreDisk&) const
-    {
-        return (*this)(sim::SaveDisk{});
-    }
-
-    Result<NodeCommand> operator()(const sim::SetCpu&) const
-    {
-        return fail("only a simulation can slow down a CPU");
-    }
-
-    Result<NodeCommand> operator()(const sim::Reseed&) const
-    {
-        return fail("only a simulation can be reseeded");
-    }
-
     Result<NodeCommand> operator()(const sim::Load&) const { return load(); }
     Result<NodeCommand> operator()(const sim::StopLoad&) const { return load(); }
 
     template <class Other>
     Result<NodeCommand> operator()(const Other&) const
     {
-        if constexpr (sim::plainVerb<Other> != faults::actions::Verb::Other) {
-            if (const auto* why = faults::actions::cardOf(sim::plainVerb<Other>).notOnRealNodes) {
-                return fail(why);
-            }
-        }
         return fail("real nodes do not support manual stepping: add a rule that holds, drops or "
                     "delays messages, or continue as a simulation");
     }
@@ -222,7 +192,8 @@ private:
         if (isClient(from) || isClient(to)) {
             return clients();
         }
-        auto command = faultCommand({from, to}, std::move(fault));
+        auto command =
+            faultCommand(to ? std::vector{from, to} : std::vector{from}, std::move(fault));
         command.anyone = true;
         return command;
     }
@@ -258,7 +229,32 @@ private:
 
 Result<NodeCommand> nodeCommandOf(const sim::Action& action, const scenario::parser::Plan& plan)
 {
+    if (const auto* why = whyUnsupported(sim::toAct(action, plan.about.names()),
+                                         faults::actions::Driver::RealNodes)) {
+        return fail(why);
+    }
     return std::visit(ActionTranslator(plan), action);
+}
+
+std::vector<sim::Action> splitIntoLinks(const sim::Action& action,
+                                        const scenario::parser::Plan& plan)
+{
+    const auto split = [&](auto link) {
+        std::vector<sim::Action> parts;
+        const bool isWhole = !link.to;
+        for (const auto& member : plan.setup->members) {
+            if (isWhole && member.id != link.from) {
+                link.to = member.id;
+                parts.emplace_back(link);
+            }
+        }
+        return isWhole ? parts : std::vector{action};
+    };
+    if (const auto* change = std::get_if<sim::ChangeLink>(&action)) {
+        return split(*change);
+    }
+    const auto* reset = std::get_if<sim::ResetLink>(&action);
+    return reset != nullptr ? split(*reset) : std::vector{action};
 }
 
 } // namespace lightcone::real::cluster

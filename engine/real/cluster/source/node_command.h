@@ -28,4 +28,8 @@ struct NodeCommand
 /// nodes.
 Result<NodeCommand> nodeCommandOf(const sim::Action&, const scenario::parser::Plan&);
 
+/// Splits a change of all links of a node into one action for each link, because the wire has no
+/// such fault. Any other action is returned unchanged.
+std::vector<sim::Action> splitIntoLinks(const sim::Action&, const scenario::parser::Plan&);
+
 } // namespace lightcone::real::cluster

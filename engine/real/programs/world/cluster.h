@@ -107,6 +107,7 @@ public:
     [[nodiscard]] const ProgramNames& names() const { return m_names; }
     [[nodiscard]] const std::vector<NodeId>& nodes() const { return m_ids; }
     [[nodiscard]] std::string nameOf(NodeId) const;
+    [[nodiscard]] std::optional<NodeId> find(std::string_view name) const;
     [[nodiscard]] BodyRegistry& bodies() { return m_bodies; }
     [[nodiscard]] SchemaChecker& schemas() { return m_schemas; }
     [[nodiscard]] const ReportedStates& states() const { return m_states; }
@@ -177,7 +178,6 @@ private:
     void releaseTo(NodeId);
     [[nodiscard]] std::string whyUnknown(std::string_view field, std::string_view name) const;
     void countBytes(std::size_t bytes);
-    [[nodiscard]] std::optional<NodeId> find(std::string_view name) const;
     [[nodiscard]] Node& nodeOf(NodeId id) { return m_nodes[id.value - 1]; }
     [[nodiscard]] bool isService(NodeId id) const
     {

@@ -32,6 +32,9 @@ ProgramRun::ProgramRun(const ProgramSettings& settings, const support::process::
                 [this](NodeId client, NodeId from, const Message& message, EventId event) {
                     handleClientMessage(client, from, message, event);
                 })
+    , m_activeFaults({.members = m_cluster.nodes(),
+                      .names = {[this](NodeId id) { return m_cluster.nameOf(id); },
+                                [this](std::string_view name) { return m_cluster.find(name); }}})
     , m_clients(*settings.workload, settings.workloadSettings, settings.load, m_dice.fork(2),
                 m_cluster, m_journal)
     , m_nemesis(settings, m_dice, m_cluster, m_journal,
@@ -244,7 +247,8 @@ NodeId ProgramRun::receiverOf(const SendRequest& request) const
 std::optional<std::string> ProgramRun::whyNot(const ScenarioCommand& order) const
 {
     if (const auto* action = std::get_if<sim::Action>(&order)) {
-        return m_cluster.whyNot(*action);
+        return m_activeFaults.whyNot(
+            *action, [this](const sim::Action& part) { return m_cluster.whyNot(part); });
     }
     if (m_phase != Phase::Requesting) {
         return m_phase == Phase::Starting ? "not all nodes have responded to init yet"
@@ -288,15 +292,17 @@ Result<void> ProgramRun::perform(const scenario::parser::Statement& statement)
 
 void ProgramRun::injectFault(const sim::Action& action, EventId act)
 {
-    m_cluster.apply(action, act);
-    if (const auto* restart = std::get_if<sim::Restart>(&action)) {
-        sendInit(restart->node);
-    }
-    // A node that was paused while it started has had no time to answer.
-    if (const auto* resume = std::get_if<sim::Resume>(&action);
-        resume != nullptr && m_setupRequests.contains(resume->node)) {
-        auto& greeting = m_setupRequests.at(resume->node);
-        greeting.deadline = m_journal.activeTime() + greeting.timeout;
+    for (const auto& part : m_activeFaults.apply(action, act, m_journal.activeTime())) {
+        m_cluster.apply(part, act);
+        if (const auto* restart = std::get_if<sim::Restart>(&part)) {
+            sendInit(restart->node);
+        }
+        // A node that was paused while it started has had no time to answer.
+        if (const auto* resume = std::get_if<sim::Resume>(&part);
+            resume != nullptr && m_setupRequests.contains(resume->node)) {
+            auto& greeting = m_setupRequests.at(resume->node);
+            greeting.deadline = m_journal.activeTime() + greeting.timeout;
+        }
     }
 }
 

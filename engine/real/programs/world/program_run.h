@@ -8,6 +8,7 @@
 #include "engine/real/programs/world/nemesis.h"
 #include "engine/real/programs/world/periodic_faults.h"
 #include "engine/real/programs/world/scenario_commands.h"
+#include "engine/sim/active_faults.h"
 
 #include <map>
 #include <memory>
@@ -121,6 +122,10 @@ private:
         {
             return &m_run.m_cluster.network();
         }
+        [[nodiscard]] const sim::ActiveFaults* activeFaults() const override
+        {
+            return &m_run.m_activeFaults;
+        }
         Result<void> perform(const scenario::parser::PlannedLine& line) override
         {
             return m_run.perform(line.line.statement);
@@ -162,6 +167,7 @@ private:
     Dice m_dice;
     Journal m_journal;
     ProgramCluster m_cluster;
+    sim::ActiveFaults m_activeFaults;
     WorkloadClients m_clients;
     Nemesis m_nemesis;
     Script m_script;

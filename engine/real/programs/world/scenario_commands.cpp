@@ -71,11 +71,6 @@ template <class Fault>
 const char* whyNever(const Fault& fault, const ProgramSettings& settings)
 {
     Duration time{};
-    if constexpr (sim::plainVerb<Fault> != faults::actions::Verb::Other) {
-        if (const auto* why = faults::actions::cardOf(sim::plainVerb<Fault>).notInPrograms) {
-            return why;
-        }
-    }
     if constexpr (requires { fault.node; }
                   && !std::is_same_v<Fault, sim::Isolate> && !std::is_same_v<Fault, sim::Rejoin>) {
         if (fault.node.value > settings.nodes) {
@@ -173,16 +168,11 @@ Result<ScenarioCommand> scenarioCommandOf(const scenario::parser::Statement& sta
         return fail("only actions on the cluster can be performed manually, not '"
                     + toText(statement) + "'");
     }
-    if (std::holds_alternative<faults::actions::SetCpu>(*act)) {
-        return fail("only a simulation can slow down a CPU");
+    if (const auto* why = whyUnsupported(*act, faults::actions::Driver::Programs)) {
+        return fail(why);
     }
-    if (std::holds_alternative<faults::actions::Reseed>(*act)) {
-        return fail("only a simulation can be reseeded");
-    }
-    if (std::holds_alternative<scenario::parser::TimerAction>(*act)
-        || std::holds_alternative<scenario::parser::SetClock>(*act)
-        || std::holds_alternative<scenario::parser::SetDisk>(*act)) {
-        return fail("a program has its own timers, clock and disk, which cannot be changed");
+    if (std::holds_alternative<scenario::parser::TimerAction>(*act)) {
+        return fail(cardOf(faults::actions::Verb::FireTimer).notInPrograms); // also for `pick`
     }
     if (const auto* load = std::get_if<scenario::parser::Load>(act)) {
         return loadOrder(*load);

@@ -14,6 +14,9 @@ Result<scenario::parser::Statement> parseUserCommand(std::string_view line)
     if (!read) {
         return read.error();
     }
+    if (read->repetition) {
+        return fail("a manual action happens once; remove 'every'");
+    }
     if (read->length) {
         return fail("a manual action lasts until you end it; remove 'for'");
     }

@@ -1,5 +1,6 @@
 #include "engine/real/systems/proxy/plan.h"
 
+#include "engine/faults/actions/verbs.h"
 #include "engine/real/support/process/program.h"
 #include "engine/scenario/parser/binding.h"
 #include "engine/scenario/parser/real_systems.h"
@@ -76,11 +77,6 @@ struct UnsupportedActionReason
         }
         auto why = ofEnds(rule.from.value_or(NodeId{}), rule.to.value_or(NodeId{}));
         return why.empty() && rule.action == faults::network::RuleAction::Drop ? ofLoss() : why;
-    }
-
-    std::string operator()(const sim::StartNode&) const
-    {
-        return "all members start with the run: expected restart";
     }
 
     template <class Other>
@@ -271,16 +267,11 @@ Result<PlanPtr> planOf(scenario::parser::Scenario scenario,
 Result<sim::Action> actionOf(const scenario::parser::Act& act, const RunPlan& plan,
                              const analysis::query::ClusterView* nodes)
 {
-    if (std::holds_alternative<faults::actions::SetCpu>(act)) {
-        return fail("only a simulation can slow down a CPU");
+    if (const auto* why = whyUnsupported(act, faults::actions::Driver::Systems)) {
+        return fail(why);
     }
-    if (std::holds_alternative<faults::actions::Reseed>(act)) {
-        return fail("only a simulation can be reseeded");
-    }
-    if (std::holds_alternative<scenario::parser::TimerAction>(act)
-        || std::holds_alternative<scenario::parser::SetClock>(act)
-        || std::holds_alternative<scenario::parser::SetDisk>(act)) {
-        return fail("a program has its own timers, clock and disk, which cannot be changed");
+    if (std::holds_alternative<scenario::parser::TimerAction>(act)) {
+        return fail(cardOf(faults::actions::Verb::FireTimer).notInSystems); // also for `pick`
     }
     if (std::holds_alternative<scenario::parser::MessageAction>(act)) {
         return fail("real systems do not support manual stepping: expected a rule");

@@ -102,6 +102,7 @@ SystemRun::SystemRun(PlanPtr plan)
     : m_plan(std::move(plan))
     , m_recorder(*m_plan->system, about(), [this] { return m_loop.now(); })
     , m_network(m_plan->bound->setup->ids(), m_plan->bound->settings.link(), Dice(about().seed))
+    , m_activeFaults({.members = m_plan->bound->setup->ids(), .names = about().names()})
     , m_pollers(about().members.size())
     , m_faults(
           m_loop, m_plan->faults, m_plan->bound->setup->ids(), Dice(about().seed).fork(0xFA17),
@@ -465,9 +466,11 @@ Result<void> SystemRun::applyAction(const sim::Action& action, std::string line)
     if (isOver()) {
         return fail("the cluster has ended");
     }
-    if (auto why = support::hosting::whyInvalidInNodeState(
-            action, [this](NodeId id) { return about().nameOf(id); },
-            [this](NodeId id) { return m_recorder.lifeOf(id); })) {
+    if (auto why = m_activeFaults.whyNot(action, [this](const sim::Action& part) {
+            return support::hosting::whyInvalidInNodeState(
+                part, [this](NodeId id) { return about().nameOf(id); },
+                [this](NodeId id) { return m_recorder.lifeOf(id); });
+        })) {
         return fail(std::move(*why));
     }
     if (const auto* remove = std::get_if<sim::RemoveRule>(&action);
@@ -478,8 +481,10 @@ Result<void> SystemRun::applyAction(const sim::Action& action, std::string line)
         line = sim::toLine(action, about().names(), {});
     }
     m_report.acts.push_back({m_loop.now() - m_begin, line});
-    std::visit(ActionApplier{*this, m_recorder.addText(Kind::Act, {}, {}, std::move(line))},
-               action);
+    const auto act = m_recorder.addText(Kind::Act, {}, {}, std::move(line));
+    for (const auto& part : m_activeFaults.apply(action, act, m_loop.now())) {
+        std::visit(ActionApplier{*this, act}, part);
+    }
     return {};
 }
 

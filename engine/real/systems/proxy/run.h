@@ -7,6 +7,7 @@
 #include "engine/real/systems/proxy/random_faults.h"
 #include "engine/real/systems/proxy/service_runner.h"
 #include "engine/session/runner/linearizability.h"
+#include "engine/sim/active_faults.h"
 
 #include <any>
 #include <functional>
@@ -125,6 +126,10 @@ private:
         {
             return &m_run.m_network;
         }
+        [[nodiscard]] const sim::ActiveFaults* activeFaults() const override
+        {
+            return &m_run.m_activeFaults;
+        }
         Result<void> perform(const scenario::parser::PlannedLine& line) override
         {
             return m_run.perform(line.line.statement);
@@ -165,6 +170,7 @@ private:
     std::unique_ptr<Processes> m_processes;
     Recorder m_recorder;
     faults::network::Network m_network;
+    sim::ActiveFaults m_activeFaults;
     std::optional<Proxies> m_proxies;
     std::any m_shared; ///< shared by the services
     std::map<NodeId, ServiceRunner> m_services;

@@ -6,6 +6,7 @@
 #include "engine/faults/actions/verbs.h"
 #include "engine/node/catalog.h"
 #include "engine/scenario/parser/reading/hints.h"
+#include "engine/scenario/parser/scenario.h"
 #include "engine/sim/settings.h"
 
 #include <algorithm>
@@ -92,12 +93,52 @@ Candidates actCandidates(faults::actions::Verb verb, std::string_view statement,
         const auto sign = entry.arguments.find('=');
         words.emplace(entry.arguments.substr(0, sign == std::string_view::npos ? sign : sign + 1));
     }
-    if (const auto act = faults::actions::parseAct(statement); act && repairOf(*act)) {
-        if (std::holds_alternative<NodeAction>(*act)) {
-            words.clear();
-        }
+    const auto line = parseLine(statement);
+    if (!line) {
+        // "cut n1 n2 every 1s" lacks only its count.
+        const auto counted = parseLine(std::string(statement) + " times 1");
+        return counted && counted->repetition ? Candidates{"times"} : words;
+    }
+    if (line->repetition) {
+        return {};
+    }
+    const auto& act = std::get<Act>(line->statement);
+    const auto role = roleOf(verbOf(act));
+    if (line->length || (std::holds_alternative<NodeAction>(act) && repairOf(act))) {
+        words.clear();
+    }
+    if (!line->length && repairOf(act)) {
         words.insert("for");
     }
+    if (role == faults::actions::VerbRole::StartsFault
+        || role == faults::actions::VerbRole::MomentaryFault) {
+        words.insert("every");
+    }
+    return words;
+}
+
+Candidates candidatesAfter(std::string_view text, const std::vector<Token>& tokens,
+                           const trace::RunInfo&, Candidates names);
+
+/// `tokens` are those after the word "end".
+Candidates endCandidates(std::string_view text, const std::vector<Token>& tokens,
+                         const trace::RunInfo& about, Candidates names)
+{
+    Candidates words;
+    for (const auto& card : faults::actions::verbCards()) {
+        if (card.role == faults::actions::VerbRole::StartsFault) {
+            words.emplace(card.word);
+        }
+    }
+    if (tokens.empty()) {
+        return words;
+    }
+    if (!words.contains(std::string(tokens.front().text))) {
+        return {};
+    }
+    words = candidatesAfter(text, tokens, about, std::move(names));
+    words.erase("for");
+    words.erase("every");
     return words;
 }
 
@@ -124,6 +165,9 @@ Candidates candidatesAfter(std::string_view text, const std::vector<Token>& toke
     const auto statement = text.substr(static_cast<std::size_t>(verb->text.data() - text.data()));
     const bool isInQuery = std::ranges::count(statement, '(') > std::ranges::count(statement, ')');
     if (const auto* card = faults::actions::findVerb(verb->text); card != nullptr && !isInQuery) {
+        if (card->verb == faults::actions::Verb::End) {
+            return endCandidates(text, {verb + 1, tokens.end()}, about, std::move(names));
+        }
         return key.empty()
             ? actCandidates(card->verb, statement, arguments, about.card, std::move(names))
             : Candidates();
@@ -149,7 +193,9 @@ Token::Kind kindOfTypedWord(std::string_view word, bool awaitsVerb)
         return Token::Kind::Number;
     }
     if (!awaitsVerb) {
-        return word == "for" || word == "within" ? Token::Kind::Keyword : Token::Kind::Word;
+        return word == "for" || word == "every" || word == "times" || word == "within"
+            ? Token::Kind::Keyword
+            : Token::Kind::Word;
     }
     const auto* card = faults::actions::findVerb(word);
     if (card != nullptr && card->verb != faults::actions::Verb::Load

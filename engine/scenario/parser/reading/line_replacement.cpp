@@ -1,12 +1,11 @@
-#include "engine/scenario/parser/reading/lasting.h"
+#include "engine/scenario/parser/reading/line_replacement.h"
 
 #include <algorithm>
 
 namespace lightcone::scenario::parser {
 
-std::string withoutFaultDuration(std::string_view text, Line line)
+std::string withLineReplaced(std::string_view text, const Line& line)
 {
-    line.length.reset();
     std::string changed;
     for (std::size_t number = 1; !text.empty(); ++number) {
         const auto end = std::min(text.find('\n'), text.size());

@@ -1,40 +1,16 @@
-#include "engine/scenario/interpreter/repairs.h"
+#include "engine/scenario/interpreter/old_repairs.h"
 
 #include "engine/faults/actions/repair.h"
 #include "engine/faults/network/links.h"
 #include "engine/scenario/interpreter/naming_port.h"
-#include "engine/scenario/parser/named_nodes.h"
 
 #include <algorithm>
-#include <fmt/format.h>
 #include <set>
 
 namespace lightcone::scenario::interpreter {
 namespace {
 
 using LinkSet = std::set<std::pair<NodeId, NodeId>>; ///< from, to
-
-/// No `let` line can have a name with a blank.
-std::string nameOfTarget(std::size_t line, std::size_t place)
-{
-    return fmt::format("{} {}", line, place);
-}
-
-/// The act of a line, with the names of the nodes that it has hit as far as they are known.
-parser::Act faultAsHit(const parser::PlannedLine& line, std::size_t index, const RunPort& port)
-{
-    auto fault = std::get<parser::Act>(line.line.statement);
-    if (const auto* naming = dynamic_cast<const NamingPort*>(&port)) {
-        const auto& named = naming->namedNodes();
-        std::size_t place = 0;
-        for (auto* who : parser::referencesIn(fault)) {
-            if (const auto found = named.find(nameOfTarget(index, place++)); found != named.end()) {
-                *who = {{found->second}};
-            }
-        }
-    }
-    return fault;
-}
 
 /// Empty for other faults, and for a cut that names a region, a role or a query.
 LinkSet linksCutBy(const parser::Act& act, const trace::RunInfo& about)
@@ -120,43 +96,14 @@ std::vector<faults::actions::LinkAction> healsToTry(const faults::actions::LinkA
 
 } // namespace
 
-Result<void> rememberTargets(const parser::PlannedLine& line, std::size_t index, RunPort& port)
+OldRepairStep nextOldRepairStep(const parser::Act& fault, std::span<const TimedFault> others,
+                                std::span<const parser::PlannedLine> done, const RunPort& port)
 {
-    const bool canName = dynamic_cast<const NamingPort*>(&port) != nullptr;
-    auto fault = std::get<parser::Act>(line.line.statement);
-    auto repair = repairOf(fault).value();
-    std::size_t place = 0;
-    for (const auto* who : parser::referencesIn(canName ? fault : repair)) {
-        if (canName) {
-            // A region gets no name and needs none. For any other failure, the fault fails too.
-            std::ignore = port.nameNode({{nameOfTarget(index, place++)}, *who});
-        } else if (who->query || !port.trace()->about().names().find(who->source.text)) {
-            return fail("outside a simulation, 'for' needs the name of a node");
-        }
-    }
-    return {};
-}
-
-RepairStep nextRepairStep(std::span<const parser::PlannedLine> done, std::size_t index,
-                          const std::map<std::size_t, Instant>& ends, RunPort& port)
-{
-    const auto& written = done[index].line;
-    const auto lineOf = [&](const parser::Act& act) -> parser::PlannedLine {
-        return {{written.position, written.lastLine, std::nullopt, act},
-                faults::actions::toText(act)};
-    };
-    const auto repair = repairOf(faultAsHit(done[index], index, port)).value();
-    if (port.network() == nullptr || !std::holds_alternative<faults::actions::LinkAction>(repair)) {
-        return {lineOf(repair)};
-    }
-    const auto* naming = dynamic_cast<const NamingPort*>(&port);
-    const auto& about = naming != nullptr ? naming->about() : port.trace()->about();
-    const auto linksAt = [&](std::size_t i) {
-        return linksCutBy(faultAsHit(done[i], i, port), about);
-    };
-    auto expected = linksAt(index);
+    const auto repair = repairOf(fault).value();
+    const auto& about = dynamic_cast<const NamingPort&>(port).about();
+    auto expected = linksCutBy(fault, about);
     if (expected.empty()) {
-        return {lineOf(repair)};
+        return {repair};
     }
     LinkSet cuts;
     for (const auto& link : port.network()->links()) {
@@ -171,9 +118,9 @@ RepairStep nextRepairStep(std::span<const parser::PlannedLine> done, std::size_t
             std::erase_if(expected, [&](const auto& link) { return other.contains(link); });
         }
     };
-    for (const auto& [i, end] : ends) {
-        auto other = linksAt(i);
-        if (end > port.now()) {
+    for (const auto& timed : others) {
+        auto other = linksCutBy(*timed.act, about);
+        if (timed.endsLater) {
             keepIfWhole(other);
         }
         explained.merge(other);
@@ -181,8 +128,10 @@ RepairStep nextRepairStep(std::span<const parser::PlannedLine> done, std::size_t
     // A cut without `for` may have been healed. It still stands if nothing else explains its links.
     const bool hasOthers = !std::ranges::includes(explained, cuts);
     for (std::size_t i = 0; hasOthers && i < done.size(); ++i) {
-        if (std::holds_alternative<parser::Act>(done[i].line.statement) && !done[i].line.length) {
-            if (const auto other = linksAt(i); !std::ranges::includes(explained, other)) {
+        if (const auto* act = std::get_if<parser::Act>(&done[i].line.statement);
+            act != nullptr && !done[i].line.length) {
+            if (const auto other = linksCutBy(*act, about);
+                !std::ranges::includes(explained, other)) {
                 keepIfWhole(other);
             }
         }
@@ -191,7 +140,7 @@ RepairStep nextRepairStep(std::span<const parser::PlannedLine> done, std::size_t
          healsToTry(std::get<faults::actions::LinkAction>(repair), expected, about)) {
         const auto healed = linksHealedBy(heal, cuts, about);
         if (std::ranges::includes(expected, healed)) {
-            return {lineOf(heal), healed == expected || healed.empty()};
+            return {heal, healed == expected || healed.empty()};
         }
     }
     return {};

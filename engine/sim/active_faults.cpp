@@ -1,0 +1,228 @@
+#include "engine/sim/active_faults.h"
+
+#include "engine/faults/actions/repair.h"
+#include "engine/faults/actions/verbs.h"
+#include "engine/sim/lines.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <map>
+
+namespace lightcone::sim {
+namespace {
+
+/// False for the actions that neither start nor end a lasting fault. Searches perform millions of
+/// those.
+template <class T>
+constexpr bool concernsLedger = !(
+    std::is_same_v<T, Request> || std::is_same_v<T, Load> || std::is_same_v<T, StopLoad> || std::is_same_v<T, Annotation>
+    || requires(T action) { action.message; } || requires(T action) { action.when; });
+
+/// Joins the two directions of a link into one action if they have the same value.
+template <class Value, class MakeAction>
+std::vector<Action> actionsForLinks(const std::map<std::pair<NodeId, NodeId>, Value>& links,
+                                    MakeAction makeAction)
+{
+    std::vector<Action> actions;
+    for (const auto& [link, value] : links) {
+        const auto back = links.find({link.second, link.first});
+        const bool isMutual = back != links.end() && back->second == value;
+        if (!isMutual || link.first < link.second) {
+            actions.push_back(
+                makeAction(link.first, link.second,
+                           isMutual ? trace::Direction::Both : trace::Direction::OneWay, value));
+        }
+    }
+    return actions;
+}
+
+} // namespace
+
+void ActiveFaults::record(const Action& action, EventId act, Instant now)
+{
+    if (!std::visit([]<class T>(const T&) { return concernsLedger<T>; }, action)) {
+        return;
+    }
+    const auto named = toAct(action, m_ledger.layout().names);
+    if (const auto ended = m_ledger.apply(named, act); !ended.empty()) {
+        std::erase_if(m_injected, [&](const auto& each) {
+            return std::ranges::binary_search(ended, each->start);
+        });
+    }
+    if (faults::actions::cardOf(verbOf(named)).inverse != faults::actions::Verb::Other) {
+        m_newest = std::make_shared<const InjectedFault>(InjectedFault{act, now, action});
+        if (m_ledger.find(act) != nullptr) {
+            m_injected.push_back(m_newest);
+        }
+    }
+}
+
+const ActiveFaults::Entry* ActiveFaults::find(const EndFault& end) const
+{
+    return m_ledger.find(std::get<faults::actions::EndFault>(toAct(end, m_ledger.layout().names)));
+}
+
+const ActiveFaults::InjectedFault& ActiveFaults::injectionOf(const Entry& entry) const
+{
+    return **std::ranges::lower_bound(m_injected, entry.start, {},
+                                      [](const auto& each) { return each->start; });
+}
+
+std::optional<std::string> ActiveFaults::whyNot(const Action& action,
+                                                const ActionCheck& check) const
+{
+    const auto* end = std::get_if<EndFault>(&action);
+    if (end == nullptr) {
+        return check(action);
+    }
+    if (find(*end) != nullptr) {
+        return overlaps(*end) ? std::nullopt : check(end->target->repair);
+    }
+    const auto line = toLine(end->target->fault, m_ledger.layout().names, {});
+    return end->number == 1
+        ? fmt::format("the fault '{}' is not active", line)
+        : fmt::format("fewer than {} faults '{}' are active", end->number, line);
+}
+
+std::vector<Action> ActiveFaults::apply(const Action& action, EventId act, Instant now)
+{
+    const auto* end = std::get_if<EndFault>(&action);
+    auto parts = end != nullptr ? partsOf(*end, now) : std::vector{action};
+    record(action, act, now);
+    return parts;
+}
+
+bool ActiveFaults::overlaps(const EndFault& end) const
+{
+    const auto& own = *find(end);
+    return std::holds_alternative<faults::actions::EndFault>(
+        m_ledger.endingOf(own.act, own.start).value());
+}
+
+const ActiveFaults::Entry* ActiveFaults::newestOtherHolder(const Resource& resource,
+                                                           const Entry& ended) const
+{
+    const auto& active = m_ledger.active();
+    const auto found = std::find_if(active.rbegin(), active.rend(), [&](const auto& each) {
+        return each.get() != &ended && each->holds(resource);
+    });
+    return found != active.rend() ? found->get() : nullptr;
+}
+
+/// Returns nullopt if newer faults hide all settings of the ended fault.
+std::optional<LinkChange> ActiveFaults::remainingChange(const Resource& resource,
+                                                        const Entry& ended) const
+{
+    LinkChange before;
+    LinkChange after;
+    for (const auto& entry : m_ledger.active()) {
+        if (entry->holds(resource)) {
+            before = entry->change.mergedOver(before);
+            after = entry.get() == &ended ? after : entry->change.mergedOver(after);
+        }
+    }
+    return before == after ? std::nullopt : std::optional(after);
+}
+
+/// Each link changes once, because a reset in between would drain the queue of a slow link.
+std::vector<Action> ActiveFaults::linkSettingsWithout(const Entry& ended) const
+{
+    std::map<std::pair<NodeId, NodeId>, LinkChange> links;
+    for (const auto& resource : ended.held) {
+        if (const auto change = remainingChange(resource, ended)) {
+            links[{resource.node, resource.peer}] = *change;
+        }
+    }
+    return actionsForLinks(
+        links,
+        [](NodeId from, NodeId to, trace::Direction direction, const LinkChange& change) -> Action {
+            if (!from) {
+                return ChangeNetwork{change, true};
+            }
+            if (change.empty()) {
+                return ResetLink{from, to, direction};
+            }
+            return ChangeLink{from, to, direction, change, true};
+        });
+}
+
+std::vector<Action> ActiveFaults::healsOf(const Entry& ended) const
+{
+    std::map<std::pair<NodeId, NodeId>, bool> links;
+    for (const auto& resource : ended.held) {
+        if (newestOtherHolder(resource, ended) == nullptr) {
+            links[{resource.node, resource.peer}] = true;
+        }
+    }
+    return actionsForLinks(links,
+                           [](NodeId from, NodeId to, trace::Direction direction, bool) -> Action {
+                               return Heal{from, to, direction};
+                           });
+}
+
+/// Applies the other faults again at their times, so that the clock keeps what their drift has
+/// added.
+SetClock ActiveFaults::clockWithout(const Entry& ended, Instant now) const
+{
+    const auto node = ended.held.front().node;
+    DriftingClock clock;
+    for (const auto& entry : m_ledger.active()) {
+        const auto holds = [&](std::uint64_t part) {
+            return entry.get() != &ended
+                && entry->holds({faults::actions::Verb::ResetClock, node, {}, part});
+        };
+        if (holds(Resource::skew) || holds(Resource::drift)) {
+            const auto& injected = injectionOf(*entry);
+            const auto& set = std::get<SetClock>(injected.action);
+            const auto before = clock.condition(injected.at);
+            clock.set(injected.at,
+                      {holds(Resource::skew) ? set.offset.value_or(before.offset) : before.offset,
+                       holds(Resource::drift) ? set.rate.value_or(before.rate) : before.rate});
+        }
+    }
+    const auto [offset, rate] = clock.condition(now);
+    return {node, offset, rate};
+}
+
+std::vector<Action> ActiveFaults::partsOf(const EndFault& end, Instant now) const
+{
+    using faults::actions::Verb;
+    if (!overlaps(end)) {
+        return {end.target->repair};
+    }
+    const auto& ended = *find(end);
+    std::vector<Action> parts;
+    switch (const auto repair = ended.held.front().repair) {
+    case Verb::Heal:
+        return healsOf(ended);
+    case Verb::ResetLink:
+    case Verb::ResetNetwork:
+        return linkSettingsWithout(ended);
+    case Verb::ResetClock:
+        return {clockWithout(ended, now)};
+    case Verb::RemoveRule: {
+        const auto number = std::ranges::count_if(m_ledger.active(), [&](const auto& each) {
+            return each->start <= ended.start && each->held.front().repair == repair;
+        });
+        return {RemoveRule{std::to_string(number)}};
+    }
+    case Verb::Restart:
+    case Verb::Resume:
+        for (const auto& resource : ended.held) {
+            if (newestOtherHolder(resource, ended) == nullptr) {
+                parts.push_back(repair == Verb::Restart ? Action(Restart{resource.node})
+                                                        : Action(Resume{resource.node}));
+            }
+        }
+        return parts;
+    default:
+        // A node's disk, CPU or other condition is that of its newest fault.
+        if (const auto* other = newestOtherHolder(ended.held.front(), ended);
+            other != nullptr && other->start < ended.start) {
+            parts.push_back(injectionOf(*other).action);
+        }
+        return parts;
+    }
+}
+
+} // namespace lightcone::sim

@@ -42,6 +42,13 @@ public:
     /// Like apply(), for a driver that does not need the result.
     void record(const Action&, EventId act, Instant now);
 
+    /// Forgets all faults without repairing them.
+    void clear()
+    {
+        m_ledger.clear();
+        m_injected.clear();
+    }
+
     /// Returns true if the fault's plain inverse would also affect another fault. The fault must be
     /// active.
     [[nodiscard]] bool overlaps(const EndFault&) const;

@@ -109,6 +109,7 @@ void DetachedNodeRunner::install(const DetachedNode& site, Instant now)
 {
     m_simulation.m_instant = now;
     m_simulation.m_eventQueue = {};
+    m_simulation.m_activeFaults.clear();
     m_simulation.m_packets.clear();
     m_simulation.m_freePackets.clear();
     m_simulation.m_timers = site.m_timers;

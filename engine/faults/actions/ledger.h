@@ -67,6 +67,8 @@ public:
     /// than the events of all earlier actions.
     std::vector<EventId> apply(const Act&, EventId event);
 
+    void clear() { m_active.clear(); }
+
     /// Returns the active faults, oldest first.
     [[nodiscard]] const Entries& active() const { return m_active; }
     [[nodiscard]] const ClusterLayout& layout() const { return *m_layout; }

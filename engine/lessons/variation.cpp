@@ -1,5 +1,7 @@
 #include "engine/lessons/variation.h"
 
+#include "engine/session/replay/act_timing.h"
+#include "engine/session/replay/past_act_reader.h"
 #include "engine/trace/event_text.h"
 
 #include <algorithm>
@@ -142,20 +144,15 @@ bool isChoiceOfOldRelease(const scenario::parser::Scenario& lesson,
         && !marksItsEnd(run);
 }
 
-/// The earliest time, from the lesson's end, of a line that runs after this event. A line comes
-/// before the messages and timers of its instant, so it must be later than they are.
+/// The earliest time, from the lesson's end, of a line that runs after this event.
 Duration timeOfLineAfter(const trace::Trace& trace, const LessonEnd& end, EventId event)
 {
     if (event <= end.event) {
         return {};
     }
-    const auto after = std::max(trace[event].at - end.at, Duration{});
-    for (auto id = event; id > end.event && trace[id].at == trace[event].at; --id.value) {
-        if (trace[id].kind == trace::Kind::Deliver || trace[id].kind == trace::Kind::Timer) {
-            return after + Duration(1);
-        }
-    }
-    return after;
+    const auto at = session::LineClock(session::LineTimePolicy::OneNanosecond)
+                        .timeAfter(trace, event, trace[event].at, end.event);
+    return std::max(at - end.at, Duration{});
 }
 
 } // namespace
@@ -232,10 +229,8 @@ std::optional<LessonEnd> lessonEndIn(const scenario::parser::Scenario& lesson, c
 std::vector<TimedAct> actsAfter(const trace::Trace& trace, const LessonEnd& end, EventId last)
 {
     std::vector<TimedAct> acts;
-    for (EventId id(end.event.value + 1); id <= last; ++id.value) {
-        if (const auto& event = trace[id]; event.kind == trace::Kind::Act) {
-            acts.push_back({event.at - end.at, textOf(event), id.value - 1 - end.event.value});
-        }
+    for (const auto id : session::actEventsIn(trace, end.event, last)) {
+        acts.push_back({trace[id].at - end.at, textOf(trace[id]), id.value - 1 - end.event.value});
     }
     return acts;
 }

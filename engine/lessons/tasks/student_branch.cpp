@@ -2,7 +2,8 @@
 
 #include "engine/node/releases.h"
 #include "engine/scenario/interpreter/statement.h"
-#include "engine/session/runner/simulation_states.h"
+#include "engine/session/replay/act_targets.h"
+#include "engine/session/replay/past_act_reader.h"
 
 #include <algorithm>
 #include <map>
@@ -99,31 +100,12 @@ EventId endOfLines(const scenario::parser::Plan& branch, std::size_t count, Even
     return std::min(run.last(), atMost);
 }
 
-/// The number of a message means nothing in another run, but its type and its ends do.
-void nameMessage(scenario::parser::MessageAction& act, const session::TracedSimulation& simulation,
-                 EventId before)
-{
-    const auto flights = session::SimulationStates(simulation.view()).at(before).flights;
-    const auto meant = std::ranges::find(flights, act.message, &trace::InFlightMessage::message);
-    if (act.name || meant == flights.end()) {
-        return;
-    }
-    const auto number = std::ranges::count_if(flights, [&](const trace::InFlightMessage& each) {
-        return each.from == meant->from && each.to == meant->to && each.message <= meant->message
-            && each.payload->name() == meant->payload->name();
-    });
-    const auto& about = simulation.trace()->about();
-    act.name = {std::string(meant->payload->name()),
-                {{about.nameOf(meant->from)}},
-                {{about.nameOf(meant->to)}},
-                static_cast<std::uint32_t>(number)};
-}
-
 void readActs(StudentBranch& read, const session::RestoredBranch& branch, EventId end)
 {
     const auto& trace = *branch.simulation->trace();
     const EventId last(trace.size());
     read.lessonEndsAt = end ? trace[end].at : Instant{};
+    session::PastActReader reader(branch.simulation->view());
     for (auto& act : actsAfter(trace, {end, read.lessonEndsAt}, last)) {
         const EventId before(end.value + act.events);
         const bool isByHand =
@@ -133,9 +115,11 @@ void readActs(StudentBranch& read, const session::RestoredBranch& branch, EventI
         if (!line || (read.isOtherRun && !isByHand)) {
             continue;
         }
-        auto* done = std::get_if<scenario::parser::Act>(&line->statement);
-        if (auto* onMessage = std::get_if<scenario::parser::MessageAction>(done)) {
-            nameMessage(*onMessage, *branch.simulation, before);
+        // The number of a message means nothing in another run, but its type and its ends do.
+        if (auto* done = std::get_if<scenario::parser::Act>(&line->statement);
+            done != nullptr && session::needsMessageName(*done)) {
+            *done = session::withMessageName(
+                *done, reader.runBefore(EventId(before.value + 1)).simulation());
         }
         act.line = toText(line->statement);
         read.variation.acts.push_back(std::move(act));
@@ -214,6 +198,7 @@ choicesIn(const scenario::parser::ClusterLine& cluster, const scenario::parser::
                 != 0;
         };
         if (value == each.second.first || key == node::releaseParameter
+            || key == sim::oldRepairsSetting
             || (value.empty() && wasDefault(cluster.protocol, key, each.second.first))) {
             continue;
         }

@@ -272,18 +272,6 @@ std::string textOf(const ExperimentDesign& design)
     return text;
 }
 
-bool isRepairAct(const faults::actions::Act& act)
-{
-    using faults::actions::Verb;
-    const auto verb = faults::actions::verbOf(act);
-    const auto* disk = std::get_if<faults::actions::SetDisk>(&act);
-    const auto* cpu = std::get_if<faults::actions::SetCpu>(&act);
-    return verb == Verb::Restart || verb == Verb::Resume || verb == Verb::Heal
-        || verb == Verb::ResetLink
-        || (disk != nullptr && disk->state == faults::actions::DiskState::Ok)
-        || (cpu != nullptr && cpu->condition == faults::network::CpuCondition{});
-}
-
 void assignSetting(std::vector<Setting>& settings, const std::string& key, const std::string& value)
 {
     const auto given = std::ranges::find(settings, key, &Setting::key);

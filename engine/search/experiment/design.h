@@ -108,9 +108,6 @@ auto* actAs(AnyLine& line)
     return std::get_if<Form>(std::get_if<faults::actions::Act>(&line.statement));
 }
 
-/// Returns true if the act ends a fault.
-bool isRepairAct(const faults::actions::Act&);
-
 inline bool isAtEvent(const scenario::parser::Line& line)
 {
     return line.when && line.when->kind == scenario::parser::LineTiming::Kind::Event;

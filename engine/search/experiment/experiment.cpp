@@ -61,11 +61,13 @@ void checkSize(const ExperimentDesign& design)
         const auto& line = each.line;
         const auto* run = std::get_if<scenario::parser::RunFor>(&line.statement);
         constexpr Duration longest = std::chrono::hours(1);
-        if ((run != nullptr && run->time > longest) || (line.when && line.when->time > longest)) {
+        const auto& every = line.repetition;
+        if ((run != nullptr && run->time > longest) || (line.when && line.when->time > longest)
+            || (every && every->times > 1 && every->period > longest / (every->times - 1))) {
             throw failAt(line.position,
                          "expected each run of an experiment to last at most one hour");
         }
-        waits = waits || run != nullptr || line.when || line.length
+        waits = waits || run != nullptr || line.when || line.length || line.repetition
             || std::holds_alternative<scenario::parser::Until>(line.statement);
     }
     if (!waits) {

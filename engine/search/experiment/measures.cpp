@@ -3,9 +3,11 @@
 #include "engine/analysis/history/trace_history.h"
 #include "engine/analysis/metrics/waits.h"
 #include "engine/faults/actions/stored_act.h"
+#include "engine/faults/actions/verbs.h"
 #include "engine/scenario/interpreter/late_line.h"
 #include "engine/scenario/parser/named_nodes.h"
 #include "engine/search/experiment/design.h"
+#include "engine/session/replay/past_acts.h"
 #include "engine/session/runner/lost_writes.h"
 #include "engine/session/runner/runner.h"
 #include "engine/session/saving/session_metadata.h"
@@ -25,6 +27,12 @@ struct MeasuredRun
 };
 
 namespace {
+
+bool isDisturbingAct(const trace::Trace& trace, EventId id)
+{
+    return trace[id].kind == trace::Kind::Act
+        && session::disturbsCluster(faults::actions::actOf(trace.about(), trace[id]));
+}
 
 using Figure = std::optional<double>;
 using analysis::metrics::Measure;
@@ -153,7 +161,7 @@ public:
         while (m_seen < m_run.runner.last()) {
             ++m_seen.value;
             if (now >= m_run.from && m_faultAt.value_or(now) == now
-                && isFault(m_run.trace->about(), (*m_run.trace)[m_seen])) {
+                && isDisturbingAct(*m_run.trace, m_seen)) {
                 m_faultAt = now;
                 m_run.heldAfter.reset();
             }
@@ -246,9 +254,9 @@ public:
             const bool isPast = runner.interventionsDone() < runner.interventions()->size();
             if (act != nullptr && !isPast && states[m_next].status == Is::Done
                 && before < runner.last()
-                && isFault(runner.plan().about, (*m_run.trace)[EventId(before.value + 1)])) {
+                && isDisturbingAct(*m_run.trace, EventId(before.value + 1))) {
                 m_lateFault = m_lateFault.empty() ? m_delay : m_lateFault;
-                if (!isRepairAct(*act)) {
+                if (roleOf(verbOf(*act)) != faults::actions::VerbRole::EndsFault) {
                     m_newest = &line;
                     m_newestAt = runner.now();
                 }
@@ -374,17 +382,6 @@ Result<void> checkMeasure(const MeasureCard& card, const scenario::parser::Plan&
     return card.needs == MeasureCard::Needs::LossWitness
         ? scenario::parser::checkWatchesWrites(cluster)
         : Result<void>();
-}
-
-bool isFault(const trace::RunInfo& about, const trace::Event& event)
-{
-    if (event.kind != trace::Kind::Act) {
-        return false;
-    }
-    const auto act = faults::actions::actOf(about, event);
-    return act.verb == faults::actions::Verb::Request
-        ? act.isOperatorRequest
-        : act.verb != faults::actions::Verb::Load && act.verb != faults::actions::Verb::Reseed;
 }
 
 double rounded(double figure, Unit unit)

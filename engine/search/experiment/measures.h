@@ -85,7 +85,4 @@ Result<Sample> runAndMeasure(const scenario::parser::PlanPtr&, const MeasureCard
                              const std::optional<analysis::query::Query>&, Instant from,
                              const Progress&);
 
-/// Returns true for an Act event that injects or repairs a fault, as opposed to client traffic.
-bool isFault(const trace::RunInfo&, const trace::Event&);
-
 } // namespace lightcone::search::experiment

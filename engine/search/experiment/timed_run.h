@@ -1,9 +1,8 @@
 #pragma once
 
 #include "engine/search/experiment/design.h"
+#include "engine/session/replay/past_acts.h"
 #include "engine/session/replay/run_prefix.h"
-
-#include <map>
 
 namespace lightcone::search::experiment {
 
@@ -12,18 +11,8 @@ namespace lightcone::search::experiment {
 /// reproduce the run.
 struct TimedRun
 {
-    struct Step
-    {
-        Instant at{};
-        std::uint64_t position = 0; ///< the number of earlier events at the same instant
-        faults::actions::Act act{}; ///< a fault names the nodes that it hit
-        bool isFault = false; ///< true for a fault or a repair
-        /// The role of each node, by node name, if the protocol's roles move between nodes.
-        std::map<std::string, std::string> roles{};
-    };
-
     scenario::parser::PlanPtr cluster{}; ///< the plan of the cluster line alone
-    std::vector<Step> steps{};
+    std::vector<session::PastAct> acts{};
     std::vector<std::string> leftOut{}; ///< the omitted acts, which target single messages
     Instant end{};
     std::uint64_t endPosition = 0;

@@ -1,15 +1,19 @@
 #include "engine/search/experiment/transfer.h"
 
 #include "engine/faults/actions/stored_act.h"
-#include "engine/scenario/parser/named_nodes.h"
 #include "engine/scenario/parser/new_run.h"
-#include "engine/session/runner/traced_simulation.h"
+#include "engine/search/experiment/node_aliases.h"
+#include "engine/session/replay/node_mapping.h"
+#include "engine/session/replay/past_act_reader.h"
+#include "engine/session/runner/unfinished_faults.h"
 #include "engine/session/saving/realign.h"
 #include "engine/session/saving/session_metadata.h"
+#include "engine/trace/index.h"
 
 #include <fmt/format.h>
+#include <map>
 #include <numeric>
-#include <set>
+#include <span>
 
 namespace lightcone::search::experiment {
 namespace {
@@ -32,31 +36,16 @@ bool isTransferable(const faults::actions::Act& act)
         && !std::holds_alternative<faults::actions::Reseed>(act);
 }
 
-/// nullptr unless the nodes are equals, whose roles change hands.
-const describe::FieldShape* roleFieldOf(const node::Card& card)
-{
-    const auto index = card.state->fieldWith(describe::Facet::Role);
-    return index && card.layout == node::Layout::Ring ? &card.state->fields[*index] : nullptr;
-}
-
-bool isSoleRole(const std::map<NodeId, std::string>& roles, const std::string& role)
-{
-    return std::ranges::count_if(roles, [&](const auto& each) { return each.second == role; }) == 1;
-}
-
 std::optional<std::string> soleRoleIn(const session::ScenarioRunner& run)
 {
     const auto roles = changingRoles(run);
-    const auto sole = std::ranges::find_if(
-        roles, [&](const auto& each) { return isSoleRole(roles, each.second); });
-    return sole == roles.end() ? std::nullopt : std::optional(sole->second);
-}
-
-scenario::parser::Until untilRole(const describe::FieldShape& field, const std::string& role,
-                                  Duration within)
-{
-    return {faults::actions::SourceText{fmt::format("any(up and {} == {})", field.name, role)},
-            within};
+    for (const auto& member : run.plan().about.members) {
+        if (const auto role = roles.find(member.name);
+            role != roles.end() && isSoleRole(roles, role->second)) {
+            return role->second;
+        }
+    }
+    return std::nullopt;
 }
 
 /// A scenario that has run to the end of its lines and of its clicks.
@@ -101,32 +90,20 @@ public:
     [[nodiscard]] const trace::Trace& events() const { return *m_view.trace; }
     [[nodiscard]] Instant timeOf(EventId id) const { return id ? events()[id].at : Instant(); }
 
-    /// Ask in rising order.
-    const session::ScenarioRunner& before(EventId id)
+    [[nodiscard]] const session::SimulationView& view() const { return m_view; }
+
+    /// Returns the acts among the events (after, last].
+    [[nodiscard]] Result<std::vector<session::PastAct>> actsIn(EventId after, EventId last,
+                                                               const Progress& progress) const
     {
-        m_moment = m_view.replayTo(EventId(id.value - 1), std::move(m_moment));
-        return *m_moment;
+        return session::readPastActs(m_view, after, last, session::PositionPolicy::WithoutActs,
+                                     progress);
     }
 
 private:
     session::SimulationView m_view;
     std::unique_ptr<session::ScenarioRunner> m_end;
-    std::unique_ptr<session::ScenarioRunner> m_moment;
 };
-
-std::map<EventId, faults::actions::Act> actsAfter(const trace::Trace& events, EventId after)
-{
-    std::map<EventId, faults::actions::Act> all;
-    trace::forEach(events, EventId(after.value + 1), EventId(events.size()),
-                   [&](EventId id, const trace::Event& event) {
-                       if (auto act = event.kind == trace::Kind::Act
-                               ? faults::actions::parseActEvent(event)
-                               : std::nullopt) {
-                           all.emplace(id, std::move(*act));
-                       }
-                   });
-    return all;
-}
 
 /// So many seeds that an experiment on this run takes seconds.
 std::size_t seedsFor(double events)
@@ -137,25 +114,26 @@ std::size_t seedsFor(double events)
 class DesignBuilder
 {
 public:
-    explicit DesignBuilder(FinishedRun& past)
+    DesignBuilder(const FinishedRun& past, std::vector<session::PastAct> acts)
         : m_past(past)
         , m_plan(past.end().plan())
-        , m_acts(actsAfter(past.events(), {}))
+        , m_acts(std::move(acts))
+        , m_aliases(m_plan.about, m_acts)
     {
         m_design.cluster = m_plan.scenario.cluster;
     }
 
     ExperimentDesign design() &&
     {
-        m_keepsNames = std::ranges::any_of(m_plan.lines, [](const auto& each) {
+        m_naming.keepsNames = std::ranges::any_of(m_plan.lines, [](const auto& each) {
             return actAs<faults::actions::TimerAction>(each.line) != nullptr;
         });
         keepScript();
-        m_keepsNames = false;
-        while (!m_acts.empty()) {
-            const auto id = m_acts.begin()->first;
-            m_design.isDelayed = m_design.isDelayed || isEarlyFault(id);
-            takeAct(atTime(m_past.timeOf(id) + (m_design.isDelayed ? 2s : 0s)));
+        m_naming.keepsNames = false;
+        while (m_taken < m_acts.size()) {
+            const auto& next = m_acts[m_taken];
+            m_design.isDelayed = m_design.isDelayed || isEarlyFault(next);
+            takeAct(atTime(next.at + (m_design.isDelayed ? 2s : 0s)));
         }
         addEnd(provideLoad() || m_past.end().simulation().hasLoad());
         awaitStart();
@@ -168,28 +146,19 @@ public:
     }
 
 private:
-    struct Alias
-    {
-        std::string name{};
-        std::string role{};
-        bool isHarmed = false; ///< by a fault that is not mended yet
-    };
-
     void add(scenario::parser::Statement statement, std::optional<LineTiming> when = {})
     {
         m_design.lines.push_back({{.when = when, .statement = std::move(statement)}});
     }
 
     /// A run plays slowly, so people crash its leader before a slower case would have one.
-    bool isEarlyFault(EventId id)
+    [[nodiscard]] bool isEarlyFault(const session::PastAct& past) const
     {
-        if (m_hasFault || m_past.timeOf(id) >= Instant(2s)
-            || !isFault(m_plan.about, m_past.events()[id])) {
+        if (m_hasFault || past.at >= Instant(2s) || !past.disturbs || past.roles.empty()) {
             return false;
         }
-        const auto roles = changingRoles(m_past.before(id));
         const auto calm = FinishedRun::of(toText(m_design.cluster) + "\nrun 2s", {});
-        return calm && !roles.empty() && roles == changingRoles(calm->end());
+        return calm && past.roles == changingRoles(calm->end());
     }
 
     /// Up to the first click, the lines wait for what they waited for.
@@ -208,8 +177,8 @@ private:
                 || (isAct && state.status == LineIs::Failed)) {
                 return;
             }
-            if (line.length) {
-                // Its end falls among the later lines, so all further acts keep their times.
+            if (line.length || line.repetition) {
+                // Its later acts fall among the later lines, so all further acts keep their times.
                 takeAct(line.when);
                 return;
             }
@@ -239,10 +208,10 @@ private:
                                                   analysis::query::QueryContext::forRun(
                                                       m_plan.about, analysis::query::Scope::Both));
             if (needsLet
-                || (!m_keepsNames && !changingRoles(m_past.end()).empty()
+                || (!m_naming.keepsNames && !changingRoles(m_past.end()).empty()
                     && std::ranges::any_of(m_plan.about.members, isNamed))) {
                 line.statement = scenario::parser::RunFor{took};
-                m_lostWait = true;
+                m_naming.awaitsRoles = true;
             }
         }
         add(line.statement, line.when);
@@ -250,67 +219,20 @@ private:
 
     void takeAct(std::optional<LineTiming> when)
     {
-        const auto id = m_acts.begin()->first;
-        auto act = std::move(m_acts.extract(id).mapped());
-        m_reached = m_past.timeOf(id);
-        if (!isTransferable(act)
-            && !(m_keepsNames && std::holds_alternative<faults::actions::TimerAction>(act))) {
-            m_design.leftOut.push_back(faults::actions::toText(act));
+        const auto& past = m_acts[m_taken++];
+        m_reached = past.at;
+        if (!isTransferable(past.written)
+            && !(m_naming.keepsNames
+                 && std::holds_alternative<faults::actions::TimerAction>(past.written))) {
+            m_design.leftOut.push_back(faults::actions::toText(past.written));
             return;
         }
-        const bool isTraffic = !isFault(m_plan.about, m_past.events()[id]);
-        m_hasFault = m_hasFault || !isTraffic;
-        if (auto* partition = std::get_if<faults::actions::Partition>(&act)) {
-            leaveLargestGroupUnnamed(*partition, m_plan.about);
-        }
+        m_hasFault = m_hasFault || past.disturbs;
         const auto first = m_design.lines.size();
-        const auto references = scenario::parser::referencesIn(act);
-        for (auto* who : references) {
-            if (auto* alias = aliasOf(*who, isRepairAct(act), m_past.before(id))) {
-                *who = {{alias->name}};
-                alias->isHarmed = isTraffic ? alias->isHarmed : !isRepairAct(act);
-            }
+        for (auto& statement : m_aliases.statementsFor(past, m_naming)) {
+            add(std::move(statement));
         }
-        for (auto& each : m_aliases) {
-            each.second.isHarmed =
-                each.second.isHarmed && !(isRepairAct(act) && references.empty());
-        }
-        add(act);
         m_design.lines[first].line.when = when;
-    }
-
-    /// Adds a `let` line if the node needs a new name. nullptr: the reference can stay.
-    Alias* aliasOf(const faults::actions::NodeReference& who, bool isRepaired,
-                   const session::ScenarioRunner& run)
-    {
-        const bool isName = !who.query && m_plan.about.names().find(who.source.text);
-        const auto hit = scenario::parser::nodeOf(who, {&m_plan, &run.cluster()});
-        if (!hit || m_keepsNames || (isRepaired && !isName)) {
-            return nullptr;
-        }
-        const auto roles = changingRoles(run);
-        const auto role = roles.contains(*hit) ? roles.at(*hit) : "";
-        const auto known = m_aliases.find(*hit);
-        if (isName && known != m_aliases.end()
-            && (isRepaired || role.empty()
-                || (known->second.isHarmed && known->second.role == role))) {
-            return &known->second;
-        }
-        if (role.empty()) {
-            return nullptr;
-        }
-        scenario::parser::Let let{{fmt::format("{}_{}", role, ++m_named[role])},
-                                  isName ? faults::actions::NodeReference{{role}} : who};
-        for (const auto& [id, alias] : m_aliases) {
-            if (isName && alias.isHarmed && id != *hit && !isSoleRole(roles, role)) {
-                let.except.push_back({{alias.name}});
-            }
-        }
-        if (const auto* field = roleFieldOf(m_plan.about.card); m_lostWait && field != nullptr) {
-            add(untilRole(*field, role, 3s));
-        }
-        add(let);
-        return &(m_aliases[*hit] = {let.name.text, role});
     }
 
     /// Adds a load if there is none, and says whether it did. An open load gets its clients.
@@ -343,7 +265,7 @@ private:
     void awaitStart()
     {
         auto& lines = m_design.lines;
-        const auto* field = roleFieldOf(m_plan.about.card);
+        const auto* field = session::changingRoleField(m_plan.about.card);
         const auto next = std::ranges::find_if(lines, [](const RunLine& each) {
             return actAs<faults::actions::Load>(each.line) == nullptr
                 && actAs<faults::actions::Request>(each.line) == nullptr;
@@ -399,59 +321,55 @@ private:
         runFor(4s);
     }
 
-    FinishedRun& m_past;
+    const FinishedRun& m_past;
     const scenario::parser::Plan& m_plan;
-    std::map<EventId, faults::actions::Act> m_acts; ///< that are left
+    std::vector<session::PastAct> m_acts;
+    std::size_t m_taken = 0; ///< the number of acts that the design has so far
+    NodeAliases m_aliases;
+    AliasOptions m_naming;
     ExperimentDesign m_design;
-    std::map<NodeId, Alias> m_aliases;
-    std::map<std::string, int> m_named; ///< how many names each role has given
     Instant m_reached; ///< by the lines so far
     bool m_hasFault = false;
-    bool m_keepsNames = false; ///< in a script that fires timers, and so chooses who leads
-    bool m_lostWait = false; ///< a wait for a certain node has become a time
 };
 
 /// The lines that repeat a run up to the moment before that act, and reseed it there.
-std::vector<RunLine> linesUpTo(FinishedRun& past, EventId act)
+std::vector<RunLine> linesUpTo(const FinishedRun& past, EventId act)
 {
-    const auto& run = past.before(act);
+    session::PastActReader reader(past.view());
+    const auto& run = reader.runBefore(act);
     const EventId fork(act.value - 1);
-    std::vector<RunLine> lines;
-    for (std::size_t i = 0; i < run.lines().size() && run.lines()[i].status != LineIs::NotReached;
-         ++i) {
-        const auto& line = run.plan().lines[i].line;
-        const bool isOver = run.lines()[i].status != LineIs::Waiting
-            || std::holds_alternative<scenario::parser::Expect>(line.statement);
-        if (isOver && !std::holds_alternative<scenario::parser::Stop>(line.statement)) {
-            lines.push_back({line});
-            if (!run.lines()[i].decidedAt) {
-                lines.back().line.length.reset(); // its end is one of the later acts
-            }
+    // The ends and repetitions that are still to come are among the later acts.
+    std::map<std::size_t, scenario::parser::Line> shortened;
+    std::multimap<EventId, scenario::parser::Line> manual;
+    for (const auto& fault : run.unfinishedFaults()) {
+        const auto soFar = session::linesSoFar(fault, run.plan(), past.events());
+        shortened.emplace(fault.line, soFar.front());
+        for (const auto& line : std::span(soFar).subspan(1)) {
+            manual.emplace(line.when->event, line);
         }
     }
     for (const auto& each : run.plan().interventions) {
         if (each.line.when && each.line.when->event < fork) {
-            lines.push_back({each.line});
+            manual.emplace(each.line.when->event, each.line);
         }
+    }
+    std::vector<RunLine> lines;
+    for (std::size_t i = 0; i < run.lines().size() && run.lines()[i].status != LineIs::NotReached;
+         ++i) {
+        const auto& line = shortened.contains(i) ? shortened.at(i) : run.plan().lines[i].line;
+        const bool isOver = run.lines()[i].status != LineIs::Waiting
+            || std::holds_alternative<scenario::parser::Expect>(line.statement);
+        if (isOver && !std::holds_alternative<scenario::parser::Stop>(line.statement)) {
+            lines.push_back({line});
+        }
+    }
+    for (const auto& each : manual) {
+        lines.push_back({each.second});
     }
     lines.push_back(
         {{.when = LineTiming{LineTiming::Kind::Event, past.timeOf(act) - past.timeOf(fork), fork},
           .statement = faults::actions::Act(faults::actions::Reseed{1})}});
     return lines;
-}
-
-/// As in the single what-if, a later act hits the nodes that it has hit.
-faults::actions::Act withNamesOf(faults::actions::Act act, const session::ScenarioRunner& run)
-{
-    for (auto* who : scenario::parser::referencesIn(act)) {
-        if (const auto hit = scenario::parser::nodeOf(*who, {&run.plan(), &run.cluster()}); hit
-            && faults::actions::verbOf(act) != Verb::Restart
-            && faults::actions::verbOf(act) != Verb::Resume
-            && faults::actions::verbOf(act) != Verb::Start) {
-            *who = {{run.plan().about.nameOf(*hit)}};
-        }
-    }
-    return act;
 }
 
 /// The gravest harm in which the first few seeds differ.
@@ -476,44 +394,14 @@ std::string tellingMeasure(ExperimentDesign design, const Progress& progress)
 
 } // namespace
 
-std::map<NodeId, std::string> changingRoles(const session::ScenarioRunner& run)
-{
-    const auto& about = run.plan().about;
-    const auto* field = roleFieldOf(about.card);
-    const auto& nodes = run.cluster();
-    std::map<NodeId, std::string> roles;
-    std::set<std::string> different;
-    for (std::size_t i = 0; field != nullptr && i < nodes.size(); ++i) {
-        const auto& role = nodes.field(i, field->name);
-        if (role.exists() && nodes.life(i) != trace::Life::Crashed
-            && role.name() != about.members[i].role) {
-            different.insert(roles[nodes.id(i)] = role.name());
-        }
-    }
-    return different.size() > 1 ? roles : std::map<NodeId, std::string>();
-}
-
-void leaveLargestGroupUnnamed(faults::actions::Partition& partition, const trace::RunInfo& about)
-{
-    const auto isMember = [&](const faults::actions::NodeReference& who) {
-        return std::ranges::count(about.members, who.source.text, &node::Member::name) > 0;
-    };
-    auto& groups = partition.groups;
-    std::ptrdiff_t named = 0;
-    for (const auto& group : groups) {
-        named += std::ranges::count_if(group, isMember);
-    }
-    const auto largest = std::ranges::max_element(groups, {}, std::ranges::size);
-    if (groups.size() > 1 && named == std::ssize(about.members)
-        && std::ranges::all_of(*largest, isMember)) {
-        groups.erase(largest);
-    }
-}
-
 Result<ExperimentDesign> designOfRun(const std::string& scenario, const Progress& progress)
 {
     auto past = FinishedRun::of(scenario, progress);
-    return past ? Result<ExperimentDesign>(DesignBuilder(*past).design()) : past.error();
+    auto acts = past ? past->actsIn({}, past->end().last(), progress) : past.error();
+    if (!acts) {
+        return acts.error();
+    }
+    return DesignBuilder(*past, std::move(*acts)).design();
 }
 
 Result<ExperimentDesign> designOfFork(const std::string& scenario, const session::WhatIfRun& whatIf,
@@ -549,17 +437,23 @@ Result<ExperimentDesign> designOfFork(const std::string& scenario, const session
             later.emplace(at, RunLine{line, Setting{"act", value}});
         }
     };
-    for (const auto& [id, act] : actsAfter(past->events(), omitted)) {
-        if (past->timeOf(id) > whatIf.run.end) {
-            break;
-        }
-        add(withNamesOf(act, past->before(id)), past->timeOf(id), "with");
-        if (!isTransferable(act)) {
-            design.leftOut.push_back(faults::actions::toText(act));
+    // As in the single what-if, a later act hits the nodes that it has hit.
+    const auto original =
+        past->actsIn(omitted, trace::eventAt(past->events(), whatIf.run.end), progress);
+    if (!original) {
+        return original.error();
+    }
+    for (const auto& each : *original) {
+        add(each.pinned, each.at, "with");
+        if (!isTransferable(each.written)) {
+            design.leftOut.push_back(faults::actions::toText(each.written));
         }
     }
-    for (const auto& [id, act] : actsAfter(whatIf.run.trace(), whatIf.fork)) {
-        add(act, whatIf.run.trace()[id].at, "without");
+    const auto& without = whatIf.run.trace();
+    for (const auto id : session::actEventsIn(without, whatIf.fork, whatIf.run.last())) {
+        if (const auto act = faults::actions::parseActEvent(without[id])) {
+            add(*act, without[id].at, "without");
+        }
     }
     for (const auto& each : later) {
         design.lines.push_back(each.second);
@@ -606,7 +500,7 @@ Result<ExperimentDesign> readDesign(const std::string& text, const std::string& 
 std::vector<std::string> targetsOf(const scenario::parser::Plan& cluster)
 {
     std::vector<std::string> targets;
-    if (const auto* field = roleFieldOf(cluster.about.card)) {
+    if (const auto* field = session::changingRoleField(cluster.about.card)) {
         for (const auto& role : field->shape->enumerators) {
             targets.push_back(role.name);
         }

@@ -23,11 +23,4 @@ Result<ExperimentDesign> readDesign(const std::string& text, const std::string& 
 /// Returns the roles and members that a fault can target.
 std::vector<std::string> targetsOf(const scenario::parser::Plan& cluster);
 
-/// Returns the roles of the running members, if the protocol's roles move between nodes.
-std::map<NodeId, std::string> changingRoles(const session::ScenarioRunner&);
-
-/// Removes the largest group from a partition that names all members. The unnamed members form a
-/// group implicitly, so the partition also works in a cluster of another size.
-void leaveLargestGroupUnnamed(faults::actions::Partition&, const trace::RunInfo&);
-
 } // namespace lightcone::search::experiment

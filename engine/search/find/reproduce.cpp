@@ -153,6 +153,9 @@ private:
 
     static bool isRepeatable(const scenario::parser::Act& act)
     {
+        if (const auto* end = std::get_if<faults::actions::EndFault>(&act)) {
+            return isRepeatable(faults::actions::faultOf(*end));
+        }
         if (const auto* onNode = std::get_if<scenario::parser::NodeAction>(&act)) {
             return onNode->verb == faults::actions::Verb::Isolate;
         }

@@ -1,11 +1,15 @@
 #include "engine/search/find/scenario_acts.h"
 
+#include "engine/analysis/requests/request_model.h"
+#include "engine/faults/actions/verbs.h"
 #include "engine/scenario/interpreter/statement.h"
 #include "engine/search/find/attempt.h"
+#include "engine/session/replay/act_targets.h"
+#include "engine/session/replay/act_timing.h"
 #include "engine/session/runner/runner.h"
+#include "engine/trace/event_text.h"
 
 #include <algorithm>
-#include <chrono>
 #include <fmt/format.h>
 #include <map>
 #include <memory>
@@ -16,44 +20,15 @@ namespace {
 using scenario::interpreter::statementOf;
 using LineIs = scenario::interpreter::LineState::Status;
 
-/// Gives acts times that keep them behind the events that they followed.
-class ActClock
-{
-public:
-    void stepped(Instant at) { m_step = at; }
-
-    Instant timeOfAct(Instant at)
-    {
-        // The event may be the consequence of an act that was moved, so the shifts add up.
-        if (m_step == at) {
-            m_shift += std::chrono::nanoseconds(1);
-            at += m_shift;
-            m_step = Instant::min();
-        }
-        return m_last = std::max(m_last, at);
-    }
-
-private:
-    Instant m_step = Instant::min(); ///< of the newest step that no act has followed
-    Duration m_shift{};
-    Instant m_last{};
-};
-
-bool isRemark(trace::Kind kind)
-{
-    return kind == trace::Kind::Say || kind == trace::Kind::Ask || kind == trace::Kind::Expect;
-}
-
 /// The messages that lines name by the number of their event. In a search that number differs.
 std::map<EventId, std::string> numberedMessagesOf(const scenario::parser::Plan& plan)
 {
     std::map<EventId, std::string> messages;
     for (const auto* lines : {&plan.lines, &plan.interventions}) {
         for (const auto& line : *lines) {
-            const auto* act = std::get_if<scenario::parser::MessageAction>(
-                statementOf<scenario::parser::Act>(line));
-            if (act != nullptr && !act->name && act->verb != faults::actions::Verb::Pick) {
-                messages.try_emplace(act->message);
+            const auto* act = statementOf<scenario::parser::Act>(line);
+            if (act != nullptr && session::needsMessageName(*act)) {
+                messages.try_emplace(std::get<scenario::parser::MessageAction>(*act).message);
             }
         }
     }
@@ -61,17 +36,49 @@ std::map<EventId, std::string> numberedMessagesOf(const scenario::parser::Plan& 
 }
 
 /// "drop Vote from n2 to n1 number 1" for "drop #17".
-std::string withMessageName(std::string text, const std::map<EventId, std::string>& names)
+std::string withNumberReplaced(std::string text, const std::map<EventId, std::string>& names)
 {
-    const auto read = names.empty() ? std::nullopt : faults::actions::parseAct(text);
-    const auto* act = read ? std::get_if<faults::actions::MessageAction>(&*read) : nullptr;
-    const auto name = act != nullptr ? names.find(act->message) : names.end();
-    if (act != nullptr && name != names.end() && !name->second.empty()
-        && act->verb != faults::actions::Verb::Pick) {
-        const auto number = fmt::format("#{}", act->message.value);
+    const auto act = names.empty() ? std::nullopt : faults::actions::parseAct(text);
+    const auto name = act && session::needsMessageName(*act)
+        ? names.find(std::get<faults::actions::MessageAction>(*act).message)
+        : names.end();
+    if (name != names.end() && !name->second.empty()) {
+        const auto number = fmt::format("#{}", name->first.value);
         text.replace(text.find(number), number.size(), name->second);
     }
     return text;
+}
+
+/// `indices` has the index in ScenarioActs::acts of each Act event.
+std::map<std::size_t, MovingFault> movingFaultsIn(const trace::Trace& trace,
+                                                  const std::map<EventId, std::size_t>& indices)
+{
+    using faults::actions::VerbRole;
+    const auto isAct = [&](EventId id, VerbRole role, bool byState) {
+        const auto act =
+            indices.contains(id) ? faults::actions::parseActEvent(trace[id]) : std::nullopt;
+        return act && roleOf(verbOf(*act)) == role
+            && session::selectsByState(*act, trace.about()) == byState;
+    };
+    std::map<std::size_t, MovingFault> moving;
+    std::shared_ptr<const analysis::requests::FaultList> list;
+    for (const auto& [id, index] : indices) {
+        if (!isAct(id, VerbRole::StartsFault, true)) {
+            continue;
+        }
+        list = list ? list : analysis::requests::RequestModel(trace).faults();
+        if (const auto* occurrence = list->findOccurrence(id)) {
+            auto related = occurrence->joinedActs;
+            related.push_back(occurrence->repair);
+            auto& fault = moving[index] = {occurrence->act};
+            for (const auto each : related) {
+                if (isAct(each, VerbRole::EndsFault, false)) {
+                    fault.repairs.push_back(indices.at(each));
+                }
+            }
+        }
+    }
+    return moving;
 }
 
 std::optional<Error> unreachedLineOf(const session::ScenarioRunner& run)
@@ -134,11 +141,15 @@ Result<ScenarioActs> recordActs(const scenario::parser::PlanPtr& plan,
     session::ScenarioRunner run(plan);
     auto names = numberedMessagesOf(*plan);
     auto awaited = options.line.value_or(plan->lines.size());
-    ActClock clock;
+    session::LineClock clock(session::LineTimePolicy::GrowingNanoseconds);
+    EventId previousAct; // the last event of the previous act's step
+    std::map<EventId, std::size_t> indices;
     ScenarioActs past;
     for (bool goesOn = true; goesOn;) {
         if (awaited < plan->lines.size() && run.lines()[awaited].status != LineIs::NotReached) {
-            past.acts.push_back({clock.timeOfAct(run.now()), plan->lines[awaited].text});
+            past.acts.push_back({clock.timeAfter(*trace, run.last(), run.now(), previousAct),
+                                 plan->lines[awaited].text});
+            previousAct = run.last();
             awaited = plan->lines.size();
         }
         for (const auto& packet :
@@ -156,15 +167,17 @@ Result<ScenarioActs> recordActs(const scenario::parser::PlanPtr& plan,
         for (EventId id(before.value + 1); id <= run.last(); ++id.value) {
             const auto& event = (*trace)[id];
             if (event.kind == trace::Kind::Act) {
+                indices.emplace(id, past.acts.size());
                 past.acts.push_back(
-                    {clock.timeOfAct(event.at),
-                     withMessageName(node::payloadAs<node::Text>(*event.payload).text, names)});
+                    {clock.timeAfter(*trace, EventId(id.value - 1), event.at, previousAct),
+                     withNumberReplaced(trace::textOf(event), names)});
+                previousAct = run.last();
                 break; // The other events are its consequences.
             }
-            if (!isRemark(event.kind)) {
-                clock.stepped(event.at);
-            }
         }
+    }
+    if (options.findsMovingFaults) {
+        past.movingFaults = movingFaultsIn(*trace, indices);
     }
     // The end lies behind the last act, so that a search without time to settle still has it.
     past.end = past.acts.empty() ? run.now() : std::max(run.now(), past.acts.back().at);
@@ -174,14 +187,10 @@ Result<ScenarioActs> recordActs(const scenario::parser::PlanPtr& plan,
 
 std::string nameInScenario(const sim::Packet& packet, const sim::Simulation& world)
 {
-    const auto number = std::ranges::count_if(world.packets(), [&](const sim::Packet& each) {
-        return each.id <= packet.id && each.from == packet.from && each.to == packet.to
-            && each.payload->name() == packet.payload->name();
-    });
-    const auto everyone = world.membersAndClients();
-    return fmt::format("{} from {} to {} number {}", packet.payload->name(),
-                       world.nameOf(everyone[packet.from]), world.nameOf(everyone[packet.to]),
-                       number);
+    // Found scenarios spell out "number 1", which toText() omits.
+    const auto name = session::messageNameOf(packet.id, world).value();
+    return fmt::format("{} from {} to {} number {}", name.type, toText(name.from), toText(name.to),
+                       name.number);
 }
 
 } // namespace lightcone::search::find

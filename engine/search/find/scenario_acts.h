@@ -6,6 +6,7 @@
 #include "engine/sim/simulation.h"
 
 #include <cstddef>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -19,13 +20,20 @@ struct TimedAct
     std::string text{}; ///< a line of a scenario, without its time
 };
 
-/// The scenario's own acts, with fixed times. A timed line runs before the events of its instant.
-/// So an act that originally followed an event of the same instant is moved a few nanoseconds
-/// later.
+/// A fault that selected its nodes by a role or a query, and whose repair names those nodes. With
+/// another seed or other faults, the fault can hit other nodes, and its repair must follow.
+struct MovingFault
+{
+    faults::actions::Act hit{}; ///< the fault with the names of the nodes that it hit
+    std::vector<std::size_t> repairs{}; ///< indices in ScenarioActs::acts
+};
+
+/// The scenario's own acts, with fixed times; see session::LineTimePolicy::GrowingNanoseconds.
 struct ScenarioActs
 {
     std::vector<TimedAct> acts{};
     Instant end{};
+    std::map<std::size_t, MovingFault> movingFaults{}; ///< by their indices in `acts`
 
     /// Names the first act or `run` line that the scenario did not reach, and the reason.
     std::optional<Error> unreached{};
@@ -35,6 +43,7 @@ struct RecordActsOptions
 {
     std::optional<std::size_t> line{}; ///< the index of a line in Plan::lines to treat as an act
     Instant until = Instant::max(); ///< the run ends here at the latest
+    bool findsMovingFaults = false; ///< costs an analysis of the run if it has such faults
 };
 
 /// Runs the scenario once and records its acts.

@@ -56,6 +56,18 @@ RunPrefix ResumableRun::resultOf(const TracedSimulation& simulation) const
     return RunPrefix::from(std::move(recording));
 }
 
+Result<void> simulateStep(TracedSimulation& simulation, std::uint64_t maxEvents)
+{
+    const auto& run = simulation.run();
+    const auto before = run.last();
+    simulation.advance();
+    simulation.closeQuestion();
+    if (run.last().value > maxEvents || isMemoryLow(before, run.last())) {
+        return fail(fmt::format("out of memory after {} events", run.last().value));
+    }
+    return {};
+}
+
 Result<void> simulateUntil(TracedSimulation& simulation, Instant end, const Progress& progress,
                            std::uint64_t maxEvents)
 {
@@ -69,11 +81,8 @@ Result<void> simulateUntil(TracedSimulation& simulation, Instant end, const Prog
                 return fail("cancelled");
             }
         }
-        const auto before = run.last();
-        simulation.advance();
-        simulation.closeQuestion();
-        if (run.last().value > maxEvents || isMemoryLow(before, run.last())) {
-            return fail(fmt::format("out of memory after {} events", run.last().value));
+        if (auto done = simulateStep(simulation, maxEvents); !done) {
+            return done;
         }
     }
     return {};

@@ -29,6 +29,10 @@ struct ResumableRun
     [[nodiscard]] RunPrefix resultOf(const TracedSimulation&) const;
 };
 
+/// Advances a simulation by one step, past its questions. Returns an error if the run becomes too
+/// large.
+Result<void> simulateStep(TracedSimulation&, std::uint64_t maxEvents);
+
 /// Advances a simulation, past its questions, through all events that are due by the given instant.
 /// Returns an error if cancelled, or if the run becomes too large.
 Result<void> simulateUntil(TracedSimulation&, Instant, const Progress&,

@@ -2,6 +2,7 @@
 
 #include "engine/scenario/parser/scenario.h"
 #include "engine/session/replay/run_prefix.h"
+#include "engine/session/replay/skipped_act.h"
 
 #include <cstdint>
 #include <memory>
@@ -11,21 +12,12 @@
 
 namespace lightcone::session {
 
-/// A later act that no longer applies in the run without the fault.
-struct SkippedAct
-{
-    EventId act{}; ///< the Act event in the original run
-    Instant at{};
-    std::string line{}; ///< the act's line, with node names
-    std::string why{}; ///< "n4 has not crashed"
-};
-
-/// A run that was simulated again without one act.
+/// A run that was simulated again without one fault or other act.
 struct WhatIfRun
 {
     RunPrefix run{}; ///< extends to the end of the original run
     EventId fork{}; ///< the last event shared with the original run
-    scenario::parser::Act omitted{}; ///< the omitted act, with node names
+    scenario::parser::Act omitted{}; ///< the first omitted act, with node names
     std::vector<SkippedAct> skipped{};
 };
 
@@ -37,9 +29,10 @@ enum class WhatIfError : std::uint8_t {
 /// Returns why runWithout() cannot succeed, or nullopt if it may. This test is cheap.
 std::optional<WhatIfError> whyNoWhatIf(const Branch&, EventId act);
 
-/// Simulates the run again from just before an Act event, omitting that act. Later acts keep their
-/// times and hit the same nodes and rules as before, whether they came from the user or from
-/// scenario lines. Other later lines of the scenario, such as texts and expectations, are omitted.
+/// Simulates the run again without an act. If the act belongs to a fault, the whole fault is
+/// omitted: a crash with its `close`, and all repetitions. Later acts keep their times and hit the
+/// same nodes and rules as before, whether they came from the user or from scenario lines. Other
+/// later lines of the scenario, such as texts and expectations, are omitted.
 Result<WhatIfRun> runWithout(const RunPrefix&, EventId act, const Progress& = {});
 
 struct ResumableRun;
@@ -50,7 +43,7 @@ class IntervalReplayer
 public:
     struct Variant
     {
-        std::vector<EventId> omitted{}; ///< the Act events to omit
+        std::vector<EventId> omitted{}; ///< see ReplayOptions::omitted
         /// Reseeds all randomness at the interval's start; 0 keeps the original seed.
         std::uint64_t seed = 0;
         /// Includes the events before the interval.

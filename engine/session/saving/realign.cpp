@@ -1,5 +1,6 @@
 #include "engine/session/saving/realign.h"
 
+#include "engine/session/replay/act_targets.h"
 #include "engine/session/runner/traced_simulation.h"
 #include "engine/session/saving/old_steps.h"
 #include "engine/session/saving/session_metadata.h"
@@ -89,7 +90,7 @@ public:
         if (auto* act = std::get_if<scenario::parser::MessageAction>(
                 std::get_if<scenario::parser::Act>(&planned.line.statement));
             act != nullptr && !act->name) {
-            act->message = messageLike(act->message);
+            act->message = messageInFlightLike(act->message);
         }
         auto all = *m_simulation.run().interventions();
         all.push_back(planned);
@@ -108,13 +109,14 @@ public:
         }
         constexpr std::uint64_t around = 2000;
         const auto& trace = *m_simulation.trace();
-        const auto middle = std::max(eventAt(trace, expected(anchor->second)), EventId(1));
+        const auto middle = std::max(eventAt(trace, shifted(anchor->second).at), EventId(1));
         std::vector<EventId> candidates;
         for (auto number = middle.value - std::min(middle.value - 1, around);
              number <= std::min(middle.value + around, trace.size()); ++number) {
             candidates.emplace_back(number);
         }
-        return nearest(candidates, anchor->second).value_or(middle);
+        const auto like = nearestEventLike(shifted(anchor->second), candidates, trace);
+        return like ? like : middle;
     }
 
     [[nodiscard]] bool isTooLong() const { return m_simulation.run().last() >= longestRealigned; }
@@ -126,10 +128,11 @@ private:
         return last ? (*m_simulation.trace())[last].at : Instant{};
     }
 
-    /// The saved time, moved as far as the intervention before it has moved.
-    [[nodiscard]] Instant expected(const EventAnchor& anchor) const
+    /// The saved anchor, moved as far as the intervention before it has moved.
+    [[nodiscard]] EventAnchor shifted(EventAnchor anchor) const
     {
-        return anchor.at + std::prev(m_shifts.upper_bound(anchor.at))->second;
+        anchor.at += std::prev(m_shifts.upper_bound(anchor.at))->second;
+        return anchor;
     }
 
     void runTo(EventId event)
@@ -141,7 +144,7 @@ private:
     /// before that time.
     [[nodiscard]] EventId stepLike(const EventAnchor& anchor) const
     {
-        const auto requested = expected(anchor);
+        const auto requested = shifted(anchor).at;
         auto distance = std::max<Duration>(requested - lastInstant(), std::chrono::seconds(1));
         TracedSimulation ahead(m_simulation.view(),
                                std::make_unique<ScenarioRunner>(m_simulation.run()), {});
@@ -165,34 +168,16 @@ private:
     }
 
     /// Without such a message the result names none, so that the line fails and hits no other.
-    [[nodiscard]] EventId messageLike(EventId saved) const
+    [[nodiscard]] EventId messageInFlightLike(EventId saved) const
     {
         const auto anchor = m_marks.events.find(saved);
         if (anchor == m_marks.events.end()) {
             return saved;
         }
-        std::vector<EventId> underWay;
-        for (const auto& flight : m_simulation.run().simulation().networkState().flights) {
-            underWay.push_back(flight.message);
-        }
-        return nearest(underWay, anchor->second)
-            .value_or(EventId(m_simulation.run().last().value + 1));
-    }
-
-    [[nodiscard]] std::optional<EventId> nearest(const std::vector<EventId>& candidates,
-                                                 const EventAnchor& anchor) const
-    {
-        std::optional<EventId> best;
-        auto distance = Duration::max();
-        const auto requested = expected(anchor);
-        for (const auto id : candidates) {
-            const auto& event = (*m_simulation.trace())[id];
-            if (abs(event.at - requested) < distance && signatureOf(event) == anchor.signature) {
-                best = id;
-                distance = abs(event.at - requested);
-            }
-        }
-        return best;
+        const auto& run = m_simulation.run();
+        const auto like =
+            messageLike(shifted(anchor->second), run.simulation(), *m_simulation.trace());
+        return like ? like : EventId(run.last().value + 1);
     }
 
     const SessionMetadata& m_marks;

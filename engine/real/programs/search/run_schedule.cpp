@@ -1,6 +1,7 @@
 #include "engine/real/programs/search/run_schedule.h"
 
 #include "engine/describe/json.h"
+#include "engine/faults/actions/verbs.h"
 #include "engine/real/programs/follow/value_tree.h"
 #include "engine/real/programs/world/cluster.h"
 #include "engine/trace/event_text.h"
@@ -86,11 +87,11 @@ std::optional<std::string> requestScenarioText(const Workload& workload,
                                                             : std::nullopt;
 }
 
-bool isFault(const std::optional<scenario::parser::Act>& act)
+/// Requests are scheduled by their own events, and another run has other messages.
+bool belongsInSchedule(const scenario::parser::Act& act)
 {
-    return act && !std::holds_alternative<scenario::parser::Request>(*act)
-        && !std::holds_alternative<scenario::parser::Load>(*act)
-        && !std::holds_alternative<scenario::parser::MessageAction>(*act);
+    return roleOf(verbOf(act)) != faults::actions::VerbRole::Traffic
+        && !std::holds_alternative<scenario::parser::MessageAction>(act);
 }
 
 void addNetworkSettings(const sim::LinkModel& network,
@@ -259,9 +260,7 @@ std::optional<scenario::parser::Act> RunSchedule::Line::fault() const
 bool RunSchedule::Line::endsFault() const
 {
     const auto act = fault();
-    const auto verb = act ? faults::actions::verbOf(*act) : faults::actions::Verb::Other;
-    return verb == faults::actions::Verb::Restart || verb == faults::actions::Verb::Resume
-        || verb == faults::actions::Verb::Heal;
+    return act && roleOf(verbOf(*act)) == faults::actions::VerbRole::EndsFault;
 }
 
 RunSize RunSchedule::size() const
@@ -291,7 +290,7 @@ RunSchedule scheduleOf(const ProgramSettings& settings, const trace::Trace& trac
                 line.text == toText(scenario::parser::Statement(scenario::parser::Stop{}))
                 ? at
                 : std::max(schedule.end, at);
-            if (isFault(line.fault())) {
+            if (const auto act = line.fault(); act && belongsInSchedule(*act)) {
                 schedule.lines.push_back(std::move(line));
             }
         }

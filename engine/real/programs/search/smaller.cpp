@@ -1,4 +1,6 @@
 #include "engine/core/ascii.h"
+#include "engine/faults/actions/repair.h"
+#include "engine/faults/actions/verbs.h"
 #include "engine/real/programs/search/run_schedule.h"
 
 #include <algorithm>
@@ -20,34 +22,61 @@ Duration breathOf(const RunSchedule& schedule)
         + 4 * std::chrono::ceil<std::chrono::milliseconds>(schedule.network.latency.typical);
 }
 
-/// Whether `heal` alone undoes it.
-bool changesCuts(const scenario::parser::Act& act)
+/// Returns the fault that an `end` line ends, or the end of the lines if there is none.
+template <class Lines>
+auto faultEndedBy(const faults::actions::EndFault& end, Lines& lines)
 {
-    using enum faults::actions::Verb;
-    const auto verb = faults::actions::verbOf(act);
-    return verb == Cut || verb == Heal || verb == Partition || verb == Isolate;
+    return std::ranges::find_if(lines, [&, left = end.number](const auto& each) mutable {
+        return each.fault() == faultOf(end) && --left == 0;
+    });
 }
 
-/// Removes the faults that later ones have ended.
+/// Removes the faults that later lines have ended. A repair that may have ended a fault only in
+/// part stays, together with its faults.
 void dropRepairedFaults(std::vector<RunSchedule::Line>& faults)
 {
+    using faults::actions::Verb;
     std::vector<RunSchedule::Line> left;
     for (auto& line : faults) {
         const auto act = line.fault().value();
-        const auto* onNode = std::get_if<scenario::parser::NodeAction>(&act);
-        if (act
-            == scenario::parser::Act(faults::actions::LinkAction{faults::actions::Verb::Heal})) {
-            std::erase_if(left, [](const auto& each) { return changesCuts(each.fault().value()); });
-        } else if (onNode != nullptr && line.endsFault()) {
-            using enum faults::actions::Verb;
-            const scenario::parser::Act ended =
-                scenario::parser::NodeAction{onNode->verb == Restart ? Crash : Pause, onNode->node};
-            std::erase_if(left, [&](const auto& each) { return each.fault() == ended; });
+        if (const auto* end = std::get_if<faults::actions::EndFault>(&act)) {
+            if (const auto fault = faultEndedBy(*end, left); fault != left.end()) {
+                left.erase(fault);
+            }
+        } else if (act == scenario::parser::Act(faults::actions::LinkAction{Verb::Heal})) {
+            std::erase_if(left, [](const auto& each) {
+                const auto verb = verbOf(each.fault().value());
+                return verb == Verb::Heal || cardOf(verb).inverse == Verb::Heal;
+            });
+        } else if (std::holds_alternative<scenario::parser::NodeAction>(act) && line.endsFault()) {
+            std::erase_if(left,
+                          [&](const auto& each) { return repairOf(each.fault().value()) == act; });
         } else {
             left.push_back(std::move(line));
         }
     }
     faults = std::move(left);
+}
+
+/// Removes the `end` lines whose faults are not in the schedule, because such a line fails.
+void dropUnmatchedEnds(std::vector<RunSchedule::Line>& lines)
+{
+    std::vector<RunSchedule::Line> active;
+    std::vector<RunSchedule::Line> kept;
+    for (auto& line : lines) {
+        const auto act = line.fault();
+        if (const auto* end = act ? std::get_if<faults::actions::EndFault>(&*act) : nullptr) {
+            const auto fault = faultEndedBy(*end, active);
+            if (fault == active.end()) {
+                continue;
+            }
+            active.erase(fault);
+        } else if (act && !line.endsFault()) {
+            active.push_back(line);
+        }
+        kept.push_back(std::move(line));
+    }
+    lines = std::move(kept);
 }
 
 /// The part of a recipe between two times. The faults that last into it begin with it.
@@ -137,6 +166,7 @@ void addWithout(std::vector<RunSchedule>& schedules, const RunSchedule& whole, c
         }
     }
     if (part.lines.size() < whole.lines.size()) {
+        dropUnmatchedEnds(part.lines);
         schedules.push_back(std::move(part));
     }
 }

@@ -1,5 +1,10 @@
 #include "engine/search/find/random/picker.h"
 
+#include "engine/faults/actions/ledger.h"
+#include "engine/faults/actions/repair.h"
+#include "engine/session/replay/past_acts.h"
+#include "engine/sim/lines.h"
+
 #include <boost/container/small_vector.hpp>
 
 #include <algorithm>
@@ -273,6 +278,17 @@ private:
     Dice& m_dice;
 };
 
+/// Returns true for a fault of a node's own equipment other than its clock, such as its disk or
+/// CPU.
+bool isDeviceFaultOf(NodeId node, const faults::actions::FaultLedger::Entry& fault)
+{
+    return !std::holds_alternative<faults::actions::NodeAction>(fault.act)
+        && !std::holds_alternative<faults::actions::SetClock>(fault.act)
+        && std::ranges::any_of(fault.held, [node](const faults::actions::FaultResource& each) {
+               return each.node == node && !each.peer;
+           });
+}
+
 } // namespace
 
 SwarmProfile ActPicker::randomProfile(Dice& dice) const
@@ -445,35 +461,42 @@ std::optional<sim::Action> ActPicker::faultAt(NodeId node, const sim::Simulation
     return sim::Crash{node};
 }
 
-std::vector<sim::Action> repairsFor(const sim::Simulation& world, RepairPolicy which)
+std::vector<faults::actions::Act> repairsFor(const sim::Simulation& world, RepairPolicy which)
 {
-    std::vector<sim::Action> repairs;
+    std::vector<faults::actions::Act> repairs;
     if (which == RepairPolicy::None) {
         return repairs;
     }
-    const auto network = world.networkState();
-    if (std::ranges::any_of(network.links, &trace::LinkState::cut)) {
-        repairs.emplace_back(sim::HealAll{});
-    }
-    if (std::ranges::any_of(network.links, [](const auto& link) { return !link.model.empty(); })) {
-        repairs.emplace_back(sim::ResetNetwork{});
-    }
-    if (!network.rules.empty()) {
-        repairs.emplace_back(sim::ClearRules{});
-    }
+    const auto& ledger = world.activeFaults().ledger();
+    const auto addIfNeeded = [&](const sim::Action& action) {
+        if (!world.whyNot(action) && session::hasEffect(action, world)) {
+            repairs.push_back(sim::toAct(action, ledger.layout().names));
+        }
+    };
+    // One act for all links keeps a found scenario short.
+    addIfNeeded(sim::HealAll{});
+    addIfNeeded(sim::ResetNetwork{});
+    addIfNeeded(sim::ClearRules{});
     for (const auto& member : world.setup()->members) {
-        const auto node = world.conditionOf(member.id);
-        if (node.disk != toText(sim::DiskCondition{})) {
-            repairs.emplace_back(sim::SetDisk{member.id, {}});
+        for (const auto& fault : ledger.active()) {
+            if (!isDeviceFaultOf(member.id, *fault)) {
+                continue;
+            }
+            if (auto repair = repairOf(fault->act).value();
+                std::ranges::count(repairs, repair) == 0) {
+                repairs.push_back(std::move(repair));
+            }
         }
-        if (node.clockRate != 1) {
-            repairs.emplace_back(sim::SetClock{member.id, std::nullopt, 1.0});
+        // A clock keeps its skew, because correcting the skew would make the clock jump.
+        if (world.conditionOf(member.id).clockRate != 1) {
+            addIfNeeded(sim::SetClock{member.id, std::nullopt, 1.0});
         }
-        if (node.life == trace::Life::Paused) {
-            repairs.emplace_back(sim::Resume{member.id});
-        } else if (node.life == trace::Life::Crashed && which == RepairPolicy::All
-                   && !world.whyNot(sim::Restart{member.id})) {
-            repairs.emplace_back(sim::Restart{member.id});
+        // The state decides, because a node also crashes without an act when its disk is full.
+        const auto life = world.lifeOf(member.id);
+        if (life == Life::Paused) {
+            addIfNeeded(sim::Resume{member.id});
+        } else if (life == Life::Crashed && which == RepairPolicy::All) {
+            addIfNeeded(sim::Restart{member.id});
         }
     }
     return repairs;

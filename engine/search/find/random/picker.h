@@ -2,6 +2,7 @@
 
 #include "engine/core/dice.h"
 #include "engine/core/time.h"
+#include "engine/faults/actions/act.h"
 #include "engine/search/find/budget.h"
 #include "engine/search/find/recent_flows.h"
 #include "engine/search/find/request_generator.h"
@@ -59,8 +60,8 @@ private:
     RequestGenerator m_requests;
 };
 
-/// Returns the actions that repair all faults: links, rules, disks, clocks, and nodes that are
-/// paused or down.
-std::vector<sim::Action> repairsFor(const sim::Simulation&, RepairPolicy = RepairPolicy::All);
+/// Returns the acts that repair all faults: first the network, then each node.
+std::vector<faults::actions::Act> repairsFor(const sim::Simulation&,
+                                             RepairPolicy = RepairPolicy::All);
 
 } // namespace lightcone::search::find

@@ -3,6 +3,8 @@
 #include "engine/node/loss.h"
 #include "engine/scenario/parser/binding.h"
 #include "engine/search/find/search.h"
+#include "engine/session/replay/act_targets.h"
+#include "engine/session/replay/node_mapping.h"
 #include "engine/sim/lines.h"
 
 #include <algorithm>
@@ -78,7 +80,7 @@ bool savesADisk(const scenario::parser::PlannedLine& line)
 
 Result<SearchContext> contextOf(const scenario::parser::PlanPtr& plan, const SearchGoal& goal)
 {
-    auto past = recordActs(plan);
+    auto past = recordActs(plan, {.findsMovingFaults = true});
     if (!past) {
         return past.error();
     }
@@ -267,7 +269,7 @@ std::vector<std::pair<TimedAct, sim::Action>> RandomWalk::remainingActs()
     std::vector<std::pair<TimedAct, sim::Action>> acts;
     m_state.monitor = {};
     for (; m_state.next < m_context.past.acts.size(); ++m_state.next) {
-        const auto& act = m_context.past.acts[m_state.next];
+        const TimedAct act{m_context.past.acts[m_state.next].at, scenarioText(m_state.next)};
         m_state.world.advanceTo(act.at - 1ns, nullptr);
         m_state.world.waitUntil(act.at);
         if (const auto action = scenarioAction(m_state.next)) {
@@ -341,7 +343,7 @@ void RandomWalk::awaitRecovery()
     m_election.reset();
     m_nextAct = Instant::max();
     for (const auto& repair : repairsFor(m_state.world, m_context.repairs)) {
-        perform(repair);
+        perform(scenario::parser::actionOf(repair, {m_context.plan.get()}).value());
         m_result.repaired = true;
     }
     m_repaired = true;
@@ -400,7 +402,7 @@ bool RandomWalk::performScenarioAct()
 {
     const auto place = m_state.next++;
     const auto action = scenarioAction(place);
-    return action && perform(*action, m_context.past.acts[place].text);
+    return action && perform(*action, scenarioText(place));
 }
 
 Result<sim::Action> RandomWalk::scenarioAction(std::size_t place)
@@ -408,9 +410,39 @@ Result<sim::Action> RandomWalk::scenarioAction(std::size_t place)
     if (const auto& load = m_state.origin->own[place]) {
         return *load;
     }
-    const auto& act =
-        std::get<scenario::parser::Act>(m_context.scenarioLines[place].line.statement);
+    const auto moved = m_state.movedRepairs.find(place);
+    const auto& act = moved != m_state.movedRepairs.end()
+        ? moved->second
+        : std::get<scenario::parser::Act>(m_context.scenarioLines[place].line.statement);
+    if (const auto fault = m_context.past.movingFaults.find(place);
+        fault != m_context.past.movingFaults.end()) {
+        moveRepairsOf(act, fault->second);
+    }
     return scenario::parser::actionOf(act, {m_context.plan.get(), &cluster({}), &m_state.world});
+}
+
+std::string RandomWalk::scenarioText(std::size_t place) const
+{
+    const auto moved = m_state.movedRepairs.find(place);
+    return moved != m_state.movedRepairs.end() ? toText(moved->second)
+                                               : m_context.past.acts[place].text;
+}
+
+/// Directs the repairs of a fault to the nodes that the fault is about to hit. A repair keeps its
+/// verb, so it also ends the search's own faults on those nodes. That only shortens random faults,
+/// and sparing them would change the released findings.
+void RandomWalk::moveRepairsOf(const faults::actions::Act& act, const MovingFault& fault)
+{
+    const auto hit =
+        session::withNodeNames(act, {m_context.plan.get(), &cluster({}), &m_state.world});
+    if (hit == fault.hit || session::selectsByState(hit, m_context.plan->about)) {
+        return;
+    }
+    for (const auto index : fault.repairs) {
+        const auto& repair =
+            std::get<scenario::parser::Act>(m_context.scenarioLines[index].line.statement);
+        m_state.movedRepairs[index] = session::withTargetsOfFault(repair, fault.hit, hit, repair);
+    }
 }
 
 void RandomWalk::beginLoad()

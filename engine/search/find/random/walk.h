@@ -22,6 +22,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -94,6 +95,8 @@ struct RunSnapshot
     RecentFlows traffic{};
     boost::container::small_vector<bool, 16> paused;
     EventId observed{};
+    /// The coming repairs whose faults have hit other nodes than in SearchContext::past, by index.
+    std::map<std::size_t, faults::actions::Act> movedRepairs{};
 };
 
 struct WalkResult
@@ -144,6 +147,8 @@ private:
     bool perform(const sim::Action&);
     bool performScenarioAct();
     Result<sim::Action> scenarioAction(std::size_t);
+    [[nodiscard]] std::string scenarioText(std::size_t) const;
+    void moveRepairsOf(const faults::actions::Act&, const MovingFault&);
     WalkResult finish();
     bool perform(const sim::Action&, const std::string& text);
     void updatePausedNodes();

@@ -304,8 +304,9 @@ TEST(OldRepairs, RepeatRecordingsAndSessions)
     const auto hash = trace::traceHash(*recording.trace);
     EXPECT_FALSE(replay(recording).value().firstDifference);
     EXPECT_EQ(trace::traceHash(*repeatRecording(*recording.trace, {}).value()->trace()), hash);
-    const auto exported = scenarioTextOf(oldFiles + "overlaps.scenario").value();
-    for (const auto& text : {exported, exported + "#: release 0.6\n"}) {
+    const auto session = scenarioTextOf(oldFiles + "overlaps.scenario").value();
+    // A session of a user's protocol names no release.
+    for (const auto& text : {session, boost::replace_all_copy(session, "#: release 0.6\n", "")}) {
         const auto plan = realigned(planOfText(text)).value();
         EXPECT_EQ(plan->notice, "");
         EXPECT_EQ(trace::traceHash(*recordScenario(plan).value().trace), hash);

@@ -41,6 +41,8 @@ struct Pace
     friend bool operator==(const Pace&, const Pace&) = default;
 };
 
+struct UnsimulatedRun;
+
 /// A branch of a run. Every branch except the first forks from another branch at some event.
 struct Branch
 {
@@ -58,6 +60,43 @@ struct Branch
     /// The states at the branch's events; nullptr if unknown. They still belong to `trace` after an
     /// undo.
     std::shared_ptr<const trace::StateSource> states{};
+
+    /// Set for a saved branch that has not been shown yet. Its trace then has the notes, but no
+    /// events, and `events` is 0. See withEvents().
+    std::shared_ptr<const UnsimulatedRun> unsimulated{};
+};
+
+/// What is known about a saved branch before it is simulated.
+struct UnsimulatedRun
+{
+    std::uint64_t events = 0;
+    Instant forkTime{}; ///< exact if an act began the branch; otherwise estimated
+    std::function<Result<void>(Branch&, const Progress&)> simulateInto{};
+};
+
+/// Returns the branch with its events and states. Simulates a saved branch that has not been shown,
+/// on the calling thread; the session does not keep that run.
+Result<Branch> withEvents(Branch, const Progress&);
+
+/// A step of a branch's Undo history.
+struct HistoryStep
+{
+    std::string name{}; ///< the name of an edit, or the lines of acts; empty if unknown
+    bool isEdit = false;
+};
+
+/// What an edit has done beside the change that the user asked for.
+struct EditReport
+{
+    /// A later line that no longer applies, and has become a comment.
+    struct SkippedLine
+    {
+        Instant at{};
+        std::string line{};
+        std::string why{};
+    };
+    std::vector<SkippedLine> skipped{};
+    bool forkedForNotes = false; ///< true if the old run stays as a branch because of its notes
 };
 
 /// The result of a scenario line that asks, expects or narrates.
@@ -179,6 +218,12 @@ struct Snapshot
     std::optional<Question> question{};
     Status status{};
     std::string problem{}; ///< why the last act failed; empty if it succeeded
+    /// True if the current branch is a simulation outside any lesson. An edit then replaces the
+    /// branch's run instead of forking it.
+    bool isFreeSimulation = false;
+    HistoryStep undoStep{}; ///< what Session::undo() would revert
+    HistoryStep redoStep{}; ///< what Session::redo() would restore
+    std::shared_ptr<const EditReport> lastEdit{}; ///< a new object for each edit
     std::uint64_t variants = 0; ///< the number of the last runVariant() that has finished
     std::uint64_t commands = 0; ///< how many of Session::commandsQueued() have been executed
     std::uint64_t revision = 0; ///< changes whenever another member or the size of a branch changes
@@ -232,6 +277,10 @@ public:
     /// has no texts.
     virtual void runToNextText() = 0;
 
+    /// Runs as fast as possible, and pauses after the scenario's last line or at a question. Does
+    /// nothing if no line is left, or if the run is not a simulation.
+    virtual void runToEnd() { }
+
     /// Executes a line of the scenario language ("crash n3", "cut n1 n2", "request put x 1", "pick
     /// #812") at an event of the current branch. If `at` is not the last event, a new branch begins
     /// there and becomes current. Returns only syntax errors; an impossible act is reported in
@@ -258,11 +307,13 @@ public:
     /// its scenario permanently. A fork from an earlier event has the whole scenario again.
     virtual void followScript(bool /*follows*/) { }
 
+    /// Simulates a saved branch first, if it has not been shown yet.
     virtual void switchTo(BranchId) = 0;
     virtual void rename(BranchId, std::string name) = 0;
     virtual void remove(BranchId) = 0;
 
-    /// Removes the last act of the current branch, and everything after it. redo() restores it.
+    /// Reverts the last step of the current branch: removes an act and everything after it, or
+    /// restores the run from before an edit. redo() restores the step.
     virtual void undo() = 0;
     virtual void redo() = 0;
     [[nodiscard]] virtual bool canUndo() const = 0;

@@ -39,6 +39,15 @@ void SessionCore::runToNextText()
     }
 }
 
+void SessionCore::runToEnd()
+{
+    const auto can = source().abilities();
+    if (can.changePace && can.grow && m_followsScript && !source().isOver()
+        && !source().hasOpenQuestion()) {
+        start({PlaybackGoal::Kind::End});
+    }
+}
+
 void SessionCore::answer(const std::string& choice)
 {
     if (!source().hasOpenQuestion()) {
@@ -54,7 +63,7 @@ void SessionCore::answer(const std::string& choice)
 
 void SessionCore::switchTo(BranchId branch)
 {
-    if (auto* track = m_branches.find(branch)) {
+    if (auto* track = m_branches.find(branch); track != nullptr && simulateIfSaved(*track)) {
         changeBranch([&] { m_branches.setCurrent(*track); });
     }
 }
@@ -76,25 +85,25 @@ void SessionCore::remove(BranchId branch)
     if (!track->parent) {
         m_problem = track->source->abilities().fork ? "The first branch cannot be removed"
                                                     : "The live run cannot be removed";
-    } else if (track == &m_branches.current()) {
-        changeBranch([&] { m_branches.remove(*track); });
-    } else {
+    } else if (track != &m_branches.current()) {
         m_branches.remove(*track);
+    } else if (simulateIfSaved(*m_branches.find(track->parent))) {
+        changeBranch([&] { m_branches.remove(*track); });
     }
 }
 
 void SessionCore::undo()
 {
-    if (m_branches.canUndo()) {
-        changeBranch([this] {
-            while (m_branches.current().joinedActs.contains(source().undoableActCount())) {
-                m_branches.undo();
-            }
-            m_branches.undo();
-        });
-    } else {
+    if (!m_branches.canUndo()) {
         m_problem = source().abilities().fork ? "There is nothing to undo on this branch"
                                               : "Actions on real nodes cannot be undone";
+    } else if (!m_branches.undoRemovesBranch()
+               || simulateIfSaved(*m_branches.find(m_branches.current().parent))) {
+        changeBranch([this] {
+            if (const auto done = m_branches.undo(m_progress); !done) {
+                m_problem = "Cannot undo: " + done.error().message;
+            }
+        });
     }
 }
 
@@ -102,10 +111,8 @@ void SessionCore::redo()
 {
     if (m_branches.canRedo()) {
         changeBranch([this] {
-            m_branches.redo();
-            while (m_branches.canRedo()
-                   && m_branches.current().joinedActs.contains(source().undoableActCount() + 1)) {
-                m_branches.redo();
+            if (const auto done = m_branches.redo(m_progress); !done) {
+                m_problem = "Cannot redo: " + done.error().message;
             }
         });
     } else {
@@ -173,25 +180,9 @@ void SessionCore::addFork(SourcePtr made, BranchId parent, EventId at, const std
 
 bool SessionCore::hasUserChanges(const BranchState& track) const
 {
-    return track.source->undoableActCount() > 0 || m_branches.hasChildren(track)
+    return track.source->undoableActCount() > 0 || !track.undoStack.empty()
+        || m_branches.hasChildren(track)
         || !track.source->view(nullptr)->trace->annotations().upTo(track.source->last()).empty();
-}
-
-void SessionCore::addEdit(SourcePtr made, BranchId parent, const EditBranchOptions& edit)
-{
-    auto* from = m_branches.find(parent);
-    if (from == nullptr) {
-        return;
-    }
-    const bool replaces = edit.amends && from->isCreatedByEdit && !hasUserChanges(*from);
-    m_branches.clearRedoStack(*from);
-    auto& track = m_branches.add(edit.name, std::move(made), from, edit.forkedAt);
-    track.isCreatedByEdit = true;
-    track.scenarioRoot = edit.hasOwnScenario ? track.id : track.scenarioRoot;
-    changeBranch([&] { m_branches.setCurrent(track); });
-    if (replaces) {
-        m_branches.remove(*from);
-    }
 }
 
 void SessionCore::runVariant(const ScenarioVariant& variant, std::uint64_t number)

@@ -73,7 +73,7 @@ SessionViewPtr SessionCore::takeView(std::optional<Status> instead)
         const auto& view = *next->views.emplace_back(track.view);
         snapshot.branches.push_back({track.id, track.name, track.parent, track.forkedAt, view.trace,
                                      view.last.value, view.now, track.source->abilities(),
-                                     track.scenarioRoot, view.states});
+                                     track.scenarioRoot, view.states, view.unsimulated});
     }
     if (!changed) {
         return nullptr;
@@ -89,6 +89,11 @@ SessionViewPtr SessionCore::takeView(std::optional<Status> instead)
     snapshot.nodes = next->views.front()->nodes;
     snapshot.status = m_playback.status();
     snapshot.problem = m_problem;
+    snapshot.isFreeSimulation =
+        isFreeSimulation(source().abilities(), *m_branches.current().view, *next->views.front());
+    snapshot.undoStep = m_branches.undoStep();
+    snapshot.redoStep = m_branches.redoStep();
+    snapshot.lastEdit = m_lastEdit;
     snapshot.revision = ++m_revision;
     snapshot.variants = m_variantsDone;
     snapshot.commands = m_commands - (m_running && m_commands > 0 ? 1 : 0);
@@ -117,6 +122,26 @@ bool SessionCore::prepareSource()
         m_branches.current().source = std::move(*ready);
     }
     return ready.has_value();
+}
+
+/// Call this before a branch becomes current. Returns false if its saved run cannot be simulated.
+bool SessionCore::simulateIfSaved(BranchState& track)
+{
+    if (!track.source->isUnsimulated()) {
+        return true;
+    }
+    halt(Source::HaltReason::OtherBranch);
+    const auto* parent = m_branches.find(track.parent);
+    const auto relative = parent != nullptr && !parent->source->isUnsimulated()
+        ? parent->source->view(nullptr)
+        : source().view(nullptr);
+    auto simulated = track.source->simulateSaved(*relative, m_progress);
+    if (!simulated) {
+        m_problem = "Cannot run '" + track.name + "': " + simulated.error().message;
+        return false;
+    }
+    track.source = std::move(*simulated);
+    return true;
 }
 
 /// Of the current branch. The news of another one wait until the user is there again.

@@ -10,13 +10,14 @@
 
 namespace lightcone::session {
 
-/// Options for adding the run of an edited scenario to a session.
-struct EditBranchOptions
+/// Describes the run of an edited scenario, relative to the branch that was edited.
+struct RunEdit
 {
     std::string name;
-    EventId forkedAt{};
-    bool hasOwnScenario = false;
+    EventId shared{}; ///< the last event that both runs have in common
     bool amends = false; ///< see EditOptions
+    bool keepsOldBranch = false; ///< see EditOptions
+    std::vector<EditReport::SkippedLine> skipped{};
 };
 
 /// A session without threads: branches, playback, stepping and undo. The owner calls runSlice()
@@ -27,8 +28,8 @@ class SessionCore
 public:
     SessionCore(BranchTree, std::string problem = {}, EventId opensAt = {});
 
-    /// Sets the progress callbacks for repeating a recorded run, the only command that can take
-    /// long.
+    /// Sets the progress callbacks for the commands that can take long: those that repeat a
+    /// recorded run, a saved branch or a run of the Undo history.
     void setProgress(Progress progress) { m_progress = std::move(progress); }
 
     /// Works until nothing is due or `mustYield` returns true. Returns the time until more work is
@@ -49,6 +50,7 @@ public:
     void setMinSleep(Duration sleep) { m_playback.setMinSleep(sleep); }
     void step(std::uint64_t steps);
     void runToNextText();
+    void runToEnd();
     void answer(const std::string& choice);
     void switchTo(BranchId branch);
     void rename(BranchId branch, const std::string& name);
@@ -69,7 +71,8 @@ public:
     BranchState* branchOff(EventId, const std::string& name);
     void addBranch(SourcePtr, const std::string& name);
     void addFork(SourcePtr, BranchId parent, EventId at, const std::string& name);
-    void addEdit(SourcePtr, BranchId parent, const EditBranchOptions&);
+    /// See applyEdit(). `parent` is the trace of the branch that was edited.
+    void addEdit(SourcePtr, const trace::TracePtr& parent, RunEdit);
     void followScript(bool follows) { m_followsScript = follows; }
 
     /// Runs the variant instead of the current branch in the next slices. Cancels an unfinished
@@ -89,6 +92,8 @@ private:
     void advanceVariant(const std::function<bool()>& mustYield);
     void addScenarioBranch(SourcePtr, const std::string& name, const BranchState& parent);
     [[nodiscard]] bool hasUserChanges(const BranchState&) const;
+    static bool isFreeSimulation(const Abilities&, const SourceView& own, const SourceView& first);
+    bool simulateIfSaved(BranchState&);
     void applySourceUpdate();
     bool prepareSource();
     void halt(Source::HaltReason);
@@ -99,6 +104,7 @@ private:
     Playback m_playback;
     Progress m_progress;
     std::string m_problem;
+    std::shared_ptr<const EditReport> m_lastEdit;
     EventId m_opensAt;
     bool m_followsScript = true;
     std::optional<RunningVariant> m_running;

@@ -1,25 +1,44 @@
 #include "engine/session/editing/apply_edit.h"
 
+#include "engine/faults/actions/verbs.h"
 #include "engine/session/native/branching_session.h"
 #include "engine/session/replay/resumable_run.h"
 
-namespace lightcone::session {
-namespace {
+#include <algorithm>
+#include <utility>
 
-/// Whether views can keep what they know of the nodes and of the lesson.
-bool continuesScenario(const trace::RunInfo& old, const scenario::parser::Scenario& edited)
+namespace lightcone::session {
+
+bool isEditInThePast(const faults::actions::Act& act)
 {
-    const auto narrates = [](const scenario::parser::Scenario& scenario) {
-        return scenario.stage || std::ranges::any_of(scenario.lines, [](const auto& line) {
-                   return std::holds_alternative<scenario::parser::Say>(line.statement)
-                       || std::holds_alternative<scenario::parser::Ask>(line.statement);
-               });
-    };
-    const auto before = scenario::parser::parseScenario(old.scenario);
-    return before && before->cluster == edited.cluster && !narrates(*before) && !narrates(edited);
+    using faults::actions::VerbRole;
+    const auto role = faults::actions::roleOf(faults::actions::verbOf(act));
+    // A single message or timer exists only in the run that the user sees.
+    const bool hasTransientTarget = std::holds_alternative<faults::actions::MessageAction>(act)
+        || std::holds_alternative<faults::actions::TimerAction>(act);
+    return role != VerbRole::Traffic && role != VerbRole::Control && !hasTransientTarget;
 }
 
-} // namespace
+std::optional<Instant> timeOfActAfter(const Branch& branch, EventId event, Instant shown)
+{
+    if (event.value >= branch.events) {
+        return std::nullopt;
+    }
+    // A line runs before the steps of its instant, so the act must follow the event's instant.
+    const auto& trace = *branch.trace;
+    const auto first = event ? std::max(shown, trace[event].at + Duration(1)) : shown;
+    const auto next = trace::eventAt(trace, first - Duration(1)).value + 1;
+    if (next > branch.events) {
+        return std::nullopt;
+    }
+    for (Duration unit = std::chrono::milliseconds(1); unit > Duration(1); unit /= 10) {
+        const auto round = first + (unit - first.time_since_epoch() % unit) % unit;
+        if (round <= trace[EventId(next)].at) {
+            return round;
+        }
+    }
+    return first;
+}
 
 bool applyEdit(Session& session, const trace::TracePtr& parent, const EditedRun& edited,
                const EditOptions& options)
@@ -32,12 +51,14 @@ bool applyEdit(Session& session, const trace::TracePtr& parent, const EditedRun&
     const auto& run = *edited.run.recording.run;
     auto simulation = std::make_unique<TracedSimulation>(
         source->view, std::make_unique<ScenarioRunner>(run), source->view.trace->about().origin);
+    RunEdit edit{options.name, edited.fork, options.amends, options.keepsOldBranch};
+    for (const auto& each : edited.skipped) {
+        edit.skipped.push_back({each.at, each.line, each.why});
+    }
     return branching->addEdit(
         std::make_unique<SimulatedSource>(
             std::move(simulation), SimulatedSource::InheritedState{{}, run.interventionsDone()}),
-        parent,
-        {options.name, edited.fork, !continuesScenario(parent->about(), run.plan().scenario),
-         options.amends});
+        parent, std::move(edit));
 }
 
 } // namespace lightcone::session

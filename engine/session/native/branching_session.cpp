@@ -181,6 +181,11 @@ void BranchingSession::runToNextText()
     post([this] { m_core.runToNextText(); });
 }
 
+void BranchingSession::runToEnd()
+{
+    post([this] { m_core.runToEnd(); });
+}
+
 void BranchingSession::answer(std::string choice)
 {
     post([this, choice = std::move(choice)] { m_core.answer(choice); });
@@ -249,16 +254,15 @@ bool BranchingSession::addFork(SourcePtr source, const trace::TracePtr& parent, 
     return true;
 }
 
-bool BranchingSession::addEdit(SourcePtr source, const trace::TracePtr& parent,
-                               EditBranchOptions edit)
+bool BranchingSession::addEdit(SourcePtr source, const trace::TracePtr& parent, RunEdit edit)
 {
     const auto now = published();
     const auto found = std::ranges::find(now->snapshot.branches, parent, &Branch::trace);
     if (found == now->snapshot.branches.end()) {
         return false;
     }
-    post([this, made = std::make_shared<SourcePtr>(std::move(source)), id = found->id,
-          edit = std::move(edit)] { m_core.addEdit(std::move(*made), id, edit); });
+    post([this, made = std::make_shared<SourcePtr>(std::move(source)), parent,
+          edit = std::move(edit)] { m_core.addEdit(std::move(*made), parent, edit); });
     return true;
 }
 

@@ -48,6 +48,7 @@ public:
     Result<void> runUntil(std::string_view query) final;
     void runFor(Duration) final;
     void runToNextText() final;
+    void runToEnd() final;
     void answer(std::string choice) final;
 
     Result<void> act(std::string_view line, EventId at) final;
@@ -72,8 +73,8 @@ public:
     /// switches to it. Returns false if there is no such branch.
     bool addFork(SourcePtr, const trace::TracePtr& parent, EventId at, std::string name);
 
-    /// Like addFork(), for the run of an edited scenario.
-    bool addEdit(SourcePtr, const trace::TracePtr& parent, EditBranchOptions);
+    /// See applyEdit(). Returns false if no branch has the trace `parent`.
+    bool addEdit(SourcePtr, const trace::TracePtr& parent, RunEdit);
 
 protected:
     /// Queues a command for the session's thread.

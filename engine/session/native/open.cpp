@@ -23,7 +23,7 @@ namespace {
 Result<std::unique_ptr<Session>> openSaved(std::string_view text, const std::string& file,
                                            const Progress& progress)
 {
-    auto branches = restoreBranches(text, file, progress);
+    auto branches = restoreBranches(text, file, progress, BranchesToSimulate::Current);
     if (!branches) {
         return branches.error();
     }

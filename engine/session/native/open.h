@@ -19,7 +19,7 @@ openScenario(std::string_view text, std::string file = {},
              const std::vector<scenario::parser::Setting>& overrides = {});
 
 /// Opens a file, and detects from its content whether it is a scenario or a trace. A saved session
-/// runs all its branches up to where they were saved.
+/// runs its current branch up to where it was saved.
 Result<std::unique_ptr<Session>>
 openFile(const std::string& path, const std::vector<scenario::parser::Setting>& overrides = {},
          const Progress& = {});

@@ -56,43 +56,46 @@ bool readBranchHead(std::string_view words, std::size_t place, SavedBranch& bran
     return fits;
 }
 
-/// The run of the parent at the fork, if the branch has the same past; otherwise nullptr.
-std::unique_ptr<ScenarioRunner> commonPast(const TracedSimulation& parent, EventId at,
+bool endsWithStop(const std::vector<scenario::parser::PlannedLine>& acts)
+{
+    return !acts.empty()
+        && scenario::interpreter::statementOf<scenario::parser::Stop>(acts.back()) != nullptr;
+}
+
+/// Returns the relative's run just before the first act in which the branch differs from it, and no
+/// later than `end`. Returns nullptr if the two share no past.
+std::unique_ptr<ScenarioRunner> commonPast(const SimulationView& relative,
+                                           const scenario::parser::Plan& plan, EventId end,
                                            const std::vector<scenario::parser::PlannedLine>& acts)
 {
-    const auto view = parent.view();
-    if (at.value > view.events) {
+    if (relative.inherited || relative.plan->settings != plan.settings
+        || releaseOf(relative.plan->about) != releaseOf(plan.about)
+        || baseScenarioOf(relative.plan->scenario.text) != baseScenarioOf(plan.scenario.text)) {
         return nullptr;
     }
-    auto run = view.replayTo(at);
-    const auto done = run->interventionsDone();
+    const auto& others = *relative.interventions;
     const auto same = [](const auto& one, const auto& other) { return one.line == other.line; };
-    const auto own = std::ranges::count_if(
-        acts, [&](const auto& each) { return each.line.when->event < run->last(); });
-    const bool shared = static_cast<std::size_t>(own) == done
-        && std::equal(acts.begin(), acts.begin() + own, view.interventions->begin(), same);
-    return shared ? std::move(run) : nullptr;
+    const auto [own, other] = std::ranges::mismatch(acts, others, same);
+    auto at = std::min(end, EventId(relative.events));
+    at = own != acts.end() ? std::min(at, own->line.when->event) : at;
+    at = other != others.end() ? std::min(at, other->line.when->event) : at;
+    at = relative.scriptEnd ? std::min(at, relative.scriptEnd->at) : at;
+    auto run = relative.replayTo(at);
+    return at && run->last() == at && !run->scriptEnd() ? std::move(run) : nullptr;
 }
 
 /// Runs the plan up to its `at #N stop`, and leaves that line out, so that the run can go on.
-Result<void> runToSavedEnd(RestoredBranch& branch, const RestoredBranch* parent,
+Result<void> runToSavedEnd(RestoredBranch& branch, const SimulationView* relative,
                            const Progress& progress)
 {
     auto acts = branch.plan->interventions;
-    EventId end;
-    if (!acts.empty()
-        && scenario::interpreter::statementOf<scenario::parser::Stop>(acts.back()) != nullptr) {
-        end = acts.back().line.when->event;
+    const auto end = savedEndOf(*branch.plan);
+    if (endsWithStop(acts)) {
         acts.pop_back();
-    } else if (const auto marks = readMetadata(branch.plan->scenario.text); !marks.steps.empty()) {
-        end = marks.steps.rbegin()->first; // the scenario of a recording may have no such line
     }
-    auto past = parent != nullptr && branch.saved.forkedAt <= end
-        ? commonPast(*parent->simulation, branch.saved.forkedAt, acts)
-        : nullptr;
-    branch.simulation = parent != nullptr && past
-        ? std::make_unique<TracedSimulation>(parent->simulation->view(), std::move(past),
-                                             "branch of " + parent->saved.name)
+    auto past = relative != nullptr ? commonPast(*relative, *branch.plan, end, acts) : nullptr;
+    branch.simulation = relative != nullptr && past
+        ? std::make_unique<TracedSimulation>(*relative, std::move(past), branch.origin)
         : std::make_unique<TracedSimulation>(branch.plan);
     auto& simulation = *branch.simulation;
     const auto count = acts.size();
@@ -132,25 +135,44 @@ bool runsAsSaved(const trace::Trace& trace, const SessionMetadata& marks)
     return true;
 }
 
-Result<void> restoreBranch(RestoredBranch& branch, const RestoredBranch* parent,
-                           const std::string& file, const Progress& progress)
+Error errorInBranch(const SavedBranch& branch, const Error& error, const std::string& file)
 {
-    auto parsed = scenario::parser::parseScenario(branch.saved.scenario, file);
-    auto plan = parsed ? preparePlan(std::move(*parsed)) : parsed.error();
-    if (!plan) {
-        return plan.error();
+    return branch.current
+        ? error
+        : Error{fmt::format("in the branch '{}': {}", branch.name, error.message), file};
+}
+
+} // namespace
+
+EventId savedEndOf(const scenario::parser::Plan& plan)
+{
+    if (endsWithStop(plan.interventions)) {
+        return plan.interventions.back().line.when->event;
     }
+    // The scenario of a recording may have no such line.
+    const auto marks = readMetadata(plan.scenario.text);
+    return marks.steps.empty() ? EventId() : marks.steps.rbegin()->first;
+}
+
+void replaceNotes(const trace::Trace& trace, const std::vector<trace::Annotation>& notes)
+{
+    for (const auto& each : trace.annotations().upTo(EventId(trace::Trace::maxEvents))) {
+        trace.annotations().remove(each.event, each.to);
+    }
+    trace.annotations().put(notes);
+}
+
+Result<void> simulateBranch(RestoredBranch& branch, const SimulationView* relative,
+                            const Progress& progress)
+{
+    Result<scenario::parser::PlanPtr> plan = branch.plan;
     const auto marks = readMetadata(branch.saved.scenario);
-    // A branch of an unknown release is first tried with the steps of its parent.
-    const bool inherits = parent != nullptr && marks.release.empty() && !marks.fingerprints.empty();
+    // A branch of an unknown release is first tried with the steps of its relative.
+    const bool inherits =
+        relative != nullptr && marks.release.empty() && !marks.fingerprints.empty();
     branch.plan =
-        withBehaviourOfRelease(*plan, inherits ? releaseOf(parent->plan->about) : marks.release);
-    const auto differsFromParent = [&] {
-        return parent != nullptr
-            && (baseScenarioOf(parent->saved.scenario) != baseScenarioOf(branch.saved.scenario)
-                || releaseOf(parent->plan->about) != releaseOf(branch.plan->about));
-    };
-    auto done = runToSavedEnd(branch, differsFromParent() ? nullptr : parent, progress);
+        withBehaviourOfRelease(*plan, inherits ? releaseOf(relative->plan->about) : marks.release);
+    auto done = runToSavedEnd(branch, relative, progress);
     if (done && branch.notice.empty() && !runsAsSaved(*branch.simulation->trace(), marks)) {
         plan = realigned(plan);
         if (!plan) {
@@ -160,17 +182,10 @@ Result<void> restoreBranch(RestoredBranch& branch, const RestoredBranch* parent,
         branch.notice = branch.plan->notice;
         done = runToSavedEnd(branch, nullptr, progress);
     }
-    branch.hasOwnScenario = differsFromParent();
-    // A fork has the notes of its parent, but people may have changed them since.
-    auto& notes = branch.simulation->trace()->annotations();
-    for (const auto& each : notes.upTo(EventId(trace::Trace::maxEvents))) {
-        notes.remove(each.event, each.to);
-    }
-    notes.put(readMetadata(branch.plan->scenario.text).annotations);
+    // A fork has the notes of its relative, but people may have changed them since.
+    replaceNotes(*branch.simulation->trace(), readMetadata(branch.plan->scenario.text).annotations);
     return done;
 }
-
-} // namespace
 
 std::string sessionText(const std::vector<SavedBranch>& branches)
 {
@@ -255,7 +270,8 @@ std::string userChangesIn(std::string_view text)
 }
 
 Result<std::vector<RestoredBranch>> restoreBranches(std::string_view text, const std::string& file,
-                                                    const Progress& progress)
+                                                    const Progress& progress,
+                                                    BranchesToSimulate which)
 {
     // An error in the file's own lines comes first, because the other branches depend on them.
     auto parsed = scenario::parser::parseScenario(text, file);
@@ -269,12 +285,25 @@ Result<std::vector<RestoredBranch>> restoreBranches(std::string_view text, const
     for (auto& each : *saved) {
         const auto* parent = each.parent == 0 ? nullptr : &branches[each.parent - 1];
         auto& branch = branches.emplace_back(RestoredBranch{std::move(each)});
-        if (const auto done = restoreBranch(branch, parent, file, progress); !done) {
-            return branch.saved.current
-                ? done.error()
-                : Error{
-                    fmt::format("in the branch '{}': {}", branch.saved.name, done.error().message),
-                    file};
+        auto ownLines = scenario::parser::parseScenario(branch.saved.scenario, file);
+        const auto ownPlan = ownLines ? preparePlan(std::move(*ownLines)) : ownLines.error();
+        if (!ownPlan) {
+            return errorInBranch(branch.saved, ownPlan.error(), file);
+        }
+        branch.plan = *ownPlan;
+        branch.origin =
+            parent != nullptr ? "branch of " + parent->saved.name : branch.plan->about.origin;
+        branch.hasOwnScenario = parent != nullptr
+            && baseScenarioOf(parent->saved.scenario) != baseScenarioOf(branch.saved.scenario);
+        if (which == BranchesToSimulate::Current && !branch.saved.current) {
+            continue;
+        }
+        const auto relative = parent != nullptr && parent->simulation
+            ? std::optional(parent->simulation->view())
+            : std::nullopt;
+        if (const auto done = simulateBranch(branch, relative ? &*relative : nullptr, progress);
+            !done) {
+            return errorInBranch(branch.saved, done.error(), file);
         }
     }
     return branches;

@@ -5,6 +5,7 @@
 #include "engine/session/runner/traced_simulation.h"
 
 #include <cstddef>
+#include <cstdint>
 #include <map>
 #include <memory>
 #include <string>
@@ -34,20 +35,35 @@ Result<std::vector<SavedBranch>> readBranches(std::string_view text, const std::
 /// Returns the user's acts and notes in a saved session, without how far the branches have run.
 std::string userChangesIn(std::string_view text);
 
-/// A branch that has run to where it was saved.
+/// A branch of a session that is being opened.
 struct RestoredBranch
 {
     SavedBranch saved;
     scenario::parser::PlanPtr plan{};
+    /// The run up to where it was saved; nullptr until the branch is simulated.
     std::unique_ptr<TracedSimulation> simulation{};
     bool hasOwnScenario = false; ///< true if the branch runs a different scenario than its parent
     std::string notice{}; ///< why the branch differs from the saved branch; empty if it does not
+    std::string origin{}; ///< such as "branch of main"
 };
 
-/// Runs all branches of a saved session. The branches share their common past, as they did before
-/// saving.
+enum class BranchesToSimulate : std::uint8_t { All, Current };
+
+/// Reads all branches of a saved session, and simulates those that are needed now. Simulated
+/// branches share their common past, as they did before saving.
 Result<std::vector<RestoredBranch>> restoreBranches(std::string_view text, const std::string& file,
-                                                    const Progress& = {});
+                                                    const Progress& = {},
+                                                    BranchesToSimulate = BranchesToSimulate::All);
+
+/// Simulates a branch that restoreBranches() has only read. If `relative` runs the same scenario,
+/// the branch shares the events before their first different act.
+Result<void> simulateBranch(RestoredBranch&, const SimulationView* relative, const Progress&);
+
+/// Returns the last event of a saved branch, from its plan.
+EventId savedEndOf(const scenario::parser::Plan&);
+
+/// Replaces all notes and arrows of a trace.
+void replaceNotes(const trace::Trace&, const std::vector<trace::Annotation>&);
 
 /// Returns true if a run must stop, so that enough memory remains to view and save it. Queries the
 /// system only every few thousand events.

@@ -5,6 +5,7 @@
 #include "engine/session/session.h"
 
 #include <cstddef>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -17,6 +18,9 @@ namespace lightcone::session {
 
 class Source;
 using SourcePtr = std::unique_ptr<Source>;
+
+/// Simulates a run again. Holds the run's scenario and length, but none of its events.
+using Rerun = std::function<Result<SourcePtr>(const Progress&)>;
 
 /// The user's answers, by the question's index in Plan::lines.
 using Answers = std::map<std::size_t, std::string>;
@@ -48,6 +52,7 @@ struct SourceView
     scenario::parser::PlanPtr plan{}; ///< nullptr if the simulator does not know the protocol
     Answers answers{};
     std::vector<LiveNode> nodes{};
+    std::shared_ptr<const UnsimulatedRun> unsimulated{}; ///< see Branch::unsimulated
 
     SourceView() = default;
     SourceView(const SourceView&) = delete;
@@ -132,6 +137,16 @@ public:
     /// if the run cannot continue.
     virtual Result<SourcePtr> prepare(const Progress&) { return SourcePtr(); }
 
+    /// Returns true for a saved branch that has no events yet.
+    [[nodiscard]] virtual bool isUnsimulated() const { return false; }
+
+    /// Returns the source that replaces an unsimulated source, and may take long. The new source
+    /// shares its common past with `relative`, the view of another branch.
+    virtual Result<SourcePtr> simulateSaved(const SourceView& /*relative*/, const Progress&)
+    {
+        return fail("this run cannot be branched");
+    }
+
     /// Called when the playback gets a new goal.
     virtual void start(Playback&) { }
 
@@ -168,8 +183,14 @@ public:
 
     [[nodiscard]] virtual std::size_t undoableActCount() const { return 0; }
 
+    /// Returns the line of an undoable act, counted from 1; empty if unknown.
+    [[nodiscard]] virtual std::string undoableActLine(std::size_t /*number*/) const { return {}; }
+
     /// Returns a source that ends before the last undoable act.
     [[nodiscard]] virtual SourcePtr beforeLastAct() const { return nullptr; }
+
+    /// Returns a function that recreates this source as it is now; empty if that is impossible.
+    [[nodiscard]] virtual Rerun rerun() const { return {}; }
 
     // Lessons
 
@@ -199,6 +220,7 @@ public:
     /// Marks the last view as out of date.
     void invalidate() { m_outdated = true; }
     bool takeOutdated() { return std::exchange(m_outdated, false); }
+    void reportProblem(std::string problem) { pendingUpdate().problem = std::move(problem); }
     Update takeUpdate() { return std::exchange(m_update, {}); }
 
 protected:

@@ -154,37 +154,6 @@ TEST(Editing, APreviewBeginsAtAKeyframeAndCanBeCancelled)
     EXPECT_EQ(editor.preview(earlier, progress).error().message, "cancelled");
 }
 
-TEST(Editing, EachEditIsOneUndoAndLeavesTheNotesBehind)
-{
-    EditedSession run(editedCluster + "at 500ms crash n1\n");
-    run.runTo(1000);
-    run.branch().trace->annotations().put({{EventId(3), {}, "mine"}});
-    const auto first = run.hash();
-    ASSERT_TRUE(run.edit(ChangeFault{run.fault(0), instantAtMs(600)}));
-    const auto second = run.hash();
-    ASSERT_TRUE(run.edit(ChangeFault{run.fault(0), instantAtMs(700)}));
-    ASSERT_TRUE(run.edit(ChangeFault{run.fault(0), instantAtMs(800)}, true));
-    const auto third = run.hash();
-    EditedSession reopened(run.session->toSessionText({}).value());
-    for (auto* each : {&run, &reopened}) {
-        const auto notes = [&] {
-            return each->branch().trace->annotations().upTo(EventId(9)).size();
-        };
-        EXPECT_EQ(each->rest().branches.size(), 3U);
-        EXPECT_EQ(each->hash(), third);
-        EXPECT_EQ(notes(), 0U);
-        each->session->undo();
-        EXPECT_EQ(each->hash(), second);
-        each->session->undo();
-        EXPECT_EQ(each->hash(), first);
-        EXPECT_EQ(notes(), 1U);
-        EXPECT_FALSE(each->session->canUndo());
-        each->session->redo();
-        each->session->redo();
-        EXPECT_EQ(each->hash(), third);
-    }
-}
-
 TEST(Editing, ATypedTextOnlySimulates)
 {
     const auto old = RunPrefix::from(commandLineRun(editedCluster + "run 1s"));

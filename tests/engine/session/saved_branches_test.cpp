@@ -25,7 +25,8 @@ Watched openedText(const std::string& text)
 std::vector<std::string> branchesOf(const Snapshot& snapshot)
 {
     std::vector<std::string> lines;
-    for (const auto& branch : snapshot.branches) {
+    for (const auto& each : snapshot.branches) {
+        const auto branch = withEvents(each, {}).value();
         const auto parent = std::ranges::find(snapshot.branches, branch.parent, &Branch::id);
         trace::TraceHasher hasher;
         forEach(*branch.trace, EventId(1), EventId(branch.events),
@@ -96,8 +97,10 @@ TEST(SavedBranches, ShareTheirPastAndGoOnWithTheScenario)
     ASSERT_TRUE(watched.act("crash n1"));
     watched.rest();
     auto again = openedText(watched.session->toSessionText(EventId(7)).value());
-    const auto opened = again.session->snapshot();
-    EXPECT_EQ(opened.opensAt, EventId(7));
+    EXPECT_EQ(again.session->snapshot().opensAt, EventId(7));
+    again.session->switchTo(BranchId(1));
+    again.session->switchTo(BranchId(2));
+    const auto opened = again.rest();
     EXPECT_EQ(&(*opened.branches[0].trace)[EventId(1)], &(*opened.branches[1].trace)[EventId(1)]);
     again.session->undo();
     EXPECT_EQ(again.rest().branch().events, events);
@@ -137,7 +140,7 @@ TEST(SavedBranches, AnEditMovesTheActsOfEachBranch)
     text.replace(text.find("seed=1"), 6, "seed=2");
     const auto opened = openedText(text).session->snapshot();
     EXPECT_THAT(opened.problem, HasSubstr("diverges from the saved run"));
-    const auto& side = opened.branches.at(1);
+    const auto side = withEvents(opened.branches.at(1), {}).value();
     EXPECT_EQ(side.trace->about().seed, 2U);
     int crashes = 0;
     forEach(*side.trace, EventId(1), EventId(side.events), [&](EventId, const trace::Event& event) {

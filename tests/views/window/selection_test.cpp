@@ -402,7 +402,8 @@ TEST_F(CalmWindow, OneButtonRepairsEverythingAndOneUndoTakesItBack)
         }
         use("repair");
         EXPECT_EQ(faults(), 0U);
-        EXPECT_EQ(run().snapshot().branches.size(), inThePast ? 2U : 1U);
+        EXPECT_EQ(run().snapshot().branches.size(), 1U);
+        EXPECT_EQ(run().now(), Instant(1s));
         use("undo");
         use("redo");
         EXPECT_EQ(faults(), 0U);

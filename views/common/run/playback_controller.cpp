@@ -1,6 +1,7 @@
 #include "views/common/run/playback_controller.h"
 
 #include "engine/scenario/pacing/pacing.h"
+#include "views/common/run/editing/past_fault_editor.h"
 #include "views/common/run/event_formatter.h"
 #include "views/common/run/event_provenance.h"
 #include "views/common/run/selection.h"
@@ -68,6 +69,11 @@ PlaybackController::PlaybackController(theme::Cursor& cursor, RunView& run, QObj
     });
     // After an act, the user wants to see its result at the end of the run.
     connect(&run, &RunView::actAccepted, this, [this] { m_acted = true; });
+    // After an edit, the cursor stays at the fault instead.
+    connect(&run.pastFaults(), &PastFaultEditor::started, this, [this] {
+        m_acted = false;
+        pause();
+    });
     connect(&run, &RunView::eventsAppended, this, [this] {
         if (std::exchange(m_isStepping, false) && !m_steps->empty()) {
             m_steps->rbegin()->second = EventId(m_run.eventCount());

@@ -2,6 +2,7 @@
 
 #include "engine/trace/capabilities.h"
 #include "engine/trace/counterpart.h"
+#include "views/common/run/editing/past_fault_editor.h"
 #include "views/common/run/episode_worker.h"
 #include "views/common/run/error_text.h"
 #include "views/common/run/selection.h"
@@ -45,6 +46,7 @@ RunView::RunView(QObject* parent)
     : QObject(parent)
     , m_staged(std::make_shared<StagedRun>(*this))
     , m_selection(std::make_shared<Selection>(*this))
+    , m_pastFaults(std::make_unique<PastFaultEditor>(*this))
 {
     m_timer.setTimerType(Qt::PreciseTimer);
     connect(&m_timer, &QTimer::timeout, this, &RunView::poll);
@@ -90,7 +92,7 @@ void RunView::open(std::unique_ptr<session::Session> session)
     ShownTrace next;
     if (!m_snapshot.branches.empty()) {
         const auto& branch = m_snapshot.branch();
-        next = {branch.scenarioRoot, branch.trace, branch.events, branch.now};
+        next = {branch.scenarioRoot, branch.trace, branch.events, branch.now, branch.id};
     }
     if (m_session) {
         m_timer.start(movingInterval);
@@ -143,6 +145,18 @@ void RunView::setShownTrace(ShownTrace next, bool anotherRun)
     emit m_cursor.changed();
     emit stateChanged();
     sendStateRequest();
+}
+
+/// After an edit, or its undo, the number of the cursor's event can mean another time.
+void RunView::keepCursorTime(const session::Branch& next)
+{
+    const auto event = m_cursor.m_event;
+    const bool isSameEvent = !hasEvent(event)
+        || (event.value <= next.events && (*next.trace)[event].at == (*trace())[event].at);
+    if (!isSameEvent && !m_cursor.followsEnd() && m_cursor.instant() < next.now) {
+        m_cursor.m_event =
+            std::min(trace::eventAt(*next.trace, m_cursor.instant()), EventId(next.events));
+    }
 }
 
 /// The cursor keeps its event's number if the trace has it. Otherwise it goes to the end.
@@ -237,7 +251,7 @@ void RunView::applySnapshot()
     const auto events = m_limit ? std::min(branch.events, m_limit->first.value) : branch.events;
     const auto now = m_limit ? std::min(branch.now, m_limit->second) : branch.now;
     if (branch.trace != trace() || events < m_shown.events) {
-        ShownTrace next{branch.scenarioRoot, branch.trace, events, now};
+        ShownTrace next{branch.scenarioRoot, branch.trace, events, now, branch.id};
         if (branch.trace == trace() && state() && state()->event.value <= events) {
             next.state = state();
         }
@@ -246,8 +260,8 @@ void RunView::applySnapshot()
         const auto isPolled = [](const trace::TracePtr& each) {
             return each && !trace::capabilitiesOf(each->about()).seesRequests;
         };
-        const bool sameStory =
-            branch.scenarioRoot == m_shown.branchId && isPolled(branch.trace) == isPolled(trace());
+        const bool sameStory = branch.scenarioRoot == m_shown.scenarioRoot
+            && isPolled(branch.trace) == isPolled(trace());
         const bool otherMembers = trace() && branch.trace
             && branch.trace->about().members.size() != trace()->about().members.size();
         auto looksAt = m_cursor.followsEnd() ? EventId() : m_cursor.event();
@@ -258,6 +272,9 @@ void RunView::applySnapshot()
                 == trace::capabilitiesOf(trace()->about()).seesStart;
         if (isRebuilt) {
             looksAt = trace::counterpartOf(*trace(), looksAt, *branch.trace);
+        }
+        if (branch.id == m_shown.branch && m_snapshot.isFreeSimulation) {
+            keepCursorTime(branch);
         }
         setShownTrace(std::move(next), !sameStory || otherMembers);
         if (sameStory && (otherMembers || isRebuilt) && looksAt && looksAt.value <= events) {
@@ -432,10 +449,25 @@ void RunView::act(const std::string& line, EventId at)
 
 Result<void> RunView::tryAct(const std::string& line, EventId at)
 {
+    return actTogether({line}, at, false);
+}
+
+Result<void> RunView::tryRepair(const std::vector<std::string>& lines, EventId at)
+{
+    return actTogether(lines, at, true);
+}
+
+Result<void> RunView::actTogether(const std::vector<std::string>& lines, EventId at,
+                                  bool areRepairs)
+{
     if (!m_session) {
         return {};
     }
-    auto done = m_session->act(line, at);
+    if (m_pastFaults->tryEdit(lines, at, areRepairs)) {
+        pollSoon();
+        return {};
+    }
+    auto done = m_session->actTogether(lines, at);
     if (done) {
         emit actAccepted();
     }

@@ -14,6 +14,7 @@
 #include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
 namespace lightcone::explain::episodes {
 struct EpisodeLog;
@@ -29,6 +30,7 @@ struct Staging;
 
 namespace lightcone::common::run {
 
+class PastFaultEditor;
 class Selection;
 class StagedRun;
 class EpisodeWorker;
@@ -170,7 +172,8 @@ public:
     [[nodiscard]] std::optional<std::string> whyCannotAct(const std::string& line,
                                                           EventId at) const;
 
-    /// Executes a line of the scenario language at an event. actFailed() reports syntax errors.
+    /// Executes a line of the scenario language at an event. actFailed() reports syntax errors. In
+    /// the past of a free simulation, a fault or a repair edits the run; other past acts fork it.
     void act(const std::string& line, EventId at);
 
     /// Executes a scenario line at the end of the current branch.
@@ -178,6 +181,12 @@ public:
 
     /// Like act() at an event, but returns the error instead of emitting actFailed().
     Result<void> tryAct(const std::string& line, EventId at);
+
+    /// Like tryAct(), for several lines that repair faults. One undo reverts all of them.
+    Result<void> tryRepair(const std::vector<std::string>& lines, EventId at);
+
+    /// Simulates the edits that act() starts.
+    [[nodiscard]] PastFaultEditor& pastFaults() const { return *m_pastFaults; }
 
     /// Checks for changes now instead of at the next tick.
     void pollSoon();
@@ -220,7 +229,7 @@ signals:
     void stagingChanged();
     /// An action was accepted. eventsAppended() or branchChanged() announces its results.
     void actAccepted();
-    /// An action has a syntax error.
+    /// An action has a syntax error, or its edit is impossible.
     void actFailed(const QString& sentence);
     /// A receiver was connected to a signal. Tests use this to paint between any two receivers.
     void receiverAdded(const QMetaMethod& signal);
@@ -235,10 +244,11 @@ private:
     /// A trace, with all data that refers to its events.
     struct ShownTrace
     {
-        session::BranchId branchId{};
+        session::BranchId scenarioRoot{};
         trace::TracePtr trace{};
         std::uint64_t events = 0;
         Instant now{};
+        session::BranchId branch{};
         session::StatePtr state{};
         session::StatePtr before{};
         session::LinearizabilityPtr linearizability{};
@@ -251,8 +261,10 @@ private:
     };
 
     void poll();
+    Result<void> actTogether(const std::vector<std::string>& lines, EventId at, bool areRepairs);
     void applySnapshot();
     void setShownTrace(ShownTrace next, bool anotherRun);
+    void keepCursorTime(const session::Branch&);
     void clampCursor();
     void sendStateRequest();
     void updateLinearizability();
@@ -283,6 +295,7 @@ private:
     std::shared_ptr<const render::Staging> m_staging;
     std::shared_ptr<StagedRun> m_staged;
     std::shared_ptr<Selection> m_selection;
+    std::unique_ptr<PastFaultEditor> m_pastFaults;
 };
 
 } // namespace lightcone::common::run

@@ -29,6 +29,31 @@ void makePlayable(web::ExportSource& source, common::run::RunView& run)
     }
 }
 
+/// The current branch of a lesson may be the run of a solution. Returns the lesson's own branch if
+/// the export must show that branch instead.
+std::optional<session::Branch> branchInsteadOfSolution(const session::Snapshot& snapshot,
+                                                       const ExportOptions& choice)
+{
+    const auto& first = snapshot.branches.front();
+    return !choice.solutions && !snapshot.isFreeSimulation
+            && first.scenarioRoot != snapshot.branch().scenarioRoot
+        ? std::optional(first)
+        : std::nullopt;
+}
+
+Result<web::ExportSource> withRunOf(web::ExportSource source, const session::Branch& branch,
+                                    const Progress& progress)
+{
+    const auto simulated = session::withEvents(branch, progress);
+    if (!simulated) {
+        return simulated.error();
+    }
+    source.recording = {simulated->trace, simulated->states};
+    source.first = {};
+    source.last = source.play ? EventId() : EventId(simulated->events);
+    return source;
+}
+
 web::ExportSource sourceFor(WebExportKind what, common::run::RunView& run,
                             const ExportOptions& choice)
 {
@@ -41,13 +66,6 @@ web::ExportSource sourceFor(WebExportKind what, common::run::RunView& run,
     source.language = QLocale().language() == QLocale::Chinese ? "zh_CN" : "en";
     source.solutions = choice.solutions;
     source.version = QCoreApplication::applicationVersion().toStdString();
-    // The current branch may be the run of a solution.
-    if (const auto& lesson = run.snapshot().branches.front();
-        !source.solutions && lesson.trace->about().scenario != run.trace()->about().scenario) {
-        source.recording = {lesson.trace, lesson.states};
-        source.first = {};
-        source.last = EventId(lesson.events);
-    }
     if (what == WebExportKind::Playable) {
         makePlayable(source, run);
     } else if (what == WebExportKind::Report) {
@@ -104,10 +122,15 @@ std::vector<ExportOffer> ExportOfferFactory::webPageOffers(const QString& resour
         auto source = sourceFor(what, m_run, choice);
         source.file = file.toStdString();
         source.resources = resources.toStdString();
-        return [what, source, module = modules::load<web::Module>(),
+        return [what, source, lesson = branchInsteadOfSolution(m_run.snapshot(), choice),
+                module = modules::load<web::Module>(),
                 measure = std::make_shared<common::theme::FontMeasure>(m_theme)](
-                   const Progress& progress) {
-            return module ? makeWith(**module, what, source, *measure, progress) : module.error();
+                   const Progress& progress) -> Result<ExportOutput> {
+            const auto shown = lesson ? withRunOf(source, *lesson, progress) : source;
+            if (!shown) {
+                return shown.error();
+            }
+            return module ? makeWith(**module, what, *shown, *measure, progress) : module.error();
         };
     };
     const auto& about = m_run.trace()->about();

@@ -141,7 +141,9 @@ render::Drawing BranchBar::drawing() const
         line.name = branch.name;
         line.to = branch.now;
         line.current = branch.id == snapshot.current;
-        if (branch.trace && branch.forkedAt && branch.forkedAt.value <= branch.events) {
+        if (branch.unsimulated) {
+            line.from = branch.unsimulated->forkTime;
+        } else if (branch.trace && branch.forkedAt && branch.forkedAt.value <= branch.events) {
             line.from = (*branch.trace)[branch.forkedAt].at;
         }
         lines.push_back(std::move(line));

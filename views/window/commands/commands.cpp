@@ -21,6 +21,7 @@
 #include "views/window/commands/timeline_commands.h"
 #include "views/window/lesson/lesson_stage.h"
 #include "views/window/panels/panel_set.h"
+#include "views/window/parts/edit_notices.h"
 #include "views/window/parts/log_panels.h"
 #include "views/window/parts/notice_bar.h"
 #include "views/window/parts/program_panels.h"
@@ -88,6 +89,7 @@ void WindowCommands::addRunCommands()
     // Queued, because the same change of the run withdraws the sentence of the undo before.
     connect(m_faults, &FaultCommands::undone, this, &WindowCommands::showNoticeUntilChange,
             Qt::QueuedConnection);
+    new EditNotices(m_shared.run, notice, m_window);
 
     m_branches = new BranchCommands(m_shared, m_actions, *m_files, *m_faults, m_window);
     m_navigation = new NavigationCommands(m_shared, m_actions, m_panels, m_window);

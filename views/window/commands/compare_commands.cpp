@@ -309,8 +309,12 @@ CompareCommands::runsFor(const pages::compare::CompareDialog::CompareTarget& cho
             std::ranges::find(snapshot.branches, choice.branch, &session::Branch::id);
         return [current = snapshot.branch(),
                 other = found != snapshot.branches.end() ? *found : snapshot.branch()](
-                   const Progress&) -> Result<std::array<RunPrefix, 2>> {
-            return std::array{RunPrefix::from(current), RunPrefix::from(other)};
+                   const Progress& progress) -> Result<std::array<RunPrefix, 2>> {
+            const auto simulated = session::withEvents(other, progress);
+            if (!simulated) {
+                return simulated.error();
+            }
+            return std::array{RunPrefix::from(current), RunPrefix::from(*simulated)};
         };
     }
     // The same scenario with other settings, or one that has not started, is compared as a whole.

@@ -1,10 +1,10 @@
 #include "views/window/commands/fault_commands.h"
 
 #include "engine/lessons/repair.h"
-#include "engine/render/drawing/utilisation.h"
 #include "engine/scenario/parser/scenario.h"
 #include "engine/trace/capabilities.h"
 #include "engine/trace/event_text.h"
+#include "views/common/run/editing/past_fault_editor.h"
 #include "views/common/run/error_text.h"
 #include "views/common/run/event_formatter.h"
 #include "views/common/run/field_error.h"
@@ -66,6 +66,8 @@ FaultCommands::FaultCommands(const WindowContext& shared, ActionRegistry& action
                 [this] { askLine(); });
     actions.add("undo", tr("&Undo"), {QKeySequence::Undo}, [this] { undo(); });
     connect(&shared.run, &common::run::RunView::branchChanged, this, &FaultCommands::reportUndo);
+    connect(&shared.run.pastFaults(), &common::run::PastFaultEditor::changed, this,
+            &FaultCommands::refreshHistory);
     actions.add("redo", tr("&Redo"), {Qt::CTRL | Qt::SHIFT | Qt::Key_Z, Qt::CTRL | Qt::Key_Y},
                 [this] {
                     m_shared.run.session().redo();
@@ -130,11 +132,7 @@ void FaultCommands::repairAt(const trace::ClusterState& state, EventId at)
     auto& run = m_shared.run;
     std::vector<std::string> lines;
     QString refusal;
-    auto requested = lessons::repairLines(run.trace()->about(), state, !run.showsRealNodes());
-    for (const auto node : render::slowedNodesAt(*run.trace(), state.event)) {
-        requested.push_back("cpu " + run.trace()->about().nameOf(node) + " ok");
-    }
-    for (auto& line : requested) {
+    for (auto& line : lessons::repairLines(run.trace()->about(), state, !run.showsRealNodes())) {
         if (const auto why = run.whyCannotAct(line, at)) {
             refusal = tr("Some faults cannot be repaired. %1: %2").arg(q(line), translated(*why));
         } else {
@@ -143,10 +141,7 @@ void FaultCommands::repairAt(const trace::ClusterState& state, EventId at)
     }
     if (lines.empty()) {
         emit statusReported(tr("There are no known faults to repair."));
-    } else if (const auto done = run.session().actTogether(lines, at)) {
-        emit run.actAccepted();
-        run.pollSoon();
-    } else {
+    } else if (const auto done = run.tryRepair(lines, at); !done) {
         refusal = translated(done.error().message);
     }
     if (!refusal.isEmpty()) {
@@ -156,6 +151,10 @@ void FaultCommands::repairAt(const trace::ClusterState& state, EventId at)
 
 void FaultCommands::undo()
 {
+    if (auto& edits = m_shared.run.pastFaults(); edits.canCancel()) {
+        edits.cancel();
+        return;
+    }
     m_undone = m_shared.run.snapshot().branch();
     m_shared.run.session().undo();
     m_shared.run.pollSoon();
@@ -169,13 +168,26 @@ void FaultCommands::reportUndo()
     if (!before || !run.trace() || !run.session().canRedo()) {
         return;
     }
+    const auto& notes = before->trace->annotations();
+    const auto notesBefore = notes.upTo(EventId(before->events)).size();
+    if (const auto& step = run.snapshot().redoStep; step.isEdit) {
+        const auto notesLeft = run.trace()->annotations().upTo(EventId(run.eventCount())).size();
+        if (notesBefore > notesLeft) {
+            emit undone(tr("Undid “%1” and %2 of your notes. Redo restores them, unless you "
+                           "perform another action first.")
+                            .arg(q(step.name),
+                                 common::run::EventFormatter::countText(notesBefore - notesLeft)));
+        } else {
+            emit undone(tr("Undid “%1”. Redo restores it.").arg(q(step.name)));
+        }
+        return;
+    }
     const auto kept =
         before->id == run.snapshot().current ? EventId(run.eventCount()) : before->forkedAt;
     if (kept.value >= before->events) {
         return;
     }
-    const auto& notes = before->trace->annotations();
-    const auto lost = notes.upTo(EventId(before->events)).size() - notes.upTo(kept).size();
+    const auto lost = notesBefore - notes.upTo(kept).size();
     const auto count = before->events - kept.value;
     const auto events = tr("%Ln events", nullptr, static_cast<int>(count));
     emit undone(lost > 0 ? tr("Undid your last action, %1 and %2 of your notes. Redo restores "
@@ -227,9 +239,26 @@ void FaultCommands::refresh()
                          refused ? translated(*refused) : QString());
     m_actions["traffic"]->setChecked(loads && hasTraffic());
     m_actions["line"]->setEnabled(acts);
-    m_actions["undo"]->setEnabled(acts && m_shared.run.session().canUndo());
-    m_actions["redo"]->setEnabled(acts && m_shared.run.session().canRedo());
+    refreshHistory();
     refreshCrashAndPause(acts, why);
+}
+
+/// Undo and Redo name their steps. While an edit is being simulated, Undo cancels that edit.
+void FaultCommands::refreshHistory()
+{
+    constexpr int maxNameWidth = 360; // pixels
+    const auto& run = m_shared.run;
+    const auto label = [&](const QString& name, const QString& named, const QString& plain) {
+        const auto shown = m_window.fontMetrics().elidedText(name, Qt::ElideMiddle, maxNameWidth);
+        return name.isEmpty() ? plain : named.arg(escapeMnemonics(shown));
+    };
+    const auto& edits = run.pastFaults();
+    const bool acts = run.acceptsActs();
+    const auto undoName = edits.canCancel() ? edits.name() : q(run.snapshot().undoStep.name);
+    m_actions["undo"]->setText(label(undoName, tr("&Undo %1"), tr("&Undo")));
+    m_actions["redo"]->setText(label(q(run.snapshot().redoStep.name), tr("&Redo %1"), tr("&Redo")));
+    m_actions["undo"]->setEnabled(acts && (edits.canCancel() || run.session().canUndo()));
+    m_actions["redo"]->setEnabled(acts && run.session().canRedo());
 }
 
 /// These two change their meaning with the state of the selected node. They do what their texts

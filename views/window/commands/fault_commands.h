@@ -59,6 +59,7 @@ private:
     void repair();
     void repairAt(const trace::ClusterState& state, EventId at);
     void reportUndo();
+    void refreshHistory();
     void refreshCrashAndPause(bool acts, const QString& why);
     void applyToSelectedNode(faults::actions::Verb verb);
     void askPartition();

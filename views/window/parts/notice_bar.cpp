@@ -34,6 +34,8 @@ QToolButton* quietButton(const common::theme::Theme& theme, const QString& icon,
 NoticeBar::NoticeBar(const common::theme::Theme& theme, QWidget* parent)
     : QFrame(parent)
     , m_text(new QLabel(this))
+    , m_cancel(new QPushButton(tr("Cancel"), this))
+    , m_close(quietButton(theme, QStringLiteral("close"), tr("Dismiss"), this))
 {
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(Space::medium, Space::tight + 2, Space::tight + 2, Space::tight + 2);
@@ -41,9 +43,13 @@ NoticeBar::NoticeBar(const common::theme::Theme& theme, QWidget* parent)
     m_text->setTextFormat(Qt::PlainText);
     m_text->setTextInteractionFlags(Qt::TextSelectableByMouse);
     row->addWidget(m_text, 1);
-    auto* close = quietButton(theme, QStringLiteral("close"), tr("Dismiss"), this);
-    connect(close, &QToolButton::clicked, this, &QWidget::hide);
-    row->addWidget(close, 0, Qt::AlignTop);
+    m_cancel->setObjectName(QStringLiteral("cancelWork"));
+    m_cancel->setFocusPolicy(Qt::NoFocus); // Esc is its key
+    m_cancel->hide();
+    connect(m_cancel, &QPushButton::clicked, this, &NoticeBar::cancelRequested);
+    row->addWidget(m_cancel, 0, Qt::AlignTop);
+    connect(m_close, &QToolButton::clicked, this, &QWidget::hide);
+    row->addWidget(m_close, 0, Qt::AlignTop);
     m_hideTimer.setSingleShot(true);
     m_hideTimer.setInterval(awayAfter);
     connect(&m_hideTimer, &QTimer::timeout, this, &QWidget::hide);
@@ -60,6 +66,19 @@ void NoticeBar::showInfo(const QString& sentence)
     showMessage(sentence, QStringLiteral("told"));
 }
 
+void NoticeBar::showProgress(const QString& sentence)
+{
+    showText(sentence, QStringLiteral("told"), true);
+    m_hideTimer.stop();
+}
+
+void NoticeBar::hideProgress()
+{
+    if (!m_cancel->isHidden()) {
+        hide();
+    }
+}
+
 void NoticeBar::hideMessage(const QString& sentence)
 {
     if (m_text->text() == sentence) {
@@ -69,9 +88,16 @@ void NoticeBar::hideMessage(const QString& sentence)
 
 void NoticeBar::showMessage(const QString& sentence, const QString& kind)
 {
-    if (sentence.isEmpty()) {
-        return;
+    if (!sentence.isEmpty()) {
+        showText(sentence, kind, false);
+        m_hideTimer.start();
     }
+}
+
+void NoticeBar::showText(const QString& sentence, const QString& kind, bool isProgress)
+{
+    m_cancel->setVisible(isProgress);
+    m_close->setVisible(!isProgress);
     if (property("kind") != kind) {
         setProperty("kind", kind);
         style()->unpolish(this);
@@ -79,7 +105,6 @@ void NoticeBar::showMessage(const QString& sentence, const QString& kind)
     }
     m_text->setText(sentence);
     QFrame::show();
-    m_hideTimer.start();
 }
 
 } // namespace lightcone::window

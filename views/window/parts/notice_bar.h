@@ -4,6 +4,7 @@
 
 #include <QFrame>
 #include <QLabel>
+#include <QPushButton>
 #include <QTimer>
 #include <QToolButton>
 #include <QVBoxLayout>
@@ -21,13 +22,24 @@ public:
     void showWarning(const QString& sentence);
     void showInfo(const QString& sentence);
 
+    /// Shows a sentence about work in progress, with a Cancel button, until hideProgress() or the
+    /// next message.
+    void showProgress(const QString& sentence);
+    void hideProgress();
+
     /// Hides the bar if it still shows this sentence.
     void hideMessage(const QString& sentence);
 
+signals:
+    void cancelRequested();
+
 private:
     void showMessage(const QString& sentence, const QString& kind);
+    void showText(const QString& sentence, const QString& kind, bool isProgress);
 
     QLabel* m_text;
+    QPushButton* m_cancel;
+    QToolButton* m_close;
     QTimer m_hideTimer;
 };
 

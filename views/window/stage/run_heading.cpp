@@ -78,13 +78,13 @@ void RunHeading::fillBranches()
     m_branches->clear();
     const auto& snapshot = m_run.snapshot();
     for (const auto& branch : snapshot.branches) {
-        auto* action =
-            m_branches->addAction(tr("%1, %Ln events", nullptr, static_cast<int>(branch.events))
-                                      .arg(escapeMnemonics(q(branch.name))),
-                                  this, [this, id = branch.id] {
-                                      m_run.session().switchTo(id);
-                                      m_run.pollSoon();
-                                  });
+        const auto events = branch.unsimulated ? branch.unsimulated->events : branch.events;
+        auto* action = m_branches->addAction(tr("%1, %Ln events", nullptr, static_cast<int>(events))
+                                                 .arg(escapeMnemonics(q(branch.name))),
+                                             this, [this, id = branch.id] {
+                                                 m_run.session().switchTo(id);
+                                                 m_run.pollSoon();
+                                             });
         action->setCheckable(true);
         action->setChecked(branch.id == snapshot.current);
     }

@@ -212,6 +212,11 @@ std::size_t SimulatedSource::undoableActCount() const
     return run().interventionsDone() - std::min(run().interventionsDone(), m_inherited.acts);
 }
 
+std::string SimulatedSource::undoableActLine(std::size_t number) const
+{
+    return (*run().interventions())[m_inherited.acts + number - 1].text;
+}
+
 SourcePtr SimulatedSource::beforeLastAct() const
 {
     const auto view = m_simulation->view();

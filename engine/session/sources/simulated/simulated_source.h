@@ -56,7 +56,9 @@ public:
     [[nodiscard]] Result<Fork> fork(EventId, const std::string& name,
                                     const std::string& parent) const override;
     [[nodiscard]] std::size_t undoableActCount() const override;
+    [[nodiscard]] std::string undoableActLine(std::size_t number) const override;
     [[nodiscard]] SourcePtr beforeLastAct() const override;
+    [[nodiscard]] Rerun rerun() const override;
 
     [[nodiscard]] bool isOver() const override { return run().isOver(); }
     [[nodiscard]] bool hasOpenQuestion() const override { return run().openQuestion().has_value(); }
@@ -85,5 +87,10 @@ private:
         m_runCopy; ///< a slightly older copy of the run, for the view
     std::chrono::steady_clock::time_point m_runCopiedAt{};
 };
+
+/// Returns a source that runs another scenario of the plan's protocol, or nullptr if the scenario
+/// is invalid.
+SourcePtr siblingSource(const scenario::parser::Plan&, const std::string& scenario,
+                        std::shared_ptr<StateFinder>);
 
 } // namespace lightcone::session

@@ -50,18 +50,25 @@ struct SimulatedView final : SourceView
 
     [[nodiscard]] SourcePtr createSibling(const std::string& text) const override
     {
-        auto parsed = scenario::parser::parseScenario(text);
-        const std::array known{plan->protocol};
-        const auto other = parsed ? preparePlan(std::move(*parsed), {}, known) : parsed.error();
-        if (!other) {
-            return nullptr;
-        }
-        return std::make_unique<SimulatedSource>(std::make_unique<TracedSimulation>(*other),
-                                                 SimulatedSource::InheritedState{.finder = finder});
+        return siblingSource(*plan, text, finder);
     }
 };
 
 } // namespace
+
+SourcePtr siblingSource(const scenario::parser::Plan& plan, const std::string& scenario,
+                        std::shared_ptr<StateFinder> finder)
+{
+    auto parsed = scenario::parser::parseScenario(scenario);
+    const std::array known{plan.protocol};
+    const auto other = parsed ? preparePlan(std::move(*parsed), {}, known) : parsed.error();
+    if (!other) {
+        return nullptr;
+    }
+    return std::make_unique<SimulatedSource>(
+        std::make_unique<TracedSimulation>(*other),
+        SimulatedSource::InheritedState{.finder = std::move(finder)});
+}
 
 SourceViewPtr SimulatedSource::view(const Playback* playback)
 {

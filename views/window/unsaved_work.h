@@ -2,6 +2,8 @@
 
 #include "views/common/run/run_view.h"
 
+#include <QString>
+
 #include <cstdint>
 #include <map>
 #include <string>
@@ -9,7 +11,7 @@
 
 namespace lightcone::window {
 
-/// Tracks which of a run's actions, branches and notes have not been saved.
+/// Tracks which of a run's actions, branches, notes and typed text have not been saved.
 class UnsavedWork
 {
 public:
@@ -33,6 +35,13 @@ public:
     /// The branches that need a recording, the current one first.
     [[nodiscard]] std::vector<session::Branch> unsavedBranches(const common::run::RunView&) const;
 
+    /// Whether editor text that has not run is in no file. `typed` may be empty.
+    [[nodiscard]] bool isUnsavedText(const QString& typed) const
+    {
+        return !typed.isEmpty() && typed != m_savedText;
+    }
+    void markTextSaved(const QString& typed) { m_savedText = typed; }
+
     void markWorthKeeping() { m_keeps = true; }
     /// Marks all work as unsaved, because the run was recovered from an autosave copy.
     void markRecovered();
@@ -50,6 +59,7 @@ private:
     };
 
     std::string m_work;
+    QString m_savedText;
     std::map<session::BranchId, SavedRecording> m_recorded;
     bool m_keeps = false;
 };

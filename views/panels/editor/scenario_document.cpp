@@ -2,7 +2,12 @@
 
 #include "engine/scenario/parser/reading/all_errors.h"
 #include "engine/session/editing/apply_edit.h"
+#include "engine/session/load_limit.h"
+#include "engine/session/saving/saved_branches.h"
 #include "views/common/theme/text.h"
+
+#include <algorithm>
+#include <utility>
 
 namespace lightcone::panels::editor {
 
@@ -13,21 +18,39 @@ ScenarioDocument::ScenarioDocument(common::run::RunView& run, QObject* parent)
     m_pause.setSingleShot(true);
     m_pause.setInterval(std::chrono::milliseconds(300));
     connect(&m_pause, &QTimer::timeout, this, &ScenarioDocument::simulate);
+    // FileCommands has asked what to do with the text.
+    connect(&run, &common::run::RunView::opened, this, [this] {
+        m_awaited.reset();
+        m_reloadedWork.clear();
+        m_state = State::ReadOnly;
+    });
     connect(&run, &common::run::RunView::branchChanged, this,
             &ScenarioDocument::handleBranchChange);
-    connect(&run, &common::run::RunView::changed, this, &ScenarioDocument::readRunText);
+    connect(&run, &common::run::RunView::changed, this, &ScenarioDocument::handleRunChange);
+}
+
+bool ScenarioDocument::isEditable() const
+{
+    return m_run.trace() && session::isEditable(m_run.snapshot().branch());
+}
+
+/// The result does not change while the branch only plays.
+std::string ScenarioDocument::workOfBranch() const
+{
+    const auto text = isEditable() ? m_run.session().toScenarioText() : fail({});
+    return text ? session::userChangesIn(*text) : std::string();
 }
 
 void ScenarioDocument::setShown(bool shown)
 {
     m_isShown = shown;
-    readRunText();
+    handleRunChange();
 }
 
-void ScenarioDocument::setState(State state, std::vector<Error> errors)
+void ScenarioDocument::setState(State state, std::vector<Diagnostic> diagnostics)
 {
     m_state = state;
-    m_errors = std::move(errors);
+    m_diagnostics = std::move(diagnostics);
     emit changed();
 }
 
@@ -61,70 +84,187 @@ void ScenarioDocument::cancel()
     }
 }
 
-void ScenarioDocument::handleBranchChange()
+/// Drops the text, and reads the run's text at the next handleRunChange().
+void ScenarioDocument::followRun()
 {
-    if (const auto awaited = std::exchange(m_awaited, {});
-        m_run.trace() && awaited == m_run.trace()->about().scenario) {
-        m_typed = m_run.snapshot().current;
-        m_readAt = m_run.snapshot().commands;
-        if (m_text == m_runText) {
-            setState(State::Current, m_errors);
-        }
-        emit applied();
-        return;
-    }
     cancel();
-    m_typed = {};
     m_readAt.reset();
-    setState(m_run.trace() && session::isEditable(m_run.snapshot().branch()) ? State::Current
-                                                                             : State::ReadOnly);
+    m_runText.reset();
+    m_keepsOldBranch = false;
+    m_isReloading = false;
+    setState(isEditable() ? State::Current : State::ReadOnly);
 }
 
-/// Only a command can change the text of a branch.
-void ScenarioDocument::readRunText()
+void ScenarioDocument::suspend()
 {
-    const auto commands = m_run.snapshot().commands;
-    if (!m_isShown || hasUnappliedEdits() || std::exchange(m_readAt, commands) == commands) {
-        return;
-    }
-    const auto show = [this](const std::string& text, State state) {
-        const auto plain = q(text).remove(u'\r');
-        const bool isSame = plain == m_text || plain == m_text + u'\n';
-        m_runText = m_text = isSame ? m_text : plain;
-        setState(state, isSame ? m_errors : std::vector<Error>());
-    };
-    if (!m_run.trace() || !session::isEditable(m_run.snapshot().branch())) {
-        const auto text = m_run.trace() ? m_run.session().toScenarioText() : fail({});
-        show(text ? *text : std::string(), State::ReadOnly);
-        return;
-    }
-    startJob([show, branch = m_run.snapshot().branch()](const Progress& progress) -> Job {
-        const auto editor = session::RunEditor::create(session::RunPrefix::from(branch), progress);
-        return [show, text = editor ? editor->text() : branch.trace->about().scenario] {
-            show(text, State::Current);
+    cancel();
+    setState(State::Suspended);
+    startJob([this, text = m_text.toStdString()](const Progress&) -> Job {
+        return [this, errors = scenario::parser::allErrorsIn(text, {})] {
+            if (!errors.empty()) {
+                setState(State::Invalid, diagnosticsOf(errors));
+            }
         };
     });
 }
 
-void ScenarioDocument::edit(const QString& text)
+void ScenarioDocument::handleBranchChange()
 {
-    if (!m_run.trace() || !session::isEditable(m_run.snapshot().branch())) {
+    if (m_run.trace() && m_awaited == m_run.trace()->about().scenario) {
+        m_awaited.reset();
+        m_baseWork = workOfBranch();
+        m_keepsOldBranch = false;
+        m_readAt = m_run.snapshot().commands;
+        m_amends = !std::exchange(m_isReloading, false);
+        if (!m_amends) {
+            m_reloadedWork = m_baseWork;
+        }
+        if (m_text == m_runText) {
+            cancel();
+            m_state = State::Current;
+            readRunDiagnostics(true);
+        }
+        emit applied();
         return;
     }
-    cancel();
-    m_text = text;
-    if (text == m_runText && m_readAt == m_run.snapshot().commands) {
-        setState(State::Current);
-    } else {
-        m_pause.start();
-        setState(State::Running, m_errors);
+    m_amends = false;
+    m_editFailures.clear();
+    if (!hasUnappliedEdits()) {
+        followRun();
+    } else if (m_state == State::Running) {
+        suspend();
     }
 }
 
-void ScenarioDocument::replace(const QString& text)
+/// Only a command can change the text of a branch.
+void ScenarioDocument::handleRunChange()
 {
-    m_typed = {};
-    edit(text);
+    const auto commands = m_run.snapshot().commands;
+    if (!hasUnappliedEdits()) {
+        if (m_isShown && std::exchange(m_readAt, commands) != commands) {
+            readRunText();
+        }
+        if (m_isShown && m_state == State::Current && m_runText) {
+            readRunDiagnostics(false);
+        }
+    } else if (!m_awaited && std::exchange(m_readAt, commands) != commands) {
+        const bool differs = workOfBranch() != m_baseWork;
+        if (std::exchange(m_keepsOldBranch, differs) != differs) {
+            emit changed();
+            if (differs) {
+                emit diverged();
+            }
+        }
+    }
+}
+
+void ScenarioDocument::readRunText()
+{
+    const auto show = [this, work = workOfBranch()](const std::string& text) {
+        const auto plain = q(text).remove(u'\r');
+        const bool isSame = plain == m_text || plain == m_text + u'\n';
+        m_text = isSame ? m_text : plain;
+        m_runText = m_text;
+        if (std::exchange(m_baseWork, work) != work) {
+            m_amends = false;
+        }
+        if (isEditable()) {
+            m_state = State::Current;
+            readRunDiagnostics(true);
+        } else {
+            setState(State::ReadOnly);
+        }
+    };
+    if (!isEditable()) {
+        const auto text = m_run.trace() ? m_run.session().toScenarioText() : fail({});
+        show(text ? *text : std::string());
+        return;
+    }
+    startJob([show, branch = m_run.snapshot().branch()](const Progress& progress) -> Job {
+        const auto editor = session::RunEditor::create(session::RunPrefix::from(branch), progress);
+        return
+            [show, text = editor ? editor->text() : branch.trace->about().scenario] { show(text); };
+    });
+}
+
+void ScenarioDocument::readRunDiagnostics(bool hasTextChanged)
+{
+    auto found = diagnosticsOf(m_run.snapshot());
+    for (const auto& failure : m_editFailures) {
+        if (std::ranges::find(found, failure) == found.end()) {
+            found.push_back(failure);
+        }
+    }
+    if (hasTextChanged || found != m_runDiagnostics) {
+        m_runDiagnostics = found;
+        setState(m_state, locatedIn(m_text, std::move(found), m_run.trace()->about().scenario));
+    }
+}
+
+void ScenarioDocument::edit(const QString& text)
+{
+    if (m_state == State::ReadOnly) {
+        return;
+    }
+    m_text = text;
+    m_isReloading = false;
+    if (text == m_runText && !m_awaited) {
+        discardEdits();
+    } else {
+        resume();
+    }
+}
+
+void ScenarioDocument::reload(const QString& text, bool hasUnsavedWork)
+{
+    if (!isEditable()) {
+        return;
+    }
+    const auto work = workOfBranch();
+    m_keepsOldBranch = hasUnsavedWork && work != m_reloadedWork;
+    m_baseWork = m_keepsOldBranch ? std::string() : work;
+    m_text = text;
+    m_runText.reset();
+    m_isReloading = true;
+    m_amends = false;
+    resume();
+}
+
+void ScenarioDocument::restore(const QString& text)
+{
+    m_text = text;
+    m_runText.reset();
+    m_baseWork.clear(); // the run may have changed after the text was typed
+    m_keepsOldBranch = true;
+    suspend();
+}
+
+void ScenarioDocument::restoreFrom(const ScenarioDocument& old)
+{
+    m_reloadedWork = old.m_reloadedWork;
+    if (!old.hasUnappliedEdits()) {
+        return;
+    }
+    restore(old.m_text);
+    m_baseWork = old.m_baseWork;
+    m_keepsOldBranch = old.m_keepsOldBranch;
+    if (old.m_state != State::Suspended) {
+        resume();
+    }
+}
+
+void ScenarioDocument::resume()
+{
+    cancel();
+    m_pause.start();
+    setState(State::Running, m_diagnostics);
+}
+
+void ScenarioDocument::discardEdits()
+{
+    followRun();
+    handleRunChange();
+    emit editsDiscarded();
 }
 
 void ScenarioDocument::simulate()
@@ -137,37 +277,39 @@ void ScenarioDocument::simulate()
               text = m_text.toStdString()](const Progress& progress) -> Job {
         auto errors = scenario::parser::allErrorsIn(text, {});
         if (errors.empty()) {
-            const auto run =
-                session::runEditedText(session::RunPrefix::from(branch), text, progress);
+            const auto written = scenario::parser::parseScenario(text);
+            const auto fits = written ? session::checkLoadsFit(*written) : written.error();
+            const auto run = fits
+                ? session::runEditedText(session::RunPrefix::from(branch), text, progress)
+                : fits.error();
             if (run) {
                 return [this, run] { applyEditedRun(*run); };
             }
             errors.push_back(run.error());
         }
-        return [this, errors] { setState(State::Invalid, errors); };
+        return [this, errors] { setState(State::Invalid, diagnosticsOf(errors)); };
     });
 }
 
 void ScenarioDocument::applyEditedRun(const session::EditedRun& edited)
 {
-    if (!session::applyEdit(
-            m_run.session(), m_run.trace(), edited,
-            {tr("edited text").toStdString(), m_typed == m_run.snapshot().current})) {
+    m_keepsOldBranch = workOfBranch() != m_baseWork;
+    const auto name = m_isReloading ? tr("Reload the scenario") : tr("Edit the scenario");
+    if (!isEditable()
+        || !session::applyEdit(m_run.session(), m_run.trace(), edited,
+                               {.name = name.toStdString(),
+                                .amends = m_amends && !m_keepsOldBranch,
+                                .keepsOldBranch = m_keepsOldBranch})) {
         setState(State::Invalid,
-                 {fail(tr("The scenario of this run cannot be edited.").toStdString())});
+                 {{.message = tr("The scenario of this run cannot be edited.").toStdString()}});
         return;
     }
     m_awaited = edited.text;
     m_runText = m_text;
-    m_errors.clear();
+    m_editFailures.clear();
     for (const auto& failure : edited.run.recording.run->failures()) {
         if (failure.line != 0) {
-            m_errors.push_back(fail(failure.sentence(), failure.line));
-        }
-    }
-    for (const auto& remark : edited.run.recording.run->warnings()) {
-        if (remark.line != 0) {
-            m_errors.push_back(fail(remark.text, remark.line));
+            m_editFailures.push_back({failure.line, 0, failure.sentence()});
         }
     }
     m_run.pollSoon();

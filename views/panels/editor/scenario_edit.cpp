@@ -80,9 +80,23 @@ QTextCursor ScenarioEdit::cursorAt(std::size_t line, std::size_t column) const
     return cursor;
 }
 
-void ScenarioEdit::markErrors(std::vector<Error> errors, int tinted)
+void ScenarioEdit::replaceText(const QString& text)
 {
-    m_errors = std::move(errors);
+    QTextCursor all(document());
+    all.select(QTextCursor::Document);
+    all.insertText(text);
+}
+
+void ScenarioEdit::markLines(const std::vector<Diagnostic>& diagnostics, int tinted)
+{
+    m_markedLines.clear();
+    for (const auto& each : diagnostics) {
+        for (auto line = each.line; line != 0 && line <= std::max(each.line, each.lastLine);
+             ++line) {
+            auto& color = m_markedLines.try_emplace(line, ColorRole::Busy).first->second;
+            color = each.isWarning ? color : ColorRole::Bad;
+        }
+    }
     QList<QTextEdit::ExtraSelection> marks;
     const auto tint = [&](std::size_t line, ColorRole color) {
         QTextEdit::ExtraSelection row{cursorAt(line, 1), {}};
@@ -93,9 +107,11 @@ void ScenarioEdit::markErrors(std::vector<Error> errors, int tinted)
     if (tinted > 0) {
         tint(static_cast<std::size_t>(tinted), ColorRole::Busy);
     }
-    for (const auto& error : m_errors) {
-        if (error.line != 0) {
-            tint(error.line, ColorRole::Bad);
+    for (const auto& [line, color] : m_markedLines) {
+        tint(line, color);
+    }
+    for (const auto& error : diagnostics) {
+        if (error.line != 0 && !error.isWarning) {
             QTextEdit::ExtraSelection word{cursorAt(error.line, error.column), {}};
             word.cursor.movePosition(QTextCursor::EndOfWord, QTextCursor::KeepAnchor);
             word.format.setUnderlineStyle(QTextCharFormat::WaveUnderline);
@@ -135,8 +151,9 @@ void ScenarioEdit::paintLineNumbers()
             break;
         }
         const auto number = static_cast<std::size_t>(block.blockNumber()) + 1;
-        const bool isWrong = std::ranges::count(m_errors, number, &Error::line) > 0;
-        painter.setPen(m_theme.colorOf(isWrong ? ColorRole::Bad : ColorRole::Muted));
+        const auto marked = m_markedLines.find(number);
+        painter.setPen(
+            m_theme.colorOf(marked != m_markedLines.end() ? marked->second : ColorRole::Muted));
         painter.drawText(QRectF(0, top, m_numbers->width() - common::theme::Space::tight,
                                 fontMetrics().height()),
                          Qt::AlignRight, QString::number(number));

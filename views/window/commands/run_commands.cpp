@@ -3,6 +3,8 @@
 #include "engine/modules/modules.h"
 #include "engine/scenario/parser/scenario.h"
 #include "engine/search/find/module.h"
+#include "engine/session/load_limit.h"
+#include "views/common/run/error_text.h"
 #include "views/common/run/field_error.h"
 #include "views/common/theme/text.h"
 #include "views/dialogs/general/find_run_dialog.h"
@@ -52,7 +54,7 @@ void RunCommands::addPlayback()
         "toStart", tr("Go to start"), {Qt::CTRL | Qt::Key_Home},
         [&transport] { transport.goToStart(); }, QStringLiteral("to-start"));
     m_actions.add(
-        "toEnd", tr("Go to end"), {Qt::CTRL | Qt::Key_End}, [&transport] { transport.goToEnd(); },
+        "toEnd", tr("Go to end"), {Qt::CTRL | Qt::Key_End}, [this] { runToEnd(); },
         QStringLiteral("to-end"));
     m_actions
         .add("lesson", tr("Narrate the &lesson"), {Qt::Key_F7},
@@ -117,6 +119,27 @@ void RunCommands::refresh()
     m_actions["lesson"]->setChecked(player.isNarrating());
     m_actions["byHand"]->setEnabled(acts && !run.showsRealNodes());
     m_actions["byHand"]->setChecked(m_shared.playback.isManual());
+}
+
+/// Manual stepping and the library's lessons advance only by their own steps.
+void RunCommands::runToEnd()
+{
+    auto& run = m_shared.run;
+    auto& lesson = m_panels.lesson().player();
+    m_shared.playback.goToEnd();
+    if (!run.trace() || run.isRecorded() || !run.abilities().changePace
+        || m_shared.playback.isManual()
+        || (lesson.isNarrating() && m_files.isLesson(m_files.path()))) {
+        return;
+    }
+    const auto written = scenario::parser::parseScenario(run.trace()->about().scenario);
+    if (const auto fits = written ? session::checkLoadsFit(*written) : Result<void>(); !fits) {
+        emit run.actFailed(common::run::errorText(fits.error()));
+    } else if (lesson.isOnLessonPath()) {
+        lesson.skipTo({.isEnd = true});
+    } else {
+        m_shared.playback.runToEnd();
+    }
 }
 
 void RunCommands::askUntil(const QString& question)

@@ -30,6 +30,7 @@ private:
     void addPlayback();
     void addSearches();
     void addRequests();
+    void runToEnd();
     void askRunFor();
     void askFind();
     void shrinkRun();

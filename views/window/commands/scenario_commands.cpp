@@ -2,6 +2,7 @@
 
 #include "engine/session/runner/recording.h"
 #include "engine/session/saving/session_metadata.h"
+#include "engine/session/saving/typed_text.h"
 #include "views/common/run/error_text.h"
 #include "views/panels/strip/fault_editor.h"
 #include "views/window/lesson/lesson_authoring.h"
@@ -41,14 +42,6 @@ ScenarioCommands::ScenarioCommands(const WindowContext& shared, ActionRegistry& 
             [this, action] { action->setChecked(m_stage.isShown(PanelId::Scenario)); });
 
     auto* faults = stage.findChild<panels::strip::FaultEditor*>();
-    connect(faults, &panels::strip::FaultEditor::editStarted, this, [this, faults] {
-        if (m_pane->document().hasUnappliedEdits()) {
-            faults->cancel();
-            m_stage.reveal(PanelId::Scenario);
-            emit faults->failed(tr("Your edits to the scenario have not run and would be lost. Fix "
-                                   "their errors first."));
-        }
-    });
     connect(faults, &panels::strip::FaultEditor::previewChanged, this, [this, faults] {
         const auto preview = faults->preview();
         m_pane->showPreview(preview ? QString::fromStdString(preview->edited.text) : QString(),
@@ -59,7 +52,18 @@ ScenarioCommands::ScenarioCommands(const WindowContext& shared, ActionRegistry& 
     });
 
     auto& document = m_pane->document();
+    files.setEditor(document);
+    const auto reveal = [this] { m_stage.reveal(PanelId::Scenario); };
+    connect(&files, &FileCommands::typedTextRestored, &document, &ScenarioDocument::restore);
+    connect(&files, &FileCommands::typedTextRestored, this, reveal);
+    connect(&document, &ScenarioDocument::diverged, this, reveal);
+    connect(&document, &ScenarioDocument::editsDiscarded, this, [this, &document] {
+        if (std::exchange(m_hasSkippedReload, false)) {
+            document.file().retry();
+        }
+    });
     const auto watch = [this, &document, &lessons] {
+        m_hasSkippedReload = false;
         const auto& path = m_files.shownPath();
         const auto can = m_shared.run.abilities();
         const bool isLesson = path == lessons.path() && path != m_files.sessionFile().path;
@@ -90,27 +94,31 @@ void ScenarioCommands::restoreFrom(const ScenarioCommands& old)
     if (old.m_stage.isShown(PanelId::Scenario)) {
         m_stage.reveal(PanelId::Scenario);
     }
-    if (old.m_pane->document().hasUnappliedEdits()) {
-        m_pane->document().edit(old.m_pane->document().text());
-    }
+    m_pane->document().restoreFrom(old.m_pane->document());
 }
 
-/// A scenario comes as a branch, so nothing is lost. A saved session has branches of its own: it
-/// replaces the run, unless that holds unsaved work.
+/// Never replaces typed text. A scenario is an edit, which keeps unsaved work as a branch. A saved
+/// session has branches of its own, so it replaces the run, unless the run has unsaved work.
 void ScenarioCommands::reload(const QString& text)
 {
     auto& document = m_pane->document();
     const auto bytes = text.toStdString();
-    m_hadWork = m_files.hasUnsavedWork();
+    const bool isSession = !session::readMetadata(bytes).fingerprints.empty()
+        || !session::readTypedText(bytes).empty();
+    const bool hasWork = m_files.hasUnsavedWork();
+    m_hasSkippedReload = false;
     if (m_files.isOpening()) {
         document.file().retry();
-    } else if (session::readMetadata(bytes).fingerprints.empty()) {
-        m_reloaded = text;
-        m_hadWork ? document.replace(text) : document.edit(text);
-    } else if (m_hadWork || document.hasUnappliedEdits()) {
+    } else if (isSession ? hasWork : m_files.hasUnsavedText()) {
+        m_hasSkippedReload = true;
         emit m_files.statusReported(
             tr("%1 has changed on disk. It is not reloaded, because this session has unsaved work.")
                 .arg(QFileInfo(document.file().path()).fileName()));
+    } else if (!isSession) {
+        m_reloaded = text;
+        m_hadWork = hasWork;
+        m_files.markTextSaved(text);
+        document.reload(text, hasWork);
     } else if (const auto plan = session::loadPlan(document.file().path().toStdString()); !plan) {
         emit m_shared.run.actFailed(common::run::errorText(plan.error()));
     } else {

@@ -30,6 +30,7 @@ private:
     panels::editor::ScenarioPane* m_pane;
     QString m_reloaded; ///< the reloaded text, until its run is shown
     bool m_hadWork = false; ///< true if there was unsaved work before the reload
+    bool m_hasSkippedReload = false; ///< true if unsaved work has prevented the last reload
 };
 
 } // namespace lightcone::window

@@ -2,6 +2,7 @@
 
 #include "engine/session/runner/recording.h"
 #include "engine/session/saving/saved_branches.h"
+#include "engine/session/saving/typed_text.h"
 #include "views/common/run/error_text.h"
 #include "views/common/run/files/file_set.h"
 #include "views/common/run/selection.h"
@@ -78,11 +79,13 @@ Autosave::SaveJob Autosave::currentJob() const
         && std::ranges::all_of(snapshot.branches,
                                [](const auto& each) { return each.abilities.repeat; });
     order.content.recorded = !order.content.simulated && !can.grow;
+    order.hasUnsavedText = m_files->hasUnsavedText();
     order.mayHaveWork = order.content.recorded
         ? std::ranges::count(m_files->unsaved().unsavedBranches(m_run), snapshot.current,
                              &session::Branch::id)
             != 0
-        : (order.content.simulated || can.writeScenario) && UnsavedWork::mayHaveWork(m_run);
+        : (order.content.simulated || can.writeScenario)
+            && (order.hasUnsavedText || UnsavedWork::mayHaveWork(m_run));
     if (!order.mayHaveWork) {
         return order;
     }
@@ -92,6 +95,7 @@ Autosave::SaveJob Autosave::currentJob() const
     } else {
         order.revision = snapshot.revision;
         order.selection = m_run.selection().saved();
+        order.typedText = m_files->typedText().toStdString();
         order.running = snapshot.running;
         order.shown =
             m_run.cursor().followsEnd() ? EventId(trace::Trace::maxEvents) : m_run.cursor().event();
@@ -185,9 +189,10 @@ Result<void> Autosave::update(const SaveJob& order)
         return text.error();
     }
     auto work = session::userChangesIn(*text);
-    if (work == order.savedWork) {
+    if (work == order.savedWork && !order.hasUnsavedText) {
         return removeCopy();
     }
+    work += order.typedText;
     if (order.running && work == m_writtenWork && !m_progressDue.hasExpired()) {
         return {};
     }
@@ -195,7 +200,8 @@ Result<void> Autosave::update(const SaveJob& order)
         return made;
     }
     auto content = order.content;
-    content.session = session::withSelection(*text, order.selection);
+    content.session =
+        session::withTypedText(session::withSelection(*text, order.selection), order.typedText);
     auto written = m_copy->write(content);
     m_writtenWork = written ? std::move(work) : std::string();
     m_progressDue.setRemainingTime(autosaveProgressInterval);

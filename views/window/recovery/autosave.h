@@ -58,6 +58,8 @@ private:
         session::SavedSelection selection{};
         std::vector<std::vector<trace::Annotation>> notes{};
         std::string savedWork{};
+        std::string typedText{}; ///< the editor's text, if it has not run
+        bool hasUnsavedText = false;
         trace::TracePtr trace{}; ///< `trace` and `states` are set only if content.recorded is true
         std::shared_ptr<const trace::StateSource> states{};
         UnsavedCopy::Content content{}; ///< its `session` is not filled in yet

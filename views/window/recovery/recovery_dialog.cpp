@@ -204,7 +204,7 @@ void RecoveryDialog::recover()
         offer.copy->markOpening(false); // it stays, because it has more than the open run
     }
     accept();
-    m_files.announceOpened(session::readSelection(content.session));
+    m_files.announceOpened(content.session);
 }
 
 void RecoveryDialog::saveAs()

@@ -5,7 +5,9 @@
 #include "engine/session/native/open.h"
 #include "engine/session/native/open_system.h"
 #include "engine/session/runner/recording.h"
+#include "engine/session/saving/saved_selection.h"
 #include "engine/session/saving/session_metadata.h"
+#include "engine/session/saving/typed_text.h"
 #include "engine/trace/formats/lightcone_file.h"
 #include "views/common/run/error_text.h"
 #include "views/common/run/files/file_set.h"
@@ -16,6 +18,7 @@
 #include "views/dialogs/general/program_dialogs.h"
 #include "views/dialogs/general/progress_task.h"
 #include "views/dialogs/general/system_consent.h"
+#include "views/panels/editor/scenario_document.h"
 #include "views/window/commands/experiment_commands.h"
 #include "views/window/commands/opening/log_commands.h"
 #include "views/window/stage/injected_faults_button.h"
@@ -30,6 +33,7 @@
 #include <QScopedValueRollback>
 
 #include <algorithm>
+#include <atomic>
 
 namespace lightcone::window {
 namespace {
@@ -48,11 +52,11 @@ SessionFile savedSessionAt(const QString& path)
         : SessionFile{};
 }
 
-session::SavedSelection savedSelectionAt(const QString& path)
+std::string sessionTextAt(const QString& path)
 {
     const auto text = QFileInfo(path).isFile() ? session::scenarioTextOf(path.toStdString())
                                                : fail("a pipe can be read only once");
-    return text ? session::readSelection(*text) : session::SavedSelection{};
+    return text ? *text : std::string();
 }
 
 bool hasChangedOnDisk(const SessionFile& file)
@@ -187,14 +191,28 @@ void FileCommands::open(const QString& requested)
         }
         m_shared.settings.repeated = std::move(repeated);
         addRecent(path);
-        announceOpened(savedSelectionAt(path));
+        announceOpened(sessionTextAt(path));
+        markTextSaved(typedText());
     }
 }
 
-void FileCommands::announceOpened(const session::SavedSelection& selection)
+void FileCommands::announceOpened(const std::string& sessionText)
 {
     emit opened();
-    m_shared.run.selection().restore(selection);
+    m_shared.run.selection().restore(session::readSelection(sessionText));
+    if (const auto typed = session::readTypedText(sessionText); !typed.empty()) {
+        emit typedTextRestored(q(typed));
+    }
+}
+
+void FileCommands::setEditor(const panels::editor::ScenarioDocument& editor)
+{
+    m_editor = &editor;
+}
+
+QString FileCommands::typedText() const
+{
+    return m_editor && m_editor->hasUnappliedEdits() ? m_editor->text() : QString();
 }
 
 void FileCommands::reload()
@@ -370,12 +388,38 @@ QString FileCommands::chooseSessionPath(bool askName)
     return dialogs::exports::askSavePath(&m_window, title, suggested, tr("Scenarios (*.scenario)"));
 }
 
+/// Waits until the editor's text has run or has proved invalid. Returns false if the user cancels.
+bool FileCommands::awaitTypedText()
+{
+    using panels::editor::ScenarioDocument;
+    if (!m_editor || m_editor->state() != ScenarioDocument::State::Running) {
+        return true;
+    }
+    std::atomic<bool> isRunning = true;
+    const QObject receiver;
+    connect(m_editor, &ScenarioDocument::changed, &receiver,
+            [&] { isRunning = m_editor->state() == ScenarioDocument::State::Running; });
+    const QScopedValueRollback saving(m_saving, true);
+    dialogs::general::ProgressTask work(&m_window, tr("Simulating the edited scenario…"));
+    work.run([&](const Progress& progress) {
+        while (isRunning && !progress.cancelled()) {
+            QThread::msleep(10);
+        }
+    });
+    return !work.cancelled();
+}
+
 bool FileCommands::saveSession(bool askName)
 {
+    if (!awaitTypedText()) {
+        return false;
+    }
     const auto title = tr("Save session");
+    const auto typed = typedText();
     auto text = m_shared.run.session().toSessionText(m_shared.cursor.event());
     if (text) {
         *text = session::withSelection(*text, m_shared.run.selection().saved());
+        *text = session::withTypedText(*text, typed.toStdString());
     }
     if (text && text->size() > session::maxScenarioBytes) {
         text = fail(tr("This session exceeds the 1 MiB limit for scenario files. Remove a branch, "
@@ -392,9 +436,14 @@ bool FileCommands::saveSession(bool askName)
         return false;
     }
     m_unsaved.markScenarioSaved(*text);
+    markTextSaved(typed);
     m_sessionFile = {path, checksumOf(*text)};
     const bool several = m_shared.run.snapshot().branches.size() > 1;
-    if (m_shared.run.abilities().repeat) {
+    if (!typed.isEmpty()) {
+        reportSaved(path,
+                    tr("Saved as %1. The text that has not run is saved as comments, and returns "
+                       "to the editor when you open the file."));
+    } else if (m_shared.run.abilities().repeat) {
         reportSaved(path,
                     several ? tr("Saved as %1, with all branches.")
                             : tr("Saved as %1. The scenario replays this run exactly."));
@@ -469,7 +518,7 @@ void FileCommands::reportSaved(const QString& path, const QString& sentence)
 
 bool FileCommands::hasUnsavedWork() const
 {
-    return m_unsaved.hasUnsavedWork(m_shared.run, isLesson(m_path));
+    return hasUnsavedText() || m_unsaved.hasUnsavedWork(m_shared.run, isLesson(m_path));
 }
 
 bool FileCommands::confirmLeave()
@@ -480,14 +529,15 @@ bool FileCommands::confirmLeave()
     if (!hasUnsavedWork()) {
         return true;
     }
-    const bool records = !UnsavedWork::fitsInAScenario(m_shared.run);
-    QMessageBox box(QMessageBox::Question, tr("Unsaved changes"),
-                    records && !m_shared.run.isRecorded()
-                        ? tr("A run of real nodes cannot be reproduced. Save its trace?")
-                        : records
-                        ? tr("Your changes to this trace are not saved. Save the trace?")
-                        : tr("Your actions, branches or notes are not saved. Save the session?"),
-                    QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel, &m_window);
+    const bool records = !hasUnsavedText() && !UnsavedWork::fitsInAScenario(m_shared.run);
+    QMessageBox box(
+        QMessageBox::Question, tr("Unsaved changes"),
+        hasUnsavedText() ? tr("Your edits to the scenario text are not saved. Save the session?")
+            : records && !m_shared.run.isRecorded()
+            ? tr("A run of real nodes cannot be reproduced. Save its trace?")
+            : records ? tr("Your changes to this trace are not saved. Save the trace?")
+                      : tr("Your actions, branches or notes are not saved. Save the session?"),
+        QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel, &m_window);
     box.button(QMessageBox::Save)->setText(records ? tr("Save trace…") : tr("Save session"));
     box.button(QMessageBox::Discard)->setText(tr("Discard"));
     box.button(QMessageBox::Cancel)->setText(tr("Cancel"));

@@ -2,7 +2,6 @@
 
 #include "engine/core/error.h"
 #include "engine/core/progress.h"
-#include "engine/session/saving/saved_selection.h"
 #include "engine/session/session.h"
 #include "views/window/commands/action_registry.h"
 #include "views/window/unsaved_work.h"
@@ -11,11 +10,16 @@
 #include <QMenu>
 #include <QMimeData>
 #include <QObject>
+#include <QPointer>
 #include <QString>
 #include <QWidget>
 
 #include <functional>
 #include <memory>
+
+namespace lightcone::panels::editor {
+class ScenarioDocument;
+}
 
 namespace lightcone::window {
 
@@ -80,9 +84,18 @@ public:
     /// Asks what to do with unsaved work. Returns false if the user wants to keep the run open.
     [[nodiscard]] bool confirmLeave();
 
-    /// Whether closing the run would lose actions that the user wants to keep. Actions in a lesson
-    /// count only if the user has saved the run before, named a branch or written a note.
+    /// Whether closing the run would lose typed text, or actions that the user wants to keep.
+    /// Actions in a lesson count only if the user has saved the run before, named a branch or
+    /// written a note.
     [[nodiscard]] bool hasUnsavedWork() const;
+
+    /// Sets the editor whose text is saved with the session.
+    void setEditor(const panels::editor::ScenarioDocument& editor);
+
+    /// Returns the editor's text if that text has not run, and otherwise an empty string.
+    [[nodiscard]] QString typedText() const;
+    [[nodiscard]] bool hasUnsavedText() const { return m_unsaved.isUnsavedText(typedText()); }
+    void markTextSaved(const QString& text) { m_unsaved.markTextSaved(text); }
 
     /// Marks this run as containing work that the user wants to keep.
     void markWorthKeeping() { m_unsaved.markWorthKeeping(); }
@@ -117,8 +130,8 @@ public:
     void fillRecent(QMenu& menu);
     void refresh();
 
-    /// Emits opened(), and then selects what was selected when the session was saved.
-    void announceOpened(const session::SavedSelection&);
+    /// Emits opened(), and then restores the selection and the typed text of a saved session.
+    void announceOpened(const std::string& sessionText);
 
 signals:
     void pathChanged(const QString& path);
@@ -130,6 +143,8 @@ signals:
     void recoveryRequested();
     /// A file was opened by the user.
     void opened();
+    /// The session that was just opened has editor text that has not run.
+    void typedTextRestored(const QString& text);
     /// The user wants to open files that need importing, such as logs.
     void logsRequested(const QString& set);
     void experimentRequested(const QString& path);
@@ -144,6 +159,7 @@ private:
     void reload();
     void save();
     bool saveBranches();
+    bool awaitTypedText();
     bool saveSession(bool askName);
     QString chooseSessionPath(bool askName);
     bool saveBranch(const session::Branch& branch);
@@ -156,6 +172,7 @@ private:
     QString m_path;
     SessionFile m_sessionFile;
     UnsavedWork m_unsaved;
+    QPointer<const panels::editor::ScenarioDocument> m_editor;
     bool m_opening = false;
     bool m_saving = false; ///< true while another thread uses the session
 };

@@ -59,7 +59,8 @@ bool UnsavedWork::hasUnsavedWork(const common::run::RunView& run, bool isLesson)
 
 bool UnsavedWork::mayHaveWork(const common::run::RunView& run)
 {
-    return run.session().canUndo() || run.showsRealNodes() // these have no undo
+    return run.session().canUndo() || run.session().canRedo() // an undo can follow a save
+        || run.showsRealNodes() // these have no undo
         || run.snapshot().branches.size() > 1 || hasNotes(run);
 }
 

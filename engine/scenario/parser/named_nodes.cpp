@@ -11,35 +11,6 @@
 namespace lightcone::scenario::parser {
 namespace {
 
-template <class Form>
-concept NamesOneNode = std::is_same_v<decltype(Form::node), NodeReference>;
-
-template <class Form>
-concept NamesTwoEnds = std::is_same_v<decltype(Form::from), std::optional<NodeReference>>;
-
-/// Adds nullptr for each omitted end of a link.
-template <class Form>
-void addReferences([[maybe_unused]] Form& form, [[maybe_unused]] std::vector<NodeReference*>& all)
-{
-    if constexpr (NamesOneNode<Form>) {
-        all.push_back(&form.node);
-    } else if constexpr (NamesTwoEnds<Form>) {
-        all.push_back(form.from ? &*form.from : nullptr);
-        all.push_back(form.to ? &*form.to : nullptr);
-    } else if constexpr (std::is_same_v<Form, Partition>) {
-        for (auto& group : form.groups) {
-            for (auto& who : group) {
-                all.push_back(&who);
-            }
-        }
-    } else if constexpr (std::is_same_v<Form, MessageAction>) {
-        all.push_back(form.name ? &form.name->from : nullptr);
-        all.push_back(form.name ? &form.name->to : nullptr);
-    } else if constexpr (std::is_same_v<Form, faults::actions::EndFault>) {
-        std::visit([&all](auto& fault) { addReferences(fault, all); }, form.fault);
-    }
-}
-
 /// Without the names that a query takes for something else.
 NamedNodes usableIn(const analysis::query::QueryContext& context, NamedNodes named)
 {
@@ -211,14 +182,6 @@ NodeReference withNameResolved(NodeReference who, const NamedNodes& named,
         }
     }
     return who;
-}
-
-std::vector<NodeReference*> referencesIn(Act& act)
-{
-    std::vector<NodeReference*> all;
-    std::visit([&all](auto& form) { addReferences(form, all); }, act);
-    std::erase(all, nullptr);
-    return all;
 }
 
 Act withNamesResolved(Act act, const NamedNodes& named, const trace::RunInfo& about)

@@ -1,11 +1,11 @@
 #pragma once
 
+#include "engine/faults/actions/references.h"
 #include "engine/scenario/parser/binding.h"
 
 namespace lightcone::scenario::parser {
 
-/// Returns all node references in an act, in the order of its text.
-std::vector<NodeReference*> referencesIn(Act&);
+using faults::actions::referencesIn;
 
 /// Returns the act with each `let` name replaced by the name of its node, also in queries and
 /// in requests.

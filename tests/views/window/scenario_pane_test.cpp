@@ -61,7 +61,7 @@ TEST_F(ScenarioText, AClickWritesALineAndTypingIsOneUndo)
     EXPECT_EQ(enter("cluster paxos"), State::Current);
     EXPECT_EQ(run().trace()->about().card.id, "paxos");
     EXPECT_TRUE(pane().isVisible());
-    EXPECT_EQ(run().snapshot().branches.size(), 2U);
+    EXPECT_EQ(run().snapshot().branches.size(), 1U);
     window().actions()["undo"]->trigger();
     EXPECT_TRUE(shows(m_start + "at 500ms crash n2\n"));
 }

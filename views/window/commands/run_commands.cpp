@@ -138,7 +138,8 @@ void RunCommands::runToEnd()
     } else if (lesson.isOnLessonPath()) {
         lesson.skipTo({.isEnd = true});
     } else {
-        m_shared.playback.runToEnd();
+        run.session().runToEnd();
+        run.pollSoon();
     }
 }
 

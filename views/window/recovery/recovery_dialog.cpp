@@ -33,7 +33,8 @@ Result<std::unique_ptr<session::Session>> sessionOfCopy(const UnsavedCopy& copy,
         whole = !recording->damage;
         return session::recordedSession(*recording);
     }
-    auto branches = session::restoreBranches(content.session, copy.file().toStdString(), progress);
+    auto branches = session::restoreBranches(content.session, copy.file().toStdString(), progress,
+                                             session::BranchesToSimulate::Current);
     if (!branches) {
         return branches.error();
     }

@@ -1,6 +1,10 @@
 #include "engine/lessons/repair.h"
 
+#include "engine/analysis/requests/request_model.h"
+#include "engine/faults/actions/repair.h"
+#include "engine/faults/actions/verbs.h"
 #include "engine/lessons/node_menu.h"
+#include "engine/trace/capabilities.h"
 #include "engine/trace/card_rows.h"
 
 #include <algorithm>
@@ -21,7 +25,83 @@ bool isRepairOffer(const trace::RunInfo& about, const std::string& line)
     });
 }
 
+/// Returns the inverse of a fault. For links and rules, one line repairs all: a line for each could
+/// find nothing left to do, and a rule need not have a name.
+std::optional<faults::actions::Act> widestRepairOf(const faults::actions::Act& fault)
+{
+    using namespace faults::actions;
+    switch (const auto inverse = cardOf(verbOf(fault)).inverse) {
+    case Verb::Heal:
+        return LinkAction{inverse};
+    case Verb::ResetLink:
+    case Verb::ResetNetwork:
+        return ConfigureLink{};
+    case Verb::RemoveRule:
+        return RemoveRule{};
+    default:
+        return repairOf(fault);
+    }
+}
+
+/// Returns the request that the card lists as the `repair` of a fault's request, if there is one.
+std::optional<faults::actions::Act> repairRequestOf(faults::actions::Request fault,
+                                                    const trace::RunInfo& about)
+{
+    using faults::actions::splitVerb;
+    for (const auto& row : about.card.pictures.episodes) {
+        const auto repair = trace::fieldPathOf(row, "repair");
+        if (repair.empty() || splitVerb(repair).word != splitVerb(fault.body.text).word) {
+            continue;
+        }
+        fault.body = {std::string(repair)};
+        fault.from.reset();
+        // A load takes the first free client, so the last one is the least likely to be busy.
+        if (about.clients.size() > 1 && trace::capabilitiesOf(about).seesStart) {
+            fault.from = faults::actions::NodeReference{{about.clients.back()}};
+        }
+        return fault;
+    }
+    return std::nullopt;
+}
+
 } // namespace
+
+std::vector<std::string> repairLines(const trace::Trace& trace, const trace::ClusterState& state)
+{
+    using faults::actions::Verb;
+    const auto& about = trace.about();
+    const auto list = analysis::requests::RequestModel(trace, state.event).faults();
+    std::vector<std::string> lines;
+    std::vector<std::string> requests; // for nodes that run again
+    const auto add = [](std::vector<std::string>& to,
+                        const std::optional<faults::actions::Act>& repair) {
+        if (repair && std::ranges::count(to, toText(*repair)) == 0) {
+            to.push_back(toText(*repair));
+        }
+    };
+    for (const auto* fault : list->activeAt(state.event)) {
+        const auto verb = verbOf(fault->act);
+        // No line restores a connection that the network itself has lost.
+        const bool isLostConnection =
+            verb == Verb::Cut && trace[fault->start].kind == trace::Kind::Note;
+        if (const auto* request = std::get_if<faults::actions::Request>(&fault->act)) {
+            add(requests, repairRequestOf(*request, about));
+        } else if (verb != Verb::Crash && verb != Verb::Pause && !isLostConnection) {
+            add(lines, widestRepairOf(fault->act));
+        }
+    }
+    // Other faults stop nodes too, such as a full disk, and a region may be partly back.
+    for (const auto& node : state.nodes) {
+        if (node.life == trace::Life::Crashed || node.life == trace::Life::Paused) {
+            add(lines,
+                repairOf(faults::actions::Act(faults::actions::NodeAction{
+                    node.life == trace::Life::Crashed ? Verb::Crash : Verb::Pause,
+                    {{about.nameOf(node.id)}}})));
+        }
+    }
+    lines.insert(lines.end(), requests.begin(), requests.end());
+    return lines;
+}
 
 std::vector<std::string> repairLines(const trace::RunInfo& about, const trace::ClusterState& state,
                                      bool isSimulated)

@@ -1,14 +1,9 @@
 #include "engine/analysis/requests/conditions.h"
 
-#include "engine/describe/described.h"
-#include "engine/faults/actions/planned_link.h"
 #include "engine/faults/actions/stored_act.h"
 #include "engine/faults/network/network.h"
-#include "engine/trace/card_evaluator.h"
-#include "engine/trace/card_rows.h"
 #include "engine/trace/coverage.h"
 #include "engine/trace/rejoining.h"
-#include "engine/trace/symptom_log.h"
 
 #include <algorithm>
 
@@ -20,62 +15,12 @@ using ConditionKind = FaultCondition::Kind;
 /// Older rules are no longer searched.
 constexpr std::size_t maxRules = 256;
 
-template <class T>
-std::optional<T> settingOf(const trace::Event& event)
-{
-    if (!event.payload) {
-        return std::nullopt;
-    }
-    auto setting = describe::fromValue<T>(event.payload->describe());
-    return setting ? std::optional(std::move(*setting)) : std::nullopt;
-}
-
-std::optional<faults::network::LinkModel> linkModelOf(const trace::Event& event)
-{
-    const auto body = event.payload ? event.payload->describe() : describe::Value();
-    if (!body.exists() || body.find("bandwidth") == nullptr) {
-        return settingOf<faults::network::LinkModel>(event);
-    }
-    const auto narrow = settingOf<faults::network::NarrowLinkModel>(event);
-    const auto bandwidth = faults::network::parseBandwidth(narrow ? narrow->bandwidth : "");
-    return narrow && bandwidth
-        ? std::optional(faults::network::LinkModel{narrow->latency, narrow->loss, narrow->duplicate,
-                                                   narrow->reorder, narrow->reorderBy, *bandwidth})
-        : std::nullopt;
-}
-
-std::vector<std::pair<NodeId, NodeId>> directionsOf(const trace::Event& event)
-{
-    if (event.node != event.peer && event.detail == static_cast<int>(trace::Direction::Both)) {
-        return {{event.node, event.peer}, {event.peer, event.node}};
-    }
-    return {{event.node, event.peer}};
-}
-
 } // namespace
 
 FaultConditions::FaultConditions(const trace::Trace& trace)
     : m_trace(&trace)
-    , m_source(trace::capabilitiesOf(trace.about()))
+    , m_faults(trace)
 {
-    for (const auto& row : trace.about().card.pictures.episodes) {
-        auto reply = trace::fieldPathOf(row, "reply");
-        const auto is = trace::fieldPathOf(row, "is");
-        if (!reply.empty() && (is == "fault" || is == "recovery")) {
-            const auto type = trace::takeUpTo(reply, " ");
-            m_replies.push_back({type, reply, is == "fault"});
-        }
-    }
-}
-
-EventId FaultConditions::faultOf(EventId id) const
-{
-    const auto& trace = *m_trace;
-    auto act = trace[id].cause;
-    if (act && trace[id].kind == trace::Kind::Reply) {
-        act = trace[act].cause;
-    }
-    return act && !m_source.readsLines && trace[act].kind == trace::Kind::Act ? act : id;
 }
 
 void FaultConditions::begin(FaultCondition condition)
@@ -86,11 +31,6 @@ void FaultConditions::begin(FaultCondition condition)
     ++m_lasting[condition.fault];
     auto& list = m_all[{condition.kind, condition.node, condition.peer}];
     list.push_back(std::move(condition));
-}
-
-void FaultConditions::begin(ConditionKind kind, EventId id, NodeId node, NodeId peer)
-{
-    begin({kind, node, peer, faultOf(id), id, (*m_trace)[id].at});
 }
 
 void FaultConditions::end(Instant at, ConditionKind kind, NodeId node, NodeId peer)
@@ -109,237 +49,64 @@ void FaultConditions::end(Instant at, ConditionKind kind, NodeId node, NodeId pe
 
 void FaultConditions::observe(EventId id, const trace::Event& event)
 {
-    using trace::Kind;
     if (m_replacement && event.cause == std::exchange(m_replacement, {})) {
-        begin(ConditionKind::Rejoining, id, event.node);
+        begin({ConditionKind::Rejoining, event.node, {}, faultOf(id), id, event.at});
     }
-    switch (event.kind) {
-    case Kind::Act:
-        return observeAct(id, event);
-    case Kind::Crash:
-        return observeCrash(id, event);
-    case Kind::Restart:
-        end(event.at, ConditionKind::Paused, event.node);
-        return end(event.at, ConditionKind::Down, event.node);
-    case Kind::Pause:
-        return begin(ConditionKind::Paused, id, event.node);
-    case Kind::Resume:
-        return end(event.at, ConditionKind::Paused, event.node);
-    case Kind::Cut:
-    case Kind::Heal:
-        return observeCut(id, event);
-    case Kind::Link:
-        return observeLink(id, event);
-    case Kind::Rule:
-        return observeRule(id, event);
-    case Kind::Disk:
-        return observeDisk(id, event);
-    case Kind::Cpu:
-        return settingOf<faults::network::CpuCondition>(event) == faults::network::CpuCondition{}
-            ? end(event.at, ConditionKind::SlowCpu, event.node)
-            : begin(ConditionKind::SlowCpu, id, event.node);
-    case Kind::Clock:
-        return observeClock(id, event);
-    case Kind::Reply:
-        return observeReply(id, event);
-    case Kind::Note:
-        if (find(ConditionKind::Rejoining, event.node) != nullptr && trace::isCaughtUp(event)) {
-            end(event.at, ConditionKind::Rejoining, event.node);
+    for (const auto& change : m_faults.observe(id, event)) {
+        if (change.isActive()) {
+            begin(change);
+        } else {
+            end(change.to, change.kind, change.node, change.peer);
         }
-        if (!m_source.seesStart && trace::isRemoval(m_trace->about(), event)) {
-            for (const auto& each : activeConditions()) {
-                if (each.kind != ConditionKind::Rule
-                    && (each.node == event.node || each.peer == event.node)) {
-                    end(event.at, each.kind, each.node, each.peer);
-                }
-            }
-        }
-        return m_source.seesStart ? void() : observeSymptom(id, event);
-    default:
-        return;
+    }
+    if (event.kind == trace::Kind::Act) {
+        observeAct(id, event);
+    } else if (event.kind == trace::Kind::Note) {
+        observeNote(event);
+    } else if (event.kind == trace::Kind::Crash) {
+        end(event.at, ConditionKind::Silent, event.node);
     }
 }
 
-/// Acts that leave no event of their own.
+/// Begins the conditions that follow a momentary fault.
 void FaultConditions::observeAct(EventId id, const trace::Event& event)
 {
-    const auto act = faults::actions::actOf(m_trace->about(), event);
-    if (act.verb == faults::actions::Verb::Close) {
-        const auto node = act.nodes.empty() ? NodeId{} : act.nodes.front();
-        begin(ConditionKind::Closed, id, node);
+    const auto* fault = m_faults.find(id);
+    const auto verb = fault != nullptr ? verbOf(fault->act) : faults::actions::Verb::Other;
+    if (verb == faults::actions::Verb::Close) {
+        const auto nodes = faults::actions::actOf(m_trace->about(), event).nodes;
+        const auto node = nodes.empty() ? NodeId{} : nodes.front();
+        // The connections of a killed process close as a part of its crash.
+        const auto* down = find(ConditionKind::Down, node);
+        const bool isKilled = down != nullptr && down->from == event.at
+            && (*m_trace)[down->event].cause == down->fault;
+        begin({ConditionKind::Closed, node, {}, isKilled ? down->fault : id, id, event.at});
         end(event.at + faults::network::Network::reconnectDelay, ConditionKind::Closed, node);
-    } else if (act.verb == faults::actions::Verb::ReplaceDisk && m_source.seesCauses) {
+    } else if (verb == faults::actions::Verb::ReplaceDisk && m_faults.source().seesCauses) {
         // A line can name its node by a query. The next event is always that node's.
         m_replacement = id;
     }
 }
 
-void FaultConditions::observeCrash(EventId id, const trace::Event& event)
+void FaultConditions::observeNote(const trace::Event& event)
 {
-    for (const auto kind :
-         {ConditionKind::Paused, ConditionKind::Silent, ConditionKind::ProtocolDefined}) {
-        end(event.at, kind, event.node);
+    if (find(ConditionKind::Rejoining, event.node) != nullptr && trace::isCaughtUp(event)) {
+        end(event.at, ConditionKind::Rejoining, event.node);
     }
-    const auto* full = event.detail == static_cast<int>(trace::CrashReason::DiskFull)
-        ? find(ConditionKind::BadDisk, event.node)
-        : nullptr;
-    begin({ConditionKind::Down,
-           event.node,
-           {},
-           full != nullptr ? full->fault : faultOf(id),
-           id,
-           event.at});
-}
-
-void FaultConditions::observeCut(EventId id, const trace::Event& event)
-{
-    for (const auto& [from, to] : directionsOf(event)) {
-        if (event.kind == trace::Kind::Heal) {
-            end(event.at, ConditionKind::Cut, from, to);
-        } else if (find(ConditionKind::Cut, from, to) == nullptr) {
-            begin(ConditionKind::Cut, id, from, to);
-        }
+    if (!m_faults.source().seesStart && trace::isRemoval(m_trace->about(), event)) {
+        end(event.at, ConditionKind::Silent, event.node);
+        end(event.at, ConditionKind::Rejoining, event.node);
     }
 }
 
-bool FaultConditions::restoresLinks(const trace::Event& event) const
+Instant FaultConditions::endOf(EventId fault) const
 {
-    const auto model = linkModelOf(event);
-    return model
-        && model
-        == (event.node && m_network ? m_network
-                                    : faults::actions::initialLinkModel(m_trace->about().scenario));
-}
-
-/// The event has all settings of the link. Only the act says which of them it has changed.
-void FaultConditions::observeLink(EventId id, const trace::Event& event)
-{
-    const auto act = faults::actions::actOf(m_trace->about(), (*m_trace)[faultOf(id)]);
-    const auto links = directionsOf(event);
-    const bool resets = act.verb == faults::actions::Verb::ResetLink
-        || act.verb == faults::actions::Verb::ResetNetwork
-        || act.verb == faults::actions::Verb::Heal;
-    if (!event.node) {
-        m_network = linkModelOf(event);
+    const auto* listed = m_faults.find(fault);
+    auto end = listed != nullptr && listed->repair ? listed->to : std::nullopt;
+    if (const auto found = m_ends.find(fault); found != m_ends.end()) {
+        end = std::max(end.value_or(found->second), found->second);
     }
-    if (resets || restoresLinks(event)) {
-        for (const auto& each : activeConditions()) {
-            if (each.kind >= ConditionKind::LossyLink && each.kind <= ConditionKind::AlteredLink
-                && ((resets && !event.node)
-                    || std::ranges::count(links, std::pair(each.node, each.peer)) > 0)) {
-                end(event.at, each.kind, each.node, each.peer);
-            }
-        }
-        return;
-    }
-    const auto& set = act.link;
-    for (const auto& [from, to] : links) {
-        const auto isSame = [&, link = std::pair(from, to)](ConditionKind kind) {
-            const auto* known = find(kind, link.first, link.second);
-            return known != nullptr && !set.empty()
-                && faults::actions::actOf(m_trace->about(), (*m_trace)[known->fault]).link == set;
-        };
-        if (isSame(ConditionKind::LossyLink) || isSame(ConditionKind::SlowLink)) {
-            continue;
-        }
-        if (set.loss == 0.0) {
-            end(event.at, ConditionKind::LossyLink, from, to);
-        } else if (set.loss || set.empty()) {
-            begin(ConditionKind::LossyLink, id, from, to);
-        }
-        if (set.latency || set.bandwidth || set.reorder || set.reorderBy || set.empty()) {
-            begin(ConditionKind::SlowLink, id, from, to);
-        }
-        if (set.duplicate) {
-            begin(ConditionKind::AlteredLink, id, from, to);
-        }
-    }
-}
-
-void FaultConditions::observeRule(EventId id, const trace::Event& event)
-{
-    const auto rule = settingOf<faults::network::Rule>(event);
-    if (rule && event.detail != 0) {
-        begin(ConditionKind::Rule, id, NodeId(static_cast<std::uint32_t>(m_rules.size())));
-        m_rules.push_back(*rule);
-        return;
-    }
-    for (const auto& [kind, place, none] : m_present) {
-        if (kind == ConditionKind::Rule && m_rules[place.value] == rule) {
-            return end(event.at, ConditionKind::Rule, place);
-        }
-    }
-}
-
-void FaultConditions::observeDisk(EventId id, const trace::Event& event)
-{
-    end(event.at, ConditionKind::SlowDisk, event.node);
-    end(event.at, ConditionKind::BadDisk, event.node);
-    const auto disk = settingOf<faults::network::DiskCondition>(event);
-    if (disk && disk->kind != faults::network::DiskKind::Healthy) {
-        begin(disk->kind == faults::network::DiskKind::Slow ? ConditionKind::SlowDisk
-                                                            : ConditionKind::BadDisk,
-              id, event.node);
-    }
-}
-
-void FaultConditions::observeClock(EventId id, const trace::Event& event)
-{
-    end(event.at, ConditionKind::Clock, event.node);
-    const auto clock = settingOf<faults::network::ClockCondition>(event);
-    if (clock && *clock != faults::network::ClockCondition{}) {
-        begin({ConditionKind::Clock,
-               event.node,
-               {},
-               faultOf(id),
-               id,
-               event.at,
-               Instant::max(),
-               *clock});
-    }
-}
-
-void FaultConditions::observeReply(EventId id, const trace::Event& event)
-{
-    for (const auto& reply : m_replies) {
-        if (!event.payload || event.payload->name() != reply.type) {
-            continue;
-        }
-        const auto value = event.payload->describe();
-        if (trace::CardEvaluator(m_trace->about(), &value, event.peer).holds(reply.condition)) {
-            return reply.isFault ? begin(ConditionKind::ProtocolDefined, id, event.peer)
-                                 : end(event.at, ConditionKind::ProtocolDefined, event.peer);
-        }
-    }
-}
-
-/// A lost connection is a cut, unless an operator has made one there.
-void FaultConditions::observeSymptom(EventId id, const trace::Event& event)
-{
-    const auto note = trace::symptomNoteOf(m_trace->about(), event);
-    if (!note) {
-        return;
-    }
-    const auto& symptom = note->symptom;
-    const auto known = std::ranges::find_if(
-        m_symptoms, [&](const auto& each) { return each.second.isSame(symptom); });
-    const auto from = trace::memberNamed(m_trace->about(), symptom.node);
-    const auto to = trace::memberNamed(m_trace->about(), symptom.peer);
-    const auto* cut = find(ConditionKind::Cut, from, to);
-    const bool lasts = note->status == trace::SymptomNote::Status::Active;
-    if (known != m_symptoms.end() && lasts) {
-        known->second = symptom;
-    } else if (known != m_symptoms.end()) {
-        if (cut != nullptr && cut->event == known->first) {
-            end(event.at, ConditionKind::Cut, from, to);
-        }
-        m_symptoms.erase(known);
-    } else if (lasts && m_symptoms.size() < 2 * trace::maxSymptoms) {
-        m_symptoms.emplace(id, symptom);
-        if (symptom.name == trace::disconnectedSymptom && from && to && cut == nullptr) {
-            begin(ConditionKind::Cut, id, from, to);
-        }
-    }
+    return isActive(fault) ? Instant::max() : end.value_or(Instant::max());
 }
 
 std::vector<FaultCondition> FaultConditions::activeConditions() const
@@ -383,8 +150,9 @@ const FaultCondition* FaultConditions::ruleFor(
     const trace::Event& send,
     const std::function<bool(const faults::network::Rule&, const FaultCondition&)>& takes) const
 {
-    for (auto i = m_rules.size() - std::min(m_rules.size(), maxRules); i < m_rules.size(); ++i) {
-        const auto& rule = m_rules[i];
+    const auto rules = m_faults.rules();
+    for (auto i = rules.size() - std::min(rules.size(), maxRules); i < rules.size(); ++i) {
+        const auto& rule = rules[i];
         if (rule.from.value_or(send.node) != send.node || rule.to.value_or(send.peer) != send.peer
             || (!rule.message.empty() && (!send.payload || send.payload->name() != rule.message))) {
             continue;

@@ -3,6 +3,7 @@
 #include "engine/faults/actions/fault.h"
 
 #include <map>
+#include <memory>
 #include <span>
 #include <vector>
 
@@ -40,6 +41,17 @@ private:
     std::vector<faults::actions::Fault> m_faults;
     std::map<EventId, Index> m_byAct;
     std::multimap<EventId, Index> m_byRepair;
+};
+
+/// A list, with the prefixes of the trace for which it is valid.
+struct FaultSnapshot
+{
+    std::shared_ptr<const FaultList> list{};
+    std::size_t revision = 0; ///< the number of events in the prefix that have changed a fault
+    /// The prefix ends in (after, until]. Time matters because a fault stops counting as a
+    /// repetition once it has lasted longer than its predecessors.
+    Instant after = Instant::min();
+    Instant until = Instant::max();
 };
 
 } // namespace lightcone::analysis::requests

@@ -63,6 +63,13 @@ const Request* RequestAnalysis::observe(EventId id, const trace::Event& event)
     return request;
 }
 
+std::shared_ptr<const FaultList> RequestAnalysis::faultList() const
+{
+    FaultSnapshot snapshot;
+    m_conditions.recorder().update(snapshot, size());
+    return snapshot.list;
+}
+
 void RequestAnalysis::handleBegin(const Request& request)
 {
     m_stale.begin(request);

@@ -52,6 +52,8 @@ public:
     [[nodiscard]] const RequestTracker& requests() const { return m_requests; }
     [[nodiscard]] const FaultConditions& conditions() const { return m_conditions; }
     [[nodiscard]] FaultConditions& conditions() { return m_conditions; }
+    /// Returns the same faults as a RequestModel at size().
+    [[nodiscard]] std::shared_ptr<const FaultList> faultList() const;
     [[nodiscard]] const DisruptionLog& disruptions() const { return m_disruptions; }
     [[nodiscard]] std::uint64_t staleReads() const { return m_staleCount; }
 

@@ -1,5 +1,6 @@
 #include "engine/analysis/requests/request_model.h"
 
+#include "engine/analysis/requests/fault_recorder.h"
 #include "engine/analysis/requests/requests.h"
 #include "engine/analysis/requests/stale_reads.h"
 
@@ -60,6 +61,7 @@ struct RequestModel::SharedState
         } else if (event.kind == trace::Kind::Act) {
             acts.append({faults::actions::actOf(trace.about(), event), id});
         }
+        recorder.observe(id, event);
         if (!firstGap) {
             coverage.observe(id, event);
             firstGap = coverage.isCompleteSince(id) ? EventId{} : id;
@@ -69,6 +71,7 @@ struct RequestModel::SharedState
     std::mutex mutex;
     const trace::Trace& trace;
     RequestTracker requests;
+    FaultRecorder recorder{trace};
     trace::StepCoverage coverage{trace.about()};
     EventId firstGap{};
     AppendOnlyList<ParsedAct> acts;
@@ -111,6 +114,13 @@ const faults::actions::StoredAct& RequestModel::actAt(EventId id) const
     const auto all = acts();
     const auto found = std::ranges::lower_bound(all, id, {}, &ParsedAct::event);
     return found != all.end() && found->event == id ? *found : none;
+}
+
+std::shared_ptr<const FaultList> RequestModel::faults() const
+{
+    const std::lock_guard lock(m_shared->mutex);
+    m_shared->recorder.update(m_faults, m_size);
+    return m_faults.list;
 }
 
 std::span<const EventId> RequestModel::begunSince(Instant since) const

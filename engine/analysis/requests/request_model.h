@@ -50,7 +50,7 @@ public:
     [[nodiscard]] const faults::actions::StoredAct& actAt(EventId) const;
 
     /// Returns the faults as they are known at size(). The list is immutable, so it can be kept and
-    /// passed to other threads.
+    /// passed to other threads. The pointer stays the same until a fault changes.
     [[nodiscard]] std::shared_ptr<const FaultList> faults() const;
 
     [[nodiscard]] std::span<const EventId> begunSince(Instant) const;
@@ -94,6 +94,7 @@ private:
     Prefix<EventId> m_submitted;
     Prefix<EventId> m_begun;
     Prefix<EndedRequest> m_ended;
+    mutable FaultSnapshot m_faults;
 };
 
 } // namespace lightcone::analysis::requests

@@ -1,11 +1,13 @@
 #include "engine/explain/episodes/composition.h"
 
 #include "engine/explain/episodes/card_episode_tracker.h"
+#include "engine/explain/episodes/degradations.h"
 #include "engine/explain/episodes/symptoms.h"
 #include "engine/faults/actions/stored_act.h"
 
 #include <algorithm>
 #include <charconv>
+#include <set>
 
 namespace lightcone::explain::episodes {
 namespace {
@@ -248,11 +250,14 @@ private:
             const auto isSame = [&](const Episode& other) {
                 return isRepeatOf(other, each) && other.from == each.from
                     && (other.values == each.values
-                        || !each.is(EpisodeType::Restart, EpisodeType::Resume));
+                        || (!each.is(EpisodeType::Restart, EpisodeType::Resume)
+                            && each.verb != faults::actions::Verb::End
+                            && other.verb != faults::actions::Verb::End));
             };
+            const auto* degradation = findDegradation(each.type);
             const bool mayFold = each.kind == EpisodeKind::Recovery
-                ? !each.is(EpisodeType::Heal, EpisodeType::Link, EpisodeType::Clock,
-                           EpisodeType::Disk, EpisodeType::Cpu, EpisodeType::Condition)
+                ? !each.is(EpisodeType::Heal, EpisodeType::Link, EpisodeType::Condition)
+                    && (degradation == nullptr || !degradation->isOfNode)
                 : each.type == EpisodeType::Link && !result.empty()
                     && (result.back().count > 1
                         || (i + 1 < m_changes.size() && isSame(m_changes[i + 1])));
@@ -421,8 +426,35 @@ private:
 
 } // namespace
 
-void completeFindings(std::vector<Episode>& findings, const trace::Trace& trace)
+void joinKilledProcesses(std::vector<Episode>& findings,
+                         const analysis::requests::RequestAnalysis& facts)
 {
+    if (std::ranges::count(findings, EpisodeType::Close, &Episode::type) == 0) {
+        return;
+    }
+    const auto list = facts.faultList();
+    std::set<EventId> joined;
+    for (auto& each : findings) {
+        const auto* crash = each.is(EpisodeType::Crash) ? list->findOccurrence(each.act) : nullptr;
+        for (const auto act : crash != nullptr ? crash->joinedActs : std::vector<EventId>()) {
+            if (faults::actions::actOf(facts.trace().about(), facts.trace()[act]).verb
+                == faults::actions::Verb::Close) {
+                analysis::requests::addFaults(each.parts, {act});
+                each.isKilled = true;
+                joined.insert(act);
+            }
+        }
+    }
+    std::erase_if(findings, [&](const Episode& each) {
+        return each.is(EpisodeType::Close) && joined.contains(each.act);
+    });
+}
+
+void completeFindings(std::vector<Episode>& findings,
+                      const analysis::requests::RequestAnalysis& facts)
+{
+    const auto& trace = facts.trace();
+    joinKilledProcesses(findings, facts);
     explainLosses(findings, trace);
     addRequests(findings, trace);
     std::ranges::stable_sort(findings, isEarlier);

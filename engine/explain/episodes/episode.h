@@ -217,6 +217,7 @@ struct Episode
     /// some of the campaigns ended earlier.
     bool isAggregate = false;
     bool isFullyHealed = false; ///< true if no link remains cut after this heal
+    bool isKilled = false; ///< true for a crash that also closed the node's connections
     bool isWon = false; ///< true if the first leader was elected
     /// True if the cluster status shows the episode's title while it is open.
     bool isCondition = false;

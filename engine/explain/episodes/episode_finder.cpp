@@ -98,7 +98,7 @@ public:
             explainByLateFaults(findings, now);
         }
         auto stuck = stuckEpisodesIn(findings, m_trace->about());
-        completeFindings(findings, *m_trace);
+        completeFindings(findings, m_analysis);
         forAll(findings, [this, grain = grain()](Episode& each) {
             nameActor(each);
             each.timeResolution = each.logged && each.count == 1 ? each.timeResolution : grain;
@@ -140,6 +140,7 @@ public:
         }
         auto findings = m_findings.all();
         m_faults.appendOpenEpisodes(now, findings);
+        joinKilledProcesses(findings, m_analysis);
         auto reported = buildExplanation(m_analysis, m_service, *request, findings, now);
         for (auto& [id, fault] : reported.faults) {
             nameActor(fault);

@@ -1,13 +1,14 @@
 #include "engine/explain/episodes/faults.h"
 
 #include "engine/faults/actions/stored_act.h"
-#include "engine/render/drawing/sentence.h"
+#include "engine/faults/actions/verbs.h"
 #include "engine/trace/card_evaluator.h"
 #include "engine/trace/coverage.h"
 #include "engine/trace/duration_text.h"
 #include "engine/trace/event_text.h"
 #include "engine/trace/logged.h"
 #include "engine/trace/measured.h"
+#include "engine/trace/node_conditions.h"
 #include "engine/trace/silence.h"
 
 #include <algorithm>
@@ -38,15 +39,26 @@ std::vector<std::pair<std::string, std::string>> valuesOfRule(const trace::Event
     return values;
 }
 
-} // namespace
-
 bool isDegradingFault(const Episode& episode)
 {
     return episode.kind == EpisodeKind::Fault
-        && episode.is(EpisodeType::Link, EpisodeType::Network, EpisodeType::Rule,
-                      EpisodeType::Clock, EpisodeType::Disk, EpisodeType::Cpu,
-                      EpisodeType::Labelled);
+        && (findDegradation(episode.type) != nullptr || episode.is(EpisodeType::Labelled));
 }
+
+/// Returns the type of the recovery from a fault of this verb.
+EpisodeType recoveryTypeOf(faults::actions::Verb fault)
+{
+    for (const auto& each : degradations()) {
+        if (each.verb == fault) {
+            return each.type;
+        }
+    }
+    return fault == faults::actions::Verb::Crash ? EpisodeType::Restart
+        : fault == faults::actions::Verb::Pause  ? EpisodeType::Resume
+                                                 : EpisodeType::Heal;
+}
+
+} // namespace
 
 FaultTracker::FaultTracker(ClusterTracker& cluster, analysis::requests::FaultConditions& conditions,
                            EpisodeCollector& findings, std::function<void(const Episode&)> changed)
@@ -60,6 +72,10 @@ FaultTracker::FaultTracker(ClusterTracker& cluster, analysis::requests::FaultCon
 void FaultTracker::handleEvent(EventId id, const trace::Event& event)
 {
     using trace::Kind;
+    if (const auto act = std::exchange(m_previousAct, {}); act && event.cause != act) {
+        m_conditions->completeTargets(id, event);
+        handleCutWithoutEffect(act);
+    }
     if (!m_cluster->capabilities().seesStart && trace::isRemoval(m_cluster->about(), event)) {
         return handleRemoval(id, event);
     }
@@ -88,13 +104,6 @@ void FaultTracker::handleEvent(EventId id, const trace::Event& event)
     case Kind::Heal:
         handleCut(id, event);
         break;
-    case Kind::Rule:
-    case Kind::Link:
-    case Kind::Clock:
-    case Kind::Disk:
-    case Kind::Cpu:
-        handleConditionChange(id, event);
-        break;
     case Kind::Drop:
     case Kind::Note:
         if (m_current && m_current->type == EpisodeType::Close && event.at == m_current->from) {
@@ -105,8 +114,17 @@ void FaultTracker::handleEvent(EventId id, const trace::Event& event)
             finishCurrentEpisode();
         }
         break;
-    default:
+    case Kind::Send:
+    case Kind::Deliver:
+    case Kind::Timer:
         if (m_current) {
+            finishCurrentEpisode();
+        }
+        break;
+    default:
+        if (const auto* degradation = findDegradation(event)) {
+            handleDegradation(*degradation, id, event);
+        } else if (m_current) {
             finishCurrentEpisode();
         }
     }
@@ -127,17 +145,19 @@ void FaultTracker::handleAct(EventId id, const trace::Event& event)
     }
     using faults::actions::Verb;
     const auto act = faults::actions::actOf(m_cluster->about(), event);
-    const bool isOfMessage = act.verb == Verb::DropMessage || act.verb == Verb::DelayMessage
-        || act.verb == Verb::DuplicateMessage;
-    if (!isOfMessage && act.verb != Verb::ReplaceDisk && act.verb != Verb::RestoreDisk
-        && act.verb != Verb::Close) {
+    m_previousAct = id;
+    if (act.verb == Verb::End) {
+        return handleEnd(id, event);
+    }
+    if (roleOf(act.verb) != faults::actions::VerbRole::MomentaryFault) {
         return;
     }
     finishCurrentEpisode();
     m_current = episodeAt(EpisodeKind::Fault,
-                          isOfMessage                   ? EpisodeType::Message
+                          act.verb == Verb::ReplaceDisk || act.verb == Verb::RestoreDisk
+                              ? EpisodeType::DiskReplaced
                               : act.verb == Verb::Close ? EpisodeType::Close
-                                                        : EpisodeType::DiskReplaced,
+                                                        : EpisodeType::Message,
                           id, event.at, event.at);
     m_current->act = id;
     m_current->verb = act.verb;
@@ -146,12 +166,41 @@ void FaultTracker::handleAct(EventId id, const trace::Event& event)
     }
 }
 
+/// The end of one of several overlapping faults is a recovery, whatever its events restore.
+void FaultTracker::handleEnd(EventId id, const trace::Event& event)
+{
+    const auto fault =
+        faultOf(std::get<faults::actions::EndFault>(faults::actions::parseActEvent(event).value()));
+    currentEpisode(EpisodeKind::Recovery, recoveryTypeOf(verbOf(fault)), id, event).values = {
+        {"fault", toText(fault)}};
+}
+
+/// A cut of links that were all cut before leaves no event, but can outlast the earlier faults.
+void FaultTracker::handleCutWithoutEffect(EventId act)
+{
+    const auto& recorder = m_conditions->recorder();
+    const auto* fault = recorder.findActive(act);
+    if (fault == nullptr) {
+        return;
+    }
+    const auto links = recorder.targets().linksCutBy(fault->act);
+    const auto at = fault->from;
+    for (const auto& [from, to] : links) {
+        const bool both = links.contains({to, from});
+        const auto direction = both ? trace::Direction::Both : trace::Direction::OneWay;
+        if (!both || from < to) {
+            handleCut(act,
+                      {act, at, from, to, trace::Kind::Cut, static_cast<std::uint8_t>(direction)});
+        }
+    }
+}
+
 Episode& FaultTracker::currentEpisode(EpisodeKind kind, EpisodeType type, EventId id,
                                       const trace::Event& event)
 {
     const auto& trace = m_cluster->trace();
     const auto fault = m_conditions->faultOf(id);
-    const auto act = fault != id ? fault : EventId{};
+    const auto act = trace[fault].kind == trace::Kind::Act ? fault : EventId{};
     const bool continues = m_current && m_current->act == act
         && (act
             || (m_current->type == type && m_current->from == event.at
@@ -280,26 +329,12 @@ void FaultTracker::handleCut(EventId id, const trace::Event& event)
     }
 }
 
-void FaultTracker::handleConditionChange(EventId id, const trace::Event& event)
+void FaultTracker::handleDegradation(const Degradation& degradation, EventId id,
+                                     const trace::Event& event)
 {
     const auto& trace = m_cluster->trace();
-    const auto act = faults::actions::actOf(trace.about(), trace[m_conditions->faultOf(id)]);
-    auto text = render::conditionText(event);
-    auto type = EpisodeType::Rule;
-    bool repairs = event.detail == 0;
-    if (event.kind == trace::Kind::Link) {
-        type = event.node ? EpisodeType::Link : EpisodeType::Network;
-        repairs = act.verb == faults::actions::Verb::ResetLink
-            || act.verb == faults::actions::Verb::ResetNetwork
-            || act.verb == faults::actions::Verb::Heal || m_conditions->restoresLinks(event);
-        text = act.settings.empty() ? text : act.settings;
-    } else if (event.kind != trace::Kind::Rule) {
-        type = event.kind == trace::Kind::Clock ? EpisodeType::Clock
-            : event.kind == trace::Kind::Cpu    ? EpisodeType::Cpu
-                                                : EpisodeType::Disk;
-        repairs = render::restoresCondition(event);
-        text = event.kind == trace::Kind::Clock && !act.settings.empty() ? act.settings : text;
-    }
+    const auto type = degradation.type;
+    const bool repairs = m_conditions->recorder().isRepair(id);
     auto& episode =
         currentEpisode(repairs ? EpisodeKind::Recovery : EpisodeKind::Fault, type, id, event);
     if (episode.type != type) {
@@ -308,7 +343,16 @@ void FaultTracker::handleConditionChange(EventId id, const trace::Event& event)
     ++episode.amount;
     addNode(episode.nodes, event.node);
     addNode(episode.nodes, event.peer);
-    episode.text = std::move(text);
+    if (type == EpisodeType::Link && episode.amount > 1 && episode.act) {
+        episode.nodes = {event.node}; // the act changes all links of this node
+    }
+    if (episode.verb == faults::actions::Verb::End) {
+        return;
+    }
+    const auto settings = degradation.quotesLine
+        ? faults::actions::actOf(trace.about(), trace[m_conditions->faultOf(id)]).settings
+        : std::string();
+    episode.text = settings.empty() ? trace::conditionText(event) : settings;
     if (event.kind == trace::Kind::Rule) {
         episode.values = valuesOfRule(event, m_cluster->about());
     } else if (type == EpisodeType::Disk && event.payload) {
@@ -476,9 +520,7 @@ bool FaultTracker::isStillActive(const Episode& fault) const
 {
     // The crash at a full disk counts as part of the disk's fault, but each is mended by itself.
     if (fault.is(EpisodeType::DiskFull, EpisodeType::Disk)) {
-        return std::ranges::count(m_conditions->activeConditions(), fault.event,
-                                  &analysis::requests::FaultCondition::event)
-            > 0;
+        return m_conditions->recorder().isInEffect(fault.event);
     }
     return std::ranges::any_of(fault.parts, [&](EventId id) { return m_conditions->isActive(id); });
 }
@@ -516,8 +558,7 @@ void FaultTracker::finishCurrentEpisode()
     closeRepairedFaults(episode);
     m_cluster->updateUnavailability(episode.from);
     const bool repairsNothing = episode.kind == EpisodeKind::Recovery && episode.faults.empty()
-        && episode.is(EpisodeType::Link, EpisodeType::Network, EpisodeType::Clock,
-                      EpisodeType::Disk, EpisodeType::Cpu);
+        && findDegradation(episode.type) != nullptr && !episode.is(EpisodeType::Rule);
     if (repairsNothing) {
         return;
     }

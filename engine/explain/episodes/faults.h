@@ -1,15 +1,12 @@
 #pragma once
 
 #include "engine/explain/episodes/cluster_tracker.h"
+#include "engine/explain/episodes/degradations.h"
 #include "engine/explain/episodes/episode_collector.h"
 
 #include <functional>
 
 namespace lightcone::explain::episodes {
-
-/// Returns true for a fault that degrades the cluster for as long as it lasts, and is repaired
-/// individually.
-bool isDegradingFault(const Episode&);
 
 /// Turns the events of each act into one fault or recovery episode. The tracker sees each event
 /// before the request analysis does, and adds silent members to the analysis' fault conditions.
@@ -35,11 +32,13 @@ public:
 private:
     [[nodiscard]] bool joinsCuts(const trace::Event&) const;
     void handleAct(EventId, const trace::Event&);
+    void handleEnd(EventId, const trace::Event&);
+    void handleCutWithoutEffect(EventId act);
     void handleStopping(const trace::Event&);
     void handleLifecycleEvent(EventId, const trace::Event&);
     void handleRemoval(EventId, const trace::Event&);
     void handleCut(EventId, const trace::Event&);
-    void handleConditionChange(EventId, const trace::Event&);
+    void handleDegradation(const Degradation&, EventId, const trace::Event&);
     void handleContactChange(EventId, const trace::Event&);
     void reportSilentNodes(EventId, const trace::Event&);
     void handleAddress(EventId, const trace::Event&);
@@ -59,6 +58,7 @@ private:
     EpisodeCollector* m_findings;
     std::function<void(const Episode&)> m_changed;
     std::optional<Episode> m_current; ///< the episode that may still receive more events
+    EventId m_previousAct{}; ///< set if the previous event was an Act
     std::vector<Episode> m_open;
     /// What a watch cannot see, by address or member name.
     std::map<std::string, Episode> m_unobserved;

@@ -1,5 +1,6 @@
 #include "engine/explain/episodes/replicas.h"
 
+#include "engine/explain/episodes/degradations.h"
 #include "engine/explain/episodes/lost_writes.h"
 #include "engine/render/drawing/meaning.h"
 #include "engine/trace/silence.h"
@@ -142,10 +143,11 @@ std::optional<std::uint64_t> ReplicaTracker::entriesMissedBefore(const Episode& 
     if (boots || !m_cluster->find(node)->isUp()) {
         return boots && isNamed ? std::optional(maxPositionBefore(change.from)) : std::nullopt;
     }
+    const auto* degradation = findDegradation(type);
+    const bool isOfOneNode =
+        type == EpisodeType::Join || (degradation != nullptr && degradation->isOfNode);
     if (change.kind != EpisodeKind::Recovery || m_cluster->isCut(m_cluster->leader, node)
-        || ((type == EpisodeType::Disk || type == EpisodeType::Clock || type == EpisodeType::Cpu
-             || type == EpisodeType::Join)
-            && !isNamed)) {
+        || (isOfOneNode && !isNamed)) {
         return std::nullopt;
     }
     // A node that nothing kept from its leader is still a heartbeat behind.

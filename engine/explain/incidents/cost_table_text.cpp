@@ -1,5 +1,6 @@
 /// The words of a cost table.
 
+#include "engine/explain/episodes/degradations.h"
 #include "engine/explain/episodes/formatter/episode_formatter.h"
 #include "engine/explain/incidents/incident_text.h"
 #include "engine/explain/incidents/range_summary.h"
@@ -19,28 +20,19 @@ const char* patternOfSuspect(const IncidentEvent& line)
     if (line.kind == IncidentEvent::Kind::LoadRise) {
         return "the load increase";
     }
+    if (const auto* degradation = episodes::findDegradation(fault.type)) {
+        return degradation->name;
+    }
     switch (fault.type) {
     case EpisodeType::Crash:
     case EpisodeType::Stop:
-        return "the crash of {node}";
+        return fault.isKilled ? "the killed process of {node}" : "the crash of {node}";
     case EpisodeType::Pause:
         return "the pause of {node}";
     case EpisodeType::Partition:
         return fault.groups.size() == 2 ? "the isolation of {node}" : "the partition";
     case EpisodeType::Cut:
         return "the cut link";
-    case EpisodeType::Link:
-        return "the link change";
-    case EpisodeType::Network:
-        return "the network change";
-    case EpisodeType::Rule:
-        return "the message rule";
-    case EpisodeType::Clock:
-        return "the clock skew of {node}";
-    case EpisodeType::Cpu:
-        return "the slow CPU of {node}";
-    case EpisodeType::Disk:
-        return "the disk fault of {node}";
     case EpisodeType::DiskReplaced:
         return fault.verb == faults::actions::Verb::RestoreDisk ? "the disk restore"
                                                                 : "the disk replacement";
@@ -60,8 +52,11 @@ std::vector<std::string> namesOfSuspects(const Incident& incident, const trace::
     std::vector<std::string> names;
     for (const auto& suspect : incident.suspects) {
         const auto& line = incident.lines[suspect.line];
-        names.push_back(EpisodeFormatter(line.episode, about, vocabulary)
-                            .formatPattern(patternOfSuspect(line)));
+        const EpisodeFormatter formatter(line.episode, about, vocabulary);
+        const auto name = formatter.formatPattern(patternOfSuspect(line));
+        names.push_back(line.occurrences > 1 ? formatter.formatPattern("{what} and its repetitions",
+                                                                       {{"what", name}})
+                                             : name);
     }
     const episodes::Episode none;
     for (const bool byTime : {true, false}) {
@@ -172,8 +167,8 @@ CostTableText textOf(const Incident& incident, const CostTable& table, const tra
                                        : omitted.size() == 2 ? "without both"
                                                              : "without any of them",
                                    {{"what", omitted.empty() ? "" : names[omitted.front()]}});
-        if (omitted.size() == 1 && incident.suspects[omitted.front()].acts.size() == 1) {
-            row.act = incident.suspects[omitted.front()].acts.front();
+        if (omitted.size() == 1) {
+            row.act = incident.suspects[omitted.front()].fault;
         }
         for (const auto column : columns) {
             row.cells.push_back(

@@ -26,6 +26,10 @@ struct IncidentEvent
     episodes::Episode episode{}; ///< for a load change, only `act` and `text` (the rate) are set
     bool hasRepeats = false;
     std::uint64_t keys = 0; ///< for a fault: the number of keys that its node has served
+    /// For the first line of a repeated fault: how often the fault occurs, and its period.
+    std::size_t occurrences = 1;
+    Duration period{};
+    bool isRepetition = false; ///< true for the later occurrences of a fault, and their recoveries
     friend bool operator==(const IncidentEvent&, const IncidentEvent&) = default;
 };
 
@@ -33,7 +37,10 @@ struct IncidentEvent
 struct SuspectedFault
 {
     std::size_t line = 0; ///< an index into Incident::lines
-    std::vector<EventId> acts{}; ///< never empty
+    /// The acts that begin the fault and its repetitions, never empty. A rerun also skips the
+    /// repairs, which then no longer apply.
+    std::vector<EventId> acts{};
+    EventId fault{}; ///< the id of the fault or load; unset if the line joins several faults
     friend bool operator==(const SuspectedFault&, const SuspectedFault&) = default;
 };
 

@@ -2,10 +2,13 @@
 
 #include "engine/explain/episodes/card_episode_tracker.h"
 #include "engine/faults/actions/stored_act.h"
+#include "engine/faults/actions/verbs.h"
 #include "engine/scenario/parser/workload.h"
 
 #include <algorithm>
 #include <limits>
+#include <map>
+#include <set>
 
 namespace lightcone::explain::incidents {
 
@@ -66,28 +69,69 @@ std::optional<IncidentEvent> lineOf(const Episode& finding, const trace::RunInfo
                          finding.count > 1};
 }
 
-/// The clock stays off by what it has gained, but that is the doing of the drift before.
-bool onlyEndsDrift(const trace::Event& event)
+/// Returns true if the event belongs to an occurrence of a fault other than the first.
+bool isOfRepetition(EventId id, const analysis::requests::FaultList& list)
 {
-    const auto act = faults::actions::parseActEvent(event);
-    const auto* clock = act ? std::get_if<faults::actions::SetClock>(&*act) : nullptr;
-    return clock != nullptr && !clock->skew && clock->drift == 1.0;
+    const auto* fault = list.find(id);
+    return fault != nullptr && list.findOccurrence(id) != &fault->first();
 }
 
-void addSuspects(Incident& incident, const trace::Trace& trace)
+void markRepetitions(std::vector<IncidentEvent>& lines, const analysis::requests::FaultList& list)
 {
+    const auto repeats = [&list](EventId id) { return isOfRepetition(id, list); };
+    for (auto& line : lines) {
+        const auto& episode = line.episode;
+        if (line.kind != IncidentEvent::Kind::Change) {
+            continue;
+        }
+        if (episode.kind == EpisodeKind::Recovery) {
+            line.isRepetition =
+                !episode.faults.empty() && std::ranges::all_of(episode.faults, repeats);
+            continue;
+        }
+        line.isRepetition = repeats(episode.follows ? episode.follows : episode.id());
+        if (const auto* fault = list.find(episode.id()); fault != nullptr && !line.isRepetition) {
+            line.occurrences = fault->occurrences.size();
+            line.period = fault->period;
+        }
+    }
+}
+
+/// All occurrences of a fault are one suspect.
+void addSuspects(Incident& incident, const trace::Trace& trace,
+                 const analysis::requests::FaultList& list)
+{
+    std::map<EventId, std::size_t> suspectsByFault;
+    const auto faultOfAct = [&list](EventId act) {
+        const auto* fault = list.find(act);
+        return fault != nullptr ? fault->id() : act;
+    };
     for (std::size_t i = 0; i < incident.lines.size(); ++i) {
-        const auto& [kind, at, event, episode, hasRepeats, keys] = incident.lines[i];
-        const bool isFault = kind == IncidentEvent::Kind::Change
-            && episode.kind == EpisodeKind::Fault && !episode.follows;
-        auto acts = isFault                         ? episode.parts
-            : kind == IncidentEvent::Kind::LoadRise ? std::vector{event}
-                                                    : std::vector<EventId>();
+        const auto& line = incident.lines[i];
+        const bool isFault = line.kind == IncidentEvent::Kind::Change
+            && line.episode.kind == EpisodeKind::Fault && !line.episode.follows;
+        auto acts = isFault                              ? line.episode.parts
+            : line.kind == IncidentEvent::Kind::LoadRise ? std::vector{line.event}
+                                                         : std::vector<EventId>();
+        // A repair can leave a condition, such as the skew after a drift, but is not its cause.
         std::erase_if(acts, [&](EventId id) {
-            return trace[id].kind != trace::Kind::Act || onlyEndsDrift(trace[id]);
+            return trace[id].kind != trace::Kind::Act
+                || (list.findOccurrence(id) == nullptr && !list.endedBy(id).empty())
+                || roleOf(faults::actions::actOf(trace.about(), trace[id]).verb)
+                == faults::actions::VerbRole::EndsFault;
         });
-        if (!acts.empty()) {
-            incident.suspects.push_back({i, std::move(acts)});
+        std::optional<std::size_t> added;
+        for (const auto act : acts) {
+            const auto fault = faultOfAct(act);
+            const auto [known, isNew] =
+                suspectsByFault.try_emplace(fault, added.value_or(incident.suspects.size()));
+            if (isNew && !added) {
+                added = incident.suspects.size();
+                incident.suspects.push_back({i, {}, fault});
+            } else if (isNew) {
+                incident.suspects[*added].fault = {};
+            }
+            incident.suspects[known->second].acts.push_back(act);
         }
     }
 }
@@ -193,7 +237,9 @@ void addEventsAndSuspects(Incident& incident, const analysis::requests::RequestA
     std::ranges::stable_sort(lines, {}, [](const IncidentEvent& line) {
         return std::tuple(line.kind == IncidentEvent::Kind::State, line.at, line.event);
     });
-    addSuspects(incident, facts.trace());
+    const auto list = facts.faultList();
+    markRepetitions(lines, *list);
+    addSuspects(incident, facts.trace(), *list);
 }
 
 } // namespace lightcone::explain::incidents

@@ -60,7 +60,8 @@ public:
             row.time = line.kind == IncidentEvent::Kind::State
                 ? ""
                 : episodes::instantText(line.at, m_about);
-            row.isFolded = ++counts.at(group) > (group == 0 ? shownChanges : shownReactions);
+            row.isFolded = line.isRepetition
+                || ++counts.at(group) > (group == 0 ? shownChanges : shownReactions);
         }
         const auto folded = std::ranges::count(text.lines, true, &IncidentText::Row::isFolded);
         text.more = folded > 0
@@ -241,6 +242,13 @@ private:
                 "{node} has responded for {number} of {all} keys.",
                 {{"number", render::withThousandsSeparators(line.keys)},
                  {"all", render::withThousandsSeparators(m_incident.keysRequested)}}));
+        }
+        if (line.occurrences > 1) {
+            row.text = formatPattern(
+                "{what} (first of {number}, one every {time})",
+                {{"what", row.text},
+                 {"number", render::withThousandsSeparators(line.occurrences)},
+                 {"time", episodes::durationText(line.period, m_about, m_vocabulary)}});
         }
         row.text = line.hasRepeats
             ? formatPattern("{what} (first of several)", {{"what", row.text}})

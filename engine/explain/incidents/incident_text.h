@@ -30,7 +30,7 @@ struct CostTableText
     {
         std::string label{}; ///< "without the crash of n3"
         std::vector<std::string> cells{};
-        EventId act{}; ///< set if the row omits only this act
+        EventId act{}; ///< set if the row omits only the fault or the load that this act begins
     };
     std::string conclusion{}; ///< the conclusion, or the reason why there are no rows
     std::vector<std::string> columns{};

@@ -96,10 +96,15 @@ std::vector<IncidentInterval> incidentIntervalsOf(const analysis::requests::Requ
                                                   const episodes::EpisodeLog& episodeLog)
 {
     std::vector<IncidentInterval> all;
+    const auto list = facts.faultList();
     for (const auto& each : episodeLog.findings) {
         if (each.kind == episodes::EpisodeKind::Fault && !each.is(EpisodeType::Earlier)
             && !each.logged) {
             all.push_back(intervalOfFault(each, facts.conditions(), episodeLog.now));
+            // A repeated fault is one incident, including the time between its occurrences.
+            if (const auto* fault = list->find(each.id())) {
+                all.back().to = std::max(all.back().to, fault->occurrences.back().from);
+            }
         } else if (each.is(EpisodeType::LostWrite)) {
             all.push_back(
                 {.from = each.from, .to = each.to, .event = each.event, .impactEnds = each.to});

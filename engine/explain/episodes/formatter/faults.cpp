@@ -1,5 +1,6 @@
 /// The words of faults and recoveries. Only the act of a person or a line is told with "You".
 
+#include "engine/explain/episodes/degradations.h"
 #include "engine/explain/episodes/episode_collector.h"
 #include "engine/explain/episodes/formatter/episode_formatter.h"
 #include "engine/faults/actions/verbs.h"
@@ -35,10 +36,8 @@ EpisodeText EpisodeFormatter::formatFault() const
                 describe::Tone::Bad};
     }
     auto description = is(EpisodeType::Partition) || is(EpisodeType::Cut) ? formatCut()
-        : m_episode.is(EpisodeType::Link, EpisodeType::Network, EpisodeType::Clock,
-                       EpisodeType::Disk, EpisodeType::Cpu, EpisodeType::Rule)
-        ? formatCondition()
-        : EpisodeText{lifecycleTitle()};
+        : findDegradation(m_episode.type) != nullptr                      ? formatCondition()
+                                                     : EpisodeText{lifecycleTitle()};
     if (!m_episode.text.empty() && m_episode.text != trace::silentNote
         && (is(EpisodeType::Silence) || is(EpisodeType::Crash) || is(EpisodeType::Pause))) {
         description.lines.push_back(
@@ -93,6 +92,7 @@ std::string EpisodeFormatter::lifecycleTitle() const
                                                    : "{node} are paused");
     }
     return formatPattern(m_episode.isOfNemesis       ? "The nemesis crashed {node}"
+                             : m_episode.isKilled    ? "{actor} killed the process of {node}"
                              : m_episode.act         ? "{actor} crashed {node}"
                              : is(EpisodeType::Stop) ? "{node} stopped"
                                                      : "{node} went down");
@@ -166,9 +166,6 @@ EpisodeText EpisodeFormatter::formatCondition() const
         }
         return episodeText;
     }
-    if (is(EpisodeType::Cpu)) {
-        return {formatPattern("{actor} slowed the CPU of {node}: {text}", settings)};
-    }
     if (is(EpisodeType::Disk)) {
         return {
             formatPattern(valueOf("kind") == "full" ? "{actor} filled the disk of {node}"
@@ -180,21 +177,23 @@ EpisodeText EpisodeFormatter::formatCondition() const
     if (is(EpisodeType::Link) && m_episode.count > 1) {
         return {formatPattern("{actor} changed {count} links")};
     }
+    if (is(EpisodeType::Link) && hasOneNode()) {
+        return {formatPattern("{actor} changed all links of {node}: {text}", settings)};
+    }
     if (is(EpisodeType::Link) && groups.size() == 2) {
         return {formatPattern("{actor} changed the link from {from} to {to}: {text}",
                               {{"from", joinNodeNames(groups.front())},
                                {"to", joinNodeNames(groups.back())},
                                {"text", text}})};
     }
-    return {formatPattern(is(EpisodeType::Clock) ? "{actor} changed the clock of {node}: {text}"
-                              : is(EpisodeType::Link)
-                              ? "{actor} changed the link between {node}: {text}"
-                              : "{actor} changed the network: {text}",
-                          settings)};
+    return {formatPattern(findDegradation(m_episode.type)->title, settings)};
 }
 
 EpisodeText EpisodeFormatter::formatRecovery() const
 {
+    if (m_episode.verb == faults::actions::Verb::End && !valueOf("fault").empty()) {
+        return {formatPattern("One fault ends: {fault}"), {}, describe::Tone::Good};
+    }
     if (!valueOf("region").empty()) {
         return {formatPattern(is(EpisodeType::Heal) ? "The region {region} is connected again"
                                                     : "The region {region} is back: {node}"),
@@ -210,6 +209,7 @@ EpisodeText EpisodeFormatter::formatRecovery() const
         }
         return text;
     }
+    const auto* degradation = findDegradation(m_episode.type);
     const bool isWhole = m_episode.isFullyHealed;
     const auto* pattern = is(EpisodeType::Restart)
         ? (hasOneNode() ? "{node} is back" : "{node} are back")
@@ -222,13 +222,10 @@ EpisodeText EpisodeFormatter::formatRecovery() const
                                                    : "All links are healed")
         : is(EpisodeType::Heal) && m_episode.amount == 1 ? "The link between {node} is healed"
         : is(EpisodeType::Heal)                          ? "{amount} links are healed"
-        : is(EpisodeType::Link)    ? "The link between {node} is back to normal"
-        : is(EpisodeType::Network) ? "The network is back to normal"
-        : is(EpisodeType::Clock)   ? "The clock of {node} is back to normal"
-        : is(EpisodeType::Cpu)     ? "The CPU of {node} is back to normal"
-        : is(EpisodeType::Disk)    ? "The disk of {node} is back to normal"
-        : m_episode.amount == 1    ? "A message rule ends"
-                                   : "{amount} message rules end";
+        : is(EpisodeType::Link) && hasOneNode()          ? "The links of {node} are back to normal"
+        : degradation != nullptr && (!is(EpisodeType::Rule) || m_episode.amount == 1)
+        ? degradation->recovery
+        : "{amount} message rules end";
     // A log can show a start without the end before it.
     const bool isBoot = is(EpisodeType::Restart) && trace::capabilitiesOf(m_about).readsLines;
     EpisodeText episodeText{

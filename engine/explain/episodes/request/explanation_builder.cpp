@@ -3,6 +3,7 @@
 #include "engine/analysis/requests/request_activity.h"
 #include "engine/render/drawing/label.h"
 #include "engine/render/drawing/meaning.h"
+#include "engine/trace/node_conditions.h"
 
 namespace lightcone::explain::episodes {
 namespace {
@@ -284,8 +285,8 @@ render::SequenceEvents diagramEventsOfRequest(const RequestExplanation& story,
         trace::forEach(trace, EventId(trace::eventAt(trace, at - Duration(1)).value + 1),
                        std::min(trace::eventAt(trace, at), facts.size()),
                        [&](EventId id, const trace::Event& event) {
-                           if ((event.kind >= EventKind::Cut && event.kind <= EventKind::Disk)
-                               || event.kind == EventKind::Cpu) {
+                           if ((event.kind >= EventKind::Cut && event.kind <= EventKind::Link)
+                               || trace::setsNodeCondition(event.kind)) {
                                diagram.events.push_back(id);
                            }
                        });

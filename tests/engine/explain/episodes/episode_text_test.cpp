@@ -45,8 +45,8 @@ TEST(EpisodeWording, EachPatternHasItsChinese)
     for (const auto* file :
          {"episodes/formatter/episode_text", "episodes/formatter/effects",
           "episodes/formatter/faults", "episodes/formatter/request", "episodes/formatter/logs",
-          "episodes/formatter/symptoms", "episodes/formatter/causes", "incidents/incident_text",
-          "incidents/cost_table_text"}) {
+          "episodes/formatter/symptoms", "episodes/formatter/causes", "episodes/degradations",
+          "incidents/incident_text", "incidents/cost_table_text"}) {
         const auto source =
             readFile(fmt::format("{}/engine/explain/{}.cpp", LIGHTCONE_SOURCE_DIR, file));
         const auto code = std::regex_replace(std::regex_replace(source, comment, ""), joint, "");

@@ -4,7 +4,6 @@
 #include "engine/faults/actions/repair.h"
 #include "engine/faults/actions/verbs.h"
 #include "engine/lessons/node_menu.h"
-#include "engine/trace/capabilities.h"
 #include "engine/trace/card_rows.h"
 
 #include <algorithm>
@@ -43,25 +42,22 @@ std::optional<faults::actions::Act> widestRepairOf(const faults::actions::Act& f
     }
 }
 
-/// Returns the request that the card lists as the `repair` of a fault's request, if there is one.
-std::optional<faults::actions::Act> repairRequestOf(faults::actions::Request fault,
-                                                    const trace::RunInfo& about)
+/// A protocol's own faults have no inverse verb. The card names the offers that repair them.
+void addRepairOffers(std::vector<std::string>& lines, const trace::RunInfo& about,
+                     trace::ClusterState state)
 {
-    using faults::actions::splitVerb;
-    for (const auto& row : about.card.pictures.episodes) {
-        const auto repair = trace::fieldPathOf(row, "repair");
-        if (repair.empty() || splitVerb(repair).word != splitVerb(fault.body.text).word) {
-            continue;
-        }
-        fault.body = {std::string(repair)};
-        fault.from.reset();
-        // A load takes the first free client, so the last one is the least likely to be busy.
-        if (about.clients.size() > 1 && trace::capabilitiesOf(about).seesStart) {
-            fault.from = faults::actions::NodeReference{{about.clients.back()}};
-        }
-        return fault;
+    for (auto& node : state.nodes) { // a paused node makes no offers, but is resumed first
+        node.life = node.life == trace::Life::Paused ? trace::Life::Up : node.life;
     }
-    return std::nullopt;
+    for (const auto& member : about.members) {
+        for (const auto& group : nodeMenuOf(about, state, member.id, {})) {
+            for (const auto& act : group.acts) {
+                if (group.kind == MenuGroup::Kind::Protocol && isRepairOffer(about, act.line)) {
+                    lines.push_back(act.line);
+                }
+            }
+        }
+    }
 }
 
 } // namespace
@@ -72,11 +68,9 @@ std::vector<std::string> repairLines(const trace::Trace& trace, const trace::Clu
     const auto& about = trace.about();
     const auto list = analysis::requests::RequestModel(trace, state.event).faults();
     std::vector<std::string> lines;
-    std::vector<std::string> requests; // for nodes that run again
-    const auto add = [](std::vector<std::string>& to,
-                        const std::optional<faults::actions::Act>& repair) {
-        if (repair && std::ranges::count(to, toText(*repair)) == 0) {
-            to.push_back(toText(*repair));
+    const auto add = [&lines](const std::optional<faults::actions::Act>& repair) {
+        if (repair && std::ranges::count(lines, toText(*repair)) == 0) {
+            lines.push_back(toText(*repair));
         }
     };
     for (const auto* fault : list->activeAt(state.event)) {
@@ -84,22 +78,19 @@ std::vector<std::string> repairLines(const trace::Trace& trace, const trace::Clu
         // No line restores a connection that the network itself has lost.
         const bool isLostConnection =
             verb == Verb::Cut && trace[fault->start].kind == trace::Kind::Note;
-        if (const auto* request = std::get_if<faults::actions::Request>(&fault->act)) {
-            add(requests, repairRequestOf(*request, about));
-        } else if (verb != Verb::Crash && verb != Verb::Pause && !isLostConnection) {
-            add(lines, widestRepairOf(fault->act));
+        if (verb != Verb::Crash && verb != Verb::Pause && !isLostConnection) {
+            add(widestRepairOf(fault->act));
         }
     }
     // Other faults stop nodes too, such as a full disk, and a region may be partly back.
     for (const auto& node : state.nodes) {
         if (node.life == trace::Life::Crashed || node.life == trace::Life::Paused) {
-            add(lines,
-                repairOf(faults::actions::Act(faults::actions::NodeAction{
-                    node.life == trace::Life::Crashed ? Verb::Crash : Verb::Pause,
-                    {{about.nameOf(node.id)}}})));
+            add(repairOf(faults::actions::Act(faults::actions::NodeAction{
+                node.life == trace::Life::Crashed ? Verb::Crash : Verb::Pause,
+                {{about.nameOf(node.id)}}})));
         }
     }
-    lines.insert(lines.end(), requests.begin(), requests.end());
+    addRepairOffers(lines, about, state);
     return lines;
 }
 

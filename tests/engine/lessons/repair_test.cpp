@@ -33,7 +33,7 @@ TEST(RepairLines, CoverEveryKindOfFault)
                                   "cpu b4 slow=5ms\nrun 1s\n"),
                 ElementsAre("heal", "network reset", "unrule", "disk b1 ok",
                             "clock b2 skew=+0s drift=1", "cpu b4 ok", "restart b1", "resume b3",
-                            "request slow 1 from c3 to b3", "request fail 0 from c3 to b3"));
+                            "request slow 1 to b3 from c3", "request fail 0 to b3 from c3"));
 }
 
 TEST(RepairLines, CoverWhatFaultsLeaveBehind)

@@ -245,7 +245,8 @@ TEST(WhatIf, IsKeptAsABranchThatIsSavedAndUndone)
     ASSERT_EQ(again.branches.size(), 2U) << saved;
     EXPECT_EQ(again.problem, "");
     EXPECT_EQ(trace::traceHash(*again.branch().trace), trace::traceHash(whatIf.run.trace()));
-    EXPECT_EQ(trace::traceHash(*again.branches[0].trace), trace::traceHash(*main.trace));
+    EXPECT_EQ(trace::traceHash(*withEvents(again.branches[0], {}).value().trace),
+              trace::traceHash(*main.trace));
 
     watched.session->undo();
     EXPECT_EQ(watched.rest().branch().events, actNamed(*kept.trace, "crash n1").value - 1);

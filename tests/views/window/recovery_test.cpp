@@ -188,7 +188,8 @@ TEST_F(Recovery, NotesAndForksOfARecordedSimulationComeBack)
     expectOfferAndPress("recover");
     start();
     ASSERT_EQ(run().snapshot().branches.size(), 2U);
-    EXPECT_EQ(run().snapshot().branches[0].events, recording->trace->size());
+    EXPECT_EQ(session::withEvents(run().snapshot().branches[0], {}).value().events,
+              recording->trace->size());
 }
 
 TEST_F(Recovery, SaveWritesToTheSameFileUnlessThatHasChanged)

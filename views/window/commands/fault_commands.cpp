@@ -132,7 +132,7 @@ void FaultCommands::repairAt(const trace::ClusterState& state, EventId at)
     auto& run = m_shared.run;
     std::vector<std::string> lines;
     QString refusal;
-    for (auto& line : lessons::repairLines(run.trace()->about(), state, !run.showsRealNodes())) {
+    for (auto& line : lessons::repairLines(*run.trace(), state)) {
         if (const auto why = run.whyCannotAct(line, at)) {
             refusal = tr("Some faults cannot be repaired. %1: %2").arg(q(line), translated(*why));
         } else {

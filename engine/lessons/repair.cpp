@@ -66,7 +66,7 @@ std::vector<std::string> repairLines(const trace::Trace& trace, const trace::Clu
 {
     using faults::actions::Verb;
     const auto& about = trace.about();
-    const auto list = analysis::requests::RequestModel(trace, state.event).faults();
+    const auto list = analysis::requests::RequestModel(trace).faults();
     std::vector<std::string> lines;
     const auto add = [&lines](const std::optional<faults::actions::Act>& repair) {
         if (repair && std::ranges::count(lines, toText(*repair)) == 0) {
@@ -91,40 +91,6 @@ std::vector<std::string> repairLines(const trace::Trace& trace, const trace::Clu
         }
     }
     addRepairOffers(lines, about, state);
-    return lines;
-}
-
-std::vector<std::string> repairLines(const trace::RunInfo& about, const trace::ClusterState& state,
-                                     bool isSimulated)
-{
-    std::vector<std::string> lines;
-    const auto addIf = [&lines](bool isNeeded, std::string line) {
-        if (isNeeded) {
-            lines.push_back(std::move(line));
-        }
-    };
-    addIf(std::ranges::any_of(state.links, &trace::LinkState::cut), "heal");
-    addIf(std::ranges::any_of(state.links, [](const auto& link) { return !link.model.empty(); }),
-          "network reset");
-    addIf(!state.rules.empty(), "unrule");
-    auto resumed = state; // a paused node makes no offers
-    for (auto& node : resumed.nodes) {
-        const auto name = about.nameOf(node.id);
-        addIf(!node.disk.empty(), "disk " + name + " ok");
-        addIf(isSimulated && (node.clockOffset != Duration::zero() || node.clockRate != 1.0),
-              "clock " + name + " skew=+0ms drift=1");
-        addIf(node.life == trace::Life::Crashed, "restart " + name);
-        addIf(node.life == trace::Life::Paused, "resume " + name);
-        node.life = node.life == trace::Life::Paused ? trace::Life::Up : node.life;
-    }
-    for (const auto& member : about.members) {
-        for (const auto& group : nodeMenuOf(about, resumed, member.id, {})) {
-            for (const auto& act : group.acts) {
-                addIf(group.kind == MenuGroup::Kind::Protocol && isRepairOffer(about, act.line),
-                      act.line);
-            }
-        }
-    }
     return lines;
 }
 

@@ -60,26 +60,32 @@ std::string rewriteStatement(const std::string& text, const Line& expected)
         ++verb;
     }
     auto count = words.words.size();
-    while (old->length && words.word(--count) != "for") { }
+    for (auto suffixes = (old->length ? 1 : 0) + (old->repetition ? 1 : 0); suffixes > 0;) {
+        --count;
+        suffixes -= words.word(count) == "for" || words.word(count) == "every" ? 1 : 0;
+    }
     const auto begin = offsetOf(words.words[verb].begin);
     const auto bodyEnd = offsetOf(words.words[count - 1].end);
     const auto end = offsetOf(words.words.back().end);
 
     const auto timeOf = [](Line line) {
         line.length.reset();
+        line.repetition.reset();
         const auto whole = toText(line);
         return whole.substr(0, whole.size() - toText(line.statement).size());
     };
     const bool keepsTime = timeOf(*old) == timeOf(expected);
     const auto head = keepsTime ? text.substr(0, begin) : timeOf(expected);
-    const auto length = expected.length;
-    const auto tail = length == old->length
-        ? text.substr(bodyEnd)
-        : (length ? " for " + toScenarioText(*length) : "") + text.substr(end);
+    const auto suffixOf = [](Line line) {
+        line.when.reset();
+        return toText(line).substr(toText(line.statement).size());
+    };
+    const bool keepsSuffix = suffixOf(*old) == suffixOf(expected);
+    const auto tail = keepsSuffix ? text.substr(bodyEnd) : suffixOf(expected) + text.substr(end);
     const auto body = text.substr(begin, bodyEnd - begin);
     // Comments between the words of a part that is replaced move above the line.
     const auto above = (keepsTime ? "" : commentsOf(text.substr(0, begin)))
-        + (length == old->length ? "" : commentsOf("for" + text.substr(bodyEnd, end - bodyEnd)));
+        + (keepsSuffix ? "" : commentsOf("for" + text.substr(bodyEnd, end - bodyEnd)));
     auto patched = above + head + respelledBody(body, old->statement, expected.statement) + tail;
     if (const auto read = parseLine(patched); read && *read == expected) {
         return patched;

@@ -1,11 +1,10 @@
 /// The order and the times of a draft's lines.
 #include "engine/session/editing/draft.h"
 
-#include "engine/faults/actions/repair.h"
 #include "engine/scenario/parser/named_nodes.h"
-#include "engine/scenario/parser/respelling.h"
 
 #include <set>
+#include <utility>
 
 namespace lightcone::session {
 namespace {
@@ -16,6 +15,15 @@ bool needsEventNumbers(const DraftLine& line)
     const auto* act = std::get_if<faults::actions::MessageAction>(
         line.pinned ? &*line.pinned : line.as<faults::actions::Act>());
     return (act != nullptr && !act->name) || (line.isManual() && line.begin == Instant::max());
+}
+
+/// Whether the occurrences of a line have hit different nodes, so that no name can replace its
+/// role.
+bool hitsSeveralTargets(const DraftLine& line)
+{
+    return std::ranges::any_of(line.repeats, [&](const LaterOccurrence& each) {
+        return each.event && each.pinned != line.pinned;
+    });
 }
 
 } // namespace
@@ -43,36 +51,81 @@ DraftLine* ScenarioDraft::lineAt(std::size_t number)
     return nullptr;
 }
 
-ScenarioDraft::Lines::iterator ScenarioDraft::find(EventId event)
+/// Builds the indices, and limits each `every` to what the run can still do.
+void ScenarioDraft::beginEditing()
 {
-    return std::ranges::find_if(
-        m_lines, [&](const DraftLine& line) { return event && line.line && line.event == event; });
+    for (auto line = m_lines.begin(); line != m_lines.end(); ++line) {
+        indexLine(line);
+        for (const auto fault : line->ended) {
+            m_repairs.emplace(fault, line);
+        }
+        if (line->lostRepeats) {
+            dropLostRepeats(line);
+        }
+    }
 }
 
-/// The line that ends this fault and does nothing else. The run may not have reached it yet.
-ScenarioDraft::Lines::iterator ScenarioDraft::ownRepairOf(EventId fault)
+void ScenarioDraft::indexLine(LineRef line)
 {
-    if (const auto repair = m_repairs.find(fault); repair != m_repairs.end()) {
-        const auto event = repair->second;
-        const auto ended = std::ranges::count_if(
-            m_repairs, [&](const auto& each) { return each.second == event; });
-        const bool isFault = std::ranges::count(m_faults, event, &EditableFault::event) > 0;
-        return ended == 1 && !isFault ? find(event) : m_lines.end();
+    m_byKey[line->key] = line;
+    for (const auto& each : line->repeats) {
+        m_byKey[each.event] = line;
     }
-    const auto line = find(fault);
-    if (line == m_lines.end() || line->line->length) {
-        return m_lines.end();
+}
+
+ScenarioDraft::LineRef ScenarioDraft::find(EventId key)
+{
+    const auto found = key ? m_byKey.find(key) : m_byKey.end();
+    return found != m_byKey.end() && found->second->line ? found->second : m_lines.end();
+}
+
+std::vector<ScenarioDraft::LineRef> ScenarioDraft::FaultLines::all() const
+{
+    std::vector lines{start};
+    lines.insert(lines.end(), closes.begin(), closes.end());
+    if (repair) {
+        lines.push_back(*repair);
     }
-    return std::find_if(line, m_lines.end(), [&](const DraftLine& each) {
-        const auto* act = each.as<faults::actions::Act>();
-        return act != nullptr && !each.event
-            && (*act == repairOf(*line->pinned)
-                || *act == repairOf(*line->as<faults::actions::Act>()));
-    });
+    lines.insert(lines.end(), recoveries.begin(), recoveries.end());
+    return lines;
+}
+
+/// The run may not have reached the repair yet.
+ScenarioDraft::FaultLines ScenarioDraft::linesOf(LineRef start, EventId key)
+{
+    std::vector<LineRef> own;
+    if (const auto* occurrence = m_faults->findOccurrence(key);
+        occurrence != nullptr && occurrence->start == key) {
+        for (const auto event : occurrence->joinedActs) {
+            own.push_back(find(event));
+        }
+    }
+    for (auto [each, last] = m_repairs.equal_range(key); each != last; ++each) {
+        if (each->second->ended.size() == 1 && std::ranges::count(own, each->second) == 0) {
+            own.push_back(each->second);
+        }
+    }
+    FaultLines lines{start};
+    for (const auto line : own) {
+        if (line == m_lines.end() || !line->line) {
+            continue;
+        }
+        const auto& act = line->act();
+        if (!m_rules->isRepair(act)) {
+            lines.closes.push_back(line);
+        } else if (!lines.repair
+                   && (!line->event || std::holds_alternative<faults::actions::RemoveRule>(act)
+                       || m_rules->reachOf(act, start->act()) == RepairReach::Whole)) {
+            lines.repair = line;
+        } else {
+            lines.recoveries.push_back(line);
+        }
+    }
+    return lines;
 }
 
 /// The line stays where it is if that is in the order of time. A wait counts by its end.
-void ScenarioDraft::moveTo(Lines::iterator line, Instant at)
+void ScenarioDraft::moveTo(LineRef line, Instant at)
 {
     bool isInOrder = line->isScripted();
     bool isBelow = false;
@@ -96,19 +149,34 @@ void ScenarioDraft::moveTo(Lines::iterator line, Instant at)
     line->setTime(at);
 }
 
-ScenarioDraft::Lines::iterator ScenarioDraft::insert(const faults::actions::Act& act, Instant at)
+/// The search for the position starts at `earlier`, a scripted line that is not later.
+ScenarioDraft::LineRef ScenarioDraft::insert(const Act& act, Instant at,
+                                             std::optional<LineRef> earlier)
 {
-    const scenario::parser::Line manual{
-        .when = scenario::parser::LineTiming{scenario::parser::LineTiming::Kind::Event},
+    const auto next =
+        std::find_if(earlier.value_or(m_lines.begin()), m_lines.end(), [&](const DraftLine& each) {
+            return each.line
+                && (each.isManual() || each.end > at
+                    || each.as<scenario::parser::Stop>() != nullptr);
+        });
+    const scenario::parser::Line line{
+        .when = scenario::parser::LineTiming{scenario::parser::LineTiming::Kind::At,
+                                             at.time_since_epoch()},
         .statement = act};
-    const auto line = m_lines.insert(m_lines.end(), {.line = manual, .pinned = act});
-    moveTo(line, at);
-    return line;
+    return m_lines.insert(
+        next, {.text = toText(line) + "\n", .line = line, .begin = at, .end = at, .pinned = act});
 }
 
 void ScenarioDraft::commentOut(DraftLine& line, const std::string& why)
 {
-    const auto repair = ownRepairOf(line.event);
+    if (line.isOptional) {
+        line.erase();
+        return;
+    }
+    std::vector<LineRef> own;
+    if (const auto start = find(line.key); start != m_lines.end()) {
+        own = linesOf(start, line.key).all();
+    }
     if (line.waits()) {
         const auto lines = scriptedLines();
         const auto self = std::ranges::find(lines, &line);
@@ -123,15 +191,17 @@ void ScenarioDraft::commentOut(DraftLine& line, const std::string& why)
         text += c;
     }
     line = {line.comment + text};
-    if (repair != m_lines.end() && repair->line) {
-        commentOut(*repair, "its fault was removed");
+    for (const auto each : own) {
+        if (each->line) {
+            commentOut(*each, "its fault was removed");
+        }
     }
 }
 
 /// Makes the manual acts from that instant on lines of the script.
 void ScenarioDraft::scheduleFrom(Instant from)
 {
-    std::vector<Lines::iterator> manual;
+    std::vector<LineRef> manual;
     for (auto line = m_lines.begin(); line != m_lines.end(); ++line) {
         if (!line->obsolete.empty()) {
             commentOut(*line, std::string(line->obsolete));
@@ -139,7 +209,7 @@ void ScenarioDraft::scheduleFrom(Instant from)
             commentOut(*line, "the event numbers have changed");
         } else if (line->begin >= from && line->isManual()) {
             manual.push_back(line);
-        } else if (line->lostRepair) {
+        } else if (std::exchange(line->lostRepair, false)) {
             line->setLength(std::nullopt);
         }
     }
@@ -155,6 +225,7 @@ void ScenarioDraft::convertEventsToTimes()
 {
     if ((m_leftScript || std::ranges::any_of(m_lines, &DraftLine::isManual))
         && std::ranges::none_of(m_lines, needsEventNumbers)) {
+        beginEditing();
         scheduleFrom({});
         keepTimes();
     }
@@ -168,8 +239,16 @@ void ScenarioDraft::pinFrom(Instant from)
             from = std::min(from, line->begin);
         }
     }
+    if (from >= m_changed) {
+        return;
+    }
     m_changed = from;
     scheduleFrom(from);
+    for (auto line = m_lines.begin(); line != m_lines.end(); ++line) {
+        if (!line->repeats.empty() && !line->isEdited) {
+            pinRepetition(line, from);
+        }
+    }
     std::set<std::string> names;
     for (auto* line : scriptedLines()) {
         if (const auto* let = line->as<scenario::parser::Let>();
@@ -177,7 +256,7 @@ void ScenarioDraft::pinFrom(Instant from)
             names.insert(let->name.text);
         } else if (let != nullptr) {
             names.erase(let->name.text);
-        } else if (line->pinned && line->begin >= from) {
+        } else if (line->pinned && line->begin >= from && !hitsSeveralTargets(*line)) {
             auto written = *line->as<faults::actions::Act>();
             auto act = *line->pinned;
             const auto old = scenario::parser::referencesIn(written);

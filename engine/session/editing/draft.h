@@ -1,9 +1,12 @@
 #pragma once
 
+#include "engine/analysis/requests/fault_list.h"
 #include "engine/session/editing/draft_line.h"
 #include "engine/session/editing/fault_edit.h"
+#include "engine/session/editing/repair_rules.h"
 #include "engine/session/replay/what_if.h"
 
+#include <functional>
 #include <map>
 
 namespace lightcone::session {
@@ -18,7 +21,7 @@ public:
 
     static Result<ScenarioDraft> fromRun(const RunPrefix&, const SimulationView&, const Progress&);
 
-    [[nodiscard]] const std::vector<EditableFault>& faults() const { return m_faults; }
+    [[nodiscard]] const analysis::requests::FaultList& faults() const { return *m_faults; }
     [[nodiscard]] const std::vector<SkippedAct>& skipped() const { return m_skipped; }
     [[nodiscard]] std::string text() const { return textOf(m_lines); }
 
@@ -41,53 +44,109 @@ public:
 
     Result<void> edit(const FaultEdit&);
 
-    /// Turns a statement into a marked comment, together with a line that repairs only this
-    /// statement.
+    /// Returns an error if the edited fault is a request that its node did not accept in the rerun.
+    [[nodiscard]] Result<void> checkAccepted(const trace::Trace& rerun, EventId fault) const;
+
+    /// Turns a statement into a marked comment, together with the lines that belong only to it.
     void commentOut(DraftLine&, const std::string& why);
 
     /// Rewrites the lines that would otherwise run at another time than DraftLine::begin.
     void keepTimes();
 
 private:
+    using Act = faults::actions::Act;
+    using LineRef = Lines::iterator;
+
+    /// A fault as an edit wants it.
+    struct FaultShape
+    {
+        Act act{};
+        Instant from{};
+        std::optional<Instant> to{}; ///< of the first occurrence
+        faults::actions::Repetition repetition{};
+        bool isRecovered = true; ///< false if a node that its full disk has crashed stays down
+
+        /// Returns true if an occurrence is active at some time in [begin, end].
+        [[nodiscard]] bool overlaps(Instant begin, Instant end) const;
+    };
+
+    /// The lines of one occurrence of a fault.
+    struct FaultLines
+    {
+        LineRef start;
+        std::optional<LineRef> repair{}; ///< the written line that ends the fault and nothing else
+        std::vector<LineRef> closes{}; ///< at the instant of a crash
+        std::vector<LineRef> recoveries{}; ///< partial repairs, or the restart after a full disk
+
+        [[nodiscard]] std::vector<LineRef> all() const;
+    };
+
+    /// The lines of a fault's later occurrences.
+    struct LaterLines
+    {
+        std::vector<LineRef> lines{};
+        faults::actions::Repetition repetition{}; ///< includes what the run has not reached
+    };
+
     // draft_reading.cpp
     void readScript(const ScenarioRunner&, const SimulationView&);
     void readManualActs(const SimulationView&);
     Result<void> readTargets(const SimulationView&, const Progress&);
-    void readFaults();
-    [[nodiscard]] EditableFault faultOf(const DraftLine&) const;
+    void readRepairs();
 
     // draft.cpp
+    void beginEditing();
+    void indexLine(LineRef);
     void scheduleFrom(Instant);
     void pinFrom(Instant);
-    void moveTo(Lines::iterator, Instant);
-    Lines::iterator insert(const faults::actions::Act&, Instant);
-    Lines::iterator find(EventId);
-    Lines::iterator ownRepairOf(EventId fault);
+    void moveTo(LineRef, Instant);
+    LineRef insert(const Act&, Instant, std::optional<LineRef> earlier = {});
+    LineRef find(EventId key);
+    FaultLines linesOf(LineRef start, EventId key);
+
+    // draft_repetitions.cpp
+    void splitRepetition(LineRef, const std::function<bool(const LaterOccurrence&)>& startsLine);
+    LineRef separateOccurrence(EventId key);
+    void separateFault(const faults::actions::Fault&);
+    void pinRepetition(LineRef, Instant from);
+    void dropLostRepeats(LineRef);
+    LaterLines laterLinesOf(const faults::actions::Fault&);
+    void repeat(LineRef, faults::actions::Repetition);
 
     // draft_faults.cpp
     Result<void> apply(const ChangeFault&);
     Result<void> apply(const DeleteFault&);
     Result<void> apply(const AddFault&);
-    Result<void> setEnd(Lines::iterator fault, std::optional<Instant>);
-    void separateCuts(const DraftLine& fault, Instant to);
-    void narrowRepairs(const DraftLine& fault, Instant to);
+    [[nodiscard]] Result<void> checkShape(const FaultShape&) const;
+    void renumberFor(const Act& fault);
+    void setAct(FaultLines&, const Act&);
+    void setCloses(FaultLines&, bool closes);
+    Result<void> place(FaultLines&, const FaultShape&, Duration recoveryTime = {});
+
+    // draft_repairs.cpp
+    Result<void> setEnd(FaultLines&, Instant to, bool repeats);
+    void addRepair(const Act&, Instant);
+    [[nodiscard]] bool touchesOtherFault(const Act& repair, Instant);
+    Result<void> checkRequestIsAlone(const FaultShape&);
+    void protectFromOtherRepairs(const FaultLines&, const FaultShape&);
+    void narrowRepair(LineRef repair, const Act& edited);
+    void replaceEndLines(const Act& fault);
     void nameRule(DraftLine&);
     void nameRemovedRules();
 
     trace::TracePtr m_trace;
+    std::shared_ptr<const analysis::requests::FaultList> m_faults;
+    std::shared_ptr<const RepairRules> m_rules;
     Instant m_end{};
     Instant m_changed = Instant::max(); ///< the run equals the original run before this instant
     bool m_leftScript = false;
+    bool m_editsRequest = false; ///< true if the edited fault is a protocol's own fault
     Lines m_lines;
-    std::vector<EditableFault> m_faults;
-    std::map<EventId, EventId> m_repairs; ///< for each fault, the Act event that ended it, if any
     std::vector<SkippedAct> m_skipped;
+
+    // Only a draft that is being edited has these two indices, because a copy would break them.
+    std::map<EventId, LineRef> m_byKey; ///< also by the events of DraftLine::repeats
+    std::multimap<EventId, LineRef> m_repairs; ///< by each key of DraftLine::ended
 };
-
-/// Returns true for a fault that `heal` ends.
-bool cutsLinks(const faults::actions::Act&);
-
-/// Returns the Act event of the act whose last event is `last`.
-EventId actEventBefore(const trace::Trace&, EventId last);
 
 } // namespace lightcone::session

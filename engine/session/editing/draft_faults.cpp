@@ -1,272 +1,430 @@
 /// The edits of a draft's faults.
-#include "engine/faults/actions/repair.h"
+#include "engine/analysis/requests/request_model.h"
+#include "engine/faults/actions/verbs.h"
 #include "engine/scenario/parser/named_nodes.h"
-#include "engine/scenario/parser/respelling.h"
 #include "engine/session/editing/draft.h"
 
 #include <fmt/format.h>
-#include <set>
+#include <utility>
 
 namespace lightcone::session {
 namespace {
-
-Result<void> checkFaultTimes(Instant from, std::optional<Instant> to, Instant end)
-{
-    if (from < Instant{} || from > end) {
-        return fail("expected a fault that begins within the run");
-    }
-    return to && to <= from ? fail("expected a fault that ends after it begins") : Result<void>();
-}
 
 Error noLineMade(EventId event)
 {
     return fail(fmt::format("event {} is not an action of a scenario line", event.value));
 }
 
-void swapNodesOf(DraftLine& line, const std::string& one, const std::string& other)
+Error notAccepted(const faults::actions::Request& request)
 {
-    auto act = line.pinned.value_or(*line.as<faults::actions::Act>());
-    for (auto* who : scenario::parser::referencesIn(act)) {
-        auto& name = who->source.text;
-        name = name == one ? other : name == other ? one : name;
-    }
-    line.pinned = act;
-    line.setStatement(act);
+    return fail(request.to ? fmt::format("{} does not accept the request '{}'", toText(*request.to),
+                                         request.body.text)
+                           : fmt::format("no node accepts the request '{}'", request.body.text));
 }
 
-bool addsRule(const faults::actions::Act& act)
+std::vector<std::string> namesIn(faults::actions::Act act)
 {
-    return std::holds_alternative<faults::actions::AddRule>(act);
+    std::vector<std::string> names;
+    for (const auto* who : scenario::parser::referencesIn(act)) {
+        names.push_back(who->source.text);
+    }
+    return names;
+}
+
+/// Replaces each name of `before` by its counterpart in `after`, and the other way round.
+faults::actions::Act withNamesSwapped(faults::actions::Act act,
+                                      const std::vector<std::string>& before,
+                                      const std::vector<std::string>& after)
+{
+    std::map<std::string, std::string> swaps;
+    for (std::size_t i = 0; i < std::min(before.size(), after.size()); ++i) {
+        swaps[before[i]] = after[i];
+        swaps.emplace(after[i], before[i]);
+    }
+    for (auto* who : scenario::parser::referencesIn(act)) {
+        if (const auto swap = swaps.find(who->source.text); swap != swaps.end()) {
+            who->source.text = swap->second;
+        }
+    }
+    return act;
+}
+
+/// Returns the fault's act on `newNode` instead of `oldNode`. A fault on a region moves to the
+/// region of the new node.
+Result<faults::actions::Act> actOnOtherNode(const faults::actions::FaultOccurrence& fault,
+                                            NodeId oldNode, NodeId newNode,
+                                            const trace::RunInfo& about)
+{
+    const auto names = namesIn(fault.act);
+    for (auto name = names.begin(); !oldNode && name != names.end(); ++name) {
+        const auto node = about.names().find(*name);
+        oldNode = node && !isClient(*node) ? *node : NodeId{};
+    }
+    oldNode = oldNode || fault.nodes.empty() ? oldNode : fault.nodes.front();
+    const auto regionOf = [&](NodeId node) {
+        const auto found = std::ranges::find_if(about.regions, [&](const trace::Region& each) {
+            return std::ranges::count(each.nodes, node) > 0;
+        });
+        return found != about.regions.end() ? found->name : std::string();
+    };
+    if (std::ranges::count(names, regionOf(oldNode)) > 0 && !regionOf(newNode).empty()) {
+        return withNamesSwapped(fault.act, {regionOf(oldNode)}, {regionOf(newNode)});
+    }
+    if (!oldNode
+        || std::ranges::count(fault.nodes, oldNode)
+                + std::ranges::count(names, about.nameOf(oldNode))
+            == 0) {
+        return fail("this fault does not involve that node");
+    }
+    return withNamesSwapped(fault.act, {about.nameOf(oldNode)}, {about.nameOf(newNode)});
+}
+
+/// Returns false if the requests go to members of different kinds, such as a backend and an agent.
+bool goesToSameKind(const faults::actions::Request& one, const faults::actions::Request& other,
+                    const trace::RunInfo& about)
+{
+    const auto kindOf = [&](const faults::actions::Request& request) {
+        const auto member = std::ranges::find(
+            about.members, request.to ? request.to->source.text : "", &node::Member::name);
+        return member != about.members.end() ? member->role : std::string();
+    };
+    return one.body != other.body || kindOf(one) == kindOf(other);
+}
+
+/// A node crashes when it writes to a full disk, so such a fault needs a restart too.
+const faults::actions::SetDisk* fullDiskOf(const faults::actions::Act& act)
+{
+    const auto* disk = std::get_if<faults::actions::SetDisk>(&act);
+    return disk != nullptr && disk->state == faults::actions::DiskState::Full ? disk : nullptr;
 }
 
 } // namespace
 
-bool cutsLinks(const faults::actions::Act& act)
+bool ScenarioDraft::FaultShape::overlaps(Instant begin, Instant end) const
 {
-    const auto repair = repairOf(act);
-    return repair && std::holds_alternative<faults::actions::LinkAction>(*repair);
+    if (end < from) {
+        return false;
+    }
+    const auto last = repetition.times > 1
+        ? std::min<std::int64_t>((end - from) / repetition.period, repetition.times - 1)
+        : 0;
+    return !to || startOfOccurrence(*to, repetition, static_cast<std::uint32_t>(last)) > begin;
 }
 
 Result<void> ScenarioDraft::edit(const FaultEdit& edit)
 {
+    beginEditing();
     return std::visit([this](const auto& each) { return this->apply(each); }, edit);
+}
+
+Result<void> ScenarioDraft::checkShape(const FaultShape& shape) const
+{
+    if (shape.from < Instant{} || shape.from > m_end) {
+        return fail("expected a fault that begins within the run");
+    }
+    if (shape.to && shape.to <= shape.from) {
+        return fail("expected a fault that ends after it begins");
+    }
+    const auto [period, times] = shape.repetition;
+    if (times < 1 || times > faults::actions::maxRepetitions
+        || (times > 1 && period <= Duration::zero())) {
+        return fail(fmt::format("expected 1 to {} repetitions, with a period greater than 0",
+                                faults::actions::maxRepetitions));
+    }
+    return {};
+}
+
+Result<void> ScenarioDraft::checkAccepted(const trace::Trace& rerun, EventId fault) const
+{
+    if (!m_editsRequest || !fault) {
+        return {};
+    }
+    const analysis::requests::RequestModel model(rerun);
+    const bool hasEnded = std::ranges::any_of(model.endedAfter(fault), [&](const auto& request) {
+        return rerun[request.first].cause == fault;
+    });
+    if (!hasEnded || model.faults()->find(fault) != nullptr) {
+        return {};
+    }
+    const auto line = std::ranges::find_if(m_lines, &DraftLine::isEdited);
+    return notAccepted(std::get<faults::actions::Request>(line->act()));
+}
+
+/// Rewrites the later repairs that identify faults like this one by their number.
+void ScenarioDraft::renumberFor(const Act& fault)
+{
+    if (std::holds_alternative<faults::actions::AddRule>(fault)) {
+        nameRemovedRules();
+    }
+    replaceEndLines(fault);
 }
 
 Result<void> ScenarioDraft::apply(const AddFault& add)
 {
-    if (auto fits = checkFaultTimes(add.from, add.to, m_end); !fits) {
+    const bool isInstant = !m_rules->isLasting(add.act) && add.to == add.from;
+    FaultShape shape{add.act, add.from, isInstant ? std::nullopt : add.to,
+                     add.repetition.value_or(faults::actions::Repetition{})};
+    if (auto fits = checkShape(shape); !fits) {
         return fits;
     }
-    pinFrom(add.from);
-    if (addsRule(add.act)) {
-        nameRemovedRules();
+    if (shape.to && !m_rules->isLasting(add.act)) {
+        return fail("no action ends this fault");
     }
-    const auto line = insert(add.act, add.from);
-    line->isEdited = true;
-    narrowRepairs(*line, add.to.value_or(Instant::max()));
-    return setEnd(line, add.to);
+    pinFrom(add.from);
+    m_editsRequest = verbOf(add.act) == faults::actions::Verb::Request && add.further.empty()
+        && m_rules->isLasting(add.act);
+    for (std::size_t i = 0; i <= add.further.size(); ++i) {
+        if (i > 0) {
+            shape = {add.further[i - 1], add.from, std::nullopt, shape.repetition};
+        }
+        if (m_rules->isRepair(shape.act)) {
+            addRepair(shape.act, add.from);
+            continue;
+        }
+        renumberFor(shape.act);
+        FaultLines lines{insert(shape.act, add.from)};
+        lines.start->isEdited = true;
+        setCloses(lines, i == 0 && add.closesConnections);
+        if (auto placed = place(lines, shape); !placed) {
+            return placed;
+        }
+    }
+    return {};
 }
 
 Result<void> ScenarioDraft::apply(const DeleteFault& remove)
 {
-    const auto line = find(remove.fault);
-    if (line == m_lines.end()) {
+    const auto* fault = m_faults->find(remove.fault);
+    if (fault == nullptr || find(fault->id()) == m_lines.end()) {
         return noLineMade(remove.fault);
     }
-    const auto old = faultOf(*line);
-    for (const auto each : {ownRepairOf(remove.fault), line}) {
-        if (each != m_lines.end()) {
-            *each = {each->comment + scenario::parser::commentsOf(each->text)};
+    separateFault(*fault);
+    auto lines = linesOf(find(fault->id()), fault->id());
+    // A partition has replaced the cuts before it, which now need its `heal`.
+    for (const auto* replaced : m_faults->endedBy(fault->id())) {
+        const auto line = find(replaced->start);
+        if (lines.repair && line != m_lines.end() && !line->line->length
+            && m_rules->reachOf((*lines.repair)->act(), replaced->act) != RepairReach::None) {
+            lines.repair.reset();
         }
     }
-    m_repairs.erase(remove.fault);
-    pinFrom(old.from);
-    if (addsRule(old.act)) {
-        nameRemovedRules();
+    for (const auto& group : {laterLinesOf(*fault).lines, lines.all()}) {
+        for (const auto line : group) {
+            line->erase();
+        }
     }
+    pinFrom(fault->from());
+    renumberFor(fault->first().act);
     return {};
 }
 
 Result<void> ScenarioDraft::apply(const ChangeFault& change)
 {
-    const auto line = find(change.fault);
-    if (line == m_lines.end()) {
+    const auto* fault = m_faults->find(change.fault);
+    if (fault == nullptr || find(fault->id()) == m_lines.end()) {
         return noLineMade(change.fault);
     }
-    if (auto fits = checkFaultTimes(change.from, change.to, m_end); !fits) {
+    const auto& old = fault->first();
+    const auto& about = m_trace->about();
+    const auto act = !change.act && change.newNode
+        ? actOnOtherNode(old, change.oldNode, change.newNode, about)
+        : Result<Act>(change.act.value_or(old.act));
+    if (!act) {
+        return act.error();
+    }
+    const auto* request = std::get_if<faults::actions::Request>(&*act);
+    const auto* oldRequest = std::get_if<faults::actions::Request>(&old.act);
+    if (request != nullptr && oldRequest != nullptr
+        && !goesToSameKind(*request, *oldRequest, about)) {
+        return notAccepted(*request);
+    }
+    m_editsRequest = request != nullptr;
+
+    separateFault(*fault);
+    const auto later = laterLinesOf(*fault);
+    const bool isLasting = m_rules->isLasting(*act);
+    FaultShape shape{*act, change.from, isLasting ? change.to : std::nullopt,
+                     change.repetition.value_or(later.repetition)};
+    if (auto fits = checkShape(shape); !fits) {
         return fits;
     }
-    const auto old = faultOf(*line);
-    const auto node = change.oldNode || old.nodes.empty() ? change.oldNode : old.nodes.front();
-    const bool changesNode = change.newNode && change.newNode != node;
-    if (changesNode && std::ranges::count(old.nodes, node) == 0) {
-        return fail("this fault does not involve that node");
+    const auto start = find(fault->id());
+    start->isEdited = true;
+    for (const auto line : later.lines) {
+        line->erase();
     }
-    const auto repair = ownRepairOf(change.fault);
-    const bool moves = change.from != old.from;
-    pinFrom(moves || changesNode
-                ? std::min(old.from, change.from)
-                : std::min({old.to.value_or(m_end), change.to.value_or(m_end), m_end}));
-    if (!line->line) {
+    const bool onlyResizes = shape.from == old.from && shape.act == old.act
+        && old.joinedActs.empty() && later.repetition.times == 1 && shape.repetition.times == 1
+        && !change.closesConnections.value_or(false);
+    pinFrom(onlyResizes ? std::min({old.to.value_or(m_end), shape.to.value_or(m_end), m_end})
+                        : std::min(old.from, shape.from));
+    if (!start->line) {
         return fail("this action refers to an event number, so it cannot be moved");
     }
-    if (addsRule(old.act)) {
-        nameRemovedRules();
+
+    // The line that undoes the fault can come before the restart that ends it.
+    auto lines = linesOf(start, fault->id());
+    const auto length = start->line->length;
+    const auto undoneAt = lines.repair ? (*lines.repair)->begin
+        : length                       ? saturatedSum(start->begin, *length)
+                                       : Instant::max();
+    const auto recoveryTime = old.to && undoneAt < old.to && fullDiskOf(*act) != nullptr
+        ? *old.to - undoneAt
+        : Duration::zero();
+    const bool keepsPendingEnd = isLasting && !old.to && !shape.to;
+    const bool endsByItself = old.repair && (*m_trace)[old.repair].kind != trace::Kind::Act
+        && undoneAt == Instant::max() && shape.to == shape.from + (*old.to - old.from)
+        && shape.act == old.act;
+    if (keepsPendingEnd && undoneAt != Instant::max()) {
+        const bool isAhead = lines.repair && !(*lines.repair)->event;
+        shape.to = isAhead ? undoneAt : saturatedSum(shape.from, undoneAt - start->begin);
+    } else if (keepsPendingEnd) {
+        lines.repair.reset(); // only the run can tell its time
+    } else if (endsByItself) {
+        shape.to.reset();
     }
-    line->isEdited = true;
-    if (moves) {
-        moveTo(line, change.from);
+
+    renumberFor(old.act);
+    renumberFor(shape.act);
+    if (lines.repair && !(*lines.repair)->line) {
+        lines.repair.reset();
     }
-    if (changesNode) {
-        if (repair != m_lines.end() && repair->line && !repair->pinned) {
-            repair->pinned = repairOf(old.act);
+    if (shape.act != old.act) {
+        setAct(lines, shape.act);
+    }
+    if (shape.from != old.from) {
+        moveTo(start, shape.from);
+        for (const auto line : lines.closes) {
+            moveTo(line, shape.from);
         }
-        for (const auto each : {line, repair}) {
-            if (each != m_lines.end() && each->line) {
-                swapNodesOf(*each, m_trace->about().nameOf(node),
-                            m_trace->about().nameOf(change.newNode));
+    }
+    setCloses(lines, change.closesConnections.value_or(!lines.closes.empty()));
+    const auto shift = shape.to && old.to ? *shape.to - *old.to : shape.from - old.from;
+    for (const auto line : lines.recoveries) {
+        if (old.to.has_value() != change.to.has_value()) {
+            line->erase();
+        } else if (line->begin + shift <= start->begin) {
+            moveTo(line, shape.to.value_or(start->begin));
+        } else if (shift != Duration::zero()) {
+            moveTo(line, line->begin + shift);
+        }
+    }
+    shape.isRecovered = !keepsPendingEnd;
+    return place(lines, shape, recoveryTime);
+}
+
+/// The other lines of the fault follow it to its new targets, or go if they do not fit its new
+/// kind.
+void ScenarioDraft::setAct(FaultLines& lines, const Act& requested)
+{
+    const auto old = lines.start->act();
+    auto act = requested;
+    const auto* oldRule = std::get_if<faults::actions::AddRule>(&old);
+    if (auto* rule = std::get_if<faults::actions::AddRule>(&act);
+        rule != nullptr && oldRule != nullptr && rule->name.empty()) {
+        rule->name = oldRule->name;
+    }
+    const auto* oldMessage = std::get_if<faults::actions::MessageAction>(&old);
+    if (auto* message = std::get_if<faults::actions::MessageAction>(&act); message != nullptr
+        && oldMessage != nullptr && oldMessage->name
+        && message->message
+            == faults::actions::actOf(m_trace->about(), (*m_trace)[lines.start->event]).message) {
+        *message = {message->verb, {}, message->by, oldMessage->name};
+    }
+    lines.start->pin(act);
+    lines.start->repeats.clear();
+    const auto retargeted = [&](LineRef line) {
+        return withNamesSwapped(line->act(), namesIn(old), namesIn(act));
+    };
+    if (lines.repair) {
+        const auto moved = retargeted(*lines.repair);
+        const auto repair =
+            m_rules->reachOf(moved, act) == RepairReach::Whole ? moved : m_rules->repairFor(act);
+        if (repair) {
+            (*lines.repair)->pin(*repair);
+        } else {
+            (*std::exchange(lines.repair, std::nullopt))->erase();
+        }
+    }
+    for (const auto line : lines.closes) {
+        line->pin(retargeted(line));
+    }
+    for (const auto line : lines.recoveries) {
+        if (fullDiskOf(old) != nullptr && fullDiskOf(act) != nullptr) {
+            line->pin(retargeted(line));
+        } else {
+            line->erase();
+        }
+    }
+    std::erase_if(lines.recoveries, [](LineRef line) { return !line->line; });
+}
+
+void ScenarioDraft::setCloses(FaultLines& lines, bool closes)
+{
+    const auto& act = lines.start->act();
+    const auto* crash = std::get_if<faults::actions::NodeAction>(&act);
+    if (!closes || verbOf(act) != faults::actions::Verb::Crash
+        || findRegion(m_trace->about().regions, crash->node.source.text) != nullptr) {
+        for (const auto line : std::exchange(lines.closes, {})) {
+            line->erase();
+        }
+    } else if (lines.closes.empty()) {
+        lines.closes.push_back(
+            insert(faults::actions::LinkAction{faults::actions::Verb::Close, crash->node},
+                   lines.start->begin, lines.start));
+    }
+}
+
+/// Gives a fault whose first line is in place its end and its repetition. The line that undoes the
+/// fault comes `recoveryTime` before the end.
+Result<void> ScenarioDraft::place(FaultLines& lines, const FaultShape& shape, Duration recoveryTime)
+{
+    if (std::holds_alternative<faults::actions::Request>(shape.act)) {
+        if (auto alone =
+                m_rules->isLasting(shape.act) ? checkRequestIsAlone(shape) : Result<void>();
+            !alone) {
+            return alone;
+        }
+    } else if (m_rules->isLasting(shape.act)) {
+        protectFromOtherRepairs(lines, shape);
+    }
+    std::erase_if(lines.recoveries, [&](LineRef line) {
+        if (line->line && touchesOtherFault(line->act(), line->begin)) {
+            line->erase();
+        }
+        return !line->line;
+    });
+    if (!shape.to) {
+        lines.start->setLength(std::nullopt);
+        if (lines.repair) {
+            (*std::exchange(lines.repair, std::nullopt))->erase();
+        }
+    } else if (auto ended = setEnd(lines,
+                                   *shape.to - recoveryTime > shape.from ? *shape.to - recoveryTime
+                                                                         : *shape.to,
+                                   shape.repetition.times > 1);
+               !ended) {
+        return ended;
+    }
+    if (const auto* disk = fullDiskOf(shape.act)) {
+        const faults::actions::NodeAction restart{faults::actions::Verb::Restart, disk->node};
+        if (shape.isRecovered && shape.to && shape.to <= m_end && lines.recoveries.empty()
+            && !touchesOtherFault(restart, *shape.to)) {
+            lines.recoveries.push_back(insert(restart, *shape.to));
+        }
+        for (const auto line : lines.recoveries) {
+            if (lines.repair && line->begin == (*lines.repair)->begin) {
+                moveTo(line, line->begin); // below the repair
             }
         }
     }
-    narrowRepairs(*line, change.to.value_or(Instant::max()));
-    return old.to || change.to ? setEnd(line, change.to) : Result<void>();
-}
-
-Result<void> ScenarioDraft::setEnd(Lines::iterator fault, std::optional<Instant> to)
-{
-    to = to ? std::max(*to, fault->begin + Duration(1)) : to;
-    const auto repair = ownRepairOf(fault->event);
-    if (repair != m_lines.end() || !to) {
-        fault->setLength(std::nullopt);
-        if (repair != m_lines.end() && !to) {
-            *repair = {repair->comment + scenario::parser::commentsOf(repair->text)};
-        } else if (to && (!repair->event || to != (*m_trace)[repair->event].at)) {
-            moveTo(repair, *to);
-        }
-        return {};
+    for (const auto line : lines.recoveries) {
+        line->isOptional = true;
     }
-    nameRule(*fault);
-    const auto ending = repairOf(*fault->pinned);
-    if (!ending) {
-        return fail("no action ends this fault");
-    }
-    if (fault->isManual()) {
-        insert(*ending, *to);
-    } else {
-        fault->setLength(*to - fault->begin);
+    for (const auto line : lines.all()) {
+        repeat(line, shape.repetition);
     }
     return {};
-}
-
-/// A line with `heal` would also end a cut that shares links with its own. The end of a `for`
-/// spares the other cuts of the script, so overlapping cuts get that form.
-void ScenarioDraft::separateCuts(const DraftLine& fault, Instant to)
-{
-    const auto sharesLinks = [&](const EditableFault& other) {
-        return other.event != fault.event && cutsLinks(other.act) && other.from < to
-            && other.to.value_or(Instant::max()) > fault.begin
-            && (verbOf(other.act) != faults::actions::Verb::Cut
-                || verbOf(*fault.pinned) != faults::actions::Verb::Cut);
-    };
-    const auto replaceByLengths = [&](EventId event) {
-        const auto repair = find(event);
-        if (repair == m_lines.end() || verbOf(*repair->pinned) != faults::actions::Verb::Heal) {
-            return;
-        }
-        for (const auto& each : m_faults) {
-            const auto line = find(each.event);
-            if (each.to && m_repairs.at(each.event) == event && line != m_lines.end()
-                && !line->isEdited) {
-                if (line->isManual()) {
-                    pinFrom(line->begin);
-                }
-                line->setLength(std::max(repair->begin - line->begin, Duration(1)));
-            }
-        }
-        *repair = {repair->comment + scenario::parser::commentsOf(repair->text)};
-    };
-    for (const auto& other : m_faults) {
-        const auto line = find(other.event);
-        if (line == m_lines.end() || !sharesLinks(other)) {
-            continue;
-        }
-        if (line->isManual() || fault.isManual()) {
-            pinFrom(std::min(line->begin, fault.begin));
-        }
-        if (other.to && other.to < to) {
-            replaceByLengths(m_repairs.at(other.event));
-        } else if (const auto own = ownRepairOf(fault.event);
-                   own != m_lines.end() && to != Instant::max()) {
-            *own = {own->comment + scenario::parser::commentsOf(own->text)};
-        }
-    }
-}
-
-/// A plain `heal` ends all faults of links. Where the edit would make one end the wrong fault, each
-/// fault that it has ended gets a repair of its own.
-void ScenarioDraft::narrowRepairs(const DraftLine& fault, Instant to)
-{
-    const auto isOfLinks = [](const faults::actions::Act& act) {
-        const auto repair = repairOf(act);
-        return repair
-            && (std::holds_alternative<faults::actions::LinkAction>(*repair)
-                || std::holds_alternative<faults::actions::ConfigureLink>(*repair));
-    };
-    if (!isOfLinks(*fault.pinned)) {
-        return;
-    }
-    if (cutsLinks(*fault.pinned)) {
-        separateCuts(fault, to);
-    }
-    const faults::actions::Act healAll = faults::actions::LinkAction{faults::actions::Verb::Heal};
-    const auto own = ownRepairOf(fault.event);
-    std::set<EventId> narrowed;
-    for (const auto& other : m_faults) {
-        if (other.event == fault.event || !isOfLinks(other.act)) {
-            continue;
-        }
-        if (own != m_lines.end() && other.from <= to && (!other.to || other.to > to)) {
-            own->setStatement(*repairOf(*fault.pinned));
-        }
-        const auto line = other.to ? find(m_repairs.at(other.event)) : m_lines.end();
-        if (line == m_lines.end() || line->pinned != healAll || line->begin <= fault.begin
-            || line->begin >= to) {
-            continue;
-        }
-        if (narrowed.insert(line->event).second) {
-            line->setStatement(*repairOf(other.act));
-        } else {
-            insert(*repairOf(other.act), line->begin);
-        }
-    }
-}
-
-void ScenarioDraft::nameRule(DraftLine& line)
-{
-    auto* rule = std::get_if<faults::actions::AddRule>(&line.pinned.value());
-    if (rule == nullptr || !rule->name.empty()) {
-        return;
-    }
-    const auto all = text();
-    for (int number = 1; all.find(rule->name) != std::string::npos; ++number) {
-        rule->name = fmt::format("rule{}", number);
-    }
-    line.setStatement(*line.pinned);
-}
-
-/// `unrule 2` means another rule after an edit of the rules.
-void ScenarioDraft::nameRemovedRules()
-{
-    for (const auto& fault : m_faults) {
-        const auto line = find(fault.event);
-        const auto repair = ownRepairOf(fault.event);
-        if (addsRule(fault.act) && line != m_lines.end() && repair != m_lines.end()
-            && repair->begin >= m_changed) {
-            nameRule(*line);
-            repair->pinned = repairOf(*line->pinned);
-            repair->setStatement(repair->pinned.value());
-        }
-    }
 }
 
 } // namespace lightcone::session

@@ -6,6 +6,13 @@
 
 namespace lightcone::session {
 
+void DraftLine::erase()
+{
+    if (line) {
+        *this = {comment + scenario::parser::commentsOf(text)};
+    }
+}
+
 void DraftLine::rewrite(const scenario::parser::Line& requested)
 {
     if (line != requested) {
@@ -30,6 +37,19 @@ void DraftLine::setLength(std::optional<Duration> length)
     auto requested = line.value();
     requested.length = length;
     rewrite(requested);
+}
+
+void DraftLine::setRepetition(faults::actions::Repetition repetition)
+{
+    auto requested = line.value();
+    requested.repetition = repetition.times > 1 ? std::optional(repetition) : std::nullopt;
+    rewrite(requested);
+}
+
+void DraftLine::pin(const faults::actions::Act& act)
+{
+    setStatement(act);
+    pinned = act;
 }
 
 void DraftLine::setStatement(scenario::parser::Statement statement)

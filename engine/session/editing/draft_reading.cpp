@@ -1,47 +1,41 @@
 /// What each line of a scenario did in a run.
-#include "engine/analysis/requests/conditions.h"
-#include "engine/faults/actions/regions.h"
-#include "engine/faults/actions/stored_act.h"
-#include "engine/scenario/parser/named_nodes.h"
+#include "engine/analysis/requests/request_model.h"
 #include "engine/session/editing/draft.h"
+#include "engine/session/replay/act_targets.h"
+#include "engine/session/replay/act_timing.h"
+#include "engine/session/replay/past_act_reader.h"
 #include "engine/session/runner/traced_simulation.h"
 #include "engine/session/saving/session_metadata.h"
 
+#include <set>
 #include <utility>
 
 namespace lightcone::session {
 namespace {
 
-/// A line runs before the steps of its instant, so an act that came after one needs a later time.
-Instant timeOfManualAct(const trace::Trace& trace, const scenario::parser::LineTiming& when)
+/// The acts that no line has caused directly, by their time: the ends of `for`, and repetitions.
+using UnclaimedActs = std::multimap<Instant, LaterOccurrence>;
+
+/// Takes the later occurrences of a line with `every` from `acts`.
+void readRepeats(DraftLine& line, UnclaimedActs& acts, const trace::RunInfo& about, Instant end)
 {
-    const auto at = saturatedSum(when.event ? trace[when.event].at : Instant{}, when.time);
-    for (auto id = when.event; id && trace[id].at == at && at != Instant{}; --id.value) {
-        const auto cause = trace[id].cause;
-        if (trace::isStep(trace[id]) && !(cause && trace[cause].kind == trace::Kind::Act)) {
-            return std::chrono::ceil<std::chrono::microseconds>(at + Duration(1));
+    const bool mayDiffer = selectsByState(*line.as<faults::actions::Act>(), about);
+    for (std::uint32_t index = 1; index < line.repetition().times; ++index) {
+        const auto at = startOfOccurrence(line.begin, line.repetition(), index);
+        const auto [first, last] = acts.equal_range(at);
+        const auto found = std::find_if(first, last, [&](const auto& each) {
+            return mayDiffer ? verbOf(each.second.pinned) == verbOf(line.act())
+                             : each.second.pinned == line.act();
+        });
+        if (found != last) {
+            line.repeats.push_back(std::move(found->second));
+            acts.erase(found);
+        } else if (at < end) {
+            line.repeats.emplace_back();
+        } else {
+            break;
         }
     }
-    return at;
-}
-
-std::optional<faults::actions::MessageName> nameOfMessage(EventId message,
-                                                          const sim::Simulation& world)
-{
-    const auto packets = world.packets();
-    const auto found = std::ranges::find(packets, message, &sim::Packet::id);
-    if (found == packets.end()) {
-        return std::nullopt;
-    }
-    const auto older = std::count_if(packets.begin(), found, [&](const sim::Packet& each) {
-        return each.from == found->from && each.to == found->to
-            && each.payload->name() == found->payload->name();
-    });
-    const auto nodes = world.membersAndClients();
-    return faults::actions::MessageName{std::string(found->payload->name()),
-                                        {{world.nameOf(nodes[found->from])}},
-                                        {{world.nameOf(nodes[found->to])}},
-                                        static_cast<std::uint32_t>(older + 1)};
 }
 
 /// `begin` is known, and the line has not failed.
@@ -68,14 +62,6 @@ Instant endOfLine(const DraftLine& line, const scenario::interpreter::LineState&
 
 } // namespace
 
-EventId actEventBefore(const trace::Trace& trace, EventId last)
-{
-    while (last && trace[last].kind != trace::Kind::Act) {
-        --last.value;
-    }
-    return last;
-}
-
 Result<ScenarioDraft> ScenarioDraft::fromRun(const RunPrefix& run, const SimulationView& view,
                                              const Progress& progress)
 {
@@ -90,6 +76,8 @@ Result<ScenarioDraft> ScenarioDraft::fromRun(const RunPrefix& run, const Simulat
     }
     ScenarioDraft scenarioDraft;
     scenarioDraft.m_trace = run.recording.trace;
+    scenarioDraft.m_faults = analysis::requests::RequestModel(run.trace(), run.last()).faults();
+    scenarioDraft.m_rules = std::make_shared<const RepairRules>(run.trace().about());
     scenarioDraft.m_end = run.end;
     scenarioDraft.m_leftScript = view.scriptEnd.has_value();
     scenarioDraft.m_lines = splitIntoLines(*parsed);
@@ -102,7 +90,7 @@ Result<ScenarioDraft> ScenarioDraft::fromRun(const RunPrefix& run, const Simulat
     if (const auto done = scenarioDraft.readTargets(view, progress); !done) {
         return done.error();
     }
-    scenarioDraft.readFaults();
+    scenarioDraft.readRepairs();
     return scenarioDraft;
 }
 
@@ -156,7 +144,7 @@ void ScenarioDraft::readScript(const ScenarioRunner& run, const SimulationView& 
         } else if (line.as<scenario::parser::Stop>() != nullptr && line.begin < m_end) {
             line.obsolete = "the run continued past this line";
         } else if (isAct && state.status == LineStatus::Done) {
-            line.event = actEventBefore(*m_trace, state.at);
+            line.event = actEventOfStep(*m_trace, state.at);
             line.begin = (*m_trace)[line.event].at;
         }
         isCut = !line.obsolete.empty();
@@ -165,96 +153,94 @@ void ScenarioDraft::readScript(const ScenarioRunner& run, const SimulationView& 
     }
     for (std::size_t i = 0; (isCut || m_leftScript) && i < lines.size(); ++i) {
         lines[i]->lostRepair = lines[i]->event && !run.lines()[i].decidedAt;
+        lines[i]->lostRepeats = lines[i]->event && lines[i]->line->repetition;
     }
 }
 
-/// Roles, queries and the numbers of messages need the run as it was just before their act.
 Result<void> ScenarioDraft::readTargets(const SimulationView& view, const Progress& progress)
 {
-    const auto& about = m_trace->about();
-    std::unique_ptr<ScenarioRunner> run;
+    std::map<EventId, DraftLine*> lines;
     for (auto& line : m_lines) {
-        line.pinned =
-            line.event ? faults::actions::parseActEvent((*m_trace)[line.event]) : std::nullopt;
-        if (!line.pinned) {
-            line.event = {};
-            continue;
-        }
+        lines[std::exchange(line.event, {})] = &line;
+    }
+    PastActReader reader(view);
+    UnclaimedActs unclaimed;
+    const analysis::requests::RequestModel model(*m_trace, EventId(m_trace->size()));
+    for (const auto& each : model.acts()) {
         if (progress.cancelled()) {
             return fail("cancelled");
         }
-        const auto before = [&]() -> const ScenarioRunner& {
-            run = view.replayTo(EventId(line.event.value - 1), std::move(run));
-            return *run;
-        };
-        for (auto* who : scenario::parser::referencesIn(*line.pinned)) {
-            const auto& word = who->source.text;
-            if (who->query
-                || (!about.names().find(word) && findRegion(about.regions, word) == nullptr)) {
-                const auto node = scenario::parser::nodeOf(*who, {view.plan, &before().cluster()});
-                *who = node ? faults::actions::NodeReference{{about.nameOf(*node)}} : *who;
-            }
+        auto act = reader.pinnedAct(each.event);
+        if (const auto line = lines.find(each.event); act && line != lines.end()) {
+            line->second->event = each.event;
+            line->second->pinned = std::move(act);
+        } else if (act) {
+            unclaimed.emplace((*m_trace)[each.event].at,
+                              LaterOccurrence{each.event, std::move(*act)});
         }
-        auto* act = std::get_if<faults::actions::MessageAction>(&*line.pinned);
-        if (act != nullptr && !act->name && act->verb != faults::actions::Verb::Pick) {
-            act->name = nameOfMessage(act->message, before().simulation());
-            act->message = act->name ? EventId{} : act->message;
+    }
+    EventId unreached(m_trace->size());
+    for (auto& line : m_lines) {
+        if (line.as<Act>() != nullptr) {
+            line.key = line.event ? line.event : EventId(++unreached.value);
+        }
+        if (line.event && line.line->repetition) {
+            readRepeats(line, unclaimed, m_trace->about(), m_end);
         }
     }
     return {};
 }
 
-void ScenarioDraft::readFaults()
+/// The fault list says what the past repairs have ended, and a ledger what the later ones will end.
+void ScenarioDraft::readRepairs()
 {
-    analysis::requests::FaultConditions conditions(*m_trace);
-    std::set<EventId> all;
-    std::set<EventId> lasting;
-    forEach(*m_trace, EventId(1), EventId(m_trace->size()),
-            [&](EventId id, const trace::Event& event) {
-                conditions.observe(id, event);
-                const auto act = conditions.faultOf(id);
-                std::erase_if(lasting, [&](EventId fault) {
-                    const bool hasEnded = !conditions.isActive(fault);
-                    if (hasEnded && act != id) {
-                        m_repairs[fault] = act;
-                    }
-                    return hasEnded;
-                });
-                if (act != id && conditions.isActive(act)) {
-                    all.insert(act);
-                    lasting.insert(act);
-                    m_repairs.erase(act); // a full disk can crash its node again
-                }
-            });
-    for (const auto& line : m_lines) {
-        if (all.contains(line.event)) {
-            // A link that another cut needs outlasts the `for` of the act that has cut it.
-            if (line.line->length && cutsLinks(*line.pinned) && !line.lostRepair
-                && saturatedSum(line.begin, *line.line->length)
-                    < faultOf(line).to.value_or(m_end)) {
-                m_repairs[line.event] = {};
+    auto ledger = m_rules->emptyLedger();
+    // For the faults that the ledger cannot pair, such as `crash old`: by the text of their repair.
+    std::map<std::string, EventId> byRepairText;
+    const auto open = [&](const DraftLine& line) {
+        if (line.line->length || !m_rules->isLasting(line.act())) {
+            return;
+        }
+        ledger.apply(line.act(), line.key);
+        if (const auto repair = m_rules->repairFor(*line.as<Act>())) {
+            byRepairText[toText(*repair)] = line.key;
+        }
+    };
+    std::map<EventId, const DraftLine*> lasting;
+    for (auto& line : m_lines) {
+        const auto* own = line.event ? m_faults->findOccurrence(line.event) : nullptr;
+        if (!line.event || !m_rules->isRepair(line.act())) {
+            if (own != nullptr && own->start == line.event && !own->to) {
+                lasting[line.event] = &line;
             }
-            m_faults.push_back(faultOf(line));
+        } else if (own != nullptr && m_rules->reachOf(line.act(), own->act) == RepairReach::Whole) {
+            line.ended.push_back(own->start); // `disk ok`, while the node is still down
+        } else {
+            for (const auto* occurrence : m_faults->endedBy(line.event)) {
+                line.ended.push_back(occurrence->start);
+            }
         }
     }
-    std::ranges::sort(m_faults, {}, &EditableFault::event);
-}
-
-EditableFault ScenarioDraft::faultOf(const DraftLine& line) const
-{
-    EditableFault fault{line.event, line.pinned.value(), {}, (*m_trace)[line.event].at};
-    for (const auto* who : scenario::parser::referencesIn(fault.act)) {
-        const auto& members = m_trace->about().members;
-        const auto member = std::ranges::find(members, who->source.text, &node::Member::name);
-        if (member != members.end()) {
-            fault.nodes.push_back(member->id);
+    for (const auto& [event, line] : lasting) {
+        open(*line);
+    }
+    std::set<EventId> ended;
+    for (auto* line : scriptedLines()) {
+        if (line->event || !line->key) {
+            continue;
         }
+        if (!m_rules->isRepair(line->act())) {
+            open(*line);
+            continue;
+        }
+        line->ended = ledger.apply(line->act(), line->key);
+        const auto paired = byRepairText.find(toText(line->act()));
+        if (line->ended.empty() && paired != byRepairText.end()
+            && !ended.contains(paired->second)) {
+            line->ended.push_back(paired->second);
+        }
+        ended.insert(line->ended.begin(), line->ended.end());
     }
-    if (const auto repair = m_repairs.find(line.event); repair != m_repairs.end()) {
-        fault.to =
-            repair->second ? (*m_trace)[repair->second].at : fault.from + line.line->length.value();
-    }
-    return fault;
 }
 
 } // namespace lightcone::session

@@ -1,7 +1,8 @@
 #include "engine/session/editing/planned_faults.h"
 
-#include "engine/faults/actions/repair.h"
+#include "engine/faults/actions/ledger.h"
 #include "engine/faults/actions/verbs.h"
+#include "engine/scenario/parser/named_nodes.h"
 #include "engine/session/editing/draft_line.h"
 
 #include <map>
@@ -9,111 +10,109 @@
 namespace lightcone::session {
 namespace {
 
-/// Returns the texts of the written lines that end a fault, from the narrowest to the widest.
-std::vector<std::string> writtenRepairsOf(const faults::actions::Act& fault)
+/// Only a run knows what a role, a query or a `let` selects. So each distinct word counts as a
+/// member of its own, and `restart old` ends `crash old`.
+faults::actions::Act withWordsAsNodes(faults::actions::Act act)
 {
-    using namespace faults::actions;
-    const auto end = endOf(fault);
-    if (!end) {
-        return std::holds_alternative<AddRule>(fault) ? std::vector{toText(Act(RemoveRule{}))}
-                                                      : std::vector<std::string>{};
+    for (auto* who : scenario::parser::referencesIn(act)) {
+        who->query = false;
     }
-    auto repair = repairOf(fault).value();
-    std::vector<Act> repairs{*end, repair};
-    const auto* settings = std::get_if<ConfigureLink>(&repair);
-    if (const auto* link = std::get_if<LinkAction>(&repair)) {
-        if (link->to) {
-            repairs.emplace_back(LinkAction{link->verb, link->from, link->to});
-            repairs.emplace_back(LinkAction{link->verb, link->to, link->from});
-            repairs.emplace_back(LinkAction{link->verb, link->from});
-            repairs.emplace_back(LinkAction{link->verb, link->to});
-        }
-        repairs.emplace_back(LinkAction{link->verb});
-    } else if (settings != nullptr) {
-        if (settings->to) {
-            repairs.emplace_back(ConfigureLink{settings->from, settings->to});
-            repairs.emplace_back(ConfigureLink{settings->to, settings->from});
-        }
-        repairs.emplace_back(LinkAction{Verb::Heal});
-    } else if (const auto* clock = std::get_if<SetClock>(&fault)) {
-        repairs.emplace_back(SetClock{clock->node,
-                                      clock->skew ? std::optional(Duration::zero()) : std::nullopt,
-                                      clock->drift ? std::optional(1.0) : std::nullopt});
-    } else if (std::holds_alternative<AddRule>(fault)) {
-        repairs.emplace_back(RemoveRule{});
-    }
-    std::vector<std::string> texts;
-    for (const auto& each : repairs) {
-        texts.push_back(toText(each));
-    }
-    return texts;
+    return act;
 }
 
-/// Returns the end of a fault's last occurrence, or its start if the fault has no end.
-Instant lastTimeOf(const PlannedFault& fault)
+faults::actions::ClusterLayout layoutOfWords(const scenario::parser::Scenario& scenario)
 {
-    const auto first = fault.to.value_or(fault.from);
-    const auto repeats = fault.repetition ? fault.repetition->times - 1 : 0;
-    if (repeats == 0) {
-        return first;
+    // The empty word stands for the members that no line names.
+    std::map<std::string, NodeId, std::less<>> nodes{{"", NodeId(1)}};
+    for (auto line : scenario.lines) {
+        if (auto* act = std::get_if<faults::actions::Act>(&line.statement)) {
+            for (const auto* who : scenario::parser::referencesIn(*act)) {
+                nodes.emplace(who->source.text,
+                              NodeId(static_cast<std::uint32_t>(nodes.size() + 1)));
+            }
+        }
     }
-    return saturatedSum(first,
-                        std::min(fault.repetition->period, Duration::max() / repeats) * repeats);
+    faults::actions::ClusterLayout layout;
+    for (const auto& [word, node] : nodes) {
+        layout.members.push_back(node);
+    }
+    layout.names.find = [nodes](std::string_view word) {
+        const auto found = nodes.find(word);
+        return found != nodes.end() ? std::optional(found->second) : std::nullopt;
+    };
+    return layout;
 }
+
+/// Pairs the faults of a text with the lines that end them.
+class FaultPlanner
+{
+public:
+    explicit FaultPlanner(const scenario::parser::Scenario& scenario)
+        : m_ledger(layoutOfWords(scenario))
+    {
+    }
+
+    void add(const scenario::parser::Line& line, const faults::actions::Act& act, Instant at)
+    {
+        using faults::actions::VerbRole;
+        for (; !m_ends.empty() && m_ends.begin()->first <= at; m_ends.erase(m_ends.begin())) {
+            const auto* fault = m_ledger.find(m_ends.begin()->second);
+            if (const auto end =
+                    fault != nullptr ? m_ledger.endingOf(fault->act, fault->start) : std::nullopt) {
+                m_ledger.apply(*end, {});
+            }
+        }
+        const EventId number(m_faults.size() + 1);
+        for (const auto ended : m_ledger.apply(withWordsAsNodes(act), number)) {
+            m_faults[ended.value - 1].to = at;
+        }
+        const auto role = roleOf(verbOf(act));
+        if (role == VerbRole::MomentaryFault) {
+            m_faults.push_back({line.position.line, act, at, at, line.repetition});
+        } else if (role == VerbRole::StartsFault) {
+            m_faults.push_back({line.position.line, act, at, std::nullopt, line.repetition});
+            if (line.length) {
+                m_faults.back().to = m_ends.emplace(saturatedSum(at, *line.length), number)->first;
+            }
+        }
+    }
+
+    std::vector<PlannedFault> takeFaults() { return std::move(m_faults); }
+
+private:
+    faults::actions::FaultLedger m_ledger; ///< knows each fault by its number in `m_faults`, from 1
+    std::multimap<Instant, EventId> m_ends; ///< the pending ends of `for`
+    std::vector<PlannedFault> m_faults;
+};
 
 } // namespace
 
 ScenarioSchedule scheduleOf(const scenario::parser::Scenario& scenario)
 {
-    using faults::actions::VerbRole;
-    ScenarioSchedule schedule;
-    auto& planned = schedule.faults;
-    std::map<std::string, std::vector<std::size_t>> endedBy; // the faults that each line would end
+    FaultPlanner planner(scenario);
+    Instant reached{};
+    Instant lastEnd{};
     std::optional<Instant> clock = Instant{};
     for (const auto& line : scenario.lines) {
-        if (line.when && line.when->kind == scenario::parser::LineTiming::Kind::Event) {
+        if (isManualLine(line)) {
             continue;
         }
         auto start = startOfLine(line, clock);
-        start = start ? std::max(*start, schedule.end) : start; // `until` does not turn time back
+        start = start ? std::max(*start, reached) : start; // `until` does not turn time back
         clock = finishOfLine(line, start);
-        schedule.end = clock.value_or(start.value_or(schedule.end));
+        reached = clock.value_or(start.value_or(reached));
         if (std::holds_alternative<scenario::parser::Stop>(line.statement)) {
-            if (start) {
-                return schedule;
-            }
-            break;
+            return {planner.takeFaults(), reached};
         }
-        const auto* act = std::get_if<faults::actions::Act>(&line.statement);
-        if (act == nullptr || !start) {
-            continue;
-        }
-        const auto role = roleOf(verbOf(*act));
-        if (role == VerbRole::EndsFault) {
-            const bool endsOne = std::holds_alternative<faults::actions::EndFault>(*act);
-            auto& open = endedBy[toText(*act)];
-            auto next = open.begin();
-            for (bool isDone = false; next != open.end() && !isDone; ++next) {
-                if (auto& to = planned[*next].to; !to || to > start) {
-                    to = start;
-                    isDone = endsOne;
-                }
-            }
-            open.erase(open.begin(), next);
-        } else if (role == VerbRole::StartsFault || role == VerbRole::MomentaryFault) {
-            for (const auto& repair : writtenRepairsOf(*act)) {
-                endedBy[repair].push_back(planned.size());
-            }
-            const auto to = line.length            ? saturatedSum(*start, *line.length)
-                : role == VerbRole::MomentaryFault ? start
-                                                   : std::nullopt;
-            planned.push_back({line.position.line, *act, *start, to, line.repetition});
+        if (const auto* act = std::get_if<faults::actions::Act>(&line.statement);
+            act != nullptr && start) {
+            planner.add(line, *act, *start);
+            const auto repetition = line.repetition.value_or(faults::actions::Repetition{});
+            const auto last = startOfOccurrence(*start, repetition, repetition.times - 1);
+            lastEnd = std::max(lastEnd, saturatedSum(last, line.length.value_or(Duration{})));
         }
     }
-    for (const auto& fault : planned) {
-        schedule.end = std::max(schedule.end, lastTimeOf(fault));
-    }
-    return schedule;
+    return {planner.takeFaults(), std::max(reached, lastEnd)};
 }
 
 } // namespace lightcone::session

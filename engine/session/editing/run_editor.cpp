@@ -1,6 +1,7 @@
 #include "engine/session/editing/run_editor.h"
 
 #include "engine/session/editing/draft.h"
+#include "engine/session/replay/past_act_reader.h"
 #include "engine/session/replay/resumable_run.h"
 #include "engine/session/runner/simulation_states.h"
 #include "engine/session/saving/session_metadata.h"
@@ -165,6 +166,29 @@ Result<EditedRun> runWholePlan(const RunPrefix& old, const scenario::parser::Pla
                      other ? EventId(other->value - 1) : run.last()};
 }
 
+std::vector<scenario::parser::Statement> waitsOf(const scenario::parser::Scenario& scenario)
+{
+    std::vector<scenario::parser::Statement> waits;
+    for (const auto& line : scenario.lines) {
+        if (isWaitingLine(line)) {
+            waits.push_back(line.statement);
+        }
+    }
+    return waits;
+}
+
+/// Returns true if a `run` or an `until` follows the last scripted act.
+bool endsWithWait(const scenario::parser::Scenario& scenario)
+{
+    const auto last =
+        std::find_if(scenario.lines.rbegin(), scenario.lines.rend(), [](const auto& line) {
+            return isWaitingLine(line)
+                || (std::holds_alternative<faults::actions::Act>(line.statement)
+                    && !isManualLine(line));
+        });
+    return last != scenario.lines.rend() && isWaitingLine(*last);
+}
+
 } // namespace
 
 struct RunEditor::OriginalRun
@@ -201,9 +225,9 @@ Result<RunEditor> RunEditor::create(const RunPrefix& run, const Progress& progre
     return editor;
 }
 
-const std::vector<EditableFault>& RunEditor::faults() const
+std::span<const faults::actions::Fault> RunEditor::faults() const
 {
-    return m_base->draft.faults();
+    return m_base->draft.faults().all();
 }
 
 std::string RunEditor::text() const
@@ -254,15 +278,17 @@ Result<EditedRun> RunEditor::preview(const FaultEdit& edit, const Progress& prog
     const auto number = draft.editedLine();
     std::size_t index = 0;
     for (const auto& each : simulation->run().plan().scenario.lines) {
-        const bool isManual =
-            each.when && each.when->kind == scenario::parser::LineTiming::Kind::Event;
+        const bool isManual = isManualLine(each);
         if (number != 0 && each.position.line >= number) {
             edited.line = each.position.line;
             edited.fault = isManual ? EventId(each.when->event.value + 1)
-                                    : actEventBefore(*trace, simulation->run().lines()[index].at);
+                                    : actEventOfStep(*trace, simulation->run().lines()[index].at);
             break;
         }
         index += isManual ? 0 : 1;
+    }
+    if (const auto accepted = draft.checkAccepted(*trace, edited.fault); !accepted) {
+        return accepted.error();
     }
     return edited;
 }
@@ -295,17 +321,10 @@ Result<EditedRun> runEditedText(const RunPrefix& old, const std::string& text,
     if (!plan) {
         return plan.error();
     }
-    auto end = old.end;
-    for (const auto& line : (*plan)->lines) {
-        if (scenario::interpreter::statementOf<faults::actions::Act>(line) != nullptr) {
-            end = old.end;
-        } else if (scenario::interpreter::statementOf<scenario::parser::RunFor>(line) != nullptr
-                   || scenario::interpreter::statementOf<scenario::parser::Until>(line)
-                       != nullptr) {
-            end = Instant::min();
-        }
-    }
-    return runWholePlan(old, *plan, end, true, progress);
+    const auto& typed = (*plan)->scenario;
+    const auto before = scenario::parser::parseScenario(old.trace().about().scenario);
+    const bool setsLength = endsWithWait(typed) && (!before || waitsOf(*before) != waitsOf(typed));
+    return runWholePlan(old, *plan, setsLength ? Instant::min() : old.end, true, progress);
 }
 
 } // namespace lightcone::session

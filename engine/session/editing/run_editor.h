@@ -1,9 +1,11 @@
 #pragma once
 
+#include "engine/faults/actions/fault.h"
 #include "engine/session/editing/fault_edit.h"
 #include "engine/session/replay/what_if.h"
 
 #include <memory>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -32,8 +34,8 @@ class RunEditor
 public:
     static Result<RunEditor> create(const RunPrefix&, const Progress& = {});
 
-    /// Returns the faults in the order of their events.
-    [[nodiscard]] const std::vector<EditableFault>& faults() const;
+    /// Returns the run's faults, as RequestModel::faults() lists them.
+    [[nodiscard]] std::span<const faults::actions::Fault> faults() const;
 
     /// Returns the scenario as written, plus a timed line for each manual act.
     [[nodiscard]] std::string text() const;
@@ -50,9 +52,9 @@ private:
     std::shared_ptr<const OriginalRun> m_base;
 };
 
-/// Simulates a scenario that the user has typed, up to its last line. If no line waits or stops
-/// after the last act, the simulation runs at least as long as `old`. Returns an error if the text
-/// names a program or a real system.
+/// Simulates a scenario that the user has typed, up to its last line. The run is at least as long
+/// as `old`, unless it stops, or the user has changed its waits and it ends with one. Returns an
+/// error if the text names a program or a real system.
 Result<EditedRun> runEditedText(const RunPrefix& old, const std::string& text,
                                 const Progress& = {});
 

@@ -53,6 +53,7 @@ foreach(name test_search_find test_search_experiment test_web)
     target_link_libraries(${name} PRIVATE lightcone_allocator)
 endforeach()
 target_link_libraries(test_search_find PRIVATE lightcone_cluster) # it shrinks a run of real nodes
+target_link_libraries(test_search_experiment PRIVATE lightcone_find) # one test uses every replay
 get_property(names GLOBAL PROPERTY LIGHTCONE_PROTOCOLS)
 foreach(name IN LISTS names)
     lightcone_test(engine/protocols/${name}

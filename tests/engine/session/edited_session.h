@@ -30,7 +30,12 @@ struct EditedSession : Watched
     Branch branch() { return rest().branch(); }
     std::uint64_t hash() { return trace::traceHash(*branch().trace); }
     RunEditor editor() { return RunEditor::create(RunPrefix::from(branch())).value(); }
-    EventId fault(std::size_t index) { return editor().faults().at(index).event; }
+    std::vector<faults::actions::Fault> faults()
+    {
+        const auto base = editor();
+        return {base.faults().begin(), base.faults().end()};
+    }
+    EventId fault(std::size_t index) { return faults().at(index).id(); }
 
     void runTo(std::int64_t milliseconds)
     {

@@ -27,7 +27,7 @@ protected:
         return faults.at(m_dice.below(faults.size()));
     }
 
-    FaultEdit anyEdit(const std::vector<EditableFault>& faults)
+    FaultEdit anyEdit(const std::vector<faults::actions::Fault>& faults)
     {
         const auto from = instantAtMs(m_dice.between(0, 1900));
         const auto length = std::chrono::milliseconds(m_dice.between(1, 600));
@@ -36,9 +36,9 @@ protected:
         }
         const auto& old = faults[m_dice.below(faults.size())];
         const std::array<FaultEdit, 4> edits{
-            DeleteFault{old.event}, ChangeFault{old.event, from, from + length},
-            ChangeFault{old.event, old.from, old.from + length},
-            ChangeFault{old.event, old.from, old.to, {}, anyMember().id}};
+            DeleteFault{old.id()}, ChangeFault{old.id(), from, from + length},
+            ChangeFault{old.id(), old.from(), old.from() + length},
+            ChangeFault{old.id(), old.from(), old.first().to, {}, anyMember().id}};
         return edits.at(m_dice.below(edits.size()));
     }
 
@@ -57,7 +57,8 @@ protected:
     }
 
     /// The edited fault is where it was put. Each other one has stayed, or has become a comment.
-    static void expectInPlace(const FaultEdit& edit, const std::vector<EditableFault>& before,
+    static void expectInPlace(const FaultEdit& edit,
+                              const std::vector<faults::actions::Fault>& before,
                               const EditedRun& edited)
     {
         const auto& trace = edited.run.trace();
@@ -71,16 +72,17 @@ protected:
             changed = std::get<DeleteFault>(edit).fault;
         }
         for (const auto& old : before) {
-            bool isFound = old.event == changed
-                || std::ranges::count(edited.skipped, old.event, &SkippedAct::act) > 0;
+            bool isFound = old.id() == changed
+                || std::ranges::count(edited.skipped, old.id(), &SkippedAct::act) > 0;
             forEach(trace, EventId(1), edited.run.last(),
                     [&](EventId id, const trace::Event& event) {
                         isFound = isFound
-                            || (event.kind == trace::Kind::Act && event.at == old.from
-                                && (id == old.event
-                                    || trace::textOf(event) == faults::actions::toText(old.act)));
+                            || (event.kind == trace::Kind::Act && event.at == old.from()
+                                && (id == old.id()
+                                    || trace::textOf(event)
+                                        == faults::actions::toText(old.first().act)));
                     });
-            EXPECT_TRUE(isFound) << faults::actions::toText(old.act) << "\n" << edited.text;
+            EXPECT_TRUE(isFound) << faults::actions::toText(old.first().act) << "\n" << edited.text;
         }
     }
 
@@ -100,7 +102,7 @@ TEST_P(RandomEdits, GiveTheSameHashOnTheCommandLine)
         run.click(1811, "heal");
         run.runTo(2000);
         for (int done = 0; done < 5;) {
-            const auto faults = run.editor().faults();
+            const auto faults = run.faults();
             const auto edit = anyEdit(faults);
             const auto edited = run.edit(edit);
             if (!edited) {

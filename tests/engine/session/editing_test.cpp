@@ -93,9 +93,9 @@ TEST(Editing, OverlappingCutsKeepTheirLengths)
     EXPECT_EQ(run.edit(ChangeFault{run.fault(1), instantAtMs(500), instantAtMs(800)}).value().text,
               editedCluster
                   + "at 200ms partition {n1 n2} for 400ms\nat 500ms isolate n4 for 300ms\n");
-    const auto faults = run.editor().faults();
-    EXPECT_EQ(faults.at(0).to, instantAtMs(600));
-    EXPECT_EQ(faults.at(1).to, instantAtMs(800));
+    const auto faults = run.faults();
+    EXPECT_EQ(faults.at(0).to(), instantAtMs(600));
+    EXPECT_EQ(faults.at(1).to(), instantAtMs(800));
 }
 
 TEST(Editing, DeletesAFaultWithARepairThatIsStillAhead)

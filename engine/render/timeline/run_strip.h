@@ -1,53 +1,23 @@
 #pragma once
 
-#include "engine/analysis/requests/conditions.h"
 #include "engine/render/timeline/overview.h"
+#include "engine/render/timeline/overview_faults.h"
 
 /// The run strip shows the overview's faults and responses, without the lanes.
 namespace lightcone::render {
 
-/// An OverviewIndex that also knows which action began each fault. Use it on one thread only.
-class RunStripIndex
-{
-public:
-    explicit RunStripIndex(const trace::TracePtr&);
-
-    void grow(EventId last);
-
-    [[nodiscard]] const OverviewIndex& overview() const { return m_overview; }
-    [[nodiscard]] const analysis::requests::FaultConditions& conditions() const
-    {
-        return m_conditions;
-    }
-
-    /// Returns the actions that have cut links, in order. Returns an empty list if anything other
-    /// than an action has cut a link.
-    [[nodiscard]] std::span<const EventId> cutActs() const;
-
-    /// Returns when the cut made by this action ends. Links that a later cut has taken over do not
-    /// count.
-    [[nodiscard]] Instant endOfCut(EventId act) const;
-
-private:
-    OverviewIndex m_overview;
-    analysis::requests::FaultConditions m_conditions;
-    std::vector<EventId> m_cutActs;
-    /// When each cut was first healed, keyed by the action that cut the link.
-    std::map<EventId, Instant> m_firstHeals;
-    bool m_hasOtherCuts = false;
-};
-
-/// The bar of a fault that an action began. Faults that are drawn as one bar have the same
-/// HitTarget::count.
+class RunStripIndex;
 struct FaultActBar
 {
-    EventId act{};
-    NodeId node{}; ///< the first affected node; none for a fault of the whole network
-    Instant from{};
-    std::optional<Instant> to{}; ///< nullopt while the fault lasts
-    std::string label{};
-    Rect rect{};
-    HitTarget hitTarget{}; ///< of the bar's items in the drawing
+};
+
+/// The bar of a fault, with the values that an edit starts from. If the end of the first occurrence
+/// is only planned, `to` is the planned time.
+struct StripBar : FaultBar
+{
+    faults::actions::Act act{};
+    bool closesConnections = false; ///< true for a killed process
+    std::optional<faults::actions::Repetition> repetition{};
 };
 
 struct RunStrip
@@ -60,14 +30,20 @@ struct RunStrip
     TimeScale scale{};
     Drawing faults{};
     Drawing responses{}; ///< is placed below `faults`
-    std::vector<FaultActBar> bars{}; ///< ordered by time
+    std::vector<StripBar> bars{}; ///< the simulated faults by time, then the planned faults
     std::vector<NodeId> members{};
     /// Where `responses` shows an outage, errors, or slow or stale responses.
     TimeSpans impactSpans{};
     std::vector<std::string> tips{}; ///< indexed by HitTarget::count
+    std::shared_ptr<const analysis::requests::FaultList> faultList{};
+
+    /// Returns the bar of the fault that a picture's event shows, such as a Crash; nullptr if there
+    /// is none.
+    [[nodiscard]] const StripBar* barOf(const trace::Trace&, EventId) const;
 };
 
-RunStrip drawRunStrip(const RunStripIndex&, const TimeScale&, const OverviewOptions&,
-                      const TextMeasure&);
+/// `schedule` lists the faults of the scenario's text, in order of time and of lines.
+RunStrip drawRunStrip(const OverviewIndex&, const TimeScale&, const OverviewOptions&,
+                      const TextMeasure&, std::span<const ScheduledFault> schedule = {});
 
 } // namespace lightcone::render

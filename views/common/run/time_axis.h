@@ -8,10 +8,12 @@
 
 namespace lightcone::common::run {
 
-/// Returns the time scale on which the overview and the fault strip show the whole run.
-inline render::TimeScale wholeRunScale(const RunView& run, render::TimeScale scale)
+/// Returns the time scale on which the overview and the fault strip show the whole run. The
+/// scale also covers the part of the run that is only planned.
+inline render::TimeScale wholeRunScale(const RunView& run, render::TimeScale scale,
+                                       Instant plannedEnd)
 {
-    const auto end = std::max(run.now(), Instant(std::chrono::milliseconds(1)));
+    const auto end = std::max({run.now(), plannedEnd, Instant(std::chrono::milliseconds(1))});
     auto length = static_cast<double>(end.time_since_epoch().count());
     // The axis of a growing run grows in steps, so that the picture does not move in between.
     if (!run.isRecorded()) {

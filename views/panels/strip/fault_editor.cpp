@@ -23,7 +23,8 @@ constexpr qint64 followMilliseconds = 200;
 struct FaultEditor::EditContext
 {
     session::Branch branch;
-    render::FaultActBar bar;
+    render::StripBar bar;
+    NodeId movableNode{};
     render::Vocabulary vocabulary;
     Instant cursor{};
     bool followsEnd = false;
@@ -35,24 +36,25 @@ struct FaultEditor::EditContext
 
     [[nodiscard]] session::FaultEdit editOf(const FaultDraft& draft) const
     {
-        if (!bar.act) {
-            faults::actions::NodeReference node;
-            node.source.text = branch.trace->about().nameOf(draft.newNode);
-            return session::AddFault{faults::actions::NodeAction{draft.verb, node}, draft.from,
-                                     draft.to};
+        if (!bar.fault) {
+            return session::AddFault{.act = draft.act.value_or(bar.act),
+                                     .from = draft.from,
+                                     .to = draft.to == draft.from ? std::nullopt : draft.to,
+                                     .repetition = draft.repetition,
+                                     .closesConnections = draft.closesConnections};
         }
         if (draft.isDeleted) {
-            return session::DeleteFault{bar.act};
+            return session::DeleteFault{bar.fault};
         }
-        // A bar ends when its repair takes effect, which can be later than the repair's act.
-        const auto& faults = editor->faults();
-        const auto fault = std::ranges::find(faults, bar.act, &session::EditableFault::event);
-        auto to = draft.to;
-        if (fault != faults.end() && to && bar.to
-            && (to == bar.to || *to - draft.from == *bar.to - bar.from)) {
-            to = fault->to ? std::optional(*fault->to + (*to - *bar.to)) : std::nullopt;
+        session::ChangeFault change{bar.fault,   draft.from,    draft.to,
+                                    movableNode, draft.newNode, draft.act};
+        if (draft.repetition != bar.repetition) {
+            change.repetition = draft.repetition.value_or(faults::actions::Repetition{});
         }
-        return session::ChangeFault{bar.act, draft.from, to, bar.node, draft.newNode};
+        if (draft.closesConnections != bar.closesConnections) {
+            change.closesConnections = draft.closesConnections;
+        }
+        return change;
     }
 
     /// The gravest figures that differ.
@@ -129,7 +131,41 @@ bool FaultEditor::canEdit() const
         && session::isEditable(m_run.snapshot().branch());
 }
 
-bool FaultEditor::begin(const render::FaultActBar& bar)
+bool FaultEditor::canEdit(const render::StripBar& bar) const
+{
+    return bar.fault && bar.isInjected && canEdit();
+}
+
+FaultDraft FaultEditor::original() const
+{
+    return {.from = m_bar.from,
+            .to = m_bar.to,
+            .closesConnections = m_bar.closesConnections,
+            .repetition = m_bar.repetition};
+}
+
+session::FaultFormModel FaultEditor::modelOf(session::FaultValues values) const
+{
+    const auto& about = m_run.trace()->about();
+    std::vector<NodeId> members;
+    for (const auto& member : about.members) {
+        members.push_back(member.id);
+    }
+    return {about, members, std::move(values)};
+}
+
+std::vector<NodeId> FaultEditor::replacementNodes(const render::StripBar& bar) const
+{
+    return canEdit(bar) ? modelOf(valuesOf(bar)).replacementNodes() : std::vector<NodeId>();
+}
+
+FaultDraft FaultEditor::assignedTo(FaultDraft draft, NodeId node) const
+{
+    draft.newNode = std::ranges::count(m_replacementNodes, node) > 0 ? node : NodeId{};
+    return draft;
+}
+
+bool FaultEditor::begin(const render::StripBar& bar)
 {
     if (isActive() || !canEdit()) {
         return false;
@@ -140,6 +176,8 @@ bool FaultEditor::begin(const render::FaultActBar& bar)
     m_editContext = std::make_shared<EditContext>();
     m_editContext->branch = m_run.snapshot().branch();
     m_editContext->bar = m_bar;
+    m_editContext->movableNode = m_bar.fault ? modelOf(valuesOf(m_bar)).movableNode() : NodeId{};
+    m_replacementNodes = replacementNodes(m_bar);
     m_editContext->cursor = m_run.cursor().instant();
     m_editContext->followsEnd = m_run.cursor().followsEnd();
     common::run::EventFormatter::translateVocabulary(m_editContext->vocabulary,
@@ -148,7 +186,7 @@ bool FaultEditor::begin(const render::FaultActBar& bar)
     m_state = State::Editing;
     emit editStarted();
     emit changed();
-    return true;
+    return isEditing(); // a receiver may have cancelled the edit
 }
 
 void FaultEditor::update(const FaultDraft& draft)
@@ -160,8 +198,9 @@ void FaultEditor::update(const FaultDraft& draft)
     }
 }
 
-void FaultEditor::commit()
+void FaultEditor::commit(OnError onError)
 {
+    m_onError = onError;
     if (isEditing() && m_draft == original()) {
         cancel();
     } else if (isEditing()) {
@@ -189,6 +228,13 @@ void FaultEditor::cancel()
 DraftResultPtr FaultEditor::preview() const
 {
     return isActive() && m_result && m_result->error.empty() ? m_result : nullptr;
+}
+
+QString FaultEditor::errorText() const
+{
+    return m_result && !m_result->error.empty() && m_run.trace()
+        ? common::run::errorMessage(fail(m_result->error), m_run.trace()->about().card.id)
+        : QString();
 }
 
 /// The edit of a narrated scenario arrives like another run, so only its text tells.
@@ -248,16 +294,15 @@ void FaultEditor::receiveResult(const DraftResultPtr& result, bool isFinal)
 {
     m_outdated = std::exchange(m_result, result);
     m_percent.reset();
-    if (isFinal) {
+    if (isFinal && !result->error.empty() && m_onError == OnError::KeepEditing) {
+        m_state = State::Editing;
+    } else if (isFinal) {
         m_awaitsBranch = result->error.empty()
             && session::applyEdit(m_run.session(), m_editContext->branch.trace, result->edited,
-                                  {branchName().toStdString()});
+                                  {stepName().toStdString()});
         if (!m_awaitsBranch) {
-            const auto why = result->error.empty()
-                ? tr("its branch no longer exists")
-                : common::run::errorMessage(fail(result->error),
-                                            m_run.trace() ? m_run.trace()->about().card.id
-                                                          : std::string());
+            const auto why =
+                result->error.empty() ? tr("its branch no longer exists") : errorText();
             cancel();
             emit failed(tr("The run was not changed: %1.").arg(why));
             return;
@@ -269,12 +314,34 @@ void FaultEditor::receiveResult(const DraftResultPtr& result, bool isFinal)
     emit changed();
 }
 
-QString FaultEditor::branchName() const
+QString FaultEditor::stepName() const
 {
-    return (!m_bar.act              ? tr("added at %1")
-                : m_draft.isDeleted ? tr("deleted at %1")
-                                    : tr("edited at %1"))
-        .arg(common::run::EventFormatter::instantText(m_draft.from));
+    auto values = valuesOf(m_bar);
+    if (!m_bar.fault) {
+        values.act = m_draft.act.value_or(m_bar.act);
+        values.closesConnections = m_draft.closesConnections;
+    }
+    const auto model = modelOf(std::move(values));
+    const auto english = model.nounOf(model.originalForm());
+    auto noun = common::run::EventFormatter::protocolText(m_run.trace()->about(), english);
+    if (noun == q(english)) {
+        noun[0] = noun[0].toLower();
+    }
+    const auto target = q(model.targetTextOf(model.originalForm()));
+    const auto fault =
+        target.isEmpty() ? tr("the %1").arg(noun) : tr("the %1 of %2").arg(noun, target);
+
+    const auto old = original();
+    const bool changesValues = m_draft.act || m_draft.repetition != old.repetition
+        || m_draft.closesConnections != old.closesConnections;
+    const bool moves =
+        m_draft.newNode || (m_draft.from != old.from && (m_draft.to != old.to || !old.to));
+    return (!m_bar.fault            ? tr("Add %1")
+                : m_draft.isDeleted ? tr("Delete %1")
+                : changesValues     ? tr("Change %1")
+                : moves             ? tr("Move %1")
+                                    : tr("Resize %1"))
+        .arg(fault);
 }
 
 } // namespace lightcone::panels::strip

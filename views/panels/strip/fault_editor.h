@@ -21,8 +21,8 @@ struct DraftResult
 };
 using DraftResultPtr = std::shared_ptr<const DraftResult>;
 
-/// Edits one fault at a time, by mouse or keys. Another thread simulates each draft. Only commit()
-/// changes the session, so an edit creates one branch and one undo step.
+/// Edits one fault at a time, by mouse, keys or inspector. Another thread simulates each draft.
+/// Only commit() changes the session, so an edit is one Undo step.
 class FaultEditor final : public QObject
 {
     Q_OBJECT
@@ -32,31 +32,42 @@ public:
         Idle,
         Editing,
         Committing,
-        Committed, ///< the edit's branch is shown, and has not changed since
+        Committed, ///< the edited run is shown, and has not changed since
     };
+
+    /// What happens if the committed draft cannot be simulated.
+    enum class OnError : std::uint8_t { Cancel, KeepEditing };
 
     FaultEditor(common::run::RunView& run, QObject* parent);
     ~FaultEditor() override;
 
     [[nodiscard]] bool canEdit() const;
+    [[nodiscard]] bool canEdit(const render::StripBar&) const;
 
-    /// Starts to edit the bar's fault, and pauses the run. A bar without an action starts a new
+    /// Starts to edit the bar's fault, and pauses the run. A bar without a fault starts a new
     /// fault. Returns false while another edit is active, or if the run cannot be edited.
-    bool begin(const render::FaultActBar&);
+    bool begin(const render::StripBar&);
     void update(const FaultDraft&);
-    void commit();
+    void commit(OnError = OnError::Cancel);
     void cancel();
 
     [[nodiscard]] State state() const { return m_state; }
     [[nodiscard]] bool isEditing() const { return m_state == State::Editing; }
     [[nodiscard]] bool isActive() const { return isEditing() || m_state == State::Committing; }
-    [[nodiscard]] const render::FaultActBar& bar() const { return m_bar; }
-    [[nodiscard]] FaultDraft original() const { return {m_bar.from, m_bar.to}; }
+    [[nodiscard]] const render::StripBar& bar() const { return m_bar; }
+    [[nodiscard]] FaultDraft original() const;
     [[nodiscard]] const FaultDraft& draft() const { return m_draft; }
+
+    /// Returns the nodes to which the bar's fault can move.
+    [[nodiscard]] std::vector<NodeId> replacementNodes(const render::StripBar&) const;
+    /// Returns the draft moved to `node`, or on its old nodes if `node` is not a valid target.
+    [[nodiscard]] FaultDraft assignedTo(FaultDraft, NodeId node) const;
 
     /// Returns the newest result, which may belong to an earlier draft. nullptr before the first
     /// result.
     [[nodiscard]] const DraftResultPtr& result() const { return m_result; }
+    /// Returns the translated error of result(); an empty string if there is none.
+    [[nodiscard]] QString errorText() const;
     /// Returns result() while its run should be drawn instead of the current branch; otherwise
     /// nullptr.
     [[nodiscard]] DraftResultPtr preview() const;
@@ -82,12 +93,15 @@ private:
     bool runJob(const DraftJob&);
     void receiveResult(const DraftResultPtr&, bool isFinal);
     void followRun();
-    [[nodiscard]] QString branchName() const;
+    [[nodiscard]] QString stepName() const;
+    [[nodiscard]] session::FaultFormModel modelOf(session::FaultValues) const;
 
     common::run::RunView& m_run;
     State m_state = State::Idle;
-    render::FaultActBar m_bar;
+    render::StripBar m_bar;
+    std::vector<NodeId> m_replacementNodes;
     FaultDraft m_draft;
+    OnError m_onError = OnError::Cancel;
     DraftResultPtr m_result;
     DraftResultPtr m_outdated;
     std::optional<int> m_percent;

@@ -2,13 +2,16 @@
 
 #include "engine/explain/episodes/overview.h"
 #include "engine/render/drawing/fitting.h"
+#include "engine/session/editing/planned_faults.h"
 #include "views/common/run/event_formatter.h"
 #include "views/common/run/selection.h"
 #include "views/common/run/time_axis.h"
 #include "views/common/theme/text.h"
+#include "views/panels/strip/fault_inspector.h"
 
 #include <QGuiApplication>
 #include <QPainter>
+#include <QToolButton>
 
 namespace lightcone::panels::strip {
 
@@ -45,6 +48,15 @@ void drawGrips(render::Drawing& drawing, const Rect& bar)
     }
 }
 
+/// A lesson must not give its future away.
+bool isNarrated(const scenario::parser::Scenario& scenario)
+{
+    return std::ranges::any_of(scenario.lines, [](const scenario::parser::Line& line) {
+        return std::holds_alternative<scenario::parser::Say>(line.statement)
+            || std::holds_alternative<scenario::parser::Ask>(line.statement);
+    });
+}
+
 } // namespace
 
 FaultStrip::FaultStrip(const common::theme::Theme& theme, common::run::RunView& run,
@@ -53,6 +65,7 @@ FaultStrip::FaultStrip(const common::theme::Theme& theme, common::run::RunView& 
     , m_theme(theme)
     , m_run(run)
     , m_editor(new FaultEditor(run, this))
+    , m_addButton(new QToolButton(this))
     , m_painter(theme)
     , m_measure(theme)
     , m_worker([this](const LayoutJob& order) { return runJob(order); })
@@ -61,6 +74,17 @@ FaultStrip::FaultStrip(const common::theme::Theme& theme, common::run::RunView& 
     setFocusPolicy(Qt::StrongFocus);
     setMouseTracking(true);
     setAccessibleName(tr("Faults and responses of the whole run"));
+    m_addButton->setObjectName(QStringLiteral("addFault"));
+    m_addButton->setText(QStringLiteral("+"));
+    m_addButton->setAccessibleName(tr("Add a fault…"));
+    m_addButton->setProperty("link", true);
+    m_addButton->setCursor(Qt::ArrowCursor);
+    m_addButton->hide();
+    connect(m_addButton, &QToolButton::clicked, this, [this] {
+        if (runStrip()) {
+            proposeFault(m_run.cursor().instant(), roundTickInterval(runStrip()->scale, keyStep));
+        }
+    });
     connect(&theme, &common::theme::Theme::changed, this, [this] {
         m_painter = common::theme::Painter(m_theme);
         update();
@@ -69,24 +93,39 @@ FaultStrip::FaultStrip(const common::theme::Theme& theme, common::run::RunView& 
         m_painted = {};
         update();
     });
+    connect(&run, &common::run::RunView::branchChanged, this, [this] {
+        if (m_editor->state() != FaultEditor::State::Committed) {
+            m_visible = runStrip();
+            m_press.reset();
+            m_drag.reset();
+        }
+    });
     connect(&run, &common::run::RunView::changed, this, &FaultStrip::refresh);
     connect(&run, &common::run::RunView::episodeLogChanged, this, &FaultStrip::refresh);
     connect(&run, &common::run::RunView::selectionChanged, this, qOverload<>(&QWidget::update));
     connect(&run.cursor(), &common::theme::Cursor::changed, this, qOverload<>(&QWidget::update));
     connect(m_editor, &FaultEditor::editStarted, this, [this] {
-        m_oldImpact = runStrip() ? runStrip()->impactSpans : render::TimeSpans{};
+        m_beforeEdit = runStrip();
         m_shown->preview.reset();
         m_shown->previewLabel = m_editor->bar().label;
-        setFocus(); // so that Esc arrives here
+        if (!m_inspector || !m_inspector->ownsEdit()) {
+            setFocus(); // so that Esc arrives here
+        }
     });
     connect(m_editor, &FaultEditor::previewChanged, this, &FaultStrip::refresh);
     connect(m_editor, &FaultEditor::changed, this, [this] {
         if (m_editor->state() == FaultEditor::State::Committed) {
-            m_shown->focused = m_editor->result()->edited.fault;
+            m_shown->focused = {m_editor->result()->edited.fault, 0};
         }
         setAccessibleDescription(editLabel());
         update();
     });
+    connect(m_editor, &FaultEditor::changed, this, &FaultStrip::continueDrag, Qt::QueuedConnection);
+}
+
+FaultStrip::~FaultStrip()
+{
+    delete m_inspector.data();
 }
 
 void FaultStrip::setViewedRange(std::optional<common::run::TimeRange> range)
@@ -96,8 +135,47 @@ void FaultStrip::setViewedRange(std::optional<common::run::TimeRange> range)
     }
 }
 
+/// Returns nullptr if the run will not follow its scenario any further.
+FaultStrip::SchedulePtr FaultStrip::pendingSchedule()
+{
+    const auto& snapshot = m_run.snapshot();
+    if (!m_run.trace() || !isVisible() || m_run.isRecorded() || !m_run.abilities().repeat
+        || snapshot.finished || snapshot.status.kind == session::Status::Kind::OverWithFailure) {
+        return nullptr;
+    }
+    if (!m_shown->schedule) {
+        Schedule schedule;
+        const auto parsed = scenario::parser::parseScenario(m_run.trace()->about().scenario);
+        if (parsed && !isNarrated(*parsed)) {
+            auto planned = session::scheduleOf(*parsed);
+            schedule.end = planned.end;
+            for (auto& fault : planned.faults) {
+                schedule.faults.push_back(
+                    {fault.line, std::move(fault.act), fault.from, fault.to, fault.repetition});
+            }
+        }
+        m_shown->schedule = std::make_shared<const Schedule>(std::move(schedule));
+    }
+    return m_shown->schedule;
+}
+
+void FaultStrip::updateAddButton()
+{
+    m_addButton->setEnabled(m_editor->canEdit());
+    m_addButton->setToolTip(m_editor->canEdit() ? tr("Add a fault…")
+                                                : tr("To add a fault, start the run first."));
+    m_addButton->setVisible(m_visible && m_run.trace()
+                            && session::isEditable(m_run.snapshot().branch()));
+}
+
 void FaultStrip::refresh()
 {
+    const auto schedule = pendingSchedule();
+    if (const auto end = schedule ? schedule->end : Instant{};
+        std::exchange(m_plannedEnd, end) != end) {
+        emit plannedEndChanged(end);
+    }
+    updateAddButton();
     LayoutJob order;
     if (m_run.trace() && isVisible()) {
         const auto& about = m_run.trace()->about();
@@ -107,9 +185,13 @@ void FaultStrip::refresh()
             .gutter = m_run.trace() == m_input.trace
                 ? m_input.scale.gutter
                 : render::overviewGutterWidth(about, order.vocabulary, m_measure)};
-        order.input = {m_run.trace(),       EventId(m_run.eventCount()),
-                       m_run.now(),         m_run.episodeLog(),
-                       m_editor->preview(), common::run::wholeRunScale(m_run, room)};
+        order.input = {m_run.trace(),
+                       EventId(m_run.eventCount()),
+                       m_run.now(),
+                       m_run.episodeLog(),
+                       m_editor->preview(),
+                       common::run::wholeRunScale(m_run, room, m_plannedEnd),
+                       schedule};
     }
     if (order.input != m_input) {
         m_input = order.input;
@@ -125,27 +207,28 @@ bool FaultStrip::runJob(const LayoutJob& order)
         m_index.reset();
         return false;
     }
-    if (!m_index || &m_index->overview().trace() != input.trace.get()
-        || m_index->overview().size() > input.last) {
+    if (!m_index || &m_index->trace() != input.trace.get() || m_index->size() > input.last) {
         m_index.emplace(input.trace);
     }
     m_index->grow(input.last);
-    const auto draw = [&](const render::RunStripIndex& index,
-                          const explain::episodes::EpisodeLog* episodeLog) {
+    const auto draw = [&](const render::OverviewIndex& index,
+                          const explain::episodes::EpisodeLog* episodeLog,
+                          const SchedulePtr& schedule) {
         render::OverviewOptions options{
-            .peer = &m_index->overview(), .now = input.now, .vocabulary = order.vocabulary};
+            .peer = &*m_index, .now = input.now, .vocabulary = order.vocabulary};
         if (episodeLog != nullptr) {
             showInOverview(*episodeLog, input.trace->about(), options);
         }
-        return std::make_shared<const RunStrip>(
-            render::drawRunStrip(index, input.scale, options, m_measure));
+        return std::make_shared<const RunStrip>(render::drawRunStrip(
+            index, input.scale, options, m_measure,
+            schedule ? std::span(schedule->faults) : std::span<const render::ScheduledFault>()));
     };
-    const auto strip = draw(*m_index, input.episodeLog.get());
+    const auto strip = draw(*m_index, input.episodeLog.get(), input.schedule);
     RunStripPtr preview;
     if (input.preview) {
-        render::RunStripIndex index(input.preview->edited.run.recording.trace);
+        render::OverviewIndex index(input.preview->edited.run.recording.trace);
         index.grow(trace::newestEvent);
-        preview = draw(index, &input.preview->cost.episodeLog);
+        preview = draw(index, &input.preview->cost.episodeLog, nullptr);
     }
     QMetaObject::invokeMethod(
         this, [this, order, strip, preview] { receiveLayout(order, strip, preview); },
@@ -160,16 +243,24 @@ void FaultStrip::receiveLayout(const LayoutJob& order, const RunStripPtr& strip,
     if (order.input.trace != m_run.trace()) {
         return;
     }
-    m_shown->strip = strip;
+    m_shown->strip = m_visible = strip;
     m_shown->preview = preview;
     if (preview) {
         const auto bar = std::ranges::find(preview->bars, order.input.preview->edited.fault,
-                                           &render::FaultActBar::act);
+                                           &render::StripBar::fault);
         if (bar != preview->bars.end()) {
             m_shown->previewLabel = bar->label;
         }
     }
     setFixedHeight(static_cast<int>(strip->faults.height + strip->responses.height));
+    constexpr int buttonSize = 20;
+    const double titleEnd =
+        4 + m_measure.width(order.vocabulary.translate("faults"), render::Typeface::Ui, 12);
+    m_addButton->setGeometry(
+        static_cast<int>(std::min(titleEnd + 4, strip->scale.gutter - buttonSize)),
+        static_cast<int>(RunStrip::faultsTop) - 1, buttonSize, buttonSize);
+    updateAddButton();
+    continueDrag();
     update();
 }
 
@@ -213,11 +304,12 @@ void FaultStrip::drawBars(render::Drawing& drawing) const
     const auto isFault = [](const render::DrawingItem& item) {
         return item.hitTarget.kind == render::HitTarget::Kind::Fault;
     };
-    if (canEdit && m_editor->state() == FaultEditor::State::Idle
+    if (canEdit && m_editor->state() == FaultEditor::State::Idle && runStrip()->bars.empty()
         && std::ranges::none_of(runStrip()->faults.items, isFault)) {
         const auto& scale = runStrip()->scale;
         const auto hint =
-            tr("To add a fault, drag along a node's lane in the overview.").toStdString();
+            tr("To add a fault, click +, or drag along a node's lane in the overview.")
+                .toStdString();
         drawing.add(fitText(m_measure,
                             {{scale.gutter + 7, RunStrip::faultsTop + barHeight / 2 + 4},
                              hint,
@@ -226,75 +318,100 @@ void FaultStrip::drawBars(render::Drawing& drawing) const
                             scale.plotWidth()));
     }
     for (const auto& bar : runStrip()->bars) {
-        if (m_editor->isActive() && bar.act == m_editor->bar().act) {
+        if (m_editor->isActive() && bar.fault && bar.fault == m_editor->bar().fault) {
             const bool isShared = std::ranges::any_of(runStrip()->bars, [&](const auto& other) {
-                return other.act != bar.act && other.hitTarget.count == bar.hitTarget.count;
+                return other.fault != bar.fault && other.hitTarget.count == bar.hitTarget.count;
             });
             std::erase_if(drawing.items, [&](const auto& item) {
                 return !isShared && item.hitTarget == bar.hitTarget;
             });
-            drawing.add(outlineOf(bar.rect, {ColorRole::Muted, 1.2, render::Dash::Dashed}));
+            for (const auto& segment : bar.segments) {
+                drawing.add(outlineOf(segment, {ColorRole::Muted, 1.2, render::Dash::Dashed}));
+            }
             continue;
         }
-        if (canEdit) {
-            drawGrips(drawing, bar.rect);
-        }
-        if (bar.act == m_shown->focused && hasFocus() && !m_editor->isActive()) {
-            drawing.add(outlineOf(bar.rect, {ColorRole::Bad, 1.5}));
+        const bool hasGrips = canEdit && bar.fault && bar.isInjected;
+        const bool isFocused =
+            keyOf(bar) == m_shown->focused && (hasFocus() || m_inspector) && !m_editor->isActive();
+        for (const auto& segment : bar.segments) {
+            if (hasGrips) {
+                drawGrips(drawing, segment);
+            }
+            if (isFocused) {
+                drawing.add(outlineOf(segment, {ColorRole::Bad, 1.5}));
+            }
         }
     }
 }
 
-/// The bar stays in its row while there is room, and otherwise takes a free one.
-Rect FaultStrip::editedRect() const
+/// The bar stays in its row while there is room, and otherwise takes a free row.
+render::StripBar FaultStrip::editedBar() const
 {
-    if (const auto* bar = focusedBar(); bar != nullptr && !m_editor->isActive()) {
-        return bar->rect;
-    }
+    const auto& scale = m_visible->scale;
     const auto& draft = m_editor->draft();
-    const auto& own = m_editor->bar();
-    const double left = runStrip()->scale.x(draft.from);
-    const double right = runStrip()->scale.x(draft.to.value_or(m_run.now()));
-    const Rect requested{left, own.act ? own.rect.y : RunStrip::faultsTop,
-                         std::max(right - left, 3.0), barHeight};
-    for (const double y :
-         {requested.y, RunStrip::faultsTop, runStrip()->faults.height - barHeight - 1}) {
-        const Rect rect{requested.x, y, requested.width, barHeight};
-        if (std::ranges::none_of(runStrip()->bars, [&](const render::FaultActBar& bar) {
-                return bar.act != own.act && bar.rect.overlaps(rect);
+    auto bar = m_editor->bar();
+    const double top = bar.fault ? bar.rect.y : RunStrip::faultsTop;
+    const double end = std::min(scale.x(std::max(m_run.now(), m_plannedEnd)), scale.width);
+    const double left = scale.x(draft.from);
+    const double length = draft.to ? scale.x(*draft.to) - left : end - left;
+    const auto repetition = draft.repetition.value_or(faults::actions::Repetition{});
+    const double pitch = static_cast<double>(repetition.period.count()) / scale.nanosecondsPerPixel;
+    const double last = std::min(left + pitch * (repetition.times - 1), end);
+    constexpr double narrowest = 3;
+    bar.from = draft.from;
+    bar.to = draft.to;
+    bar.segments.clear();
+    for (double x = left; x == left || x < last + 0.5; x += std::max(pitch, narrowest + 1)) {
+        bar.segments.push_back({x, top, std::max(std::min(length, end - x), narrowest), barHeight});
+    }
+    bar.rect = {left, top, bar.segments.back().x + bar.segments.back().width - left, barHeight};
+    for (const double y : {top, RunStrip::faultsTop, m_visible->faults.height - barHeight - 1}) {
+        const Rect rect{left, y, bar.rect.width, barHeight};
+        if (std::ranges::none_of(m_visible->bars, [&](const render::StripBar& other) {
+                return (!bar.fault || other.fault != bar.fault) && other.rect.overlaps(rect);
             })) {
-            return rect;
+            bar.rect = rect;
+            break;
         }
     }
-    return requested;
+    for (auto& segment : bar.segments) {
+        segment.y = bar.rect.y;
+    }
+    return bar;
 }
 
 void FaultStrip::drawEdit(render::Drawing& drawing) const
 {
     const auto& scale = runStrip()->scale;
     const double top = runStrip()->faults.height + RunStrip::responsesTop - 3;
-    for (auto span = m_oldImpact.begin(); span != m_oldImpact.end(); ++span) {
+    const auto oldImpact =
+        m_beforeEdit ? std::span(m_beforeEdit->impactSpans) : std::span<const render::TimeSpan>();
+    for (auto span = oldImpact.begin(); span != oldImpact.end(); ++span) {
         const double left = scale.x(span->from);
         // Many narrow outlines would hide the new answers.
-        while (span + 1 != m_oldImpact.end()
+        while (span + 1 != oldImpact.end()
                && scale.x(span[1].from) - scale.x(span->to) < barHeight) {
             ++span;
         }
         drawing.add(outlineOf({left, top, scale.x(span->to) - left, drawing.height - top - 2},
                               {ColorRole::Bad, 1.2, render::Dash::Dashed}));
     }
-    const auto rect = editedRect();
+    const auto* applied = m_editor->isActive() ? nullptr : focusedBar();
+    const auto bar = applied != nullptr ? *applied : editedBar();
     if (m_editor->isActive() && !m_editor->draft().isDeleted) {
-        const double radius = std::min(4.0, rect.width / 2);
-        drawing.add(RectItem{rect, radius, {ColorRole::Panel}});
-        drawing.add(
-            RectItem{rect, radius, {ColorRole::Bad, 0.2}, true, {ColorRole::Bad, 1.5}, true});
-        drawGrips(drawing, rect);
-        if (rect.width > 30) {
-            drawing.add(labelIn(rect, m_shown->previewLabel, ColorRole::Bad, m_measure));
+        for (const auto& rect : bar.segments) {
+            const double radius = std::min(4.0, rect.width / 2);
+            drawing.add(RectItem{rect, radius, {ColorRole::Panel}});
+            drawing.add(
+                RectItem{rect, radius, {ColorRole::Bad, 0.2}, true, {ColorRole::Bad, 1.5}, true});
+            drawGrips(drawing, rect);
+        }
+        if (bar.segments.front().width > 30) {
+            drawing.add(
+                labelIn(bar.segments.front(), m_shown->previewLabel, ColorRole::Bad, m_measure));
         }
     }
-    drawEditLabel(drawing, rect);
+    drawEditLabel(drawing, bar.rect);
 }
 
 /// Next to the bar where that covers no other bar, or else over the ruler.
@@ -328,21 +445,22 @@ QString FaultStrip::editLabel() const
         // These are the times that the figures belong to.
         const auto& draft = result && !percent ? result->draft : m_editor->draft();
         const auto from = common::run::EventFormatter::instantText(draft.from);
-        parts << (draft.to ? from + QStringLiteral(" – ")
+        parts << (draft.to == draft.from ? from
+                      : draft.to         ? from + QStringLiteral(" – ")
                           + common::run::EventFormatter::instantText(*draft.to)
-                           : tr("from %1").arg(from));
+                                 : tr("from %1").arg(from));
     }
     if (percent) {
         parts << tr("simulating, %1 %").arg(*percent);
-    } else if (result && !result->error.empty() && m_run.trace()) {
-        parts << common::run::EventFormatter::protocolText(m_run.trace()->about(), result->error);
+    } else if (result && !result->error.empty()) {
+        parts << m_editor->errorText();
     } else if (result) {
         parts << (result->costChange.empty() ? tr("same impact") : q(result->costChange));
         if (const auto skipped = result->edited.skipped.size(); skipped > 0) {
             parts << tr("actions that no longer apply: %1").arg(skipped);
         }
     }
-    if (m_editor->isEditing() && QGuiApplication::mouseButtons() == Qt::NoButton) {
+    if (m_editor->isEditing() && !m_inspector && QGuiApplication::mouseButtons() == Qt::NoButton) {
         parts << tr("Enter to apply");
     }
     return parts.join(QStringLiteral(" · "));

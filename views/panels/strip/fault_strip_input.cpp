@@ -1,16 +1,16 @@
 // What mouse and keys do in the strip.
 #include "views/common/run/selection.h"
 #include "views/common/theme/text.h"
+#include "views/panels/strip/fault_inspector.h"
 #include "views/panels/strip/fault_strip.h"
 
-#include <QContextMenuEvent>
-#include <QMenu>
+#include <QMouseEvent>
 #include <QToolTip>
 
 namespace lightcone::panels::strip {
 
-using render::FaultActBar;
 using render::HitTarget;
+using render::StripBar;
 
 namespace {
 
@@ -21,21 +21,16 @@ Item nextInRing(const std::vector<Item>& ring, Item item, int direction)
     return ring.at(static_cast<std::size_t>(index + std::ssize(ring) + direction) % ring.size());
 }
 
-} // namespace
-
-const FaultActBar* FaultStrip::barAt(QPointF at) const
+const StripBar* barAmong(const std::vector<StripBar>& bars, QPointF at)
 {
-    if (!runStrip()) {
-        return nullptr;
-    }
     // Among faults that are drawn as one, a long one must not hide a short one.
     const render::Point point{at.x(), at.y()};
-    const auto rank = [&](const FaultActBar& bar) {
+    const auto rank = [&](const StripBar& bar) {
         return std::pair(!bar.rect.contains(point),
                          bar.rect.width + std::abs(bar.rect.centre().x - point.x));
     };
-    const FaultActBar* best = nullptr;
-    for (const auto& bar : runStrip()->bars) {
+    const StripBar* best = nullptr;
+    for (const auto& bar : bars) {
         if (bar.rect.grown(handleReach).contains(point)
             && (best == nullptr || rank(bar) < rank(*best))) {
             best = &bar;
@@ -44,9 +39,16 @@ const FaultActBar* FaultStrip::barAt(QPointF at) const
     return best;
 }
 
-const FaultActBar* FaultStrip::focusedBar() const
+} // namespace
+
+const StripBar* FaultStrip::barAt(QPointF at) const
 {
-    const auto bar = std::ranges::find(runStrip()->bars, m_shown->focused, &FaultActBar::act);
+    return runStrip() ? barAmong(runStrip()->bars, at) : nullptr;
+}
+
+const StripBar* FaultStrip::focusedBar() const
+{
+    const auto bar = std::ranges::find(runStrip()->bars, m_shown->focused, keyOf);
     return bar != runStrip()->bars.end() ? &*bar : nullptr;
 }
 
@@ -63,9 +65,11 @@ HitTarget FaultStrip::subjectAt(QPointF at) const
 QString FaultStrip::tooltipAt(QPointF at) const
 {
     const auto subject = subjectAt(at);
-    auto hint = barAt(at) != nullptr && m_editor->canEdit()
-        ? tr("Drag to move the fault, or drag an end to resize it. Right-click for more.")
-        : tr("Drag to select a time range.");
+    const auto* bar = barAt(at);
+    auto hint = bar == nullptr ? tr("Drag to select a time range.")
+        : m_editor->canEdit(*bar)
+        ? tr("Click to edit the fault, drag to move it, or drag an end to resize it.")
+        : tr("Click for the fault's values.");
     return subject.kind == HitTarget::Kind::None
         ? hint
         : q(runStrip()->tips.at(subject.count)) + u'\n' + hint;
@@ -84,13 +88,17 @@ bool FaultStrip::event(QEvent* event)
         const bool moves = (key->key() == Qt::Key_Left || key->key() == Qt::Key_Right)
             && !key->modifiers().testFlag(Qt::AltModifier);
         const bool cancels = key->key() == Qt::Key_Escape || key->matches(QKeySequence::Undo);
-        if (moves || key->key() == Qt::Key_Insert || (cancels && m_editor->isActive())) {
+        if (moves || key->key() == Qt::Key_Insert || (cancels && m_editor->isActive())
+            || (key->key() == Qt::Key_Escape && m_inspector)) {
             event->accept();
             return true;
         }
-    } else if (type == QEvent::FocusOut && m_editor->isEditing()) {
+    } else if (type == QEvent::FocusOut && m_editor->isEditing() && !m_inspector) {
         m_editor->cancel();
-    } else if (type == QEvent::Show || type == QEvent::Resize) {
+    } else if (type == QEvent::Show || type == QEvent::Hide || type == QEvent::Resize) {
+        if (type == QEvent::Hide || (m_visible && m_visible->scale.width != width())) {
+            closeInspector();
+        }
         refresh();
     }
     return QWidget::event(event);
@@ -99,63 +107,162 @@ bool FaultStrip::event(QEvent* event)
 void FaultStrip::mousePressEvent(QMouseEvent* event)
 {
     m_editor->commit(); // of an edit by keys
-    m_shown->press.reset();
-    if (event->button() != Qt::LeftButton || !runStrip() || m_editor->isActive()) {
+    m_press.reset();
+    if (event->button() != Qt::LeftButton || !m_visible) {
         return;
     }
-    m_editor->cancel();
-    const auto* bar = barAt(event->position());
-    m_shown->focused = bar != nullptr ? bar->act : EventId{};
-    m_shown->press =
-        MousePress{event->position(), runStrip()->scale.at(event->position().x()),
-                   bar != nullptr && m_editor->canEdit() ? std::optional(*bar) : std::nullopt};
+    const auto at = event->position();
+    m_press = MousePress{at, m_visible->scale.at(at.x()), grabAt(at)};
+    if (!m_editor->isActive()) {
+        m_editor->cancel();
+        if (runStrip()) {
+            const auto* bar = barAt(at);
+            m_shown->focused = bar != nullptr ? keyOf(*bar) : BarKey{};
+        }
+    }
     update();
+}
+
+/// Grabs the bar that the user aims at. Right after an edit, that bar may still be drawn from the
+/// old run, or may just have changed its row.
+std::optional<DragHandle> FaultStrip::grabAt(QPointF at)
+{
+    const bool followsEdit = m_editor->state() != FaultEditor::State::Idle;
+    if (showsOldRun() && !m_editor->draft().isDeleted) {
+        if (const std::vector edited{editedBar()}; barAmong(edited, at) != nullptr) {
+            grab(edited.front(), true);
+            return dragHandleAt(edited.front(), at.x());
+        }
+    }
+    const auto* bar = showsOldRun() ? nullptr : barAmong(m_visible->bars, at);
+    if (bar == nullptr && followsEdit && m_beforeEdit) {
+        bar = barAmong(m_beforeEdit->bars, at);
+        bar = bar != nullptr && bar->fault != m_editor->bar().fault ? bar : nullptr;
+    }
+    if (bar == nullptr || !m_editor->canEdit(*bar)) {
+        return std::nullopt;
+    }
+    grab(*bar);
+    return dragHandleAt(*bar, at.x());
+}
+
+bool FaultStrip::showsOldRun() const
+{
+    return m_editor->isActive() || (m_editor->state() != FaultEditor::State::Idle && !runStrip());
+}
+
+void FaultStrip::grab(const StripBar& bar, bool isLastEdited)
+{
+    if (!m_drag || !m_drag->isDropped) { // a finished drag that waits must not be lost
+        m_drag = FaultDrag{bar, isLastEdited};
+    }
+}
+
+void FaultStrip::dragTo(DraftMove move)
+{
+    if (m_drag && !m_drag->isDropped) {
+        m_drag->move = std::move(move);
+        continueDrag();
+    }
+}
+
+void FaultStrip::drop()
+{
+    if (m_drag && m_drag->move) {
+        m_drag->isDropped = true;
+        continueDrag();
+    } else {
+        m_drag.reset();
+    }
+}
+
+/// An edit renumbers the events, so the fault is recognised by its action and its time.
+const StripBar* FaultStrip::currentBarOf(const FaultDrag& drag) const
+{
+    if (drag.isLastEdited) {
+        return m_editor->state() == FaultEditor::State::Committed ? focusedBar() : nullptr;
+    }
+    if (!drag.bar.fault) {
+        return &drag.bar;
+    }
+    const StripBar* nearest = nullptr;
+    const auto distance = [&](const StripBar& bar) {
+        return std::pair(std::chrono::abs(bar.from - drag.bar.from), bar.fault != drag.bar.fault);
+    };
+    for (const auto& bar : runStrip()->bars) {
+        if (bar.fault && bar.act == drag.bar.act
+            && distance(bar).first <= roundTickInterval(runStrip()->scale, mouseStep)
+            && (nearest == nullptr || distance(bar) < distance(*nearest))) {
+            nearest = &bar;
+        }
+    }
+    return nearest;
+}
+
+void FaultStrip::continueDrag()
+{
+    if (!m_drag || !m_drag->move || (!m_drag->hasBegun && (m_editor->isActive() || !runStrip()))) {
+        return;
+    }
+    if (!std::exchange(m_drag->hasBegun, true)) {
+        const auto* bar = currentBarOf(*m_drag);
+        if (bar == nullptr || !m_editor->begin(*bar)) {
+            m_drag.reset();
+            return;
+        }
+    }
+    if (!m_editor->isEditing()) { // cancelled
+        m_drag.reset();
+        return;
+    }
+    m_editor->update(m_drag->move(*m_editor));
+    if (m_drag->isDropped) {
+        m_drag.reset();
+        m_editor->commit();
+    }
 }
 
 void FaultStrip::mouseMoveEvent(QMouseEvent* event)
 {
     const auto at = event->position();
-    if (!m_shown->press) {
+    if (!m_press) {
         const auto* bar = barAt(at);
-        setCursor(bar != nullptr && m_editor->canEdit() ? cursorOf(dragHandleAt(bar->rect, at.x()))
-                                                        : Qt::IBeamCursor);
+        setCursor(bar == nullptr                ? Qt::IBeamCursor
+                      : m_editor->canEdit(*bar) ? cursorOf(dragHandleAt(*bar, at.x()))
+                                                : Qt::PointingHandCursor);
         return;
     }
-    const auto press = *m_shown->press;
-    if (!press.isDrag && (at - press.position).manhattanLength() < dragDistance) {
+    const auto press = *m_press;
+    if (!m_visible || (!press.isDrag && (at - press.position).manhattanLength() < dragDistance)) {
         return;
     }
-    m_shown->press->isDrag = true;
-    if (press.bar) {
-        return dragBar(press, *event);
+    m_press->isDrag = true;
+    const auto time = m_visible->scale.at(at.x());
+    const auto step = roundTickInterval(m_visible->scale, mouseStep);
+    if (press.grip) {
+        const auto node = press.grip == DragHandle::Whole && m_nodeAt
+            ? m_nodeAt(event->globalPosition())
+            : NodeId{};
+        return dragTo([this, grip = *press.grip, by = time - press.at, step,
+                       node](const FaultEditor& editor) {
+            return editor.assignedTo(editor.original().moved(grip, by, step, m_run.now()), node);
+        });
     }
-    const auto step = roundTickInterval(runStrip()->scale, mouseStep);
-    m_run.selection().selectRange(snapped(press.at, step),
-                                  snapped(runStrip()->scale.at(at.x()), step));
+    m_run.selection().selectRange(snapped(press.at, step), snapped(time, step));
     if (!press.isDrag) {
         emit rangeSelected();
     }
 }
 
-void FaultStrip::dragBar(const MousePress& press, const QMouseEvent& event)
-{
-    if (!press.isDrag) {
-        m_editor->begin(*press.bar);
-    }
-    const auto& scale = runStrip()->scale;
-    const auto grip = dragHandleAt(press.bar->rect, press.position.x());
-    auto draft = m_editor->original().moved(grip, scale.at(event.position().x()) - press.at,
-                                            roundTickInterval(scale, mouseStep), m_run.now());
-    if (grip == DragHandle::Whole && m_nodeAt) {
-        draft.assignToNode(m_nodeAt(event.globalPosition()), *press.bar);
-    }
-    m_editor->update(draft);
-}
-
 void FaultStrip::mouseReleaseEvent(QMouseEvent* /*event*/)
 {
-    if (const auto press = std::exchange(m_shown->press, std::nullopt)) {
-        press->isDrag ? m_editor->commit() : click(*press);
+    if (const auto press = std::exchange(m_press, std::nullopt)) {
+        if (press->grip) {
+            drop();
+        }
+        if (!press->isDrag && runStrip() && !m_editor->isActive()) {
+            click(*press);
+        }
     }
 }
 
@@ -177,45 +284,33 @@ void FaultStrip::click(const MousePress& press)
             return std::max(each.from - press.at, press.at - each.to);
         });
         m_run.selection().selectRequest({.from = span.from, .to = span.to, .prefersFailed = true});
+    } else if (const auto* bar = barAt(press.position)) {
+        if (bar->fault) {
+            goTo(subject.event ? m_run.timeOf(subject.event) : bar->from);
+        }
+        inspect(*bar, false);
     } else {
-        goTo(subject.kind == HitTarget::Kind::Fault ? m_run.timeOf(subject.event) : press.at);
+        goTo(subject.kind == HitTarget::Kind::Fault && subject.event
+                 ? m_run.timeOf(subject.event)
+                 : snapped(press.at, roundTickInterval(runStrip()->scale, mouseStep)));
     }
 }
 
-void FaultStrip::contextMenuEvent(QContextMenuEvent* event)
+bool FaultStrip::focusNextPrevChild(bool next)
 {
-    const bool byKey = event->reason() == QContextMenuEvent::Keyboard && runStrip();
-    const auto* bar = byKey ? focusedBar() : barAt(event->pos());
-    if (bar == nullptr || !m_editor->canEdit()) {
-        return;
+    if (next && m_inspector) {
+        m_inspector->setFocus(Qt::TabFocusReason);
+        return true;
     }
-    auto* menu = new QMenu(this);
-    menu->setAttribute(Qt::WA_DeleteOnClose);
-    const auto offer = [&](const QString& text, const FaultDraft& draft) {
-        menu->addAction(text, this,
-                        common::run::guardedByTrace(m_run, [this, edited = *bar, draft] {
-                            if (m_editor->begin(edited)) {
-                                m_editor->update(draft);
-                                m_editor->commit();
-                            }
-                        }));
-    };
-    offer(tr("Delete this fault"), {.from = bar->from, .isDeleted = true});
-    menu->addSeparator();
-    for (const auto node : runStrip()->members) {
-        FaultDraft draft{bar->from, bar->to};
-        if (draft.assignToNode(node, *bar); draft.newNode) {
-            offer(tr("Move to %1").arg(escapeMnemonics(q(m_run.trace()->about().nameOf(node)))),
-                  draft);
-        }
-    }
-    menu->popup(event->globalPos());
+    return QWidget::focusNextPrevChild(next);
 }
 
 void FaultStrip::keyPressEvent(QKeyEvent* event)
 {
-    if (m_editor->isActive()
-        && (event->key() == Qt::Key_Escape || event->matches(QKeySequence::Undo))) {
+    if (m_inspector && event->key() == Qt::Key_Escape) {
+        m_inspector->discardAndClose();
+    } else if (m_editor->isActive()
+               && (event->key() == Qt::Key_Escape || event->matches(QKeySequence::Undo))) {
         m_editor->cancel();
     } else if (!runStrip() || !handleKey(*event)) {
         QWidget::keyPressEvent(event);
@@ -226,7 +321,16 @@ void FaultStrip::keyPressEvent(QKeyEvent* event)
 bool FaultStrip::handleKey(const QKeyEvent& event)
 {
     const int direction = event.key() == Qt::Key_Left || event.key() == Qt::Key_Up ? -1 : 1;
+    const bool opens = event.key() == Qt::Key_Return || event.key() == Qt::Key_Enter;
+    if (m_inspector && opens) {
+        m_inspector->setFocus(Qt::TabFocusReason);
+        return true;
+    }
+    closeInspector();
     switch (event.key()) {
+    case Qt::Key_Plus:
+        proposeFault(m_run.cursor().instant(), roundTickInterval(runStrip()->scale, keyStep));
+        return true;
     case Qt::Key_Left:
     case Qt::Key_Right:
         moveByKey(direction, event.modifiers());
@@ -244,12 +348,16 @@ bool FaultStrip::handleKey(const QKeyEvent& event)
     case Qt::Key_Backspace:
         if (editFocused()) {
             m_editor->update({.from = m_editor->bar().from, .isDeleted = true});
-            m_editor->bar().act ? m_editor->commit() : m_editor->cancel();
+            m_editor->bar().fault ? m_editor->commit() : m_editor->cancel();
         }
         return true;
     case Qt::Key_Return:
     case Qt::Key_Enter:
-        m_editor->commit();
+        if (m_editor->isActive()) {
+            m_editor->commit();
+        } else if (const auto* bar = focusedBar()) {
+            inspect(*bar, true);
+        }
         return true;
     default:
         return false;
@@ -259,7 +367,8 @@ bool FaultStrip::handleKey(const QKeyEvent& event)
 bool FaultStrip::editFocused()
 {
     const auto* bar = focusedBar();
-    return m_editor->isEditing() || (bar != nullptr && m_editor->begin(*bar));
+    return m_editor->isEditing()
+        || (bar != nullptr && m_editor->canEdit(*bar) && m_editor->begin(*bar));
 }
 
 void FaultStrip::moveByKey(int direction, Qt::KeyboardModifiers modifiers)
@@ -270,7 +379,9 @@ void FaultStrip::moveByKey(int direction, Qt::KeyboardModifiers modifiers)
                                                             : DragHandle::Whole;
     const auto at = m_run.cursor().instant();
     if (editFocused()) {
-        m_editor->update(m_editor->draft().moved(grip, direction * step, step, m_run.now()));
+        m_editor->update(m_editor->draft().moved(
+            valuesOf(m_editor->bar()).isMomentary() ? DragHandle::Whole : grip, direction * step,
+            step, m_run.now()));
     } else if (grip == DragHandle::Whole) {
         goTo(snapped(at + direction * step, step));
     } else {
@@ -288,11 +399,9 @@ void FaultStrip::focusNextBar(int direction)
         return;
     }
     m_editor->cancel();
-    std::vector<EventId> ring{EventId{}};
+    std::vector<BarKey> ring{BarKey{}};
     for (const auto& bar : runStrip()->bars) {
-        if (bar.act != ring.back()) {
-            ring.push_back(bar.act);
-        }
+        ring.push_back(keyOf(bar));
     }
     m_shown->focused = nextInRing(ring, m_shown->focused, direction);
     if (const auto* bar = focusedBar()) {
@@ -303,32 +412,38 @@ void FaultStrip::focusNextBar(int direction)
 
 void FaultStrip::assignToNextNode(int direction)
 {
-    if (editFocused()) {
-        auto draft = m_editor->draft();
-        const auto& bar = m_editor->bar();
-        draft.assignToNode(
-            nextInRing(runStrip()->members, draft.newNode ? draft.newNode : bar.node, direction),
-            bar);
-        m_editor->update(draft);
-    }
-}
-
-/// Over the selected range, or else for some steps from the cursor.
-void FaultStrip::addByKey(faults::actions::Verb verb)
-{
-    const auto& members = runStrip()->members;
-    if (members.empty() || !m_editor->begin({})) {
+    if (!editFocused()) {
         return;
     }
-    const auto step = roundTickInterval(runStrip()->scale, keyStep);
-    const auto from = snapped(std::min(m_run.cursor().instant(), m_run.now() - 20 * step), step);
-    const auto range =
-        m_run.selection().range().value_or(common::run::TimeRange{from, from + 10 * step});
-    const auto node = m_run.cursor().node();
-    m_editor->update({.from = range.from,
-                      .to = range.to < m_run.now() ? std::optional(range.to) : std::nullopt,
-                      .newNode = std::ranges::count(members, node) > 0 ? node : members.front(),
-                      .verb = verb});
+    auto draft = m_editor->draft();
+    const auto& bar = m_editor->bar();
+    auto nodes = runStrip()->members;
+    std::erase_if(nodes, [&](NodeId node) {
+        return bar.fault && node != bar.node && !m_editor->assignedTo(draft, node).newNode;
+    });
+    if (nodes.empty()) {
+        return;
+    }
+    const auto node = nextInRing(nodes, draft.newNode ? draft.newNode : bar.node, direction);
+    if (bar.fault) {
+        draft = m_editor->assignedTo(draft, node);
+    } else {
+        draft.newNode = node;
+        draft.act = nodeFaultOf(verbOf(bar.act), m_run.trace()->about(), node);
+    }
+    m_editor->update(draft);
+}
+
+void FaultStrip::addByKey(faults::actions::Verb verb)
+{
+    if (runStrip()->members.empty()) {
+        return;
+    }
+    const auto bar = proposedBar(m_run.cursor().instant(),
+                                 roundTickInterval(runStrip()->scale, keyStep), {}, verb);
+    if (m_editor->begin(bar)) {
+        m_editor->update({.from = bar.from, .to = bar.to, .act = bar.act});
+    }
 }
 
 } // namespace lightcone::panels::strip

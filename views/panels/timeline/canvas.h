@@ -61,6 +61,13 @@ public:
     void setAboveStrip(bool above);
     [[nodiscard]] bool isAboveStrip() const { return m_content.isAboveStrip(); }
 
+    /// Extends the overview of the whole run to the strip's planned end, so that their axes agree.
+    void setPlannedEnd(Instant end)
+    {
+        m_navigator.setPlannedEnd(end);
+        requestPicture();
+    }
+
     /// Draws this trace in the overview instead of the current branch. nullptr ends the preview.
     void showPreview(trace::TracePtr trace,
                      std::shared_ptr<const explain::episodes::EpisodeLog> episodeLog);

@@ -1,6 +1,7 @@
 #include "views/window/commands/timeline_commands.h"
 
 #include "views/common/theme/text.h"
+#include "views/window/stage/fault_strip_pane.h"
 
 #include <QDialogButtonBox>
 #include <QInputDialog>
@@ -133,6 +134,9 @@ void TimelineCommands::fillContextMenu(QMenu& menu, QPoint at)
                                [](const auto& each) { return each.verdict.isViolated(); })) {
         menu.addAction(m_actions["shrink"]);
         menu.addSeparator();
+    }
+    if (auto* strip = m_canvas.window()->findChild<FaultStripPane*>()) {
+        strip->addLaneCommands(menu, at);
     }
     if (subject.kind == Kind::Annotation) {
         menu.addAction(tr("Edit text…"), this,

@@ -1,6 +1,7 @@
 #include "views/window/stage/fault_strip_pane.h"
 
 #include <QFrame>
+#include <QMenu>
 #include <QMouseEvent>
 #include <QVBoxLayout>
 
@@ -40,6 +41,8 @@ FaultStripPane::FaultStripPane(const common::theme::Theme& theme, common::run::R
     connect(&stage, &Stage::arranged, this, place);
     connect(m_strip, &panels::strip::FaultStrip::rangeSelected, this,
             [&stage] { stage.bringForward(PanelId::Details); });
+    connect(m_strip, &panels::strip::FaultStrip::plannedEndChanged, &canvas,
+            &panels::timeline::Canvas::setPlannedEnd);
     connect(&editor(), &panels::strip::FaultEditor::previewChanged, this, [this] {
         const auto preview = editor().preview();
         m_canvas.showPreview(preview ? preview->edited.run.recording.trace : nullptr,
@@ -63,27 +66,66 @@ FaultStripPane::FaultStripPane(const common::theme::Theme& theme, common::run::R
 void FaultStripPane::readLanes()
 {
     const auto& shown = m_canvas.renderedTimeline();
-    if (!shown || !shown->isOverview || shown->drawing.items.empty()) {
+    if (!shown || shown->drawing.items.empty()) {
         return;
     }
     m_lanes.clear();
     for (const auto& item : shown->drawing.items) {
         const auto* box = std::get_if<render::RectItem>(&item.shape);
         if (box != nullptr && item.hitTarget.kind == render::HitTarget::Kind::Lane
-            && box->rect.x < shown->scale.gutter) {
+            && box->rect.centre().x < shown->scale.gutter) {
             m_lanes.emplace_back(item.hitTarget.node, box->rect.centre().y);
         }
     }
 }
 
-NodeId FaultStripPane::laneAt(QPointF at, double reach) const
+NodeId FaultStripPane::nearestLane(double y, double reach) const
 {
-    if (m_lanes.empty() || !m_canvas.isVisible() || !m_canvas.showsOverview()) {
+    if (m_lanes.empty()) {
         return {};
     }
-    const auto distance = [&](const auto& lane) { return std::abs(lane.second - at.y()); };
+    const auto distance = [&](const auto& lane) { return std::abs(lane.second - y); };
     const auto nearest = std::ranges::min(m_lanes, {}, distance);
     return distance(nearest) <= reach ? nearest.first : NodeId{};
+}
+
+NodeId FaultStripPane::laneAt(QPointF at, double reach) const
+{
+    const auto& shown = m_canvas.renderedTimeline();
+    return m_canvas.isVisible() && m_canvas.showsOverview() && shown && shown->isOverview
+        ? nearestLane(at.y(), reach)
+        : NodeId{};
+}
+
+const render::StripBar* FaultStripPane::barAt(QPointF at) const
+{
+    const auto subject = m_canvas.subjectAt(at);
+    const auto& strip = m_strip->runStrip();
+    if (!strip || subject.kind != render::HitTarget::Kind::Fault
+        || !m_run.hasEvent(subject.event)) {
+        return nullptr;
+    }
+    return strip->barOf(*m_run.trace(), subject.event);
+}
+
+void FaultStripPane::addLaneCommands(QMenu& menu, QPointF at)
+{
+    if (!isVisible() || !m_strip->runStrip() || editor().isActive()) {
+        return;
+    }
+    if (const auto* bar = barAt(at)) {
+        m_strip->addFaultCommands(menu, *bar);
+    }
+    // The step axis has no constant resolution, and shows single messages.
+    const auto& scale = m_canvas.scale();
+    const auto step = scale.steps ? Duration(std::chrono::milliseconds(1))
+                                  : roundTickInterval(scale, panels::strip::keyStep);
+    const auto node = nearestLane(at.y(), m_canvas.height());
+    if (std::ranges::count(m_strip->runStrip()->members, node) > 0) {
+        m_strip->addNewFaultCommand(
+            menu, at.x() < scale.gutter ? m_run.cursor().instant() : scale.at(at.x()), step, node);
+    }
+    menu.addSeparator();
 }
 
 std::optional<FaultStripPane::DragTarget> FaultStripPane::targetAt(QPointF at) const
@@ -91,43 +133,83 @@ std::optional<FaultStripPane::DragTarget> FaultStripPane::targetAt(QPointF at) c
     const auto& scale = m_canvas.scale();
     const bool showsAll = scale.first <= Instant{} && scale.last() >= m_run.now();
     const auto node = laneAt(at, showsAll ? m_canvas.height() : lanePressReach);
-    if (!node || !isVisible() || !m_strip->runStrip() || !editor().canEdit()
+    if (!node || !isVisible() || !m_strip->visibleStrip() || !editor().canEdit()
         || at.x() < scale.gutter || at.x() > scale.x(m_run.now()) + panels::strip::handleReach) {
         return std::nullopt;
     }
-    const auto subject = m_canvas.subjectAt(at);
-    for (const auto& bar : m_strip->runStrip()->bars) {
-        if (subject.kind == render::HitTarget::Kind::Fault
-            && subject.event == bar.hitTarget.event) {
-            const double left = scale.x(bar.from);
-            const double right = scale.x(bar.to.value_or(m_run.now()));
-            return DragTarget{at, bar,
-                              panels::strip::dragHandleAt({left, 0, right - left, 0}, at.x())};
+    if (m_strip->showsOldRun()) {
+        return targetInOldRun(at, node);
+    }
+    DragTarget target{at};
+    target.bar.node = node;
+    if (const auto* bar = barAt(at); bar != nullptr && editor().canEdit(*bar)) {
+        // The lane shows one occurrence.
+        const auto start = m_run.timeOf(m_canvas.subjectAt(at).event);
+        const double left = scale.x(start);
+        const double right = scale.x(bar->to ? start + (*bar->to - bar->from) : m_run.now());
+        target.bar = *bar;
+        if (bar->to != bar->from) {
+            target.grip =
+                panels::strip::dragHandleAt(render::Rect{left, 0, right - left, 0}, at.x());
         }
     }
-    return DragTarget{at, {.node = node}};
+    return target;
+}
+
+/// While an edit is being applied, the lanes show a preview, whose events are not those of the run.
+FaultStripPane::DragTarget FaultStripPane::targetInOldRun(QPointF at, NodeId node) const
+{
+    using faults::actions::Verb;
+    const auto& scale = m_canvas.scale();
+    const auto& draft = editor().draft();
+    auto bars = m_strip->visibleStrip()->bars;
+    std::erase_if(bars, [&](const auto& bar) { return bar.fault == editor().bar().fault; });
+    if (!draft.isDeleted) {
+        auto& edited = bars.emplace_back(m_strip->editedBar());
+        edited.node = draft.newNode ? draft.newNode : edited.node;
+        edited.act = draft.act.value_or(edited.act);
+    }
+    for (const auto& bar : bars) {
+        const double left = scale.x(bar.from);
+        const render::Rect span{left, at.y(), scale.x(bar.to.value_or(m_run.now())) - left, 0};
+        const bool isEdited = !draft.isDeleted && &bar == &bars.back();
+        const bool isInLane = verbOf(bar.act) == Verb::Crash || verbOf(bar.act) == Verb::Pause;
+        if (bar.node == node && isInLane && (isEdited || editor().canEdit(bar))
+            && span.grown(panels::strip::handleReach).contains({at.x(), at.y()})) {
+            return {at, bar, panels::strip::dragHandleAt(span, at.x()), isEdited};
+        }
+    }
+    DragTarget target{at};
+    target.bar.node = node;
+    return target;
 }
 
 void FaultStripPane::drag(const DragTarget& target, const QMouseEvent& event)
 {
+    using panels::strip::DragHandle;
+    using panels::strip::FaultEditor;
     const auto& scale = m_canvas.scale();
     const auto step = roundTickInterval(scale, panels::strip::mouseStep);
     const auto first = scale.at(target.position.x());
     const auto last = scale.at(event.position().x());
-    if (!target.bar.act) {
-        const auto from = panels::strip::snapped(std::min({first, last, m_run.now() - step}), step);
-        const panels::strip::FaultDraft empty{from, from, target.bar.node,
-                                              panels::strip::newFaultVerb(event.modifiers())};
-        editor().update(empty.moved(panels::strip::DragHandle::End,
-                                    std::max({first - from, last - from, step}), step,
-                                    m_run.now()));
+    const auto now = m_run.now();
+    if (target.bar.fault || target.isLastEdited) {
+        const auto node =
+            target.grip == DragHandle::Whole ? laneAt(event.position(), laneDropReach) : NodeId{};
+        m_strip->dragTo([=, grip = target.grip](const FaultEditor& editor) {
+            return editor.assignedTo(editor.original().moved(grip, last - first, step, now), node);
+        });
         return;
     }
-    auto draft = editor().original().moved(target.grip, last - first, step, m_run.now());
-    if (target.grip == panels::strip::DragHandle::Whole) {
-        draft.assignToNode(laneAt(event.position(), laneDropReach), target.bar);
-    }
-    editor().update(draft);
+    const auto from = panels::strip::snapped(std::min({first, last, now - step}), step);
+    const panels::strip::FaultDraft empty{
+        .from = from,
+        .to = from,
+        .act = panels::strip::nodeFaultOf(panels::strip::newFaultVerb(event.modifiers()),
+                                          m_run.trace()->about(), target.bar.node)};
+    m_strip->dragTo([=](const FaultEditor&) {
+        return empty.moved(DragHandle::End, std::max({first - from, last - from, step}), step, now);
+    });
 }
 
 /// The canvas sees each press, so a click without a drag selects as usual.
@@ -135,10 +217,9 @@ bool FaultStripPane::eventFilter(QObject* /*watched*/, QEvent* event)
 {
     const auto type = event->type();
     if (type == QEvent::MouseButtonRelease) {
-        m_pressed->reset();
-        if (std::exchange(m_isDragging, false)) {
-            editor().commit();
-        }
+        m_pressed.reset();
+        m_isDragging = false;
+        m_strip->drop();
     }
     if (type != QEvent::MouseButtonPress && type != QEvent::MouseMove) {
         return false;
@@ -146,23 +227,26 @@ bool FaultStripPane::eventFilter(QObject* /*watched*/, QEvent* event)
     const auto& mouse = *static_cast<QMouseEvent*>(event);
     if (type == QEvent::MouseButtonPress) {
         m_isDragging = false;
-        *m_pressed = mouse.button() == Qt::LeftButton ? targetAt(mouse.position()) : std::nullopt;
+        m_pressed = mouse.button() == Qt::LeftButton ? targetAt(mouse.position()) : std::nullopt;
+        if (m_pressed) {
+            m_strip->grab(m_pressed->bar, m_pressed->isLastEdited);
+        }
         return false;
     }
-    const auto target = *m_pressed;
-    if (!target) {
+    const auto target = m_pressed;
+    if (!target || !m_run.trace()) {
         const auto hovered =
             mouse.buttons() == Qt::NoButton ? targetAt(mouse.position()) : std::nullopt;
         if (hovered) {
-            m_canvas.setCursor(hovered->bar.act ? panels::strip::cursorOf(hovered->grip)
-                                                : Qt::CrossCursor);
+            m_canvas.setCursor(hovered->bar.fault ? panels::strip::cursorOf(hovered->grip)
+                                                  : Qt::CrossCursor);
         }
         return hovered.has_value();
     }
     if (!m_isDragging
         && (mouse.position() - target->position).manhattanLength() >= panels::strip::dragDistance) {
         m_canvas.cancelPress();
-        m_isDragging = editor().begin(target->bar);
+        m_isDragging = true;
     }
     if (m_isDragging) {
         drag(*target, mouse);

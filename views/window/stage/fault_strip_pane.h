@@ -18,6 +18,9 @@ public:
 
     [[nodiscard]] panels::strip::FaultEditor& editor() const { return m_strip->editor(); }
 
+    /// Adds the commands for the fault or the lane at this point of the timeline.
+    void addLaneCommands(QMenu&, QPointF at);
+
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
@@ -26,20 +29,24 @@ private:
     struct DragTarget
     {
         QPointF position{};
-        render::FaultActBar bar{}; ///< without an action: a new fault of the bar's node
+        render::StripBar bar{}; ///< without a fault: a new fault of the bar's node
         panels::strip::DragHandle grip = panels::strip::DragHandle::Whole;
+        bool isLastEdited = false;
     };
 
     void readLanes();
+    [[nodiscard]] NodeId nearestLane(double y, double reach) const;
+    [[nodiscard]] const render::StripBar* barAt(QPointF) const;
     [[nodiscard]] NodeId laneAt(QPointF, double reach) const;
     [[nodiscard]] std::optional<DragTarget> targetAt(QPointF) const;
+    [[nodiscard]] DragTarget targetInOldRun(QPointF, NodeId) const;
     void drag(const DragTarget&, const QMouseEvent&);
 
     common::run::RunView& m_run;
     panels::timeline::Canvas& m_canvas;
     panels::strip::FaultStrip* m_strip;
     std::vector<std::pair<NodeId, double>> m_lanes; ///< each lane's centre; kept during a preview
-    common::run::TraceScoped<std::optional<DragTarget>> m_pressed{m_run};
+    std::optional<DragTarget> m_pressed;
     bool m_isDragging = false;
 };
 

@@ -359,7 +359,7 @@ void Navigator::adoptSteps(const RenderedTimelinePtr& previous, const RenderedTi
 render::TimeScale Navigator::wholeRunScale() const
 {
     const auto end = std::max(m_run.now(), Instant(std::chrono::milliseconds(1)));
-    return m_mode.showsOverview() ? common::run::wholeRunScale(m_run, scale())
+    return m_mode.showsOverview() ? common::run::wholeRunScale(m_run, scale(), m_plannedEnd)
                                   : scale().fitted(Instant{}, end);
 }
 

@@ -77,6 +77,9 @@ public:
     void adoptSteps(const RenderedTimelinePtr& previous, const RenderedTimeline& rendered,
                     bool isLatest);
 
+    /// Extends the overview of the whole run to this time.
+    void setPlannedEnd(Instant end) { m_plannedEnd = end; }
+
 signals:
     /// A new picture is needed. The request may wait while the slide animation cools down.
     void pictureNeeded();
@@ -103,6 +106,7 @@ private:
     Viewport& m_viewport;
     StepViewport& m_stepViewport;
     ModeSelector& m_mode;
+    Instant m_plannedEnd{};
     bool m_hasFirstView = false;
     bool m_showsLiveRun = false; ///< a live run's scale is too coarse to keep for the next run
 };

@@ -105,27 +105,10 @@ std::string linkSettingsText(const Value& link)
     return text;
 }
 
-bool isHealthyClock(const Value& clock)
-{
-    return durationField(clock, "offset") == Duration{} && realField(clock, "rate") == 1;
-}
-
-bool isHealthyDisk(const Value& disk)
-{
-    return kindField(disk) == "healthy";
-}
-
-bool isHealthyCpu(const Value& cpu)
-{
-    return durationField(cpu, "time") == Duration{} && realField(cpu, "factor") == 1;
-}
-
 constexpr std::array conditionCards{
-    NodeConditionCard{Kind::Clock, "clock", "clock", "the clock of {}: {}", clockSettingsText,
-                      isHealthyClock},
-    NodeConditionCard{Kind::Disk, "disk", "disk", "the disk of {}: {}", diskSettingsText,
-                      isHealthyDisk},
-    NodeConditionCard{Kind::Cpu, "cpu", "CPU", "the CPU of {}: {}", cpuSettingsText, isHealthyCpu},
+    NodeConditionCard{Kind::Clock, "clock", "clock", "the clock of {}: {}", clockSettingsText},
+    NodeConditionCard{Kind::Disk, "disk", "disk", "the disk of {}: {}", diskSettingsText},
+    NodeConditionCard{Kind::Cpu, "cpu", "CPU", "the CPU of {}: {}", cpuSettingsText},
 };
 
 } // namespace
@@ -166,13 +149,6 @@ std::string conditionText(const Event& event)
         return card->text(event.payload->describe());
     }
     return event.kind == Kind::Link ? linkSettingsText(event.payload->describe()) : "";
-}
-
-bool restoresCondition(const Event& event)
-{
-    const auto* card = findNodeCondition(event.kind);
-    const auto condition = card != nullptr && event.payload ? event.payload->describe() : Value();
-    return card != nullptr && condition.exists() && card->isHealthy(condition);
 }
 
 } // namespace lightcone::trace

@@ -18,7 +18,6 @@ struct NodeConditionCard
     std::string_view noun; ///< for users: "CPU"
     std::string_view sentence; ///< has placeholders for the node and the condition
     std::string (*text)(const describe::Value&); ///< in the scenario language: "slow=5ms"
-    bool (*isHealthy)(const describe::Value&);
 };
 
 /// Returns the cards in the order of a node's menu.
@@ -41,8 +40,5 @@ bool isFaultOrRepair(Kind);
 /// Returns the new condition of a node or link in the scenario language ("skew=-400ms",
 /// "slow=90ms", "latency=40ms loss=20%"); empty for other events.
 std::string conditionText(const Event&);
-
-/// Returns true if the event makes a node's condition healthy again.
-bool restoresCondition(const Event&);
 
 } // namespace lightcone::trace

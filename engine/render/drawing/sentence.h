@@ -1,7 +1,6 @@
 #pragma once
 
 #include "engine/core/ids.h"
-#include "engine/trace/node_conditions.h"
 #include "engine/trace/trace.h"
 
 #include <string>
@@ -18,8 +17,5 @@ inline std::string noteWithNodeName(const trace::RunInfo& about, NodeId node, st
 {
     return noteWithNodeName(about, node, note, note);
 }
-
-using trace::conditionText;
-using trace::restoresCondition;
 
 } // namespace lightcone::render

@@ -2,7 +2,6 @@
 
 #include "engine/render/timeline/overview.h"
 #include "engine/render/timeline/overview_faults.h"
-#include "engine/render/timeline/run_strip.h"
 #include "engine/render/timeline/timeline_frame.h"
 
 namespace lightcone::render {
@@ -39,8 +38,6 @@ struct OverviewFrame
     Drawing drawing{};
     LabelSpace labels{};
     std::vector<std::string> tips{};
-    const RunStripIndex* stripIndex = nullptr; ///< if set, each action gets its own bar
-    std::vector<FaultActBar> actBars{};
 
     static constexpr double fontSize = 11;
     static constexpr double shortestBar = 3;

@@ -60,7 +60,6 @@ public:
 
     /// Returns a span for each state of the network in which links are cut.
     [[nodiscard]] const TimeSpans& cutStates() const { return m_cutStates; }
-    [[nodiscard]] const TimeSpans& faultsOf(trace::Kind) const { return m_cutStates; }
 
     /// Returns the cut links of the span with this index in cutStates().
     [[nodiscard]] const CutLinks& cutsOf(std::size_t span) const { return m_cuts[span]; }

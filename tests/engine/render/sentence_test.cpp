@@ -2,6 +2,7 @@
 #include "engine/node/payload.h"
 #include "engine/render/drawing/sentence.h"
 #include "engine/sim/settings.h"
+#include "engine/trace/node_conditions.h"
 #include "tests/engine/render/cluster.h"
 
 #include <gtest/gtest.h>

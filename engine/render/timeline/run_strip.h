@@ -6,11 +6,6 @@
 /// The run strip shows the overview's faults and responses, without the lanes.
 namespace lightcone::render {
 
-class RunStripIndex;
-struct FaultActBar
-{
-};
-
 /// The bar of a fault, with the values that an edit starts from. If the end of the first occurrence
 /// is only planned, `to` is the planned time.
 struct StripBar : FaultBar

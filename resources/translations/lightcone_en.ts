@@ -245,4 +245,14 @@
         </translation>
     </message>
 </context>
+<context>
+    <name>lightcone::window::EditNotices</name>
+    <message numerus="yes">
+        <source>%n later lines no longer apply, and are now comments in the scenario:</source>
+        <translation>
+            <numerusform>%n later line no longer applies, and is now a comment in the scenario:</numerusform>
+            <numerusform>%n later lines no longer apply, and are now comments in the scenario:</numerusform>
+        </translation>
+    </message>
+</context>
 </TS>

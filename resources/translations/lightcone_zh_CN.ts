@@ -73,16 +73,16 @@
         <translation>时间线范围</translation>
     </message>
     <message>
-        <source>Log</source>
-        <translation>对数</translation>
+        <source>Log scale</source>
+        <translation>对数坐标</translation>
     </message>
     <message>
         <source>Export…</source>
         <translation>导出…</translation>
     </message>
     <message>
-        <source>Charts</source>
-        <translation>图表</translation>
+        <source>Choose</source>
+        <translation>选择</translation>
     </message>
     <message>
         <source>Chooses which charts are shown</source>
@@ -1090,8 +1090,8 @@
         <translation>节点和数据板</translation>
     </message>
     <message>
-        <source>Their state at the cursor.</source>
-        <translation>它们在光标处的状态。</translation>
+        <source>The nodes and the board at the cursor.</source>
+        <translation>光标处的节点和数据板。</translation>
     </message>
     <message>
         <source>One slide</source>
@@ -2385,18 +2385,6 @@
         <translation>链路</translation>
     </message>
     <message>
-        <source>clock</source>
-        <translation>时钟</translation>
-    </message>
-    <message>
-        <source>disk</source>
-        <translation>磁盘</translation>
-    </message>
-    <message>
-        <source>CPU</source>
-        <translation>CPU</translation>
-    </message>
-    <message>
         <source>action</source>
         <translation>操作</translation>
     </message>
@@ -2559,18 +2547,6 @@
     <message>
         <source>%1 is no longer checked: %2</source>
         <translation>不再检查“%1”：%2</translation>
-    </message>
-    <message>
-        <source>the clock of %1: %2</source>
-        <translation>%1 的时钟：%2</translation>
-    </message>
-    <message>
-        <source>the disk of %1: %2</source>
-        <translation>%1 的磁盘：%2</translation>
-    </message>
-    <message>
-        <source>the CPU of %1: %2</source>
-        <translation>%1 的 CPU：%2</translation>
     </message>
     <message>
         <source>all links: %1</source>
@@ -2857,16 +2833,32 @@
         <translation>运行未被更改：%1。</translation>
     </message>
     <message>
-        <source>added at %1</source>
-        <translation>%1 处的新故障</translation>
+        <source>the %1</source>
+        <translation>%1</translation>
     </message>
     <message>
-        <source>deleted at %1</source>
-        <translation>去掉 %1 处的故障</translation>
+        <source>the %1 of %2</source>
+        <translation>%2 的%1</translation>
     </message>
     <message>
-        <source>edited at %1</source>
-        <translation>%1 处修改过的故障</translation>
+        <source>Add %1</source>
+        <translation>添加：%1</translation>
+    </message>
+    <message>
+        <source>Delete %1</source>
+        <translation>删除：%1</translation>
+    </message>
+    <message>
+        <source>Change %1</source>
+        <translation>修改：%1</translation>
+    </message>
+    <message>
+        <source>Move %1</source>
+        <translation>移动：%1</translation>
+    </message>
+    <message>
+        <source>Resize %1</source>
+        <translation>调整时长：%1</translation>
     </message>
 </context>
 <context>
@@ -2876,8 +2868,16 @@
         <translation>整个运行的故障与响应</translation>
     </message>
     <message>
-        <source>To add a fault, drag along a node&apos;s lane in the overview.</source>
-        <translation>在概览中沿节点的泳道拖动，即可添加故障。</translation>
+        <source>Add a fault…</source>
+        <translation>添加故障…</translation>
+    </message>
+    <message>
+        <source>To add a fault, start the run first.</source>
+        <translation>要添加故障，请先开始运行。</translation>
+    </message>
+    <message>
+        <source>To add a fault, click +, or drag along a node&apos;s lane in the overview.</source>
+        <translation>要添加故障，请点击 +，或在概览中沿某个节点的泳道拖动。</translation>
     </message>
     <message>
         <source>from %1</source>
@@ -2900,12 +2900,24 @@
         <translation>按回车键应用</translation>
     </message>
     <message>
-        <source>Drag to move the fault, or drag an end to resize it. Right-click for more.</source>
-        <translation>拖动可移动故障，拖动两端可调整时长。右键单击可查看更多操作。</translation>
-    </message>
-    <message>
         <source>Drag to select a time range.</source>
         <translation>拖动可选择时间段。</translation>
+    </message>
+    <message>
+        <source>Click to edit the fault, drag to move it, or drag an end to resize it.</source>
+        <translation>点击可编辑故障，拖动可移动它，拖动一端可改变时长。</translation>
+    </message>
+    <message>
+        <source>Click for the fault&apos;s values.</source>
+        <translation>点击可查看故障的各项数值。</translation>
+    </message>
+    <message>
+        <source>Edit this fault…</source>
+        <translation>编辑此故障…</translation>
+    </message>
+    <message>
+        <source>Show this fault&apos;s values</source>
+        <translation>显示此故障的各项数值</translation>
     </message>
     <message>
         <source>Delete this fault</source>
@@ -2914,6 +2926,10 @@
     <message>
         <source>Move to %1</source>
         <translation>移到 %1</translation>
+    </message>
+    <message>
+        <source>Add a fault here…</source>
+        <translation>在此处添加故障…</translation>
     </message>
 </context>
 <context>
@@ -2927,8 +2943,28 @@
         <translation>正在统计…</translation>
     </message>
     <message>
+        <source>length</source>
+        <translation>时长</translation>
+    </message>
+    <message>
         <source>There are no requests in this range.</source>
         <translation>此时间段内没有请求。</translation>
+    </message>
+    <message>
+        <source>median latency</source>
+        <translation>延迟中位数</translation>
+    </message>
+    <message>
+        <source>p90 latency</source>
+        <translation>p90 延迟</translation>
+    </message>
+    <message>
+        <source>p99 latency</source>
+        <translation>p99 延迟</translation>
+    </message>
+    <message>
+        <source>max latency</source>
+        <translation>最大延迟</translation>
     </message>
     <message>
         <source>Requests in this range, by their longest wait</source>
@@ -3750,8 +3786,8 @@
         <translation>实线（左）：%1 · 虚线（右）：%2</translation>
     </message>
     <message>
-        <source>Log</source>
-        <translation>对数</translation>
+        <source>Log scale</source>
+        <translation>对数坐标</translation>
     </message>
     <message>
         <source>Uses a logarithmic scale (L)</source>
@@ -3866,7 +3902,7 @@
     </message>
     <message>
         <source>and %1 more</source>
-        <translation>还有 %1 个</translation>
+        <translation>另有 %1 项</translation>
     </message>
     <message>
         <source>WHERE THE RUNS DIVERGE</source>
@@ -4807,6 +4843,14 @@
         <source>There are no known faults to repair.</source>
         <translation>没有已知的可修复故障。</translation>
     </message>
+    <message>
+        <source>Undid “%1” and %2 of your notes. Redo restores them, unless you perform another action first.</source>
+        <translation>已撤销“%1”和你的 %2 条批注。重做可以恢复它们，除非你先执行了其他操作。</translation>
+    </message>
+    <message>
+        <source>Undid “%1”. Redo restores it.</source>
+        <translation>已撤销“%1”。重做可以恢复它。</translation>
+    </message>
     <message numerus="yes">
         <source>%Ln events</source>
         <translation>
@@ -4854,12 +4898,20 @@
         <translation>请先选择一个节点。</translation>
     </message>
     <message>
+        <source>&amp;Undo %1</source>
+        <translation>撤销(&amp;U) %1</translation>
+    </message>
+    <message>
+        <source>&amp;Redo %1</source>
+        <translation>重做(&amp;R) %1</translation>
+    </message>
+    <message>
         <source>Restart</source>
         <translation>重启</translation>
     </message>
     <message>
         <source>Start</source>
-        <translation>启动</translation>
+        <translation>开始</translation>
     </message>
     <message>
         <source>Resume node</source>
@@ -5135,8 +5187,16 @@
         <translation>场景 (*.scenario)</translation>
     </message>
     <message>
+        <source>Simulating the edited scenario…</source>
+        <translation>正在模拟编辑后的场景…</translation>
+    </message>
+    <message>
         <source>This session exceeds the 1 MiB limit for scenario files. Remove a branch, or save each branch as a trace.</source>
         <translation>此会话超过了场景文件的上限 1 MiB。请删除一个分支，或把每个分支另存为跟踪记录。</translation>
+    </message>
+    <message>
+        <source>Saved as %1. The text that has not run is saved as comments, and returns to the editor when you open the file.</source>
+        <translation>已保存为 %1。尚未运行的文本已保存为注释，打开该文件时会回到编辑器中。</translation>
     </message>
     <message>
         <source>Saved as %1, with all branches.</source>
@@ -5177,6 +5237,10 @@
     <message>
         <source>Unsaved changes</source>
         <translation>未保存的更改</translation>
+    </message>
+    <message>
+        <source>Your edits to the scenario text are not saved. Save the session?</source>
+        <translation>你对场景文本的修改尚未保存。要保存会话吗？</translation>
     </message>
     <message>
         <source>A run of real nodes cannot be reproduced. Save its trace?</source>
@@ -5785,6 +5849,10 @@
 <context>
     <name>lightcone::window::NoticeBar</name>
     <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
         <source>Dismiss</source>
         <translation>关闭</translation>
     </message>
@@ -6207,8 +6275,12 @@
 <context>
     <name>lightcone::panels::editor::ScenarioDocument</name>
     <message>
-        <source>edited text</source>
-        <translation>编辑后的文本</translation>
+        <source>Reload the scenario</source>
+        <translation>重新加载场景</translation>
+    </message>
+    <message>
+        <source>Edit the scenario</source>
+        <translation>编辑场景</translation>
     </message>
     <message>
         <source>The scenario of this run cannot be edited.</source>
@@ -6218,6 +6290,10 @@
 <context>
     <name>lightcone::panels::editor::ScenarioPane</name>
     <message>
+        <source>this line and the lines below it never run, because line %1 failed</source>
+        <translation>第 %1 行失败，因此本行及其后的行都不会执行</translation>
+    </message>
+    <message>
         <source>Scenario text</source>
         <translation>场景文本</translation>
     </message>
@@ -6226,8 +6302,24 @@
         <translation>场景中的错误</translation>
     </message>
     <message>
+        <source>Run this text</source>
+        <translation>运行此文本</translation>
+    </message>
+    <message>
+        <source>Discard these edits</source>
+        <translation>放弃这些修改</translation>
+    </message>
+    <message>
         <source>Line %1: %2</source>
         <translation>第 %1 行：%2</translation>
+    </message>
+    <message>
+        <source>Move line %1 into time order</source>
+        <translation>将第 %1 行按时间顺序移动</translation>
+    </message>
+    <message>
+        <source>%1 The text will run as a new branch, so the shown run is kept.</source>
+        <translation>%1此文本将作为新分支运行，当前显示的运行会保留。</translation>
     </message>
     <message>
         <source>Only a simulation&apos;s scenario can be edited.</source>
@@ -6240,6 +6332,10 @@
     <message>
         <source>The last valid run is shown until the errors are fixed.</source>
         <translation>在错误修正之前，显示最后一次有效的运行。</translation>
+    </message>
+    <message>
+        <source>This text has not run yet.</source>
+        <translation>此文本尚未运行。</translation>
     </message>
     <message>
         <source>The run updates as you edit.</source>
@@ -6259,10 +6355,6 @@
     <message>
         <source>Scenario te&amp;xt</source>
         <translation>场景文本(&amp;X)</translation>
-    </message>
-    <message>
-        <source>Your edits to the scenario have not run and would be lost. Fix their errors first.</source>
-        <translation>你对场景的修改尚未运行，会因此丢失。请先改正其中的错误。</translation>
     </message>
     <message>
         <source>%1 has changed on disk. It is not reloaded, because this session has unsaved work.</source>
@@ -6741,8 +6833,8 @@
         <translation>未知</translation>
     </message>
     <message>
-        <source>Operation</source>
-        <translation>操作</translation>
+        <source>ID</source>
+        <translation>编号</translation>
     </message>
     <message>
         <source>Request</source>
@@ -6770,7 +6862,7 @@
     </message>
     <message>
         <source>Start</source>
-        <translation>开始时间</translation>
+        <translation>开始</translation>
     </message>
     <message>
         <source>Queue</source>
@@ -6843,12 +6935,12 @@
 <context>
     <name>lightcone::panels::operations::OperationsView</name>
     <message>
-        <source>Which operations</source>
-        <translation>显示哪些操作</translation>
+        <source>Which requests</source>
+        <translation>显示哪些请求</translation>
     </message>
     <message>
-        <source>All operations</source>
-        <translation>全部操作</translation>
+        <source>All requests</source>
+        <translation>全部请求</translation>
     </message>
     <message>
         <source>p%1 and slower</source>
@@ -7305,7 +7397,7 @@
     </message>
     <message>
         <source>Start</source>
-        <translation>启动</translation>
+        <translation>开始</translation>
     </message>
     <message>
         <source>Challenge %1: %2</source>
@@ -7738,6 +7830,180 @@
     <message>
         <source>All actions for this node</source>
         <translation>此节点的全部操作</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::common::run::PastFaultEditor</name>
+    <message>
+        <source>%1 at %2</source>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>its branch no longer exists</source>
+        <translation>其分支已不存在</translation>
+    </message>
+    <message>
+        <source>Cannot apply “%1”: %2.</source>
+        <translation>无法应用“%1”：%2。</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::panels::strip::FaultFields</name>
+    <message>
+        <source>until the end</source>
+        <translation>直到结束</translation>
+    </message>
+    <message>
+        <source>The time from one start to the next</source>
+        <translation>相邻两次开始之间的时间</translation>
+    </message>
+    <message>
+        <source>Both ways</source>
+        <translation>双向</translation>
+    </message>
+    <message>
+        <source>Once</source>
+        <translation>一次</translation>
+    </message>
+    <message>
+        <source>At intervals</source>
+        <translation>周期性重复</translation>
+    </message>
+    <message>
+        <source>Fault</source>
+        <translation>故障</translation>
+    </message>
+    <message>
+        <source>Start</source>
+        <translation>开始</translation>
+    </message>
+    <message>
+        <source>Duration</source>
+        <translation>持续时间</translation>
+    </message>
+    <message>
+        <source>Repeat</source>
+        <translation>重复</translation>
+    </message>
+    <message>
+        <source>Every</source>
+        <translation>周期</translation>
+    </message>
+    <message>
+        <source>Times</source>
+        <translation>次数</translation>
+    </message>
+    <message>
+        <source>All types</source>
+        <translation>所有类型</translation>
+    </message>
+    <message>
+        <source>Messages</source>
+        <translation>消息</translation>
+    </message>
+    <message>
+        <source>All nodes</source>
+        <translation>所有节点</translation>
+    </message>
+    <message>
+        <source>Whole network</source>
+        <translation>整个网络</translation>
+    </message>
+    <message>
+        <source>Sender</source>
+        <translation>发送方</translation>
+    </message>
+    <message>
+        <source>Target</source>
+        <translation>目标</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Receiver</source>
+        <translation>接收方</translation>
+    </message>
+    <message>
+        <source>Link to</source>
+        <translation>链路对端</translation>
+    </message>
+    <message>
+        <source>Only %1 → %2</source>
+        <translation>仅 %1 → %2</translation>
+    </message>
+    <message>
+        <source>Direction</source>
+        <translation>方向</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::panels::strip::FaultInspector</name>
+    <message>
+        <source>New fault</source>
+        <translation>新故障</translation>
+    </message>
+    <message>
+        <source>Fault inspector</source>
+        <translation>故障检查器</translation>
+    </message>
+    <message>
+        <source>Planned in line %1 of the scenario. You can edit this fault here once the run has reached it.</source>
+        <translation>此故障计划在场景的第 %1 行。运行到达它之后，即可在此编辑。</translation>
+    </message>
+    <message>
+        <source>This fault was observed, not injected, so it cannot be edited.</source>
+        <translation>此故障是观察到的，不是注入的，因此无法编辑。</translation>
+    </message>
+    <message>
+        <source>This run cannot be simulated again, so its faults cannot be edited.</source>
+        <translation>此运行无法重新模拟，因此无法编辑其故障。</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>删除</translation>
+    </message>
+    <message>
+        <source>Add</source>
+        <translation>添加</translation>
+    </message>
+    <message>
+        <source>Apply</source>
+        <translation>应用</translation>
+    </message>
+    <message>
+        <source>Simulating, %1 %. Esc cancels.</source>
+        <translation>正在模拟，%1 %。按 Esc 取消。</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::window::EditNotices</name>
+    <message>
+        <source>Simulating the run with “%1”: %2 %. Esc cancels.</source>
+        <translation>正在模拟加入“%1”后的运行：%2 %。按 Esc 取消。</translation>
+    </message>
+    <message>
+        <source>The edited run is a new branch, so that your later notes keep their events.</source>
+        <translation>编辑后的运行是一个新分支，因此你在之后写下的批注仍对应原来的事件。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n later lines no longer apply, and are now comments in the scenario:</source>
+        <translation>
+            <numerusform>之后的 %n 行不再适用，已在场景中改为注释：</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 at %2: %3</source>
+        <translation>%1（%2）：%3</translation>
+    </message>
+    <message>
+        <source>and %1 more</source>
+        <translation>另有 %1 项</translation>
     </message>
 </context>
 </TS>

@@ -611,8 +611,16 @@ void FaultTracker::updateStatus(ClusterStatus& present) const
     present.cutLinks = sides.empty() ? m_cluster->cutLinkCount() : 0;
     std::vector<Episode> faults;
     appendOpenEpisodes({}, faults);
-    present.disturbances = static_cast<std::uint64_t>(std::ranges::count_if(
-        faults, [](const Episode& each) { return each.open && isDegradingFault(each); }));
+    std::erase_if(faults,
+                  [](const Episode& each) { return !each.open || !isDegradingFault(each); });
+    // A line that repeats a setting adds no disturbance, unless it adds a rule.
+    for (auto each = faults.begin(); each != faults.end(); ++each) {
+        const bool repeats = std::any_of(faults.begin(), each, [&](const Episode& earlier) {
+            return isRepeatOf(earlier, *each) && earlier.nodes == each->nodes
+                && earlier.groups == each->groups && earlier.text == each->text;
+        });
+        present.disturbances += !repeats || each->is(EpisodeType::Rule) ? 1 : 0;
+    }
 }
 
 } // namespace lightcone::explain::episodes

@@ -99,6 +99,13 @@ TEST(GroupedFaults, TheEndOfOneFaultLeavesTheOthersOpen)
                             "3-3 One fault ends: isolate n1", "5-5 You healed all links"));
 }
 
+TEST(GroupedFaults, ARepeatedSettingIsOneDisturbance)
+{
+    const ReportedRun run("cluster raft nodes=3\nat 1s disk n1 slow=2\nat 2s disk n1 slow=2\n"
+                          "disk n2 slow=2\nat 3s stop\n");
+    EXPECT_EQ(run.story.status.disturbances, 2U);
+}
+
 TEST(GroupedFaults, AllLinksOfANodeAreOneEpisode)
 {
     EXPECT_THAT(changesOf(ReportedRun("cluster raft nodes=3\nat 1s link n1 loss=3% for 1s\n"

@@ -8,6 +8,7 @@
 #include "engine/trace/symptom_log.h"
 
 #include <algorithm>
+#include <map>
 
 namespace lightcone::render {
 
@@ -69,13 +70,39 @@ FaultLabels labelsOfSides(const OverviewFrame& frame, const CutLinks& cuts)
 /// nullptr.
 const CutLinks* cutsMadeBy(const OverviewFrame& frame, std::span<const Fault* const> together)
 {
-    const auto at = together.front()->from();
+    // On a real system, the links are cut a moment after the action.
+    const auto at = frame.index.trace()[frame.index.effectOf(together.front()->id())].at;
     const auto& states = frame.index.cutStates();
     const auto state = std::ranges::lower_bound(states, at, {}, &TimeSpan::from);
     return state != states.end() && state->from == at && together.front()->first().to != at
             && frame.index.faultSeries().cutCountAt(at) == together.size()
         ? &frame.index.cutsOf(static_cast<std::size_t>(state - states.begin()))
         : nullptr;
+}
+
+/// Returns the members on each side of the partition, in the order of CutLinks::sides.
+std::vector<std::vector<NodeId>> sidesOfPartition(const OverviewFrame& frame,
+                                                  const faults::actions::Partition& partition)
+{
+    const auto& about = frame.index.trace().about();
+    std::map<NodeId, std::size_t> groupOf; // 0 for the members that are not named
+    for (std::size_t i = 0; i < partition.groups.size(); ++i) {
+        for (const auto& target : partition.groups[i]) {
+            const auto name = toText(target);
+            const auto* region = findRegion(about.regions, name);
+            for (const auto node :
+                 region != nullptr ? region->nodes : std::vector{trace::memberNamed(about, name)}) {
+                groupOf[node] = i + 1;
+            }
+        }
+    }
+    std::vector<std::vector<NodeId>> sides(partition.groups.size() + 1);
+    for (const auto member : frame.index.members()) {
+        sides[groupOf[member]].push_back(member);
+    }
+    std::erase_if(sides, [](const auto& side) { return side.empty(); });
+    std::ranges::sort(sides);
+    return sides;
 }
 
 FaultLabels labelsOfCuts(const OverviewFrame& frame, std::span<const Fault* const> together)
@@ -90,6 +117,11 @@ FaultLabels labelsOfCuts(const OverviewFrame& frame, std::span<const Fault* cons
         return {fillPlaceholders(words.translate("{} is cut off"),
                                  {targetName(frame, isolation->node)}),
                 words.translate("partition")};
+    }
+    if (const auto* partition = std::get_if<faults::actions::Partition>(&first.act)) {
+        if (const CutLinks own{sidesOfPartition(frame, *partition)}; own.sides.size() > 1) {
+            return labelsOfSides(frame, own);
+        }
     }
     if (cuts != nullptr) {
         return !cuts->sides.empty() ? labelsOfSides(frame, *cuts)

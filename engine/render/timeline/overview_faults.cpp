@@ -322,16 +322,31 @@ private:
         std::ranges::stable_sort(bars, {}, &RowBar::from);
     }
 
+    /// A violation near the plot's right edge needs space on its left, or its label is lost.
+    [[nodiscard]] double widthNeededBefore(const RowBar& bar) const
+    {
+        if (bar.spans != &m_frame.index.violations()) {
+            return 0;
+        }
+        const double width =
+            m_frame.measure.width(bar.markLabel, Typeface::UiBold, OverviewFrame::fontSize) + 10;
+        return bar.to + width > m_frame.scale.width ? width : 0;
+    }
+
     /// Each bar takes the first row that is free. If none is, it joins the last bar of the last
     /// row.
-    static std::vector<RowBar> inRows(std::vector<RowBar> bars, std::size_t maxRows)
+    [[nodiscard]] std::vector<RowBar> inRows(std::vector<RowBar> bars, std::size_t maxRows) const
     {
         std::vector<RowBar> placed;
         std::vector<std::size_t> lastOfRow;
         for (auto& bar : bars) {
-            const auto free = std::ranges::find_if(
-                lastOfRow, [&](std::size_t last) { return placed[last].to <= bar.from; });
-            bar.row = static_cast<std::size_t>(free - lastOfRow.begin());
+            const auto firstRowFreeAt = [&](double x) {
+                const auto free = std::ranges::find_if(
+                    lastOfRow, [&](std::size_t last) { return placed[last].to <= x; });
+                return static_cast<std::size_t>(free - lastOfRow.begin());
+            };
+            bar.row = firstRowFreeAt(bar.from - widthNeededBefore(bar));
+            bar.row = bar.row < maxRows ? bar.row : firstRowFreeAt(bar.from);
             if (bar.row == maxRows) {
                 auto& last = placed[lastOfRow.back()];
                 last.to = std::max(last.to, bar.to);

@@ -3,6 +3,7 @@
 #include "engine/render/timeline/overview_frame.h"
 #include "engine/trace/node_conditions.h"
 #include "tests/engine/render/free_run.h"
+#include "tests/engine/render/sample.h"
 
 #include <gmock/gmock.h>
 
@@ -122,6 +123,24 @@ TEST(RowsOfFaults, OverlappingFaultsHaveTheirOwnLabelsAndEnds)
                             "the link n1–n2 is cut 9000-12000", "n1 · disk: slow=10 13000-16000",
                             "n1 · disk: slow=20 14000-15000"));
     EXPECT_NE(rows.bars[0].rect.y, rows.bars[1].rect.y);
+}
+
+TEST(RowsOfFaults, APartitionWithinAnotherCutNamesItsOwnSides)
+{
+    const DrawnFaultRows rows("cluster raft nodes=5\nat 1s isolate n5 for 4s\nat 2s partition {n4 "
+                              "n3} for 1s\nat 6s stop\n");
+    EXPECT_THAT(rows.summaries(), Contains("n1 n2 n5 | n3 n4 2000-3000"));
+}
+
+TEST(RowsOfFaults, AViolationAtTheEndKeepsItsLabelAfterALongFault)
+{
+    sample::Author author(sample::about(3));
+    author.put(0s, NodeId(1), trace::Kind::Start);
+    author.put(100ms, NodeId(1), trace::Kind::Crash);
+    author.put(2900ms, NodeId(1), trace::Kind::Restart);
+    author.put(3s, NodeId(1), trace::Kind::Violation);
+    EXPECT_THAT(allTexts(drawOverview(author.trace(), {{}, Instant(3s)}, {}, SvgMeasure())),
+                Contains(testing::HasSubstr("violated")));
 }
 
 TEST(RowsOfFaults, AllLinksOfANodeAreOneBar)

@@ -93,7 +93,7 @@ void ScenarioEdit::markLines(const std::vector<Diagnostic>& diagnostics, int tin
     for (const auto& each : diagnostics) {
         for (auto line = each.line; line != 0 && line <= std::max(each.line, each.lastLine);
              ++line) {
-            auto& color = m_markedLines.try_emplace(line, ColorRole::Busy).first->second;
+            auto& color = m_markedLines.try_emplace(line, ColorRole::Cursor).first->second;
             color = each.isWarning ? color : ColorRole::Bad;
         }
     }

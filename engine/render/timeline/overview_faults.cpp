@@ -53,6 +53,14 @@ struct RowBar
     }
 };
 
+struct UnlabelledBar
+{
+    Rect rect{};
+    FaultLabels labels{};
+    HitTarget target{};
+    bool repeats = false;
+};
+
 /// The occurrences of a scheduled fault.
 class FaultTimetable
 {
@@ -452,10 +460,8 @@ private:
             if (bar.repeats()) {
                 m_frame.drawing.add(RectItem{rect, 4, {ColorRole::Bad, 0.05}}, target);
             }
-            // The label of a repeated fault lies on its segments, so they are lighter.
             for (const auto& segment : bar.segments) {
-                drawSegment(rectOf(segment.from, segment.to, rect.y), false,
-                            bar.repeats() ? 0.2 : opacity, target);
+                drawSegment(rectOf(segment.from, segment.to, rect.y), false, opacity, target);
             }
             for (const auto& segment : bar.plannedSegments) {
                 drawSegment(rectOf(segment.from, segment.to, rect.y), true, opacity, target);
@@ -469,21 +475,38 @@ private:
         }
         m_frame.labels.reserve(rect);
         // All of a fault's name beside its bar says more than a part of it within.
-        if (!m_frame.labelInside(rect, {labels.front()}, ColorRole::Bad, target)) {
-            m_unlabelled.emplace_back(rect, std::move(labels), target);
+        const auto& segments = bar.segments.empty() ? bar.plannedSegments : bar.segments;
+        const bool hasSegments = bar.repeats() && bar.crowd.empty() && !segments.empty();
+        const auto inside =
+            hasSegments ? rectOf(segments.front().from, segments.front().to, rect.y) : rect;
+        if (!m_frame.labelInside(inside, {labels.front()}, ColorRole::Bad, target)) {
+            m_unlabelled.push_back({rect, std::move(labels), target, hasSegments});
         }
+    }
+
+    /// Across the segments of a repeated fault, the label needs a plate.
+    bool labelAcross(const UnlabelledBar& bar)
+    {
+        const bool fits = m_frame.labelInside(bar.rect, bar.labels, ColorRole::Bad, bar.target);
+        if (auto& items = m_frame.drawing.items; fits && bar.repeats) {
+            const auto box = textBounds(m_frame.measure, std::get<TextItem>(items.back().shape));
+            items.insert(
+                std::prev(items.end()),
+                DrawingItem{RectItem{box.grown(1), 3, {ColorRole::Panel, 0.85}}, bar.target});
+        }
+        return fits;
     }
 
     void labelRemainingBars()
     {
         constexpr std::size_t maxLabelled = 60;
         std::ranges::stable_sort(m_unlabelled, std::ranges::greater{},
-                                 [](const auto& each) { return std::get<Rect>(each).width; });
+                                 [](const UnlabelledBar& bar) { return bar.rect.width; });
         m_unlabelled.resize(std::min(m_unlabelled.size(), maxLabelled));
-        for (const auto& [rect, labels, target] : m_unlabelled) {
-            if (!m_frame.labelBeside(rect, {labels.front()}, ColorRole::Bad, target)
-                && !m_frame.labelInside(rect, labels, ColorRole::Bad, target)) {
-                m_frame.labelBeside(rect, labels, ColorRole::Bad, target);
+        for (const auto& bar : m_unlabelled) {
+            if (!m_frame.labelBeside(bar.rect, {bar.labels.front()}, ColorRole::Bad, bar.target)
+                && !labelAcross(bar)) {
+                m_frame.labelBeside(bar.rect, bar.labels, ColorRole::Bad, bar.target);
             }
         }
     }
@@ -547,7 +570,7 @@ private:
     std::map<const Fault*, std::string> m_episodeLabels;
     /// The episodes that are not in the list of faults, by node and label.
     std::map<std::pair<NodeId, std::string>, TimeSpans> m_otherEpisodes;
-    std::vector<std::tuple<Rect, FaultLabels, HitTarget>> m_unlabelled;
+    std::vector<UnlabelledBar> m_unlabelled;
     std::vector<FaultBar> m_listed;
 };
 

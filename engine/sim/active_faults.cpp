@@ -113,15 +113,18 @@ const ActiveFaults::Entry* ActiveFaults::newestOtherHolder(const Resource& resou
 std::optional<LinkChange> ActiveFaults::remainingChange(const Resource& resource,
                                                         const Entry& ended) const
 {
-    LinkChange before;
-    LinkChange after;
-    for (const auto& entry : m_ledger.active()) {
-        if (entry->holds(resource)) {
-            before = entry->change.mergedOver(before);
-            after = entry.get() == &ended ? after : entry->change.mergedOver(after);
+    const auto& active = m_ledger.active();
+    LinkChange others;
+    for (auto each = active.rbegin(); each != active.rend(); ++each) {
+        const auto& entry = **each;
+        if (&entry != &ended && entry.holds(resource)) {
+            others = others.mergedOver(entry.change);
+            if (entry.start > ended.start && others.mergedOver(ended.change) == others) {
+                return std::nullopt;
+            }
         }
     }
-    return before == after ? std::nullopt : std::optional(after);
+    return others;
 }
 
 /// Each link changes once, because a reset in between would drain the queue of a slow link.

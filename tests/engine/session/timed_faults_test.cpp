@@ -1,3 +1,4 @@
+#include "engine/describe/text.h"
 #include "engine/scenario/parser/reading/typing.h"
 #include "engine/session/runner/recording.h"
 #include "engine/session/runner/traced_simulation.h"
@@ -14,6 +15,7 @@
 
 #include <fmt/format.h>
 #include <fstream>
+#include <map>
 
 /// `for`, `end`, `every`, the links of a node, and the runs of release 0.6 with overlapping faults.
 namespace lightcone::session::timed_faults {
@@ -69,12 +71,20 @@ std::string faultStateOf(const std::string& lines)
     for (const auto& rule : world.network().rules()) {
         text += "rule " + rule.rule.message + "\n";
     }
+    std::map<NodeId, std::string> cpus;
+    const auto& trace = *recording.trace;
+    for (EventId id(1); id.value <= trace.size(); ++id.value) {
+        if (trace[id].kind == trace::Kind::Cpu) {
+            const auto text = describe::toText(trace[id].payload->describe());
+            cpus[trace[id].node] = text.ends_with("factor 1, time 0s}") ? "" : text;
+        }
+    }
     for (const auto& member : world.setup()->members) {
         const auto condition = world.conditionOf(member.id);
-        text += fmt::format("{} {} {} {} {} {}\n", member.name,
-                            static_cast<int>(world.lifeOf(member.id)),
-                            toText(world.diskOf(member.id)), world.cpuOf(member.id).time.count(),
-                            condition.clockOffset.count(), condition.clockRate);
+        text +=
+            fmt::format("{} {} {} {} {} {}\n", member.name,
+                        static_cast<int>(world.lifeOf(member.id)), toText(world.diskOf(member.id)),
+                        cpus[member.id], condition.clockOffset.count(), condition.clockRate);
     }
     return text;
 }

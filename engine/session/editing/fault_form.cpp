@@ -205,12 +205,8 @@ FaultFormModel::FaultFormModel(const trace::RunInfo& about, const std::vector<No
     form.start = exactTimeText(m_original.from.time_since_epoch());
     form.duration = m_original.to && !m_original.isMomentary() ? exactTimeText(length) : "";
     form.repeats = m_original.repetition.has_value();
-    const auto repetition = m_original.repetition.value_or(faults::actions::Repetition{
-        length > Duration::zero() ? std::min(length, Duration::max() / 2) * 2
-                                  : Duration(std::chrono::seconds(1)),
-        3});
-    form.period = exactTimeText(repetition.period);
-    form.times = std::to_string(repetition.times);
+    form.period = form.repeats ? exactTimeText(m_original.repetition->period) : "";
+    form.times = std::to_string(form.repeats ? m_original.repetition->times : 3);
 }
 
 void FaultFormModel::findOriginalKind()
@@ -414,6 +410,17 @@ FaultForm FaultFormModel::withTargets(FaultForm form, std::vector<std::string> t
     form.targets = std::move(targets);
     if (const auto peers = peerChoices(form); std::ranges::count(peers, form.peer) == 0) {
         form.peer = peers.empty() ? "" : peers.front();
+    }
+    return form;
+}
+
+FaultForm FaultFormModel::withRepeats(FaultForm form, bool repeats) const
+{
+    form.repeats = repeats;
+    const auto length = readPositiveDuration(hasDuration(form) ? form.duration : "", {});
+    const auto period = readPositiveDuration(form.period, {});
+    if (repeats && (!period || (length && *period <= *length))) {
+        form.period = length ? exactTimeText(std::min(*length, Duration::max() / 2) * 2) : "1 s";
     }
     return form;
 }

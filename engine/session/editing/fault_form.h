@@ -73,6 +73,8 @@ public:
     [[nodiscard]] FaultForm withKind(FaultForm, std::size_t kind) const;
     /// Returns the form with other targets, and a peer that suits them.
     [[nodiscard]] FaultForm withTargets(FaultForm, std::vector<std::string> targets) const;
+    /// Turns the repetition on or off. Proposes a period if the form has no suitable one.
+    [[nodiscard]] FaultForm withRepeats(FaultForm, bool repeats) const;
 
     /// Returns the fault that the form describes in a run that ends at `end`, or the first error.
     /// If the user has changed only times, the result has the original action.

@@ -91,8 +91,10 @@ FaultFields::FaultFields(const session::FaultFormModel& model, std::string proto
     m_start = addText("faultStart", &FaultForm::start);
     m_duration = addText("faultDuration", &FaultForm::duration);
     m_duration->setPlaceholderText(tr("until the end"));
-    m_repeat = addChoice("faultRepeat",
-                         [this](const QComboBox& box) { m_form.repeats = box.currentIndex() > 0; });
+    m_repeat = addChoice("faultRepeat", [this](const QComboBox& box) {
+        m_form = m_model.withRepeats(m_form, box.currentIndex() > 0);
+        m_period->setText(q(m_form.period));
+    });
     m_period = addText("faultPeriod", &FaultForm::period);
     m_period->setToolTip(tr("The time from one start to the next"));
     m_times = addText("faultTimes", &FaultForm::times);
@@ -185,7 +187,7 @@ void FaultFields::showForm()
     labelRow(*m_period, m_form.repeats ? tr("Every") : QString());
     labelRow(*m_times, m_form.repeats ? tr("Times") : QString());
 
-    int widest = 10 * fontMetrics().averageCharWidth();
+    int widest = 8 * fontMetrics().averageCharWidth();
     for (const auto& [field, row] : m_rows) {
         widest = std::max(widest, row.label->sizeHint().width());
     }

@@ -82,7 +82,7 @@ FaultStrip::FaultStrip(const common::theme::Theme& theme, common::run::RunView& 
     m_addButton->hide();
     connect(m_addButton, &QToolButton::clicked, this, [this] {
         if (runStrip()) {
-            proposeFault(m_run.cursor().instant(), roundTickInterval(runStrip()->scale, keyStep));
+            proposeFault(m_run.cursor().instant(), roundTickInterval(runStrip()->scale, mouseStep));
         }
     });
     connect(&theme, &common::theme::Theme::changed, this, [this] {

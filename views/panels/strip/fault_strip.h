@@ -65,7 +65,7 @@ public:
 
     /// Adds the commands for a bar of runStrip().
     void addFaultCommands(QMenu&, const render::StripBar&);
-    /// Adds "Add a fault here…", if the run can be edited.
+    /// Adds "Add a fault here…", if the run can be edited and has reached that time.
     void addNewFaultCommand(QMenu&, Instant at, Duration step, NodeId node = {});
 
 signals:

@@ -329,7 +329,7 @@ bool FaultStrip::handleKey(const QKeyEvent& event)
     closeInspector();
     switch (event.key()) {
     case Qt::Key_Plus:
-        proposeFault(m_run.cursor().instant(), roundTickInterval(runStrip()->scale, keyStep));
+        proposeFault(m_run.cursor().instant(), roundTickInterval(runStrip()->scale, mouseStep));
         return true;
     case Qt::Key_Left:
     case Qt::Key_Right:

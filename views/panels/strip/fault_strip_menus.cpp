@@ -61,7 +61,7 @@ void FaultStrip::addFaultCommands(QMenu& menu, const StripBar& bar)
 
 void FaultStrip::addNewFaultCommand(QMenu& menu, Instant at, Duration step, NodeId node)
 {
-    if (m_editor->canEdit()) {
+    if (m_editor->canEdit() && at <= m_run.now() + step) {
         menu.addAction(tr("Add a fault here…"), this,
                        common::run::guardedByTrace(m_run, [this, at, step, node] {
                            m_run.selection().clear(); // a range would override the time

@@ -40,7 +40,7 @@ void Popover::showAbove(const QRect& anchor)
 void Popover::place()
 {
     const auto room = parentWidget()->size();
-    const int wide = std::max(minimumSizeHint().width(), 23 * fontMetrics().height() * 3 / 4);
+    const int wide = std::max(minimumSizeHint().width(), 20 * fontMetrics().height());
     const int high = std::max(heightForWidth(wide), minimumSizeHint().height());
     const int inset = std::min(m_anchor.width() / 2, popoverTailInset);
     const bool fitsRight = m_anchor.right() - inset - popoverTailInset + wide <= room.width();

@@ -12,7 +12,18 @@
 namespace lightcone::lessons {
 namespace {
 
-/// "Primary-and-backups" becomes "primary" and "backup".
+/// The length of a Chinese character in UTF-8.
+constexpr std::size_t hanBytes = 3;
+
+/// Whether the text begins with a Chinese character, from U+4000 to U+9FFF.
+bool startsWithHan(std::string_view text)
+{
+    const auto first = text.size() >= hanBytes ? static_cast<unsigned char>(text.front()) : 0;
+    return first >= 0xE4 && first <= 0xE9;
+}
+
+/// "Primary-and-backups" becomes "primary" and "backup", and "Paxos算法" becomes "paxos" and
+/// "算法".
 std::vector<std::string> searchTokensIn(std::string_view text)
 {
     constexpr std::array<std::string_view, 6> idle{"a", "an", "and", "by", "of", "the"};
@@ -24,6 +35,15 @@ std::vector<std::string> searchTokensIn(std::string_view text)
         if (c < 0x80 ? !ascii::isAlnum(c) : std::ranges::count(marks, text.substr(i, 2)) > 0) {
             words.emplace_back();
             i += c < 0x80 ? 0 : 2;
+            continue;
+        }
+        const bool isHan = startsWithHan(text.substr(i));
+        if (isHan != startsWithHan(words.back())) {
+            words.emplace_back();
+        }
+        if (isHan) {
+            words.back() += text.substr(i, hanBytes);
+            i += hanBytes - 1;
         } else {
             words.back() += ascii::toLower(text[i]);
         }
@@ -56,6 +76,45 @@ int rankOfPhrase(const std::string& phrase, const std::vector<SearchTerm>& terms
                                                                                 : 0);
     }
     return rank;
+}
+
+/// How much of a query a lesson has. A Chinese character has the weight 1, and any other word the
+/// weight 2, because most Chinese words have two characters.
+struct QueryCoverage
+{
+    int weightedRank = 0; ///< the sum of rank times weight
+    int foundWeight = 0;
+    int totalWeight = 0;
+};
+
+/// Splits Chinese characters into the phrases that rank best: "轮询分发" has the phrase "轮询".
+/// One character out of several is no phrase.
+QueryCoverage coverageOfHanText(const std::string& text, const std::vector<SearchTerm>& terms)
+{
+    const auto count = text.size() / hanBytes;
+    std::vector<std::pair<int, int>> best(count + 1); // by start: weighted rank and found weight
+    for (auto start = count; start-- > 0;) {
+        best[start] = best[start + 1];
+        for (auto length = std::min<std::size_t>(count, 2); start + length <= count; ++length) {
+            const int rank = rankOfPhrase(text.substr(start * hanBytes, length * hanBytes), terms);
+            if (rank == 0) {
+                break;
+            }
+            const auto weight = static_cast<int>(length);
+            const auto [restRank, restWeight] = best[start + length];
+            best[start] = std::max(best[start], {restRank + rank * weight, restWeight + weight});
+        }
+    }
+    return {best.front().first, best.front().second, static_cast<int>(count)};
+}
+
+QueryCoverage coverageOfWord(const std::string& word, const std::vector<SearchTerm>& terms)
+{
+    if (startsWithHan(word)) {
+        return coverageOfHanText(word, terms);
+    }
+    const int rank = rankOfPhrase(word, terms);
+    return {2 * rank, rank > 0 ? 2 : 0, 2};
 }
 
 } // namespace
@@ -105,20 +164,20 @@ std::vector<SearchTerm> termsOf(const SearchableLesson& lesson)
 int rankOf(std::string_view typed, const std::vector<SearchTerm>& terms)
 {
     const auto words = searchTokensIn(typed);
-    const auto count = static_cast<int>(words.size());
-    if (count == 0) {
-        return 0;
-    }
-    int sum = 0;
-    int found = 0;
+    QueryCoverage sum;
     for (const auto& word : words) {
-        const int rank = rankOfPhrase(word, terms);
-        sum += rank;
-        found += rank > 0 ? 1 : 0;
+        const auto coverage = coverageOfWord(word, terms);
+        sum.weightedRank += coverage.weightedRank;
+        sum.foundWeight += coverage.foundWeight;
+        sum.totalWeight += coverage.totalWeight;
+    }
+    if (sum.totalWeight == 0) {
+        return 0;
     }
     // Scattered words count half.
     return std::max(rankOfPhrase(fmt::to_string(fmt::join(words, " ")), terms),
-                    2 * found < count ? 0 : sum / count / 2);
+                    2 * sum.foundWeight < sum.totalWeight ? 0
+                                                          : sum.weightedRank / sum.totalWeight / 2);
 }
 
 } // namespace lightcone::lessons

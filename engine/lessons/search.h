@@ -40,7 +40,8 @@ constexpr int exactRank = 80;
 constexpr int relevantRank = 20;
 
 /// Returns how well a lesson matches the query; zero unless the lesson has at least half of the
-/// words. Of lessons with equal ranks, show the earlier lesson first.
+/// words, which Chinese writes without blanks. Of lessons with equal ranks, show the earlier lesson
+/// first.
 int rankOf(std::string_view typed, const std::vector<SearchTerm>&);
 
 } // namespace lightcone::lessons

@@ -37,22 +37,47 @@ function remember() {
 }
 
 /**
- * The engine has made and weighed a lesson's terms. This looks them up as course::rankOf() does.
+ * Returns the sum of rank times weight, the found weight and the total weight of a query's word.
+ * @param {string} word @param {(phrase: string) => number} ofPhrase
+ */
+function coverageOf(word, ofPhrase) {
+    if (!/^[\u4000-\u9fff]/.test(word)) {
+        const rank = ofPhrase(word);
+        return [2 * rank, rank > 0 ? 2 : 0, 2];
+    }
+    const best = [[0, 0]]; // by the number of characters up to the end
+    for (let left = 1; left <= word.length; ++left) {
+        const start = word.length - left;
+        const splits = [best[left - 1]];
+        for (let length = Math.min(word.length, 2); length <= left; ++length) {
+            const rank = ofPhrase(word.slice(start, start + length));
+            if (rank === 0) {
+                break;
+            }
+            splits.push([best[left - length][0] + rank * length, best[left - length][1] + length]);
+        }
+        best.push(splits.sort((one, other) => other[0] - one[0] || other[1] - one[1])[0]);
+    }
+    return [...best[word.length], word.length];
+}
+
+/**
+ * The engine has made and weighed a lesson's terms. This looks them up as lessons::rankOf() does.
  * @param {string} typed @param {string} written
  */
 function rankOf(typed, written) {
     const terms = written.split(";").map((each) => each.split(","));
     const words = typed.replace(/[A-Z]/g, (each) => each.toLowerCase())
+        .replace(/[\u4000-\u9fff]+/g, " $& ")
         .split(/[^a-z\d\x80-\uffff]|[\u2000-\u203f\u3000-\u303f\uff00-\uff3f]/).filter(Boolean)
         .filter((word, i, all) => all.length === 1 || !/^(an?|and|by|of|the)$/.test(word))
         .map((word) => word.replace(/(...)s$/, "$1"));
     const ofPhrase = (/** @type {string} */ phrase) => Math.max(...terms.map(([whole, part, text]) =>
         text.replaceAll(" ", "") === phrase.replaceAll(" ", "") ? Number(whole)
             : Number(part) * Number(` ${text}`.includes(phrase < "\x80" ? ` ${phrase}` : phrase))));
-    const ranks = words.map(ofPhrase).filter(Boolean);
-    const scattered = ranks.reduce((sum, each) => sum + each, 0) / words.length / 2;
-    return words.length
-        && Math.max(ofPhrase(words.join(" ")), 2 * ranks.length < words.length ? 0 : Math.floor(scattered));
+    const coverages = words.map((word) => coverageOf(word, ofPhrase));
+    const [rank, found, total] = [0, 1, 2].map((i) => coverages.reduce((sum, each) => sum + each[i], 0));
+    return total && Math.max(ofPhrase(words.join(" ")), 2 * found < total ? 0 : Math.floor(rank / total / 2));
 }
 
 /** @param {string} typed */

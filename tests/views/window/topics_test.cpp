@@ -118,6 +118,48 @@ TEST_F(Topics, SomeOfTheWordsOrTheNarrationFindALessonToo)
     EXPECT_TRUE(firstFor("Garcia-Molina").contains("/saga/"));
 }
 
+TEST_F(Topics, ChineseAndMixedPhrasesFindTheLessonOfTheirTopic)
+{
+    const std::vector<std::pair<QString, QString>> topicOfPhrase{
+        {"Paxos算法", "Paxos"},
+        {"Raft算法", "Raft"},
+        {"Raft协议", "Raft"},
+        {"Saga模式", "Saga"},
+        {"CAP理论", "CAP"},
+        {"两阶段提交协议", "两阶段提交"},
+        {"2阶段提交协议", "两阶段提交"},
+        {"2PC协议", "两阶段提交"},
+        {"分布式事务", "两阶段提交"},
+        {"事务回滚", "回滚"},
+        {"轮询分发", "轮询"},
+        {"随机分发", "随机"},
+        {"基于性能的负载均衡", "基于性能"},
+        {"基于地理位置的负载均衡", "基于地理位置"},
+        {"一致性哈希算法", "一致性哈希"},
+        {"主备复制机制", "主备复制"},
+        {"日志复制过程", "日志复制"},
+        {"脑裂问题", "脑裂"},
+        {"向量时钟算法", "向量时钟"},
+        {"Lamport时钟", "Lamport clocks"}};
+    for (const auto* language : {"en_US", "zh_CN"}) {
+        QLocale::setDefault(QLocale(language));
+        MainWindow window({theme, cursor, run, transport, settings, services});
+        window.startPage().refresh();
+        auto& page = window.startPage().page();
+        const auto firstFor = [&](const QString& typed) {
+            page.search().setText(typed);
+            const auto* first = page.lessons().topLevelItem(0);
+            return first != nullptr ? first->data(0, Qt::UserRole).toString().toStdString() : "";
+        };
+        for (const auto& [phrase, topic] : topicOfPhrase) {
+            SCOPED_TRACE(phrase.toStdString() + " in " + language);
+            EXPECT_NE(firstFor(topic), "");
+            EXPECT_EQ(firstFor(phrase), firstFor(topic));
+        }
+        EXPECT_EQ(firstFor("红烧肉的做法"), "");
+    }
+}
+
 TEST_F(Topics, ALessonOfTwoPathsLeadsOnInThePathThatWasChosen)
 {
     const auto shelves = services.lessonGroups("en");

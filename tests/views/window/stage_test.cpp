@@ -192,6 +192,31 @@ TEST_F(FreeStage, ItsButtonsActOnTheRun)
     EXPECT_TRUE(run().cursor().followsEnd());
 }
 
+TEST_F(FreeStage, TheMenuListsSixSpeedsAndTheCurrentOne)
+{
+    auto* menu = static_cast<QToolButton&>(button("Speed")).menu();
+    const auto speeds = [&] {
+        emit menu->aboutToShow();
+        QStringList texts;
+        for (const auto* action : menu->actions()) {
+            if (action->isSeparator()) {
+                break;
+            }
+            texts << (action->isChecked() ? "*" : "") + action->text();
+        }
+        return texts.join(", ").toStdString();
+    };
+    speeds();
+    menu->actions().at(2)->trigger();
+    EXPECT_EQ(speeds(),
+              "as fast as possible, ×10 speed, *×1 speed, ×1/10 speed, lesson speed, "
+              "×1/1000 speed");
+    window().actions()["slower"]->trigger();
+    EXPECT_EQ(speeds(),
+              "as fast as possible, ×10 speed, ×1 speed, *×1/2 speed, ×1/10 speed, "
+              "lesson speed, ×1/1000 speed");
+}
+
 TEST_F(FreeStage, EveryPictureFillsTheWindowWithOneClick)
 {
     const auto before = placeOf(PanelId::Timeline);

@@ -109,6 +109,14 @@ QString PlaybackController::paceText(int place)
                                 : tr("×%1 speed").arg(QString::fromLatin1(steps[index].text));
 }
 
+std::set<int> PlaybackController::listedPaces(int current)
+{
+    constexpr int tenth = 7;
+    constexpr int tenfold = 13;
+    static_assert(steps[tenth].factor == 0.1 && steps[tenfold].factor == 10);
+    return {0, defaultPace, tenth, realPace, tenfold, paceCount - 1, current};
+}
+
 Instant PlaybackController::replayedInstant(int place, const std::vector<trace::TracePtr>& traces,
                                             Instant now, Instant end, Duration wall)
 {

@@ -11,6 +11,7 @@
 #include <QTimer>
 
 #include <map>
+#include <set>
 
 namespace lightcone::common::run {
 
@@ -30,6 +31,10 @@ public:
     static constexpr int realPace = 10; ///< the index of real time (×1)
     static session::Pace paceAt(int place);
     static QString paceText(int place);
+
+    /// Returns the indexes of the speeds that a menu lists, slowest first: six common speeds, and
+    /// `current`. The commands Faster and Slower reach all speeds.
+    static std::set<int> listedPaces(int current);
 
     /// Returns the instant that recorded runs reach when they play from `now` for the wall-clock
     /// time `wall`, at the speed with index `place`. The result is at most `end`.

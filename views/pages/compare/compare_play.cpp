@@ -48,7 +48,9 @@ void ComparePage::addPlaybackControls()
     auto* speed = new QPushButton(tr("Speed"), m_column);
     auto* menu = new QMenu(speed);
     auto* paces = new QActionGroup(menu);
-    for (int place = 0; place + 1 < common::run::PlaybackController::paceCount; ++place) {
+    auto listed = common::run::PlaybackController::listedPaces(m_pace);
+    listed.erase(common::run::PlaybackController::paceCount - 1); // both runs are complete
+    for (const int place : listed) {
         auto* pace = menu->addAction(common::run::PlaybackController::paceText(place), this,
                                      [this, place] { m_pace = place; });
         pace->setCheckable(true);

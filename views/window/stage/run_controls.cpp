@@ -154,7 +154,8 @@ void RunControls::fillSpeeds(QMenu& menu)
 {
     auto& transport = m_shared.playback;
     menu.clear();
-    for (int place = common::run::PlaybackController::paceCount - 1; place >= 0; --place) {
+    const auto listed = common::run::PlaybackController::listedPaces(transport.pace());
+    for (const int place : std::vector(listed.rbegin(), listed.rend())) {
         auto* action = menu.addAction(common::run::PlaybackController::paceText(place), this,
                                       [&transport, place] {
                                           transport.setManual(false);
@@ -163,6 +164,8 @@ void RunControls::fillSpeeds(QMenu& menu)
         action->setCheckable(true);
         action->setChecked(place == transport.pace() && !transport.isManual());
     }
+    menu.addSeparator();
+    menu.addActions({m_actions["faster"], m_actions["slower"]});
     menu.addSeparator();
     menu.addAction(m_actions["byHand"]);
 }

@@ -169,7 +169,7 @@ TEST_F(ChineseErrorsInTheWindow, ARealSystemShowsThemAtTheCount)
         std::ranges::find_if(systems, [](const auto& each) { return each.card->id == "postgres"; });
     ASSERT_NE(postgres, systems.end());
     const dialogs::connect::SystemForm form({postgres->card, {}, false, {"shards", "synchronous"}},
-                                            "cluster postgres shards=2 synchronous=1", nullptr);
+                                            "cluster postgres synchronous=1 shards=2", nullptr);
     auto* count = form.findChild<QSpinBox*>("synchronous");
     EXPECT_THAT(count->accessibleDescription().toStdString(), HasSubstr("分片没有备节点"));
     EXPECT_TRUE(form.note().isEmpty());

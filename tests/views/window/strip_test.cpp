@@ -108,7 +108,8 @@ TEST_F(Strip, ReplacesTheMinimapAndADragMovesNoLane)
     EXPECT_EQ(canvas().height(), room.height());
     window().stage().maximizePanel(PanelId::Timeline);
     EXPECT_TRUE(window().findChild<panels::timeline::Minimap*>()->isVisible());
-    EXPECT_TRUE(window().findChild<panels::timeline::BranchBar*>()->isVisible());
+    EXPECT_FALSE(window().findChild<panels::timeline::BranchBar*>()->isVisible())
+        << "an edit leaves no branch";
 }
 
 TEST_F(Strip, FaultsThatAreDrawnAsOneMoveAlone)

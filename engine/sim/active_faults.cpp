@@ -27,7 +27,7 @@ std::vector<Action> actionsForLinks(const std::map<std::pair<NodeId, NodeId>, Va
     for (const auto& [link, value] : links) {
         const auto back = links.find({link.second, link.first});
         const bool isMutual = back != links.end() && back->second == value;
-        if (!isMutual || link.first < link.second) {
+        if (!isMutual || link.first <= link.second) { // the whole network has two equal ends
             actions.push_back(
                 makeAction(link.first, link.second,
                            isMutual ? trace::Direction::Both : trace::Direction::OneWay, value));

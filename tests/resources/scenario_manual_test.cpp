@@ -111,7 +111,7 @@ TEST(ScenarioManual, TheSettingsOfAWorkloadAreSettings)
         EXPECT_TRUE(plan) << setting << ": " << plan.error().text();
         ++tried;
     }
-    EXPECT_EQ(tried, 12U);
+    EXPECT_EQ(tried, 13U);
 }
 
 } // namespace

@@ -438,10 +438,10 @@ void Parser::unknownWord(const Token& token) const
                        + " is a message, but this query can only refer to node states");
     }
     auto known = vocabulary(m_context);
-    std::erase_if(known, [&](const std::string& word) {
-        return word == token.text || word == "and" || word == "or" || word == "not" || word == "is"
-            || word == "preceded by";
-    });
+    for (const auto* keyword : {"and", "or", "not", "is", "preceded by"}) {
+        std::erase(known, keyword);
+    }
+    std::erase(known, token.text);
     throwError(token.column,
                "expected a field, an attribute or a node (" + alternativesText(known, token.text)
                    + "), found " + displayText(token));

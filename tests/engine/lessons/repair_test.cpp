@@ -3,6 +3,8 @@
 
 #include <gmock/gmock.h>
 
+#include <fmt/ranges.h>
+
 namespace lightcone::lessons {
 namespace {
 

@@ -91,7 +91,7 @@ TEST_F(WholeFault, ChangesItsKindAndStrength)
 
 TEST_F(WholeFault, ARegionMovesToAnotherRegion)
 {
-    m_cluster += "regions eu {n1 n2} us {n3 n4 n5}\n";
+    m_cluster += "regions eu {n1 n2} us {n3 n4 n5} others=5ms\n";
     EXPECT_EQ(edited("at 1s crash eu\nat 2s restart eu\n", times(1100, 2000, NodeId(4))),
               "at 1.1s crash us\nat 2s restart us\n");
     EXPECT_EQ(edited("at 1s crash eu\nat 1.5s restart n1\nat 2s restart n2\n", times(1200, 2200)),

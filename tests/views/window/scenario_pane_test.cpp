@@ -73,7 +73,8 @@ TEST_F(ScenarioText, AWrongTextShowsAllErrorsAndKeepsTheRun)
     EXPECT_EQ(enter(m_start + "crash n9\nrun 1s\ncrahs n1\n"), State::Invalid);
     ASSERT_EQ(errors.count(), 2);
     EXPECT_TRUE(errors.item(1)->text().startsWith("Line 4: 'crahs'"));
-    EXPECT_EQ(field().extraSelections().at(1).cursor.selectedText(), "n9");
+    // The two tinted lines come before the underlined words.
+    EXPECT_EQ(field().extraSelections().at(2).cursor.selectedText(), "n9");
     const auto mark = folder.filePath("started");
     EXPECT_EQ(enter("cluster program command=\"touch " + mark.toStdString() + "\"\n"),
               State::Invalid);

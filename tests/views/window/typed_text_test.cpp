@@ -323,12 +323,12 @@ TEST_F(TypedText, GoToEndRunsTheScenarioOnce)
 
 TEST_F(TypedText, GoToEndCanBePaused)
 {
-    open(m_valid + "run 100h\n");
+    open(m_valid + "run 6000m\n");
     trigger("toEnd");
     ASSERT_TRUE(waitUntil([&] { return run().snapshot().running; }));
     trigger("play");
     EXPECT_TRUE(waitUntil([&] { return !run().snapshot().running; }));
-    EXPECT_LT(run().now(), Instant(100h));
+    EXPECT_LT(run().now(), Instant(6000min));
 }
 
 TEST_F(TypedText, GoToEndPassesTheTextsOfAUsersScenario)

@@ -77,7 +77,7 @@ TEST(FaultList, NamesReplaceRolesAndQueries)
     for (const std::string line :
          {"crash {}", "pause {}", "isolate {}", "cut {} -> c1", "cut c1 {}", "close {}",
           "link {} loss=5%", "partition {{{}}} {{c1}}", "rule hold any to {}", "disk {} replace",
-          "clock {} drift=2", "cpu {} slow=3"}) {
+          "clock {} drift=2", "cpu {} slow=3ms"}) {
         const auto with = [&](const char* who) {
             return faultsOfRaft("run 1s\nlet first = leader\n"
                                 + fmt::format(fmt::runtime(line), who));

@@ -382,7 +382,8 @@ TEST_P(EveryFault, HitsAndRepairsTheSameTargets)
         auto dice = Dice(seed).fork(GetParam());
         m_cluster = isBackend
             ? fmt::format("cluster load_balancer seed={}\n", seed)
-            : fmt::format("cluster raft seed={}\nregions eu {{n1 n2}} us {{n3 n4 n5}}\n", seed);
+            : fmt::format("cluster raft seed={}\nregions eu {{n1 n2}} us {{n3 n4 n5}} others=5ms\n",
+                          seed);
         const auto target = dice.below(3);
         const auto place = [&](const FaultSample& each, std::uint64_t shift, int from, int to) {
             const auto node = [&](std::uint64_t index) {

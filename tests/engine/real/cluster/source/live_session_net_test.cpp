@@ -385,26 +385,6 @@ TEST(LiveSession, NodesAndWindowAgreeOnTheSettingsOfLinks)
     EXPECT_EQ(links.at(1).model, "latency 2ms");
 }
 
-TEST(LiveSession, ChangesAllLinksOfANode)
-{
-    Nodes nodes(three());
-    const auto session = real::cluster::connect(nodes.plan(), {}).value();
-    auto& run = *session;
-    ASSERT_TRUE(eventually([&] { return connected(run) == 3; }));
-    const auto added = [&](std::uint32_t peer) {
-        return nodes.run([&] {
-            const auto& host = nodes.cluster.daemons.at(NodeId(1))->host();
-            return host.linkFaults().addedRoundTrip(NodeId(peer));
-        });
-    };
-    ASSERT_TRUE(run.act("link n1 latency=3ms", EventId(run.snapshot().branch().events)));
-    EXPECT_TRUE(eventually([&] { return added(2) + added(3) == milliseconds(12); }));
-    EXPECT_THAT(run.whyNot("end link n1 latency=3ms").value_or(""),
-                HasSubstr("expected its repair"));
-    ASSERT_TRUE(run.act("link n1 reset", EventId(run.snapshot().branch().events)));
-    EXPECT_TRUE(eventually([&] { return added(2) + added(3) == milliseconds(0); }));
-}
-
 TEST(LiveSession, SaysWhyAFaultIsImpossible)
 {
     Nodes nodes(three(false));

@@ -47,5 +47,33 @@ TEST(LiveSession, TellsItsOwnActsFromThoseOfOthers)
     EXPECT_THAT(authorsOfActs(*other), testing::ElementsAre("other", "own", "own"));
 }
 
+TEST(LiveSession, ChangesAllLinksOfANode)
+{
+    using namespace std::chrono_literals;
+    using real::cluster::testing::eventually;
+    Nodes nodes({"raft", {{"nodes", "3"}}, true});
+    const auto session = real::cluster::connect(nodes.plan(), {}).value();
+    auto& run = *session;
+    ASSERT_TRUE(eventually(
+        [&] {
+            return std::ranges::count(run.snapshot().nodes, LiveNode::State::Connected,
+                                      &LiveNode::state)
+                == 3;
+        },
+        60s));
+    const auto added = [&](std::uint32_t peer) {
+        return nodes.run([&] {
+            const auto& host = nodes.cluster.daemons.at(NodeId(1))->host();
+            return host.linkFaults().addedRoundTrip(NodeId(peer));
+        });
+    };
+    ASSERT_TRUE(run.act("link n1 latency=3ms", EventId(run.snapshot().branch().events)));
+    EXPECT_TRUE(eventually([&] { return added(2) + added(3) == 12ms; }, 60s));
+    EXPECT_THAT(run.whyNot("end link n1 latency=3ms").value_or(""),
+                testing::HasSubstr("expected its repair"));
+    ASSERT_TRUE(run.act("link n1 reset", EventId(run.snapshot().branch().events)));
+    EXPECT_TRUE(eventually([&] { return added(2) + added(3) == 0ms; }, 60s));
+}
+
 } // namespace
 } // namespace lightcone::session

@@ -220,8 +220,10 @@ std::string SimulatedSource::undoableActLine(std::size_t number) const
 SourcePtr SimulatedSource::beforeLastAct() const
 {
     const auto view = m_simulation->view();
-    auto before =
-        view.replayTo((*view.interventions)[run().interventionsDone() - 1].line.when->event);
+    const auto& when = *(*view.interventions)[run().interventionsDone() - 1].line.when;
+    auto before = view.replayTo(when.event);
+    // The run keeps the time that had passed between its last event and the act.
+    before->waitUntil((when.event ? (*view.trace)[when.event].at : Instant{}) + when.time);
     closeAnswered(*before, *m_inherited.answers);
     return std::make_unique<SimulatedSource>(
         std::make_unique<TracedSimulation>(view, std::move(before), view.trace->about().origin),

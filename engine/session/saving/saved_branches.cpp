@@ -305,6 +305,8 @@ Result<std::vector<RestoredBranch>> restoreBranches(std::string_view text, const
             !done) {
             return errorInBranch(branch.saved, done.error(), file);
         }
+        branch.hasOwnScenario = branch.hasOwnScenario
+            || (relative && releaseOf(relative->plan->about) != releaseOf(branch.plan->about));
     }
     return branches;
 }

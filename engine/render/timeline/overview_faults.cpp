@@ -254,7 +254,7 @@ private:
             const auto span = timetable.occurrence(index);
             const double from = plannedX(std::max(span.from, since));
             const double to = std::max(plannedX(span.to), from + OverviewFrame::shortestBar);
-            if (span.to > since || span.from >= since) {
+            if (std::min(span.to, scale.last()) > since || span.from >= since) {
                 if (segments.empty() || from > segments.back().to + 1) {
                     segments.push_back({from, to});
                 }
@@ -557,10 +557,17 @@ private:
         listed.rect =
             rectOf(bar.from,
                    bar.plannedSegments.empty() ? bar.range.to : bar.plannedSegments.back().to, y);
-        for (const auto* segments : {&bar.segments, &bar.plannedSegments}) {
-            for (const auto& segment : *segments) {
-                listed.segments.push_back(rectOf(segment.from, segment.to, y));
+        auto segments = bar.segments;
+        for (const auto& planned : bar.plannedSegments) {
+            // An occurrence that lasts beyond the run's end has no handles at that end.
+            if (!segments.empty() && planned.from <= segments.back().to) {
+                segments.back().to = std::max(segments.back().to, planned.to);
+            } else {
+                segments.push_back(planned);
             }
+        }
+        for (const auto& segment : segments) {
+            listed.segments.push_back(rectOf(segment.from, segment.to, y));
         }
     }
 

@@ -20,8 +20,8 @@ TEST_F(SelectedRangeDetails, ShowTheLengthAndTheLatenciesOfStats)
     window().open(write("run.scenario",
                         "cluster raft nodes=3 clients=8\nat 1s load loop=open rate=40/s\nat 2s "
                         "network latency=20ms for 500ms\nat 4s stop\n"));
-    window().revealPanel(PanelId::Episodes);
     runFor(4s);
+    window().revealPanel(PanelId::Details);
     const auto* label = window().findChild<QLabel*>("rangeSummary");
     const auto text = [&] {
         return QTextDocumentFragment::fromHtml(label->text()).toPlainText().toStdString();

@@ -393,7 +393,9 @@ TEST_F(CalmWindow, OneButtonRepairsEverythingAndOneUndoTakesItBack)
         const auto before = run().eventCount();
         window().actions()[action]->trigger();
         ASSERT_TRUE(waitUntil([&] { return run().eventCount() != before; })) << action;
-        window().actions()["toEnd"]->trigger();
+        // The command Go to end would run the rest of the scenario.
+        run().cursor().setInstant(EventId(run().eventCount()), run().now());
+        run().cursor().setFollowsEnd(true);
     };
     const auto broken = faults();
     for (const bool inThePast : {true, false}) {

@@ -110,7 +110,7 @@ TEST(TransferredRepairs, OneRepairEndsFaultsThatHaveDifferentAliases)
 TEST(TransferredRepairs, AQueryGetsANameForItsRepair)
 {
     const auto design =
-        designOfRun("cluster replication\nat 2s pause (up) for 1s\nrun 2s\n", {}).value();
+        designOfRun("cluster partitioning\nat 2s pause (up) for 1s\nrun 2s\n", {}).value();
     EXPECT_THAT(textOf(design),
                 testing::HasSubstr("let target_1 = (up)\npause target_1\nat 3s resume target_1\n"));
 }

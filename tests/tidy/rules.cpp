@@ -194,7 +194,8 @@ std::vector<Finding> checkOwnSentences(const Source& source)
         "app/desktop/application.", "engine/real/cluster/host/metrics_port.",
         "engine/real/support/hosting/stderr_tail.", "engine/real/logs/etcd",
         "engine/real/logs/hashicorp/", "engine/real/logs/input/", "engine/real/logs/jepsen/",
-        "engine/real/logs/text/", "engine/real/systems/etcd/rafthttp.",
+        "engine/real/logs/readers/command_restarts.", "engine/real/logs/text/",
+        "engine/real/systems/etcd/rafthttp.",
         // of stored words
         "engine/faults/actions/", "engine/real/logs/exported/", "engine/session/saving/",
         "engine/trace/silence."};

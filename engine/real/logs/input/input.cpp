@@ -1,6 +1,7 @@
 #include "engine/real/logs/input/input.h"
 
 #include "engine/describe/utf8.h"
+#include "engine/real/logs/input/cri_lines.h"
 #include "engine/real/logs/input/memory.h"
 #include "engine/real/logs/input/unreadable.h"
 
@@ -10,6 +11,7 @@
 #include <filesystem>
 #include <fmt/format.h>
 #include <fstream>
+#include <set>
 #include <zlib.h>
 
 namespace lightcone::real::logs {
@@ -186,6 +188,7 @@ struct FoundFile
     std::string path;
     bool inFolder = false;
     std::uint64_t size = 0; ///< 0 for a pipe
+    bool isLink = false; ///< only for a file in a folder
 };
 
 Result<void> findFilesBelow(const std::filesystem::path& folder, std::size_t depth,
@@ -215,7 +218,8 @@ Result<void> findFilesBelow(const std::filesystem::path& folder, std::size_t dep
     std::sort(entries.begin(), entries.end());
     for (const auto& entry : entries) {
         if (entry.is_regular_file(problem)) {
-            files.push_back({entry.path().string(), true, entry.file_size(problem)});
+            files.push_back(
+                {entry.path().string(), true, entry.file_size(problem), entry.is_symlink(problem)});
         } else if (entry.is_directory(problem) && !entry.is_symlink(problem)) {
             if (auto found = findFilesBelow(entry.path(), depth + 1, files, seen); !found) {
                 return found;
@@ -223,6 +227,25 @@ Result<void> findFilesBelow(const std::filesystem::path& folder, std::size_t dep
         }
     }
     return {};
+}
+
+/// /var/log has each log of a container twice: in pods/, and as a link in containers/.
+void removeLinksToFoundFiles(std::vector<FoundFile>& files)
+{
+    if (std::ranges::none_of(files, &FoundFile::isLink)) {
+        return;
+    }
+    std::error_code problem;
+    std::set<std::filesystem::path> targets;
+    for (const auto& file : files) {
+        if (!file.isLink) {
+            targets.insert(std::filesystem::canonical(file.path, problem));
+        }
+    }
+    std::erase_if(files, [&](const FoundFile& file) {
+        return file.isLink && targets.contains(std::filesystem::canonical(file.path, problem))
+            && !problem;
+    });
 }
 
 Result<std::vector<FoundFile>> findFiles(const std::vector<std::string>& paths)
@@ -244,6 +267,7 @@ Result<std::vector<FoundFile>> findFiles(const std::vector<std::string>& paths)
             return Error{"the folder is empty: expected log files", path};
         }
     }
+    removeLinksToFoundFiles(files);
     return files;
 }
 
@@ -314,6 +338,11 @@ Result<InputFile> makeInput(std::string name, std::string bytes, std::uint64_t r
     }
     if (const auto encoding = encodingOf(input.text); encoding != TextEncoding::Bytes) {
         input.text = fromUtf16(input.text, encoding);
+    }
+    // A runtime splits at any byte, even within a character, so the join comes first.
+    if (!joinCriLines(input.text)) {
+        input.remarks.push_back(
+            fmt::format("A split line of {} lacks its last piece, and is left out.", input.name));
     }
     cleanText(input.text);
     if (input.text.size() > room) {

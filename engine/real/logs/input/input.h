@@ -28,7 +28,8 @@ constexpr std::size_t stateFields = 64;
 } // namespace limits
 
 /// One file, or pasted text. The text is decompressed, and is valid UTF-8 with "\n" line ends and
-/// without colour codes. Line numbers are the same as in the file.
+/// without colour codes. Lines that a container runtime has split are joined. Line numbers are the
+/// same as in the file.
 struct InputFile
 {
     std::string name; ///< the file's path, or "pasted text"
@@ -55,7 +56,7 @@ Result<InputFile> makeInput(std::string name, std::string bytes,
 std::string cleanedText(std::string bytes);
 
 /// Reads the given files, and all files below the given folders, sorted by name. Inside a folder,
-/// hidden files and links to folders are skipped.
+/// hidden files, links to folders, and links to files that are read anyway are skipped.
 Result<std::vector<InputFile>> readInputs(const std::vector<std::string>& paths,
                                           const Progress& = {});
 

@@ -1,6 +1,7 @@
 #include "engine/real/logs/input/lines.h"
 
 #include "engine/core/ascii.h"
+#include "engine/real/logs/input/cri_lines.h"
 #include "engine/real/logs/input/json_line.h"
 
 #include <algorithm>
@@ -25,8 +26,20 @@ bool isBlankLine(std::string_view text)
 
 bool isOfServiceName(char letter)
 {
-    return (letter >= 'a' && letter <= 'z') || (letter >= '0' && letter <= '9') || letter == '-'
-        || letter == '_' || letter == '.';
+    return ascii::isAlnum(letter) || letter == '-' || letter == '_' || letter == '.';
+}
+
+/// Compose also allows capitals and a leading digit, but so do levels, times and request ids. Such
+/// a name needs the number of its replica and the padding that Compose adds: "2pc-1  |".
+bool isComposeName(std::string_view name, std::size_t padding)
+{
+    constexpr std::array<std::string_view, 6> levels{"trace", "debug",   "info",
+                                                     "warn",  "warning", "error"};
+    if (ascii::isLower(name.front()) && std::ranges::none_of(name, ascii::isUpper)) {
+        return std::ranges::count(levels, name) == 0;
+    }
+    return padding > 1 && ascii::isDigit(name.back()) && std::ranges::any_of(name, ascii::isAlpha)
+        && !parseTimestamp(name);
 }
 
 bool takeJournalPrefix(TextLine& line)
@@ -60,16 +73,14 @@ bool takeJournalPrefix(TextLine& line)
 
 bool takeComposePrefix(TextLine& line)
 {
-    constexpr std::array<std::string_view, 6> levels{"trace", "debug",   "info",
-                                                     "warn",  "warning", "error"};
     const auto text = line.text;
     const auto name = text.substr(
         0,
         static_cast<std::size_t>(std::ranges::find_if_not(text, isOfServiceName) - text.begin()));
     const auto bar = text.find_first_not_of(' ', name.size());
-    if (name.empty() || name.front() < 'a' || bar == noPosition || bar == name.size()
-        || text[bar] != '|' || (bar + 1 < text.size() && text[bar + 1] != ' ')
-        || std::ranges::count(levels, name) > 0) {
+    if (name.empty() || bar == noPosition || bar == name.size() || text[bar] != '|'
+        || (bar + 1 < text.size() && text[bar + 1] != ' ')
+        || !isComposeName(name, bar - name.size())) {
         return false;
     }
     line.source = name;
@@ -91,17 +102,16 @@ bool takePodPrefix(TextLine& line)
 bool takeContainerStamp(TextLine& line)
 {
     auto rest = line.text;
-    const auto stamp = rest.size() >= 30 && rest[10] == 'T' ? takeTimestamp(rest) : std::nullopt;
+    const auto stamp = rest.size() > 10 && rest[10] == 'T' ? takeTimestamp(rest) : std::nullopt;
     if (!stamp || (!rest.empty() && rest.front() != ' ')) {
         return false;
     }
-    const bool hasStream = (rest.starts_with(" stdout ") || rest.starts_with(" stderr "))
-        && rest.size() > 8 && (rest[8] == 'F' || rest[8] == 'P');
-    if (!hasStream && stamp->resolution != Duration(1)) {
+    const auto record = parseCriRecord(line.text);
+    if (!record && stamp->resolution != Duration(1)) {
         return false;
     }
     line.stamp = stamp;
-    line.text = rest.substr(std::min<std::size_t>(hasStream ? 10 : 1, rest.size()));
+    line.text = record ? record->content : rest.substr(rest.empty() ? 0 : 1);
     return true;
 }
 

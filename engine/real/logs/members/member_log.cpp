@@ -1,5 +1,6 @@
 #include "engine/real/logs/members/member_log.h"
 
+#include "engine/real/logs/input/node_names.h"
 #include "engine/real/logs/input/zones.h"
 #include "engine/real/logs/members/clusters.h"
 #include "engine/real/logs/members/format_scanner.h"
@@ -45,6 +46,7 @@ void settleZonesOfLines(std::deque<MemberLine>& lines)
 MemberLogImporter::MemberLogImporter(const ImportJob& job, std::vector<std::uint32_t> inputs)
     : m_job(job)
     , m_inputs(std::move(inputs))
+    , m_fileNodes(nodesOfFiles(job.inputs))
 {
     if (m_inputs.empty()) {
         m_inputs.resize(job.inputs.size());
@@ -76,10 +78,8 @@ std::uint32_t MemberLogImporter::streamOf(ReadState& at, std::string_view source
     const auto next = static_cast<std::uint32_t>(m_streams.size());
     const auto [stream, isNew] = at.streams.try_emplace({parent ? *parent + 1 : 0, source}, next);
     if (isNew) {
-        const auto file = m_job.inputs[at.input].fileName();
         m_streams.push_back(
-            {std::string(source.empty() ? file.substr(0, file.rfind(".log")) : source),
-             parent.value_or(next)});
+            {source.empty() ? m_fileNodes[at.input] : std::string(source), parent.value_or(next)});
         m_streams.back().current = next;
     }
     return stream->second;

@@ -172,6 +172,7 @@ private:
 
     const ImportJob& m_job;
     std::vector<std::uint32_t> m_inputs;
+    std::vector<std::string> m_fileNodes; ///< by input
     std::deque<MemberLine> m_lines;
     std::deque<RaftLineMeaning> m_sentences;
     std::deque<std::string> m_texts;

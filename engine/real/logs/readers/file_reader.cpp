@@ -15,7 +15,7 @@ namespace {
 class GrowingFileReader final : public LogReader
 {
 public:
-    GrowingFileReader(const std::string& path, bool inFolder, std::deque<FileFingerprint>& known,
+    GrowingFileReader(const std::string& path, bool inFolder, FileFingerprints& known,
                       LineSink& sink)
         : LogReader(path, sink)
         , m_inFolder(inFolder)
@@ -28,19 +28,24 @@ private:
     static constexpr std::size_t fingerprintBytes = 1024;
     static constexpr std::size_t maxFingerprints = 4096;
     static constexpr off_t maxBacklog = 8 << 20;
+    /// logrotate copies a file before it truncates the file.
+    static constexpr std::chrono::seconds maxCopyTime{1};
 
     Activity readMore() override
     {
         // Look at the path first: once a new file has content, the old one has all of its own.
         FileStatus named{};
         const int error = ::stat(name().c_str(), &named) == 0 ? 0 : errno;
+        checkRotatedFile();
+        const bool isCurrent = error == 0 && m_inode == std::pair(named.st_dev, named.st_ino);
         FileStatus opened{};
-        if (::fstat(m_file.number(), &opened) == 0 && readBlock(opened.st_size)) {
+        if (::fstat(m_file.number(), &opened) == 0 && readBlock(opened.st_size, isCurrent)) {
             return Activity::Busy;
         }
         if (error != 0) {
             if (m_inFolder && (m_isIgnored || opened.st_nlink == 0)) {
                 dropPartialLine();
+                dropSplitLines();
                 report(State::Ended, "the file was removed");
                 return Activity::Ended;
             }
@@ -48,8 +53,7 @@ private:
                    error == ENOENT ? "waiting for the file to appear" : std::strerror(error));
         } else if (!S_ISREG(named.st_mode)) {
             report(State::Refused, "expected a file, a folder or a pipe");
-        } else if (!m_file.isOpen()
-                   || (m_inode != std::pair(named.st_dev, named.st_ino) && named.st_size > 0)) {
+        } else if (!m_file.isOpen() || (!isCurrent && named.st_size > 0)) {
             return reopen();
         } else if (state() == State::Unreachable) {
             setState(State::Connected, {});
@@ -74,32 +78,58 @@ private:
             setState(State::Unreachable, std::strerror(errno));
             return Activity::Idle;
         }
-        m_file = std::move(file);
+        std::swap(m_file, file);
         m_inode = {status.st_dev, status.st_ino};
         report(State::Connected, {});
         // rsync and editors replace a file with a longer copy, which is no rotation.
         if (bytesAt(m_offset - std::ssize(m_tail), m_tail.size()) != m_tail) {
-            rewind("rotated");
+            if (!m_isIgnored) {
+                m_rotated = {std::move(file), m_offset, lineCount()};
+            }
+            rewind(fmt::format("the file was rotated after line {}", lineCount()));
         } else if (m_offset > 0 && !m_isIgnored) {
             remember(bytesAt(0, fingerprintBytes));
         }
         return Activity::Busy;
     }
 
-    void rewind(std::string_view how)
+    /// A second writer may still append to the rotated file. Its lines are not read, because they
+    /// would follow newer lines, and show a term that falls.
+    void checkRotatedFile()
     {
+        FileStatus status{};
+        if (!m_rotated.file.isOpen() || ::fstat(m_rotated.file.number(), &status) != 0) {
+            return;
+        }
+        if (status.st_size > m_rotated.size) {
+            reportRemark(fmt::format("lines are missing after line {}: the rotated file has grown",
+                                     m_rotated.lineCount));
+        }
+        if (status.st_size > m_rotated.size || status.st_nlink == 0) {
+            m_rotated.file.close();
+        }
+    }
+
+    void rewind(std::string remark)
+    {
+        if (hasPartialLine()) {
+            dropSplitLines(); // One of their pieces may be lost.
+        }
         dropPartialLine();
         if (!m_isIgnored) {
-            reportRemark(fmt::format("the file was {} after line {}", how, lineCount()));
+            reportRemark(std::move(remark));
         }
         m_offset = 0;
         m_tail.clear();
+        m_fingerprint.reset();
+        m_undecidedSince.reset();
     }
 
-    /// Returns whether more may follow at once.
-    bool readBlock(off_t size)
+    /// Returns whether more may follow at once. `isCurrent` is true if the path names the open
+    /// file.
+    bool readBlock(off_t size, bool isCurrent)
     {
-        if (m_offset == 0 && (size == 0 || !begin(size))) {
+        if (m_offset == 0 && (size == 0 || !begin(size, isCurrent))) {
             return false;
         }
         // The size misses a truncation if the file has grown again, so the tail is read twice.
@@ -107,7 +137,12 @@ private:
         const auto bytes =
             bytesAt(m_offset - std::ssize(m_tail), m_tail.size() + static_cast<std::size_t>(fresh));
         if (!bytes.starts_with(m_tail)) {
-            rewind("truncated");
+            if (m_fingerprint) {
+                m_fingerprint->wasTruncated = true;
+            }
+            dropSplitLines();
+            rewind(fmt::format("the file was truncated after line {}, so lines may be missing",
+                               lineCount()));
             return true;
         }
         const auto added = std::string_view(bytes).substr(m_tail.size());
@@ -116,11 +151,15 @@ private:
         }
         m_offset += std::ssize(added);
         m_tail = bytes.substr(bytes.size() - std::min(bytes.size(), fingerprintBytes));
+        if (m_fingerprint && !added.empty()) {
+            m_fingerprint->offset = m_offset;
+            m_fingerprint->tail = m_tail;
+        }
         return !added.empty();
     }
 
-    /// Decides where reading begins. Returns false if the file has no content after all.
-    bool begin(off_t size)
+    /// Decides where reading begins. Returns false if that cannot be decided yet.
+    bool begin(off_t size, bool isCurrent)
     {
         const auto head = bytesAt(0, fingerprintBytes);
         if (head.empty()) {
@@ -128,7 +167,18 @@ private:
         }
         const auto input = makeInput(name(), head);
         const bool isText = input && !input->binary && !head.starts_with("\x1f\x8b");
-        m_isIgnored = !isText || wasRead(head);
+        const auto beginsAlike = [&](const auto& each) {
+            return each->path != name() && head.starts_with(each->head);
+        };
+        m_isIgnored = !isText || std::ranges::any_of(m_known, [&](const auto& each) {
+            return beginsAlike(each) && isRotatedFrom(*each);
+        });
+        if (!m_isIgnored && m_inFolder && isCurrent && std::ranges::any_of(m_known, beginsAlike)) {
+            m_undecidedSince = m_undecidedSince.value_or(Clock::now());
+            if (Clock::now() - *m_undecidedSince < maxCopyTime) {
+                return false;
+            }
+        }
         if (m_isIgnored) {
             report(isText ? State::Ended : State::Refused,
                    isText ? "the file was already read under another name"
@@ -146,20 +196,30 @@ private:
         return true;
     }
 
-    /// Rotation renames a file, or copies it to a name with a suffix. Content alone does not tell,
-    /// because the logs of two nodes may begin alike; nor does an inode, which is reused.
-    [[nodiscard]] bool wasRead(const std::string& head) const
+    /// Returns true if the open file, which begins like `earlier`, has the lines of `earlier`. The
+    /// beginning alone does not tell, because the logs of two nodes may begin alike.
+    [[nodiscard]] bool isRotatedFrom(const FileFingerprint& earlier) const
     {
-        return std::ranges::any_of(m_known, [&](const FileFingerprint& each) {
-            return each.path != name() && head.starts_with(each.head)
-                && (each.inode == m_inode || name().starts_with(each.path + '.')
-                    || name().starts_with(each.path + '-'));
-        });
+        const auto addsSuffix = [](const std::string& copy, const std::string& original) {
+            return copy.starts_with(original + '.') || copy.starts_with(original + '-');
+        };
+        if (earlier.inode == m_inode || addsSuffix(name(), earlier.path)) {
+            return true;
+        }
+        // logrotate can copy to another folder (olddir), or to another name (extension). Each of
+        // these signs can also be true for the log of another node, so two are needed.
+        const bool hasName = addsSuffix(std::filesystem::path(name()).filename().string(),
+                                        std::filesystem::path(earlier.path).filename().string());
+        const bool hasEnd =
+            bytesAt(earlier.offset - std::ssize(earlier.tail), earlier.tail.size()) == earlier.tail;
+        return earlier.wasTruncated ? hasName || hasEnd : hasName && hasEnd;
     }
 
     void remember(const std::string& head)
     {
-        m_known.push_back({name(), m_inode, head});
+        m_fingerprint = std::make_shared<FileFingerprint>(
+            FileFingerprint{name(), m_inode, head, m_offset, m_tail});
+        m_known.push_back(m_fingerprint);
         if (m_known.size() > maxFingerprints) {
             m_known.pop_front();
         }
@@ -173,19 +233,29 @@ private:
         return bytes;
     }
 
+    struct RotatedFile
+    {
+        support::process::Descriptor file{};
+        off_t size = 0; ///< when its reading ended
+        std::uint64_t lineCount = 0;
+    };
+
     bool m_inFolder;
-    std::deque<FileFingerprint>& m_known;
+    FileFingerprints& m_known;
     support::process::Descriptor m_file;
     std::pair<dev_t, ino_t> m_inode;
     off_t m_offset = 0;
     std::string m_tail; ///< the bytes before m_offset
     bool m_isIgnored = false;
+    std::shared_ptr<FileFingerprint> m_fingerprint; ///< of the open file, unless it is ignored
+    std::optional<Clock::time_point> m_undecidedSince; ///< whether the open file is a copy
+    RotatedFile m_rotated;
 };
 
 } // namespace
 
 std::unique_ptr<LogReader> fileReader(const std::string& path, bool inFolder,
-                                      std::deque<FileFingerprint>& known, LineSink& sink)
+                                      FileFingerprints& known, LineSink& sink)
 {
     return std::make_unique<GrowingFileReader>(path, inFolder, known, sink);
 }

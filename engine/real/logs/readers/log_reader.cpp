@@ -86,7 +86,7 @@ private:
 
     FollowPlan m_plan; ///< without the commands and pipes that have a reader
     std::optional<support::process::Watchdog> m_watchdog;
-    std::deque<FileFingerprint> m_known;
+    FileFingerprints m_known;
     std::vector<std::unique_ptr<LogReader>> m_streams;
     std::map<std::string, std::unique_ptr<LogReader>> m_files;
     std::chrono::steady_clock::time_point m_nextScan;
@@ -98,8 +98,11 @@ private:
 LogReader::Activity LogReader::poll()
 {
     const auto activity = readMore();
+    if (!m_passedLines.empty()) {
+        m_sink.append(m_name, std::exchange(m_passedLines, {}));
+    }
     const auto now = Clock::now();
-    m_lastWhole = m_partial.empty() ? now : m_lastWhole;
+    m_lastWhole = m_partial.empty() && m_joiner.pendingBytes() == 0 ? now : m_lastWhole;
     if (m_state) {
         const bool waits =
             m_state == State::Connected && now - m_lastWhole > std::chrono::seconds(1);
@@ -114,9 +117,22 @@ LogReader::Activity LogReader::poll()
     return activity;
 }
 
+void LogReader::passLine(std::string_view line)
+{
+    m_joiner.add(line, m_passedLines);
+    m_passedLines += '\n';
+    ++m_lineCount;
+    if (m_joiner.pendingBytes() > maxFollowedLineBytes) {
+        reportRemark(fmt::format("a line over 1 MiB is left out after line {}", m_lineCount));
+        m_joiner.skipPendingLines();
+    }
+    if (m_passedLines.size() > blockBytes) {
+        m_sink.append(m_name, std::exchange(m_passedLines, {}));
+    }
+}
+
 void LogReader::feed(std::string_view bytes)
 {
-    std::string lines;
     while (!bytes.empty()) {
         const auto end = bytes.find('\n');
         auto piece = bytes.substr(0, end);
@@ -132,15 +148,11 @@ void LogReader::feed(std::string_view bytes)
             m_skipsLine = true;
         }
         if (end != bytes.npos) {
-            if (!std::exchange(m_skipsLine, false) && accepts(m_partial)) {
-                lines.append(m_partial).push_back('\n');
-                ++m_lineCount;
+            if (!std::exchange(m_skipsLine, false)) {
+                takeLine(m_partial);
             }
             m_partial.clear();
         }
-    }
-    if (!lines.empty()) {
-        m_sink.append(m_name, lines);
     }
 }
 
@@ -153,6 +165,13 @@ void LogReader::dropPartialLine()
 {
     m_skipsLine = false;
     if (!std::exchange(m_partial, {}).empty()) {
+        reportRemark(fmt::format("half a line is left out after line {}", m_lineCount));
+    }
+}
+
+void LogReader::dropSplitLines()
+{
+    if (std::exchange(m_joiner, {}).pendingBytes() > 0) {
         reportRemark(fmt::format("half a line is left out after line {}", m_lineCount));
     }
 }

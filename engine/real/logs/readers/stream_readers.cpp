@@ -1,5 +1,7 @@
 #include "engine/describe/printable.h"
+#include "engine/real/logs/readers/command_restarts.h"
 #include "engine/real/logs/readers/log_reader.h"
+#include "engine/real/logs/readers/replay_filter.h"
 
 #include <algorithm>
 #include <array>
@@ -9,7 +11,6 @@
 #include <fmt/format.h>
 #include <poll.h>
 #include <unistd.h>
-#include <vector>
 
 namespace lightcone::real::logs {
 namespace {
@@ -39,6 +40,7 @@ private:
         } else if (got == 0 || (errno != EINTR && errno != EAGAIN)) {
             setState(State::Ended, got == 0 ? "the input has ended" : std::strerror(errno));
             finishLine();
+            dropSplitLines();
             return Activity::Ended;
         }
         return Activity::Busy;
@@ -48,7 +50,8 @@ private:
     std::string m_block;
 };
 
-/// Starts a command again after it has failed: its host may be late, or reboot.
+/// Starts a command again after it has failed: its host may be late, or reboot. A command that
+/// follows a container is also started again after it has succeeded.
 class CommandLogReader final : public LogReader
 {
 public:
@@ -57,13 +60,23 @@ public:
         : LogReader(command.node, sink)
         , m_program(command.program)
         , m_watchdog(watchdog)
+        , m_replays({[this](std::string_view line) {
+                         m_backoff = minBackoff;
+                         passLine(line);
+                     },
+                     [this] {
+                         dropSplitLines();
+                         reportRemark(
+                             fmt::format("lines may be missing after line {}", lineCount()));
+                     }})
     {
     }
 
 private:
     static constexpr std::chrono::seconds minBackoff{1};
     static constexpr std::chrono::seconds maxBackoff{30};
-    static constexpr std::size_t maxHashes = 1'000'000;
+    /// A command prints its old lines at once, so a pause of this length ends them.
+    static constexpr std::chrono::seconds replayPause{2};
 
     Activity readMore() override
     {
@@ -76,27 +89,51 @@ private:
             setState(State::Connected, {});
         }
         feed(bytes);
+        if (!bytes.empty()) {
+            m_lastOutput = Clock::now();
+        } else if (m_lastOutput && Clock::now() - *m_lastOutput > replayPause) {
+            m_replays.flush();
+        }
         while (const auto line = m_process->nextStderrLine()) {
-            if (!line->empty()) {
+            if (!line->empty() && (m_lastOutput || !isRefusedLogin(m_stderr))) {
                 m_stderr = describe::printableLine(line->substr(0, 300));
                 setState(state().value_or(State::Connecting), m_stderr);
             }
         }
-        const auto ending = m_process->exitStatus();
-        if (!ending) {
-            return bytes.empty() ? Activity::Idle : Activity::Busy;
+        if (const auto ending = m_process->exitStatus()) {
+            return handleExit(*ending);
         }
-        if (ending->signal == 0 && ending->status == 0) {
+        return bytes.empty() ? Activity::Idle : Activity::Busy;
+    }
+
+    Activity handleExit(support::process::Process::ExitStatus ending)
+    {
+        const auto detail = m_stderr.empty() ? "" : " (" + m_stderr + ")";
+        if (!m_lastOutput && isRefusedLogin(m_stderr)) {
+            setState(State::Refused);
+            reportRemark("the login was refused, and is not tried again" + detail);
+            return Activity::Ended;
+        }
+        const bool succeeded = ending.signal == 0 && ending.status == 0;
+        if (succeeded && !followsContainer(m_program)) {
             finishLine();
+            m_replays.flush();
+            dropSplitLines();
             setState(State::Ended);
             reportRemark(fmt::format("the command ended after line {}", lineCount()));
             return Activity::Ended;
         }
+        if (succeeded) {
+            m_replays.flush();
+        }
         dropPartialLine();
-        const auto why = fmt::format("the command failed with {} {} and is started again{}",
-                                     ending->signal != 0 ? "signal" : "status",
-                                     ending->signal != 0 ? ending->signal : ending->status,
-                                     m_stderr.empty() ? "" : " (" + m_stderr + ")");
+        const auto why = succeeded
+            ? fmt::format(
+                "the container's log ended after line {}, and the command is started again",
+                lineCount())
+            : fmt::format("the command failed with {} {} and is started again{}",
+                          ending.signal != 0 ? "signal" : "status",
+                          ending.signal != 0 ? ending.signal : ending.status, detail);
         if (m_backoff == minBackoff) { // one remark for a series of failures
             reportRemark(why);
         }
@@ -111,9 +148,8 @@ private:
         }
         m_process = std::move(*started);
         m_stderr.clear();
-        m_earlier.assign(m_hashes.begin(), m_hashes.end());
-        std::ranges::sort(m_earlier);
-        m_overlaps = false;
+        m_lastOutput.reset();
+        m_replays.restart();
         setState(State::Connecting);
         return Activity::Busy;
     }
@@ -127,35 +163,16 @@ private:
         return Activity::Idle;
     }
 
-    /// `journalctl -f` and `kubectl logs -f` begin with old lines. Read twice, they would show a
-    /// term that falls.
-    bool accepts(std::string_view line) override
-    {
-        const auto hash = std::hash<std::string_view>()(line);
-        if (std::ranges::binary_search(m_earlier, hash)) {
-            m_overlaps = hash == m_hashes.back();
-            return false;
-        }
-        if (!std::exchange(m_earlier, {}).empty() && !m_overlaps) {
-            reportRemark(fmt::format("lines may be missing after line {}", lineCount()));
-        }
-        m_hashes.push_back(hash);
-        if (m_hashes.size() > maxHashes) {
-            m_hashes.pop_front();
-        }
-        m_backoff = minBackoff;
-        return true;
-    }
+    void takeLine(std::string_view line) override { m_replays.add(line); }
 
     support::process::Program m_program;
     const support::process::Watchdog& m_watchdog;
     std::unique_ptr<support::process::Process> m_process;
-    std::string m_stderr; ///< its last line
+    std::string m_stderr; ///< its last line, or the line that refused the login
     Clock::time_point m_nextStart;
     std::chrono::seconds m_backoff = minBackoff;
-    std::deque<std::size_t> m_hashes; ///< of the lines that were passed on
-    std::vector<std::size_t> m_earlier; ///< the same, sorted; from a restart to its first new line
-    bool m_overlaps = false; ///< the repeated lines end with the last one that was passed on
+    std::optional<Clock::time_point> m_lastOutput; ///< of the running process
+    ReplayFilter m_replays;
 };
 
 } // namespace

@@ -3,6 +3,7 @@
 #include "engine/analysis/checkers/checks.h"
 #include "engine/describe/utf8.h"
 #include "engine/real/logs/run/draft.h"
+#include "engine/real/logs/run/shared_lanes.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -525,6 +526,7 @@ Result<ImportedRun> RunBuilder::finish(const Progress& progress)
         orderRaftFacts(draft);
         setRaftFields(draft);
         if (draft.raft.rules != RaftRuleSet::None && !draft.error) {
+            doubtSharedLanes(*this);
             checkRaftRules(*this);
         }
     } else if (!draft.error && draft.raft.onLeaders && draft.raft.rules != RaftRuleSet::None) {

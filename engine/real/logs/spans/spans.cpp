@@ -87,7 +87,9 @@ Json spanAttribute(Json list, std::string_view key)
 
 std::string remoteOfSpan(Json attributes)
 {
-    for (const auto* key : {"peer.service", "db.system", "messaging.system"}) {
+    // OpenTelemetry has renamed two of these keys, and both generations are in use.
+    for (const auto* key :
+         {"service.peer.name", "peer.service", "db.system.name", "db.system", "messaging.system"}) {
         if (const auto found = spanAttribute(attributes, key)) {
             return found.text();
         }

@@ -5,7 +5,6 @@
 #include "engine/real/logs/text/run_boundary_finder.h"
 
 #include <algorithm>
-#include <filesystem>
 #include <fmt/format.h>
 #include <map>
 #include <numeric>
@@ -472,56 +471,7 @@ private:
     std::vector<std::string> m_remarks;
 };
 
-/// "raft" for raft.log.2.
-std::string stemOfLog(std::string_view file)
-{
-    const auto rotated = file.find(".log");
-    file = file.substr(0, rotated != file.npos && rotated > 0 ? rotated : file.size());
-    const auto dot = file.rfind('.');
-    const bool isExtension = rotated == file.npos && dot != file.npos && dot > 0
-        && dot + 1 < file.size() && file[dot + 1] > '9';
-    return std::string(file.substr(0, isExtension ? dot : file.size()));
-}
-
 } // namespace
-
-std::vector<std::string> nodesOfFiles(std::span<const InputFile> inputs)
-{
-    std::vector<std::string> nodes;
-    std::vector<std::string> folders;
-    std::map<std::string, std::set<std::string>> foldersOfStems;
-    std::map<std::string, std::set<std::string>> stemsOfFolders;
-    for (const auto& input : inputs) {
-        nodes.push_back(stemOfLog(input.fileName()));
-        folders.push_back(std::filesystem::path(input.name).parent_path().filename().string());
-        foldersOfStems[nodes.back()].insert(folders.back());
-        stemsOfFolders[folders.back()].insert(nodes.back());
-    }
-    for (std::size_t i = 0; i < nodes.size(); ++i) {
-        if (foldersOfStems[nodes[i]].size() > 1 && !folders[i].empty()) {
-            nodes[i] =
-                stemsOfFolders[folders[i]].size() > 1 ? folders[i] + "/" + nodes[i] : folders[i];
-        }
-    }
-    return nodes;
-}
-
-std::vector<std::string> originsOf(std::span<const InputFile> inputs)
-{
-    const auto files = nodesOfFiles(inputs);
-    std::set<std::string> origins;
-    for (std::size_t i = 0; i < inputs.size(); ++i) {
-        LineIterator lines(inputs[i].head());
-        std::set<std::string> sources;
-        for (TextLine line; lines.next(line);) {
-            sources.emplace(line.source);
-        }
-        sources.erase("");
-        origins.merge(sources.empty() ? std::set{files[i]} : sources);
-    }
-    return origins.size() > 1 ? std::vector(origins.begin(), origins.end())
-                              : std::vector<std::string>();
-}
 
 FormatMatch recogniseTextLog(const InputFile& input)
 {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/real/logs/importer.h"
+#include "engine/real/logs/input/node_names.h"
 
 #include <optional>
 
@@ -22,13 +23,5 @@ std::optional<Mapping> presetNamed(std::string_view name, std::span<const InputF
 
 /// Returns the mapping's title, which completes "this is …".
 std::string titleOf(const Mapping&);
-
-/// Returns a node name for each file: "n1" for logs/n1.log.2.gz, or for n1/raft.log beside
-/// n2/raft.log.
-std::vector<std::string> nodesOfFiles(std::span<const InputFile>);
-
-/// Returns the nodes that the files or their line prefixes distinguish. The result is empty unless
-/// there are several.
-std::vector<std::string> originsOf(std::span<const InputFile>);
 
 } // namespace lightcone::real::logs

@@ -142,10 +142,13 @@ TEST(ImportLines, PrefixesOfToolsAreTakenOff)
     EXPECT_EQ(withoutPrefix("2026-04-29T10:17:50+0200 alpha raft[1]: hello"), "alpha|time|hello");
     EXPECT_EQ(withoutPrefix("raft-1  | hello | you"), "raft-1||hello | you");
     EXPECT_EQ(withoutPrefix("raft_1 | 2026-03-01T14:05:09.250000000Z hello"), "raft_1|time|hello");
+    EXPECT_EQ(withoutPrefix("2pc-1  | hello"), "2pc-1||hello");
+    EXPECT_EQ(withoutPrefix("Raft_2    | hello"), "Raft_2||hello");
     EXPECT_EQ(withoutPrefix("[pod/raft-0/main] hello"), "raft-0||hello");
     EXPECT_EQ(withoutPrefix("2026-03-01T14:05:09.25Z stderr F hello"), "|time|hello");
     for (const std::string own :
-         {"info | hello", "12:00:01 | hello", "2026-03-01T14:05:09.25Z hello",
+         {"info | hello", "INFO   | hello", "2026-03-01  | hello", "12.5ms  | hello",
+          "3f2a91 | hello", "12:00:01 | hello", "2026-03-01T14:05:09.25Z hello",
           "2026/03/01 14:05:09 node log[3]: x", "Apr 29 10:17:50 n1 says: hi"}) {
         EXPECT_EQ(withoutPrefix(own), "||" + own);
     }

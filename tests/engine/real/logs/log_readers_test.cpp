@@ -114,6 +114,71 @@ TEST_F(LogReaders, SeeATruncationAfterTheFileHasGrownAgain)
     EXPECT_THAT(reasons["a.log"], HasSubstr("truncated after line 1"));
 }
 
+TEST_F(LogReaders, SkipACopyInAnotherFolderOrWithAnotherName)
+{
+    std::filesystem::create_directory(folder / "old");
+    write("a.log", "one\n");
+    write("b.log", "uno\n");
+    follow(".");
+    readUntil(lines["a.log"], "one");
+    readUntil(lines["b.log"], "uno");
+    write("old/a.log.1", "one\n");
+    write("b.1.log", "uno\n");
+    write("c.log", "last\n");
+    readUntil(lines["c.log"], "last"); // so the copies were found before the truncation
+    write("a.log", "two\n", std::ios::trunc);
+    write("b.log", "due\n", std::ios::trunc);
+    readUntil(lines["b.log"], "due");
+    write("d.log", "last\n"); // It begins like c.log, so it waits longer than the copies.
+    readUntil(lines["d.log"], "last");
+    EXPECT_EQ(lines,
+              (decltype(lines){{"a.log", "one\ntwo\n"},
+                               {"b.log", "uno\ndue\n"},
+                               {"c.log", "last\n"},
+                               {"d.log", "last\n"}}));
+    EXPECT_THAT(remarks, HasSubstr("truncated after line 1, so lines may be missing"));
+}
+
+TEST_F(LogReaders, ReportLinesThatGoToARotatedFile)
+{
+    write("a.log", "one\n");
+    follow("a.log");
+    readUntil(lines["a.log"], "one");
+    rename("a.log", "old");
+    write("a.log", "two\n");
+    readUntil(lines["a.log"], "two");
+    EXPECT_THAT(remarks, testing::Not(HasSubstr("missing")));
+    write("old", "late\n");
+    readUntil(reasons["a.log"], "lines are missing after line 1");
+    EXPECT_EQ(lines["a.log"], "one\ntwo\n");
+}
+
+TEST_F(LogReaders, JoinASplitLineAcrossARotationButNotAcrossAGap)
+{
+    const std::string record = "2026-03-01T14:00:01Z stderr ";
+    write("0.log", record + "P term 1\n");
+    follow("0.log");
+    readUntil(reasons["0.log"], "not complete");
+    rename("0.log", "0.log.20260301-140001");
+    write("0.log", record + "F 3\n" + record + "P term 2\n");
+    readUntil(lines["0.log"], "term 13");
+    write("0.log", record + "F other\n", std::ios::trunc);
+    readUntil(lines["0.log"], "other");
+    EXPECT_EQ(lines["0.log"], "\n" + record + "F term 13\n\n" + record + "F other\n");
+    EXPECT_THAT(remarks, HasSubstr("half a line is left out after line 3"));
+}
+
+TEST_F(LogReaders, LeaveOutASplitLineWithoutEnd)
+{
+    const std::string record = "2026-03-01T14:00:01Z stdout ";
+    const auto piece = record + "P " + std::string(600'000, 'x') + "\n";
+    write("0.log", piece + piece + piece + record + "F x\n" + record + "F next\n");
+    follow("0.log");
+    readUntil(lines["0.log"], "next");
+    EXPECT_EQ(lines["0.log"], "\n\n\n\n" + record + "F next\n");
+    EXPECT_THAT(remarks, HasSubstr("over 1 MiB"));
+}
+
 TEST_F(LogReaders, GoOnInALongerCopy)
 {
     write("a.log", "one\n");
@@ -159,6 +224,31 @@ TEST_F(LogReaders, StartAFailedCommandAgainWithoutRepeatingLines)
     EXPECT_EQ(states["late"], State::Ended);
     EXPECT_THAT(remarks, HasSubstr("gap: lines may be missing after line 1"));
     EXPECT_THAT(remarks, testing::Not(HasSubstr("cut: lines may be missing")));
+}
+
+TEST_F(LogReaders, FollowAContainerThroughItsRestart)
+{
+    write("current", "starting\nterm 1\n");
+    write("kubectl", "cat current\n");
+    follow("n0 = sh kubectl logs -f raft-0");
+    readUntil(reasons["n0"], "ended after line 2, and the command is started again");
+    EXPECT_THAT(remarks, testing::Not(HasSubstr("missing")));
+    write("current", "starting\nterm 3\n", std::ios::trunc);
+    readUntil(lines["n0"], "term 3");
+    EXPECT_EQ(lines["n0"], "starting\nterm 1\nstarting\nterm 3\n");
+    EXPECT_THAT(remarks, HasSubstr("n0: lines may be missing after line 2"));
+}
+
+TEST_F(LogReaders, DoNotRetryARefusedLogin)
+{
+    write("ssh",
+          "echo try >> tries\necho 'me@a: Permission denied (publickey,password).' >&2\n"
+          "echo 'Connection closed by UNKNOWN port 65535' >&2\nexit 255\n");
+    follow("n1 = sh ssh a kubectl logs -f raft-0");
+    readToEnd();
+    EXPECT_EQ(std::filesystem::file_size(folder / "tries"), 4U);
+    EXPECT_EQ(states["n1"], State::Refused);
+    EXPECT_THAT(reasons["n1"], HasSubstr("not tried again (me@a: Permission denied"));
 }
 
 TEST_F(LogReaders, EndTheirCommands)

@@ -1,4 +1,6 @@
 #include "engine/real/logs/live/follower.h"
+#include "engine/real/logs/readers/log_reader.h"
+#include "engine/real/logs/readers/replay_filter.h"
 #include "engine/trace/hash.h"
 #include "tests/engine/real/logs/etcd_lines.h"
 #include "tests/engine/real/logs/foreign_run.h"
@@ -7,7 +9,9 @@
 #include <gmock/gmock.h>
 
 #include <array>
+#include <fstream>
 #include <sstream>
+#include <unistd.h>
 
 namespace lightcone::real::logs {
 namespace {
@@ -150,6 +154,161 @@ TEST(SameFacts, FollowingInRandomPiecesEndsAsAWholeImport)
                 revision = revision.next({}, takeRandomPiece(files, dice), {});
             }
             ASSERT_EQ(trace::traceHash(*revision.run->trace), trace::traceHash(*whole.run.trace));
+        }
+    }
+}
+
+/// Writes the logs of pods as the kubelet does, and follows them.
+class FollowedPods final : public LineSink
+{
+public:
+    explicit FollowedPods(Dice& dice)
+        : m_dice(dice)
+    {
+    }
+    ~FollowedPods() override { std::filesystem::remove_all(folder); }
+
+    void append(const std::string& log, std::string_view lines) override
+    {
+        m_arrivals[log].lines += lines;
+    }
+    void setState(const std::string&, session::LiveNode::State, std::string) override { }
+    void remark(const std::string&, std::string sentence) override { ADD_FAILURE() << sentence; }
+
+    /// The container may restart before the line, and the runtime may split the line anywhere.
+    void write(const RoleChange& change, std::string_view line)
+    {
+        const auto restarts = m_restarts[change.node] += m_dice.chance(0.3) ? 1 : 0;
+        const auto path =
+            folder / fmt::format("default_n{0}_3f2a{0}/raft/{1}.log", change.node, restarts);
+        if (!std::filesystem::exists(path)) {
+            std::filesystem::create_directories(path.parent_path());
+            m_readers.push_back(fileReader(path.string(), false, m_known, *this));
+        }
+        while (!line.empty()) {
+            const auto piece = line.substr(0, 1 + m_dice.below(2 * line.size()));
+            line.remove_prefix(piece.size());
+            const auto record = fmt::format("2026-03-01T00:00:{:02}Z stderr {} {}\n", change.second,
+                                            line.empty() ? 'F' : 'P', piece);
+            const auto cut = m_dice.below(record.size());
+            for (const auto& bytes : {record.substr(0, cut), record.substr(cut)}) {
+                std::ofstream(path, std::ios::app) << bytes;
+                m_readers[m_dice.below(m_readers.size())]->poll();
+            }
+        }
+        if (m_dice.chance(0.2)) {
+            import();
+        }
+    }
+
+    const LogRevision& readToEnd()
+    {
+        for (const auto& reader : m_readers) {
+            while (reader->poll() == LogReader::Activity::Busy) { }
+        }
+        import();
+        return m_revision;
+    }
+
+    const std::filesystem::path folder =
+        std::filesystem::temp_directory_path() / fmt::format("lightcone_pods_{}", getpid());
+
+private:
+    void import() { m_revision = m_revision.next({}, std::exchange(m_arrivals, {}), {}); }
+
+    Dice& m_dice;
+    std::map<std::uint64_t, int> m_restarts; ///< by node
+    FileFingerprints m_known;
+    std::vector<std::unique_ptr<LogReader>> m_readers;
+    LineBatches m_arrivals;
+    LogRevision m_revision = LogRevision::empty();
+};
+
+TEST(SameFacts, FollowingContainersThatRestartAndSplitLinesChangesNone)
+{
+    const auto* only = std::getenv("LIGHTCONE_SEED");
+    const std::uint64_t first = only != nullptr ? std::strtoull(only, nullptr, 10) : 1;
+    for (auto seed = first; seed < first + (only != nullptr ? 1 : test::scaledSeeds(8)); ++seed) {
+        Dice dice(seed);
+        const auto changes = randomElections(dice);
+        for (const auto form : formsOfSameFacts) {
+            SCOPED_TRACE(test::replayCommand(seed) + "\n" + std::string(form));
+            FollowedPods pods(dice);
+            for (const auto& each : changes) {
+                const auto line = filesOfElections({each}, form, nullptr)[each.node - 1].second;
+                pods.write(each, std::string_view(line).substr(0, line.size() - 1));
+            }
+            const auto followed = pods.readToEnd().run;
+            const auto imported = importRuns(readInputs({pods.folder.string()}).value()).value();
+            ASSERT_EQ(trace::traceHash(*followed->trace), trace::traceHash(*imported[0].trace));
+            ForeignRun run(filesOfElections(changes, form, nullptr));
+            const auto facts = factsOfElections(run);
+            run.run = imported[0];
+            ASSERT_EQ(factsOfElections(run), facts);
+        }
+    }
+}
+
+/// A container whose log begins anew with each restart.
+struct RestartingContainer
+{
+    Text written{};
+    std::size_t logBegin = 0; ///< in `written`
+    std::size_t printed = 0; ///< the position of the command's output in `written`
+    Text passed{};
+};
+
+TEST(SameFacts, ACommandThatReplaysRestartingContainersPassesEachLineAsOftenAsItWasWritten)
+{
+    const auto* only = std::getenv("LIGHTCONE_SEED");
+    const std::uint64_t first = only != nullptr ? std::strtoull(only, nullptr, 10) : 1;
+    for (auto seed = first; seed < first + (only != nullptr ? 1 : test::scaledSeeds(200)); ++seed) {
+        SCOPED_TRACE(test::replayCommand(seed));
+        Dice dice(seed);
+        std::array<RestartingContainer, 3> containers;
+        ReplayFilter filter({[&](std::string_view line) {
+                                 containers.at(static_cast<std::size_t>(line[1] - '0'))
+                                     .passed.emplace_back(line.substr(line.find('|') + 2));
+                             },
+                             [] {}});
+        const bool hasTimes = dice.chance(0.5);
+        int number = 0;
+        const auto uniqueLine = [&] {
+            return fmt::format("{}job {}", hasTimes ? "2026/03/01 14:00:01 " : "", ++number);
+        };
+        for (int start = 0; start < 12; ++start) {
+            for (auto& each : containers) {
+                if (each.passed == each.written && (start == 0 || dice.chance(0.3))) {
+                    each.logBegin = each.written.size();
+                    each.written.insert(each.written.end(), {"starting", uniqueLine()});
+                }
+                for (auto lines = dice.below(5); lines > 0; --lines) {
+                    const auto kind = dice.below(3);
+                    each.written.push_back(kind == 0       ? uniqueLine()
+                                               : kind == 1 ? each.written.back()
+                                                           : "idle");
+                }
+                each.printed = each.logBegin;
+            }
+            filter.restart();
+            const bool fails = start < 11 && dice.chance(0.5);
+            const std::string padding(2 + dice.below(3), ' ');
+            const auto isPrinted = [](const auto& each) {
+                return each.printed == each.written.size();
+            };
+            while (!std::ranges::all_of(containers, isPrinted) && !(fails && dice.chance(0.05))) {
+                const auto index = dice.below(containers.size());
+                if (auto& each = containers.at(index); !isPrinted(each)) {
+                    filter.add(
+                        fmt::format("n{}{}| {}", index, padding, each.written[each.printed++]));
+                }
+            }
+            if (!fails) {
+                filter.flush();
+            }
+        }
+        for (const auto& each : containers) {
+            ASSERT_EQ(each.passed, each.written);
         }
     }
 }

@@ -1,0 +1,94 @@
+#include "engine/real/logs/run/shared_lanes.h"
+
+#include <fmt/format.h>
+#include <map>
+#include <set>
+#include <utility>
+
+namespace lightcone::real::logs {
+namespace {
+
+/// Searches the facts of one lane for a sequence that a single node cannot have written.
+class SharedLaneDetector
+{
+public:
+    /// Returns the reason why the lane seems to have several writers, or an empty string.
+    std::string add(const RunBuilder& builder, const RunBuilder::EventInfo& line,
+                    const RaftFacts& facts)
+    {
+        if (facts.seam != analysis::checkers::raft::Action::None) {
+            *this = {}; // The importer knows the member, and has found another excerpt of its log.
+        }
+        if (const auto before =
+                line.resolution > Duration{} ? std::exchange(m_last, line) : std::nullopt;
+            before && before->location.input != line.location.input
+            && line.at + line.resolution <= before->at) {
+            return fmt::format("{} and {} overlap in time", builder.fileOf(before->location),
+                               builder.fileOf(line.location));
+        }
+        if (facts.role == RaftRole::Candidate) {
+            m_campaigns = true;
+            m_campaignTerm = facts.term;
+        } else if (facts.role == RaftRole::Leader) {
+            const bool wins = std::exchange(m_campaigns, false);
+            const auto term = facts.term || !wins ? facts.term : m_campaignTerm;
+            if (term && !m_ledTerms.insert(*term).second && wins) {
+                return fmt::format("it wins term {} twice", *term);
+            }
+        }
+        return {};
+    }
+
+private:
+    std::optional<RunBuilder::EventInfo> m_last; ///< the last line with a timestamp
+    bool m_campaigns = false;
+    std::optional<std::uint64_t> m_campaignTerm;
+    std::set<std::uint64_t> m_ledTerms;
+};
+
+/// Returns true if a node other than `node` has written a line.
+bool hasOtherWriter(const RunBuilder& builder, NodeId node)
+{
+    for (EventRef event(1); event.value <= builder.size(); ++event.value) {
+        if (const auto line = builder.eventInfo(event);
+            line.node && line.node != node && !line.text.empty()) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/// Returns an empty string if the nodes can be told apart, or if no node says that it leads.
+std::string whyLanesAreShared(const RunBuilder& builder)
+{
+    std::map<NodeId, SharedLaneDetector> lanes;
+    std::string why;
+    NodeId leader;
+    for (const auto& [event, facts] : builder.facts()) {
+        const auto line = builder.eventInfo(event);
+        leader = facts.role == RaftRole::Leader ? line.node : leader;
+        if (const auto sign = why.empty() ? lanes[line.node].add(builder, line, facts) : "";
+            !sign.empty()) {
+            why = fmt::format("lane {} may hold the lines of several nodes: {}",
+                              builder.nameOf(line.node), sign);
+        }
+    }
+    if (leader && !hasOtherWriter(builder, leader)) {
+        return fmt::format("all lines are in lane {}, so there is no second node to compare",
+                           builder.nameOf(leader));
+    }
+    return leader ? why : "";
+}
+
+} // namespace
+
+void doubtSharedLanes(RunBuilder& builder)
+{
+    auto& verdict = builder.raftOptions().onLeaders;
+    const bool mayHold = !verdict || verdict->status() == analysis::checkers::VerdictStatus::Holds;
+    if (auto why = mayHold ? whyLanesAreShared(builder) : ""; !why.empty()) {
+        verdict = analysis::checkers::Verdict::notChecked(std::move(why));
+    }
+}
+
+} // namespace lightcone::real::logs

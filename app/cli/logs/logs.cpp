@@ -3,6 +3,7 @@
 #include "app/cli/grammar/standard_streams.h"
 #include "app/cli/memory_guard.h"
 #include "app/cli/run_options.h"
+#include "engine/analysis/checkers/checks.h"
 #include "engine/describe/printable.h"
 #include "engine/language/plural.h"
 
@@ -10,6 +11,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <iostream>
+#include <set>
 
 namespace lightcone::cli {
 namespace {
@@ -18,6 +20,74 @@ void remarkOnLogs(std::span<const real::logs::InputFile> inputs, const std::stri
 {
     warnOfFile(describe::printableLine(inputs.front().name) + (inputs.size() > 1 ? " …" : ""),
                describe::printableLine(text));
+}
+
+std::vector<real::logs::ImportedRun> allRunsOf(std::span<const real::logs::InputFile> inputs,
+                                               const Options& given)
+{
+    const auto options = importOptionsOf(given);
+    auto runs = required(
+        real::logs::importRuns(inputs, options, ProgressLine(inputs.front().name).progress()));
+    if (!options.mapping && options.format.empty()
+        && real::logs::recognise(inputs).status == real::logs::DetectedFormat::Status::Unknown) {
+        remarkOnLogs(
+            inputs, "the log format was guessed; 'import --propose' prints the guess as a mapping");
+    }
+    return runs;
+}
+
+std::vector<NumberedRun> requestedRuns(std::vector<real::logs::ImportedRun> runs,
+                                       const Options& given)
+{
+    const auto requested = given.find("run").value_or("");
+    const bool isNumber =
+        !requested.empty() && requested.find_first_not_of("0123456789") == std::string::npos;
+    std::vector<NumberedRun> chosen;
+    for (std::size_t i = 0; i < runs.size(); ++i) {
+        auto& run = runs[i];
+        if (isNumber ? requested == std::to_string(i + 1)
+                     : run.report.name.find(requested) != std::string::npos) {
+            chosen.push_back({std::move(run), i + 1, runs.size()});
+        }
+    }
+    if (chosen.empty()) {
+        refuse(fmt::format(
+            "expected --run with a number from 1 to {} or a part of a run's name, found '{}'",
+            runs.size(), requested));
+    }
+    return chosen;
+}
+
+void remarkOnUnreadFiles(std::span<const real::logs::InputFile> inputs,
+                         std::span<const real::logs::ImportedRun> runs)
+{
+    std::set<std::string_view> read;
+    for (const auto& run : runs) {
+        read.insert(run.report.files.begin(), run.report.files.end());
+    }
+    std::vector<std::string_view> unread;
+    for (const auto& input : inputs) {
+        if (!read.contains(input.name) && !input.text.empty()
+            && !input.name.ends_with(".mapping")) {
+            unread.push_back(input.name);
+        }
+    }
+    if (!unread.empty()) {
+        remarkOnLogs(inputs, "no events were read from " + real::logs::fileListText(unread));
+    }
+}
+
+/// Reports the violated and suspect invariants of a run that the subcommand does not show.
+void remarkOnFindings(std::span<const real::logs::InputFile> inputs, const NumberedRun& hidden)
+{
+    for (const auto& check : analysis::checkers::checksOf(*hidden.run.trace)) {
+        if (check.verdict.status() > analysis::checkers::VerdictStatus::Holds) {
+            remarkOnLogs(inputs,
+                         fmt::format("in run {}, the invariant '{}' is {}", hidden.number,
+                                     check.card.name,
+                                     check.verdict.isViolated() ? "violated" : "suspect"));
+        }
+    }
 }
 
 } // namespace
@@ -54,43 +124,24 @@ bool hasLogOptions(const Options& given)
 std::vector<NumberedRun> runsOfLogs(std::span<const real::logs::InputFile> inputs,
                                     const Options& given)
 {
-    const auto options = importOptionsOf(given);
-    auto runs = required(
-        real::logs::importRuns(inputs, options, ProgressLine(inputs.front().name).progress()));
-    if (!options.mapping && options.format.empty()
-        && real::logs::recognise(inputs).status == real::logs::DetectedFormat::Status::Unknown) {
-        remarkOnLogs(
-            inputs, "the log format was guessed; 'import --propose' prints the guess as a mapping");
-    }
-    const auto requested = given.find("run").value_or("");
-    const bool isNumber =
-        !requested.empty() && requested.find_first_not_of("0123456789") == std::string::npos;
-    std::vector<NumberedRun> chosen;
-    for (std::size_t i = 0; i < runs.size(); ++i) {
-        auto& run = runs[i];
-        if (isNumber ? requested == std::to_string(i + 1)
-                     : run.report.name.find(requested) != std::string::npos) {
-            chosen.push_back({std::move(run), i + 1, runs.size()});
-        }
-    }
-    if (chosen.empty()) {
-        refuse(fmt::format(
-            "expected --run with a number from 1 to {} or a part of a run's name, found '{}'",
-            runs.size(), requested));
-    }
-    return chosen;
+    return requestedRuns(allRunsOf(inputs, given), given);
 }
 
 real::logs::ImportedRun chosenRun(std::span<const real::logs::InputFile> inputs,
                                   const Options& given)
 {
-    auto runs = runsOfLogs(inputs, given);
+    auto all = allRunsOf(inputs, given);
+    remarkOnUnreadFiles(inputs, all);
+    auto runs = requestedRuns(std::move(all), given);
     auto& first = runs.front();
     const auto& report = first.run.report;
     if (runs.size() > 1) {
         remarkOnLogs(inputs,
                      fmt::format("this is run {} of {}{}; --run selects another", first.number,
                                  first.total, report.name.empty() ? "" : ", " + report.name));
+    }
+    for (const auto& hidden : std::span(runs).subspan(1)) {
+        remarkOnFindings(inputs, hidden);
     }
     if (report.notUnderstood > 0) {
         remarkOnLogs(inputs,

@@ -221,6 +221,7 @@ struct Episode
     bool isWon = false; ///< true if the first leader was elected
     /// True if the cluster status shows the episode's title while it is open.
     bool isCondition = false;
+    bool isSuspect = false; ///< true for a BrokenCheck whose invariant is suspect, not violated
     bool isOfNemesis = false; ///< true if a test's nemesis chose the act at random
     Duration timeResolution{}; ///< the precision of `from` and `to`; zero if they are exact
     /// Set if a log import found the episode, which then has no `trigger`.

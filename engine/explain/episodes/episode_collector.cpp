@@ -105,6 +105,7 @@ void mergeRepeat(Episode& into, const Episode& repeat)
     if (into.kind == EpisodeKind::BrokenCheck && repeat.from < into.from) {
         into.text = repeat.text;
     }
+    into.isSuspect = into.isSuspect && repeat.isSuspect;
     into.count += repeat.count;
     into.from = std::min(into.from, repeat.from);
     into.to = std::max(into.to, repeat.to);
@@ -198,9 +199,13 @@ void EpisodeCollector::add(Episode episode)
     if (m_all.size() < maxEpisodes) {
         return;
     }
+    constexpr std::size_t maxKeptChecks = 10;
     std::vector<Episode> kept(1);
     for (std::size_t i = 0; i < m_all.size(); ++i) {
-        if (i < maxEpisodes / 2) {
+        // The first violations stay in sight, however long the run is.
+        const bool stays =
+            m_all[i].kind == EpisodeKind::BrokenCheck && kept.size() <= maxKeptChecks;
+        if (i < maxEpisodes / 2 && !stays) {
             addToDigest(kept.front(), m_all[i]);
         } else {
             kept.push_back(std::move(m_all[i]));

@@ -1,5 +1,6 @@
 #include "engine/explain/episodes/episode_finder.h"
 
+#include "engine/analysis/checkers/checks.h"
 #include "engine/explain/episodes/card_episode_tracker.h"
 #include "engine/explain/episodes/composition.h"
 #include "engine/explain/episodes/elections.h"
@@ -124,6 +125,9 @@ public:
         log.status.stuck = std::move(stuck);
         m_faults.updateStatus(log.status);
         m_elections.updateStatus(log.status);
+        if (m_cluster.capabilities().readsLines && !m_cluster.hasShards) {
+            dropReplacedLeaders(log);
+        }
         m_service.updateEpisodeLog(now, log);
         log.nodeStates = std::move(spells);
         m_symptoms.updateStatus(log.status);
@@ -224,6 +228,34 @@ private:
         });
     }
 
+    /// A leader's log may end while the node leads. The lines of other nodes then show that its
+    /// term is over.
+    void dropReplacedLeaders(EpisodeLog& log) const
+    {
+        const Episode* lastWin = nullptr;
+        for (const auto& each : log.findings) {
+            if (each.logged && each.is(EpisodeType::Elected, EpisodeType::Leads)
+                && (lastWin == nullptr || each.evidence.back() > lastWin->evidence.back())) {
+                lastWin = &each;
+            }
+        }
+        std::uint64_t highest = 0;
+        for (const auto& member : m_cluster.members()) {
+            highest = std::max(highest, member.lane.epoch);
+        }
+        std::erase_if(log.status.leaders, [&](NodeId leader) {
+            const auto epoch = m_cluster.find(leader)->lane.epoch;
+            const auto wonTerm = lastWin != nullptr ? lastWin->epoch : 0;
+            if (lastWin != nullptr && lastWin->nodes.front() != leader
+                && (wonTerm == 0 || wonTerm >= epoch)) {
+                return true;
+            }
+            // If no line states the term of the win, the lane may still have the term before it.
+            return wonTerm != 0 ? highest > std::max(epoch, wonTerm)
+                                : epoch != 0 && highest - epoch > 1;
+        });
+    }
+
     /// The newest sample can be old. Copies take one more, so that asking changes no later story.
     /// Returns the spells.
     std::vector<Episode> reportStates(Instant now, std::vector<Episode>& findings) const
@@ -286,10 +318,11 @@ private:
             m_elections.handleTimer(id, event);
         } else if (!m_cluster.capabilities().seesStart && trace::isOfUnrecordedNode(event)) {
             m_elections.handleUnrecordedSend(event);
+        } else if (event.kind == trace::Kind::Violation
+                   || (trace::isNotChecked(event) && m_cluster.capabilities().readsLines)) {
+            handleVerdict(id, event);
         } else if (event.kind == trace::Kind::Note || event.kind == trace::Kind::Deliver) {
             m_symptoms.handleEvent(id, event);
-        } else if (event.kind == trace::Kind::Violation) {
-            handleViolation(id, event);
         } else if (event.kind == trace::Kind::Say && m_isSummarised) {
             if (auto episode = storedEpisodeOf(*m_trace, id)) {
                 m_findings.add(std::move(*episode));
@@ -334,8 +367,12 @@ private:
         m_replicas.handleFaultOrRecovery(change);
     }
 
-    void handleViolation(EventId id, const trace::Event& event)
+    void handleVerdict(EventId id, const trace::Event& event)
     {
+        const auto verdict = analysis::checkers::recordedVerdictOf(event);
+        if (!verdict || verdict->status() <= analysis::checkers::VerdictStatus::Holds) {
+            return;
+        }
         const auto& checks = m_trace->about().card.invariants;
         // Some judges speak at the end of a run, about an earlier event.
         const auto step = event.cause && event.cause < id ? event.cause : id;
@@ -343,8 +380,10 @@ private:
         auto broken = episodeAt(EpisodeKind::BrokenCheck, EpisodeType::Labelled, id, at, at);
         broken.label = event.tag < checks.size() ? checks[event.tag].name : "";
         broken.evidence = step != id ? std::vector{step, id} : std::vector{id};
-        broken.text = trace::textOf(event);
-        addNode(broken.nodes, m_cluster.find(event.node) != nullptr ? event.node : NodeId{});
+        broken.text = verdict->text;
+        broken.isSuspect = !verdict->isViolated();
+        const auto node = broken.isSuspect ? (*m_trace)[step].node : event.node;
+        addNode(broken.nodes, m_cluster.find(node) != nullptr ? node : NodeId{});
         m_findings.addRepeat(std::move(broken));
     }
 

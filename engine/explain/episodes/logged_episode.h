@@ -47,9 +47,11 @@ enum class LoggedKind : std::uint8_t {
     Removed,
     Full,
     FailedSpan, ///< a failed span in a trace whose operation did not fail
+    FatalError, ///< a line with the level "fatal", after which the node has written further lines
+    UnitFailed, ///< systemd reports the failure of a service that may not be the node's own
 };
 BOOST_DESCRIBE_ENUM(LoggedKind, Elected, Leads, Unwon, StepDown, Stop, Crash, Added, Removed, Full,
-                    FailedSpan)
+                    FailedSpan, FatalError, UnitFailed)
 
 /// Why the former leader was replaced.
 enum class LoggedReason : std::uint8_t {
@@ -69,13 +71,14 @@ enum class LoggedReason : std::uint8_t {
     Unreachable, ///< the witness logged a peer as unreachable
     HeartbeatsStopped, ///< as seen by the witness
     HigherTerm, ///< the witness had campaigned alone, and has a higher term
-    Stated, ///< only the quoted line gives the reason
+    Stated, ///< only the former leader's quoted line gives the reason
+    StatedByCandidate, ///< only the quoted line of the witness gives the reason
 };
 BOOST_DESCRIBE_ENUM(LoggedReason, Unknown, Start, Shutdown, ShutdownAndHandOver, HandOver, Request,
                     Removed, Fatal, Restart, LostQuorum, LostLock, SlowDisk, LateHeartbeats,
-                    Unreachable, HeartbeatsStopped, HigherTerm, Stated)
+                    Unreachable, HeartbeatsStopped, HigherTerm, Stated, StatedByCandidate)
 
-/// Why a node's log, which could explain more than the LoggedReason, does not show the cause.
+/// Why a node's log, which could explain more than the LoggedReason, yielded no cause.
 enum class LogGap : std::uint8_t {
     None,
     Missing, ///< the log has no line from that time
@@ -120,12 +123,15 @@ struct LoggedEpisode
     std::string span{};
     std::uint64_t failures = 0;
 
+    std::string unit{}; ///< for UnitFailed: "backup.service"
+
     friend bool operator==(const LoggedEpisode&, const LoggedEpisode&) = default;
 };
 BOOST_DESCRIBE_STRUCT(LoggedEpisode, (),
                       (kind, node, term, former, formerTerm, skipsTerms, reason, witness, quotes,
                        gap, gapOf, gapTime, campaigns, candidates, voters, refusals, leaderless,
-                       campaigned, grain, evidence, refusedConnections, unreached, span, failures))
+                       campaigned, grain, evidence, refusedConnections, unreached, span, failures,
+                       unit))
 
 constexpr std::string_view loggedEpisodeField = "episode";
 

@@ -5,6 +5,7 @@
 #include "engine/analysis/requests/failure_label.h"
 #include "engine/analysis/requests/requests.h"
 #include "engine/explain/episodes/formatter/episode_formatter.h"
+#include "engine/explain/incidents/intervals.h"
 #include "engine/trace/capabilities.h"
 
 #include <algorithm>
@@ -13,6 +14,7 @@ namespace lightcone::explain::incidents {
 
 namespace {
 
+using analysis::metrics::OutcomeCounts;
 using describe::Tone;
 using episodes::Episode;
 using episodes::EpisodeFormatter;
@@ -40,6 +42,12 @@ public:
     {
         IncidentText text;
         auto figures = impactText();
+        const auto usual = errorsAtBaseline();
+        if (figures.empty() && !usual.empty()) {
+            text.tone = Tone::Neutral;
+            figures = {formatPattern("Errors were not significantly more frequent than before")};
+        }
+        figures.insert(figures.end(), usual.begin(), usual.end());
         if (figures.empty()) {
             text.tone = Tone::Neutral;
             figures = {formatPattern(m_seesClients ? "No request failed or was slow"
@@ -138,20 +146,37 @@ private:
                      found->length);
     }
 
-    [[nodiscard]] std::string failures() const
+    /// Returns the number of one kind of error, with its share before any fault if it had one.
+    [[nodiscard]] std::string errorText(std::uint64_t OutcomeCounts::*errors) const
     {
         const auto& tally = m_incident.impact.tally;
         const auto& before = m_incident.before;
-        auto text =
-            counted(tally.failed, "A request was {failure}", "{number} requests were {failure}");
-        return before.failed == 0
+        const bool isFailure = errors == &OutcomeCounts::failed;
+        auto text = isFailure
+            ? counted(tally.failed, "A request was {failure}", "{number} requests were {failure}")
+            : errors == &OutcomeCounts::refused
+            ? counted(tally.refused, "A request was refused", "{number} requests were refused")
+            : counted(tally.timedOut, "A request timed out", "{number} requests timed out");
+        return text.empty() || before.*errors == 0
+                || (!isFailure && !trace::capabilitiesOf(m_about).readsLines)
             ? text
             : formatPattern(
                 "{what}, of {all} (before any fault: {number} of {earlier})",
                 {{"what", text},
                  {"all", render::withThousandsSeparators(tally.succeeded + tally.errors())},
-                 {"number", render::withThousandsSeparators(before.failed)},
+                 {"number", render::withThousandsSeparators(before.*errors)},
                  {"earlier", render::withThousandsSeparators(before.succeeded + before.errors())}});
+    }
+
+    [[nodiscard]] std::vector<std::string> errorsAtBaseline() const
+    {
+        std::vector<std::string> all;
+        for (const auto errors : {&OutcomeCounts::timedOut, &OutcomeCounts::refused}) {
+            if (isAtBaseline(m_incident, errors, m_about)) {
+                all.push_back(errorText(errors));
+            }
+        }
+        return all;
     }
 
     /// A sentence for each kind of harm, the gravest first.
@@ -159,13 +184,13 @@ private:
     {
         const auto& impact = m_incident.impact;
         const auto& tally = impact.tally;
-        const auto failures = this->failures();
-        std::array errors{std::pair(tally.timedOut,
-                                    counted(tally.timedOut, "A request timed out",
-                                            "{number} requests timed out")),
-                          std::pair(tally.refused,
-                                    counted(tally.refused, "A request was refused",
-                                            "{number} requests were refused")),
+        const auto failures = errorText(&OutcomeCounts::failed);
+        const auto aboveBaseline = [&](std::uint64_t OutcomeCounts::*kind) {
+            return std::pair(tally.*kind,
+                             isAtBaseline(m_incident, kind, m_about) ? "" : errorText(kind));
+        };
+        std::array errors{aboveBaseline(&OutcomeCounts::timedOut),
+                          aboveBaseline(&OutcomeCounts::refused),
                           std::pair(tally.failed, m_incident.areFailuresUsual ? "" : failures)};
         std::ranges::stable_sort(errors, std::greater(),
                                  [](const auto& each) { return each.first; });

@@ -92,6 +92,23 @@ bool isHarmfulError(const analysis::requests::RequestAnalysis& facts,
             && !analysis::requests::refusesRoutinely(trace::capabilitiesOf(facts.trace().about())));
 }
 
+bool isAtBaseline(const Incident& incident, std::uint64_t analysis::metrics::OutcomeCounts::*errors,
+                  const trace::RunInfo& about)
+{
+    const auto& before = incident.before;
+    const auto& during = incident.impact.tally;
+    if (!trace::capabilitiesOf(about).readsLines || before.*errors == 0 || during.*errors == 0) {
+        return false;
+    }
+    // A two-proportion z-test: a rise counts from two standard errors on.
+    const auto earlier = static_cast<double>(before.succeeded + before.errors());
+    const auto later = static_cast<double>(during.succeeded + during.errors());
+    const auto rise =
+        static_cast<double>(during.*errors) / later - static_cast<double>(before.*errors) / earlier;
+    const auto pooled = static_cast<double>(before.*errors + during.*errors) / (earlier + later);
+    return rise <= 0 || rise * rise < 4 * pooled * (1 - pooled) * (1 / earlier + 1 / later);
+}
+
 std::vector<IncidentInterval> incidentIntervalsOf(const analysis::requests::RequestAnalysis& facts,
                                                   const episodes::EpisodeLog& episodeLog)
 {

@@ -24,6 +24,12 @@ Duration slowThresholdOf(const analysis::requests::RequestAnalysis&);
 /// Returns true if a request ended unsuccessfully, in a way that it could not have without a fault.
 bool isHarmfulError(const analysis::requests::RequestAnalysis&, const analysis::requests::Request&);
 
+/// Returns true if one kind of error also occurred before the first fault, and is not significantly
+/// more frequent in the incident. Only an imported history is judged this way: its clients see
+/// errors in a healthy system too, and it cannot be run again without the fault.
+bool isAtBaseline(const Incident&, std::uint64_t analysis::metrics::OutcomeCounts::*errors,
+                  const trace::RunInfo&);
+
 /// Returns the intervals sorted by time. They do not overlap.
 std::vector<IncidentInterval> incidentIntervalsOf(const analysis::requests::RequestAnalysis&,
                                                   const episodes::EpisodeLog&);

@@ -182,16 +182,21 @@ private:
         }
         const auto fault =
             std::ranges::find(m_episodeLog.findings, episodes::EpisodeKind::Fault, &Episode::kind);
-        if (impact.tally.failed > 0 && fault != m_episodeLog.findings.end()
-            && fault->from <= incident.begins) {
+        if ((m_source.readsLines ? impact.tally.errors() : impact.tally.failed) > 0
+            && fault != m_episodeLog.findings.end() && fault->from <= incident.begins) {
             incident.before = analysis::metrics::countOutcomes(
                 m_requests, {}, fault->from - Duration(1), m_episodeLog.now);
         }
         const auto usual = incident.before.failed * (impact.tally.succeeded + impact.tally.errors())
             / std::max<std::uint64_t>(incident.before.succeeded + incident.before.errors(), 1);
         incident.areFailuresUsual = impact.tally.failed <= usual;
-        incident.isOutageDominant =
-            impact.tally.errors() <= usual + 2 * inOutages + impact.slow + impact.waiting;
+        auto unusual = impact.tally.errors();
+        for (const auto errors : {&analysis::metrics::OutcomeCounts::refused,
+                                  &analysis::metrics::OutcomeCounts::timedOut}) {
+            unusual -=
+                isAtBaseline(incident, errors, m_facts.trace().about()) ? impact.tally.*errors : 0;
+        }
+        incident.isOutageDominant = unusual <= usual + 2 * inOutages + impact.slow + impact.waiting;
     }
 
     void addEnd(Incident& incident, const IncidentInterval& interval) const

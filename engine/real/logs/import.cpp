@@ -14,7 +14,8 @@ namespace lightcone::real::logs {
 namespace {
 
 constexpr std::string_view textFormat = "text";
-constexpr std::size_t maxFilesNamed = 5;
+/// Each of up to 1,000 runs stores the list.
+constexpr std::size_t maxFilesNamed = 200;
 
 /// An importer, and how well each input fits it.
 struct ImporterMatch
@@ -118,11 +119,8 @@ Result<std::vector<ImportedRun>> readChoice(const ImporterMatch& choice,
             fitting.push_back(inputs[i]);
         }
     }
-    const auto more = leftOut.size() - std::min(leftOut.size(), maxFilesNamed);
-    leftOut.resize(leftOut.size() - more);
     fitting.front().remarks.push_back(
-        fmt::format("Files of another kind are left out: {}{}.", fmt::join(leftOut, ", "),
-                    more > 0 ? fmt::format(" and {} more", more) : ""));
+        fmt::format("Files of another kind are left out: {}.", fileListText(leftOut)));
     return choice.importer->read({fitting, progress, mapping});
 }
 
@@ -182,6 +180,14 @@ Progress ImportJob::finishProgress() const
     auto half = progress;
     half.report = [whole = progress.report](double share) { whole(0.5 + share / 2); };
     return half;
+}
+
+std::string fileListText(std::span<const std::string_view> names)
+{
+    const auto named = std::min(names.size(), maxFilesNamed);
+    return fmt::format("{}{}", fmt::join(names.first(named), ", "),
+                       named < names.size() ? fmt::format(" and {} more", names.size() - named)
+                                            : "");
 }
 
 std::vector<std::string> formatNames()

@@ -44,6 +44,9 @@ std::vector<std::string> formatNames();
 Result<std::vector<ImportedRun>> importRuns(std::span<const InputFile>, const ImportOptions& = {},
                                             const Progress& = {});
 
+/// Returns the names separated by commas. Of a very long list, the rest is only counted.
+std::string fileListText(std::span<const std::string_view> names);
+
 /// Imports the first `lines` lines of each input, and returns the first run. Takes a few
 /// milliseconds for 2,000 lines.
 Result<ImportedRun> preview(std::span<const InputFile>, const Mapping&, std::size_t lines);

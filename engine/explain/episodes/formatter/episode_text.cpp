@@ -177,11 +177,13 @@ EpisodeText EpisodeFormatter::formatWithoutCauses(bool isNested) const
     case EpisodeKind::BrokenCheck:
         break;
     }
-    EpisodeText text{formatPattern("The invariant “{check}” is violated",
+    const bool isSuspect = m_episode.isSuspect;
+    EpisodeText text{formatPattern(isSuspect ? "The invariant “{check}” is suspect"
+                                             : "The invariant “{check}” is violated",
                                    {{"check", m_vocabulary.translate(m_episode.label)}}),
                      {asSentence(formatPattern("{text}"))},
-                     describe::Tone::Bad};
-    if (m_episode.count > 1) {
+                     isSuspect ? describe::Tone::Busy : describe::Tone::Bad};
+    if (m_episode.count > 1 && !isSuspect) {
         text.lines.push_back(formatPattern("The invariant was violated {count} times."));
     }
     return text;

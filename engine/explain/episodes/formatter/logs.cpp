@@ -33,6 +33,10 @@ std::string EpisodeFormatter::loggedTitle() const
                                  ? "The span “{span}” of {node} failed {times} times"
                                  : "The span “{span}” of {node} failed",
                              {{"span", logged.span}, {"times", std::to_string(logged.failures)}});
+    case LoggedKind::FatalError:
+        return formatPattern("{node} logged a fatal error");
+    case LoggedKind::UnitFailed:
+        return formatPattern("The service {unit} failed on {node}", {{"unit", logged.unit}});
     case LoggedKind::Full:
         break;
     }
@@ -43,8 +47,8 @@ std::string EpisodeFormatter::loggedReason() const
 {
     const auto& logged = *m_episode.logged;
     // By LoggedReason.
-    constexpr std::array<std::string_view, 17> patterns{
-        "The logs show no reason.",
+    constexpr std::array<std::string_view, 18> patterns{
+        "Lightcone recognised no reason.",
         "{witness} had just started, and did not know of a leader.",
         "{who} was shut down.",
         "{who} was shut down, and transferred leadership.",
@@ -52,7 +56,7 @@ std::string EpisodeFormatter::loggedReason() const
         "A leader change was requested.",
         "{who} was removed from the cluster.",
         "{who} crashed.",
-        "{who} restarted, and the logs do not show why it had stopped.",
+        "{who} restarted. Lightcone recognised no reason for that.",
         "{who} lost its quorum, and stepped down.",
         "{who} could not keep its lock, and stepped down.",
         "{who} waited for a slow disk.",
@@ -60,13 +64,11 @@ std::string EpisodeFormatter::loggedReason() const
         "{who} could not be reached by {witness}.",
         "The heartbeats of {who} stopped reaching {witness}.",
         "{who} was deposed by the higher term of {witness}, which had campaigned alone.",
-        "{who} stepped down, and logged the reason."};
+        "{who} stepped down, and logged the reason.",
+        "{witness} logged the reason."};
     if (!logged.former && logged.reason == LoggedReason::HeartbeatsStopped) {
-        return formatPattern(
-            logged.unreached.empty() && logged.refusedConnections.empty()
-                ? "{witness} timed out waiting for a leader, and the logs do not show why."
-                : "{witness} timed out waiting for a leader.",
-            {{"witness", m_about.nameOf(logged.witness)}});
+        return formatPattern("{witness} timed out waiting for a leader.",
+                             {{"witness", m_about.nameOf(logged.witness)}});
     }
     const auto term = epochText(logged.formerTerm.value_or(0));
     const auto who = formatPattern(!logged.former          ? "The previous leader"
@@ -133,16 +135,17 @@ EpisodeText EpisodeFormatter::formatLoggedEpisode() const
     }
     if (logged.gap != LogGap::None) {
         lines.push_back(formatPattern(
-            logged.gap == LogGap::Missing ? "The log of {who} is needed to find the cause."
+            logged.gap == LogGap::Missing
+                ? "No line of {who} from that time was read; its log may show the cause."
                 : logged.gap == LogGap::Silent || logged.gapTime.empty()
-                ? "The log of {who} does not show the cause."
+                ? "Lightcone recognised no cause in the log of {who}."
                 : logged.gap == LogGap::Ends
-                ? "The log of {who} ends at {time}, and does not show the cause."
+                ? "The last line of {who} that was read is from {time}."
                 : "The log of {who} continues with a restart at {time}.",
             {{"who", m_about.nameOf(logged.gapOf)}, {"time", logged.gapTime}}));
     }
     if (logged.skipsTerms) {
-        lines.push_back(formatPattern("The logs do not show which node led in between."));
+        lines.push_back(formatPattern("Lightcone recognised no leader for the terms in between."));
     }
     for (const auto& quote : logged.quotes) {
         lines.push_back((quote.time.empty() ? "" : quote.time + " ") + m_about.nameOf(quote.node)

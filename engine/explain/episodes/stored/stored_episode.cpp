@@ -10,7 +10,7 @@ namespace {
 
 Episode episodeOfLines(LoggedEpisode logged)
 {
-    constexpr std::array<std::pair<EpisodeKind, EpisodeType>, 10> kinds{
+    constexpr std::array<std::pair<EpisodeKind, EpisodeType>, 12> kinds{
         {{EpisodeKind::Election, EpisodeType::Elected},
          {EpisodeKind::Election, EpisodeType::Leads},
          {EpisodeKind::Election, EpisodeType::Unwon},
@@ -20,9 +20,14 @@ Episode episodeOfLines(LoggedEpisode logged)
          {EpisodeKind::OfProtocol, EpisodeType::Added},
          {EpisodeKind::OfProtocol, EpisodeType::Removed},
          {EpisodeKind::Fault, EpisodeType::Full},
-         {EpisodeKind::OfProtocol, EpisodeType::FailedSpan}}};
+         {EpisodeKind::OfProtocol, EpisodeType::FailedSpan},
+         {EpisodeKind::OfProtocol, EpisodeType::Labelled},
+         {EpisodeKind::OfProtocol, EpisodeType::Labelled}}};
     const auto& [kind, type] = kinds.at(static_cast<std::size_t>(logged.kind));
     Episode episode{kind, type};
+    if (type == EpisodeType::Labelled) {
+        episode.label = logged.kind == LoggedKind::FatalError ? "fatalError" : "unitFailed";
+    }
     episode.nodes = {logged.node};
     episode.formerLeader = logged.former;
     episode.epoch = logged.term.value_or(0);

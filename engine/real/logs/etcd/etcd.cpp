@@ -249,12 +249,19 @@ public:
         }
         auto& stream = m_streams[line.stream];
         auto sentence = parseEtcdRaftLine(split->text);
-        line.stamp = split->stamp ? split->stamp : line.stamp;
+        if (split->stamp) {
+            m_journalClock.calibrate(given, *split->stamp);
+        }
+        line.stamp = split->stamp ? split->stamp : m_journalClock.stampOf(given);
+        if (sentence) {
+            stream.program = given.program;
+        }
         line.text = split->own.empty() ? split->text : m_log.storeText(std::move(split->own));
         line.text = sentence ? withoutEtcdSubject(line.text, sentence->subject) : line.text;
         line.topic = sentence ? "raft" : split->package;
-        line.isForeign = !sentence && !split->isFatal && !containsText(given.program, "etcd")
-            && !containsText(given.source, "etcd");
+        line.isForeign = isSystemdLine(given)
+            || (!sentence && !split->isFatal && !containsText(given.program, "etcd")
+                && !containsText(given.source, "etcd"));
         line.node = memberOf(sentence ? sentence->subject : split->member);
         readNames(*split, line, stream);
         if (const auto stage = stageOfEtcdStart(split->text); stage != 0) {
@@ -273,7 +280,7 @@ public:
         } else {
             readClue(split->isFatal.value_or(false) ? EtcdClue{ElectionClue::Fatal}
                          : line.isForeign && !given.program.empty()
-                         ? EtcdClue{readHostJournalClue(given.program, given.text)}
+                         ? EtcdClue{readHostJournalClue(given, stream.program)}
                          : readEtcdClue(line.text),
                      line, stream);
         }
@@ -289,6 +296,7 @@ private:
         bool serves = false; ///< it has done so
         bool hasTerm = false;
         std::optional<Timestamp> first{};
+        std::string program{}; ///< the journal's name for the writer of the library's lines
         NodeId member{}; ///< of its newest line that names one
     };
 
@@ -406,6 +414,7 @@ private:
     }
 
     MemberLogImporter& m_log;
+    JournalClock m_journalClock;
     JsonTree m_tree;
     std::map<std::uint32_t, Stream> m_streams;
     std::map<NodeId, std::pair<NodeId, std::uint64_t>> m_doubted;

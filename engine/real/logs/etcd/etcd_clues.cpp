@@ -78,17 +78,20 @@ EtcdClue readEtcdClue(std::string_view text)
     return {};
 }
 
-ElectionClue readHostJournalClue(std::string_view program, std::string_view text)
+ElectionClue readHostJournalClue(const TextLine& line, std::string_view ownProgram)
 {
-    constexpr std::array<std::string_view, 3> units{"etcd", "k3s", "rke2"};
-    const auto isUnit = [&](std::string_view name) {
-        return std::ranges::any_of(units, [&](auto unit) { return name.starts_with(unit); });
+    const std::array<std::string_view, 4> programs{ownProgram, "etcd", "k3s", "rke2"};
+    if (const auto change = unitChangeIn(line)) {
+        const auto isNamed = [&](auto program) { return change->isNamedAfter(program); };
+        return std::ranges::any_of(programs, isNamed) ? clueOf(*change) : ElectionClue::None;
+    }
+    const auto isWriter = [&](auto program) {
+        return !program.empty() && line.program.starts_with(program);
     };
-    const bool dies = program == "systemd"
-        ? isUnit(text) && containsText(text, "ain process exited")
-            && !containsText(text, "status=0") && !containsText(text, "status=15/TERM")
-        : isUnit(program) && containsText(text.substr(0, 60), " level=fatal ");
-    return dies ? ElectionClue::Fatal : ElectionClue::None;
+    return std::ranges::any_of(programs, isWriter)
+            && containsText(line.text.substr(0, 60), " level=fatal ")
+        ? ElectionClue::Fatal
+        : ElectionClue::None;
 }
 
 } // namespace lightcone::real::logs

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/real/logs/input/systemd.h"
 #include "engine/real/logs/members/member_log.h"
 
 #include <optional>
@@ -34,7 +35,8 @@ struct EtcdClue
 EtcdClue readEtcdClue(std::string_view text);
 
 /// Finds an election clue in a line that another program wrote to the journal of the member's host.
-ElectionClue readHostJournalClue(std::string_view program, std::string_view text);
+/// `ownProgram` is the program that embeds the member, if it is known.
+ElectionClue readHostJournalClue(const TextLine&, std::string_view ownProgram);
 
 /// Returns Lightcone's Raft name for an etcd message type: "AppendEntries" for "MsgApp".
 std::string_view canonicalEtcdMessageName(std::string_view type);

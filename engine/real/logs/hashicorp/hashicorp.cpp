@@ -3,6 +3,7 @@
 #include "engine/core/ascii.h"
 #include "engine/real/logs/hashicorp/hashicorp_clues.h"
 #include "engine/real/logs/input/json_line.h"
+#include "engine/real/logs/input/systemd.h"
 #include "engine/real/logs/json/json_tree.h"
 #include "engine/real/logs/members/format_scanner.h"
 
@@ -147,14 +148,20 @@ public:
     {
         auto split = splitHashicorpLine(given, m_tree);
         if (!split) {
-            return false;
+            return readUnitChange(given, line);
         }
         const bool isRaft = split->showsRaft();
+        if (split->stamp) {
+            m_journalClock.calibrate(given, *split->stamp);
+        }
         line.stamp = split->stamp ? split->stamp : line.stamp;
         line.text = split->own.empty() ? split->text : m_log.storeText(std::move(split->own));
         m_log.assignToProduct(line, hashicorpProduct(given.program, split->module));
         if (isRaft) {
             m_raftModules.emplace(split->module);
+            if (m_programs.size() < maxPrograms) {
+                m_programs.emplace(given.program);
+            }
         }
         line.topic = m_raftModules.contains(split->module) ? "raft" : split->module;
         auto& stream = m_streams[line.stream];
@@ -189,6 +196,26 @@ private:
         NodeId own{}; ///< the member that writes it
         NodeId gossipName{}; ///< of that member, until a line has its address
     };
+
+    /// Reads a line of systemd about the unit of a program that has logged for the library.
+    bool readUnitChange(const TextLine& given, MemberLine& line)
+    {
+        const auto change = unitChangeIn(given);
+        const auto program = std::ranges::find_if(
+            m_programs, [&](const auto& each) { return change && change->isNamedAfter(each); });
+        if (!change || program == m_programs.end()) {
+            return false;
+        }
+        line.stamp = m_journalClock.stampOf(given);
+        line.text = given.text;
+        line.isForeign = true;
+        m_log.assignToProduct(line, hashicorpProduct(*program, {}));
+        if (const auto clue = clueOf(*change); clue != ElectionClue::None) {
+            line.meaning = &m_log.newMeaning();
+            line.meaning->facts.clue = clue;
+        }
+        return true;
+    }
 
     bool readClue(std::string_view text, RaftFacts& facts, const Stream& stream)
     {
@@ -365,7 +392,11 @@ private:
         return true;
     }
 
+    static constexpr std::size_t maxPrograms = 16;
+
     MemberLogImporter& m_log;
+    JournalClock m_journalClock;
+    std::set<std::string> m_programs; ///< the journal's names for the programs that use the library
     bool m_preVotes;
     JsonTree m_tree;
     std::string m_lower;

@@ -1,5 +1,6 @@
 #include "engine/real/logs/jepsen/jepsen.h"
 
+#include "engine/real/logs/import.h"
 #include "engine/real/logs/jepsen/jepsen_import.h"
 #include "engine/real/logs/members/format_scanner.h"
 
@@ -73,6 +74,28 @@ std::map<std::string_view, JepsenFiles> jepsenRunsOf(std::span<const InputFile> 
     return runs;
 }
 
+/// Returns the inputs that belong to no run, such as a log beside the history.
+std::vector<std::string_view> unusedJepsenFiles(std::span<const InputFile> inputs,
+                                                const std::map<std::string_view, JepsenFiles>& runs)
+{
+    std::vector<bool> isUsed(inputs.size());
+    for (const auto& [path, files] : runs) {
+        for (const auto input : {files.log, files.results, std::optional(files.history)}) {
+            isUsed[input.value_or(files.history)] = true;
+        }
+        for (const auto& log : files.nodeLogs) {
+            isUsed[log.first] = true;
+        }
+    }
+    std::vector<std::string_view> unused;
+    for (std::size_t i = 0; i < inputs.size(); ++i) {
+        if (!isUsed[i]) {
+            unused.push_back(inputs[i].name);
+        }
+    }
+    return unused;
+}
+
 /// "lin-kv/20250620T005715.126+0900"
 std::string nameOfJepsenRun(std::string_view path)
 {
@@ -111,12 +134,24 @@ Result<std::vector<ImportedRun>> readJepsenRuns(const ImportJob& job)
                                  limits::runs, found.size()),
                      job.inputs.front().name};
     }
+    const auto unused = unusedJepsenFiles(job.inputs, found);
     std::vector<ImportedRun> runs;
     for (const auto& [path, files] : found) {
         RunBuilder builder("a run of Jepsen or Maelstrom", job.inputs);
         builder.setOneClock();
         builder.report().name = nameOfJepsenRun(path);
         builder.report().files = {job.inputs[files.history].name};
+        for (const auto input : {files.log, files.results}) {
+            if (input && *input != files.history) {
+                builder.report().files.push_back(job.inputs[*input].name);
+            }
+        }
+        if (!unused.empty()) {
+            builder.report().remarks.push_back(
+                fmt::format("These files were not read: {}. A run has one history, and the logs of "
+                            "a node belong in a folder with its name.",
+                            fileListText(unused)));
+        }
         addJepsenNodes(files.log ? job.inputs[*files.log].head() : "", builder);
         const auto marks = addJepsenHistory(job, files, builder);
         if (marks && !builder.failed()) {

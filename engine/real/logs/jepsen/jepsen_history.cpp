@@ -2,6 +2,7 @@
 #include "engine/analysis/history/jepsen/jepsen_pairing.h"
 #include "engine/core/ascii.h"
 #include "engine/real/logs/input/lines.h"
+#include "engine/real/logs/input/pattern.h"
 #include "engine/real/logs/jepsen/jepsen_import.h"
 #include "engine/real/logs/members/format_scanner.h"
 
@@ -30,7 +31,20 @@ struct CompactHistoryEntry
     std::unique_ptr<edn::Value> ofNemesis{};
     std::optional<std::size_t> operation{}; ///< the one that it begins or ends
     std::uint64_t position = 0;
+    bool isMismatch = false; ///< true for a compare-and-swap that has found another value, or none
 };
+
+/// Jepsen records a compare-and-swap that found another value as `:fail`, although the system has
+/// responded normally. Other errors, such as a missing leader, mean that it has not compared.
+bool isMismatchError(std::string_view error)
+{
+    thread_local auto mismatch =
+        Pattern::compile(R"((?i)^(?:nil|2[02]|)$|^\[2[02]\b|mismatch|precondition|compar|\bcas\b|)"
+                         R"(\bexpected|(?:^:|key\W)not\Wfound|not\Wexist|bad\W?version)",
+                         Pattern::Anchors::Text)
+            .value();
+    return mismatch.search(error);
+}
 
 std::vector<CompactHistoryEntry> drawnEntriesOf(std::string_view text, JepsenFileFormat form,
                                                 const Progress& progress)
@@ -48,6 +62,8 @@ std::vector<CompactHistoryEntry> drawnEntriesOf(std::string_view text, JepsenFil
                                   static_cast<std::uint32_t>(lastLine), entry.type, word("process"),
                                   word(entry.type == EntryType::Invoke ? "f" : "type")};
         drawn.error = word("error");
+        drawn.isMismatch = entry.type == EntryType::Fail && isMismatchError(drawn.error)
+            && (word("f") == "cas" || word("f") == "compare-and-set");
         drawn.stamp = parseTimestamp(entry.fieldText("time"), Duration(1));
         if (entry.isOfNemesis()) {
             drawn.ofNemesis = std::make_unique<edn::Value>(std::move(entry.map));
@@ -132,9 +148,9 @@ public:
         } else if (entry.operation) {
             using enum node::Answer;
             auto& operation = m_marks.operations[*entry.operation];
-            const auto answer = entry.type == EntryType::Ok ? Done
-                : entry.type == EntryType::Fail             ? Refused
-                                                            : Unknown;
+            const auto answer = entry.type == EntryType::Ok || entry.isMismatch ? Done
+                : entry.type == EntryType::Fail                                 ? Refused
+                                                                                : Unknown;
             eventRef = operation.second =
                 m_builder.reply(line, operation.first, answer, contentOf(entry));
         } else {

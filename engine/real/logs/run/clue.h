@@ -30,6 +30,7 @@ enum class ElectionClue : std::uint8_t {
     HigherTerm, ///< a message from the peer has a higher term
     /// A probe of the peer failed, perhaps a while ago; explains only campaigns without a winner.
     ProbeFailed,
+    FatalError, ///< the line has the level "fatal", but the node writes further lines
 };
 
 /// The keywords that follow `cause` in a mapping, indexed by ElectionClue.

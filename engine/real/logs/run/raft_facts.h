@@ -45,12 +45,14 @@ struct RaftFacts
         analysis::checkers::raft::Action::None; ///< Gap or Overlap if the line begins another
                                                 ///< excerpt
 
+    bool stops = false; ///< true if the process ends, so that a leader's role becomes unknown
     ElectionClue clue = ElectionClue::None;
     NodeId lostLeader{}; ///< the leader that the node followed until this line
 
     // A fact from an inferred part of a mapping can make a rule suspect, but never violated.
     bool isGuess = false; ///< true if the node or the role is inferred
     bool termIsGuess = false;
+    bool termIsKey = false; ///< true if the mapping takes the term from a key of a JSON object
 };
 
 } // namespace lightcone::real::logs

@@ -14,8 +14,8 @@ public:
     {
         const bool restarts = runDraft[eventRef].kind == trace::Kind::Restart;
         const bool risen = facts.term && m_term && *facts.term > *m_term;
-        // Nobody leads across a restart or into another term, whether the log says so or not.
-        const bool forgets = restarts || (risen && m_role == RaftRole::Leader);
+        // Nobody leads after a stop or a restart, or in another term, even if no line says so.
+        const bool forgets = restarts || ((risen || facts.stops) && m_role == RaftRole::Leader);
         const auto role = facts.role ? facts.role
             : forgets                ? std::optional(RaftRole::Unknown)
                                      : std::nullopt;

@@ -13,6 +13,13 @@ namespace {
 
 using analysis::checkers::raft::Action;
 
+/// Why a rule is not checked, by analysis::checkers::raft::Rule. The log may well have the
+/// evidence, in words that were not recognised.
+constexpr std::array<std::string_view, analysis::checkers::raft::ruleCount> missingEvidence{
+    "no leader with its term was recognised", "no vote with its term was recognised",
+    "no node's own term was recognised twice", "for no vote are the ends of both logs known",
+    "no node's commit index was recognised twice between two starts"};
+
 std::optional<analysis::checkers::raft::Role> roleForRules(std::optional<RaftRole> role)
 {
     switch (role.value_or(RaftRole::Unknown)) {
@@ -96,7 +103,7 @@ public:
             if (m_onlyCampaignsHaveTerms) {
                 carryTerm(fact);
             } else {
-                weighTerm(fact, reported.termIsGuess);
+                weighTerm(fact, reported);
             }
             m_checker.add(fact);
         }
@@ -127,6 +134,9 @@ public:
                 verdict = *options.onLeaders;
                 mark = EventRef(static_cast<std::uint32_t>(verdict.event.value));
             }
+            if (verdict.isVacuous()) {
+                verdict.text = missingEvidence.at(i);
+            }
             if (options.mayHaveOldNodes
                 && verdict.status() > analysis::checkers::VerdictStatus::Holds) {
                 verdict = analysis::checkers::Verdict::notChecked(
@@ -152,6 +162,7 @@ private:
         bool hasOtherRoles = false;
         bool lacksTerm = false; ///< no line has stated that of its lead yet
         std::optional<std::uint64_t> term{};
+        std::optional<RaftRole> role{};
     };
 
     void reportScope(std::uint64_t terms)
@@ -187,10 +198,13 @@ private:
 
     /// An inferred column may hold the term of a message, or one before a change. So it counts only
     /// in the first line of a lead that has it. Without the role, that line must agree with the
-    /// last one before the win.
-    void weighTerm(analysis::checkers::raft::NodeFact& fact, bool isGuess)
+    /// last one before the win. A JSON key also counts in each line that changes the role.
+    void weighTerm(analysis::checkers::raft::NodeFact& fact, const RaftFacts& reported)
     {
         auto& member = m_members[fact.node];
+        const bool changesRole =
+            reported.role && std::exchange(member.role, reported.role) != reported.role;
+        const bool isGuess = reported.termIsGuess && !(reported.termIsKey && changesRole);
         const bool saysLeader = fact.role == analysis::checkers::raft::Role::Leader;
         if (fact.role) {
             member.lacksTerm =

@@ -61,6 +61,7 @@ private:
         CitedLine last{};
         CitedLine boot{};
         CitedLine stop{};
+        CitedLine fatalError{};
         CitedLine higherTerm{};
         std::vector<UnreachablePeer> unreached{};
     };
@@ -132,8 +133,11 @@ private:
         case ElectionClue::Fatal:
             if (!isStopping(member, line) || member.stop.clue < line.clue) {
                 m_found.notices.push_back(member.stop = line);
-                endLeadership(line, member);
             }
+            endLeadership(line, member);
+            break;
+        case ElectionClue::FatalError:
+            addFatalError(line, member);
             break;
         case ElectionClue::LeadershipTransfer:
         case ElectionClue::LostQuorum:
@@ -192,6 +196,17 @@ private:
         case ElectionClue::NoHeartbeat:
         case ElectionClue::None:
             break;
+        }
+    }
+
+    /// Errors in quick succession are reported once.
+    void addFatalError(const CitedLine& line, Member& member)
+    {
+        if (!member.fatalError || line.at - member.fatalError.at > longestStop) {
+            m_found.notices.push_back(member.fatalError = line);
+        }
+        if (member.leads) {
+            m_found.all[*member.leads].fatalError = line;
         }
     }
 

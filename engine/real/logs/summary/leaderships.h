@@ -69,6 +69,7 @@ struct Leadership
     CitedLine end{};
     CitedLine beforeEnd{}; ///< the line before `end`
     CitedLine recovery{}; ///< shows that `end` was a crash
+    CitedLine fatalError{}; ///< the last one, after which the leader has written further lines
     CitedLine transfer{};
     CitedLine stepDown{};
     CitedLine deposedBy{}; ///< the message with a higher term before `stepDown`
@@ -87,7 +88,7 @@ struct LeadershipHistory
     std::vector<Leadership> all;
     std::vector<Campaign> campaigns;
     std::vector<Election> elections;
-    std::vector<CitedLine> notices; ///< stops of members, membership changes, full databases
+    std::vector<CitedLine> notices; ///< stops, fatal errors, membership changes, full databases
     std::vector<CitedLine> requests;
     std::map<NodeId, std::vector<CitedLine>> removals; ///< keyed by the removed member
     std::map<NodeId, std::vector<CitedLine>> delays; ///< slow disks and late heartbeats

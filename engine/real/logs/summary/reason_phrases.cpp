@@ -15,6 +15,16 @@ std::string_view firstSentenceOf(std::string_view text)
     return text.substr(0, 400).substr(0, text.find('\n'));
 }
 
+/// Returns true if the process was asked to end, by a signal or a command.
+bool mentionsStopRequest(std::string_view text)
+{
+    thread_local auto words = compilePhrase(
+        R"(\b(?:received|caught|got) (?:signal\W+)?(?:sigterm|sigint|shutdown signal|)"
+        R"((?<=signal |signal: )(?:15|terminated|interrupt)\b|\w+ shutdown request)|)"
+        R"(\buser requested shutdown)");
+    return words.search(firstSentenceOf(text));
+}
+
 } // namespace
 
 bool mentionsTimerExpiry(std::string_view text, bool isCampaign)
@@ -24,6 +34,8 @@ bool mentionsTimerExpiry(std::string_view text, bool isCampaign)
         R"((?:reached|expir|elapsed|fire[ds]|occurr|trigger|ran out|exceeded)|)"
         R"((?<!with |(?<!due) to |new |next |random |_election_)time[ _]?out\b(?! now| is| of| (?:re)?started(?! (?:an? |new )*elect)|\W{0,3}\d|[=(]|\.\w)|)"
         R"((?:\bno|missed|missing|(?:not|n't) (?:receive|hear)d?(?: an?y?)?) (?:leader )?heart ?beat|)"
+        R"((?:\b(?:seen|saw|heard from) no|(?:not|n't) (?:seen|heard from)(?: an?y?| the)?) )"
+        R"((?:leader|primary|master)|\bno (?:leader|primary|master) (?:for|in|within) (?!term)|)"
         R"(超时(?!时间))");
     thread_local auto ofElection =
         compilePhrase(R"(^(?!.*(?:set\b|setting|config|random|rpc|send|request|fail|error|重置)))"
@@ -42,9 +54,16 @@ bool mentionsShutdown(std::string_view text)
     thread_local auto words = compilePhrase(
         R"(^(?!.*(?:peer|client|connection|error|fail|wait|handler)).*)"
         R"((?:shutting down(?: gracefully|(?: the)?(?: raft)? (?:node|server)(?: ?\S*\d)?)?\W*$|)"
-        R"((?:received|caught|got) (?:signal\W+)?(?:sigterm|sigint|shutdown signal)|)"
         R"(shutdown (?:signal received|complete)))");
-    return words.search(firstSentenceOf(text));
+    return words.search(firstSentenceOf(text)) || mentionsStopRequest(text);
+}
+
+bool mentionsProcessShutdown(std::string_view text)
+{
+    thread_local auto words =
+        compilePhrase(R"((?:^\W*|\b(?:server|node|system)(?: ?\S*\d)?:? (?:is )?)shutting down|)"
+                      R"(shutting down(?: the)?(?: raft)? (?:node|server))");
+    return words.search(firstSentenceOf(text)) || mentionsStopRequest(text);
 }
 
 bool mentionsLostQuorum(std::string_view text)
@@ -57,7 +76,17 @@ bool mentionsLostQuorum(std::string_view text)
 bool mentionsReason(std::string_view text)
 {
     thread_local auto words = compilePhrase(
-        R"(\b(?:because|due to|reason\W+\w|(?:higher|newer|greater|larger)[ _]term))");
+        R"(\b(?:because|due to|since(?! \d)|reason\W+\w|(?:higher|newer|greater|larger)[ _]term))");
+    return words.search(firstSentenceOf(text));
+}
+
+bool mentionsProblem(std::string_view text)
+{
+    thread_local auto words = compilePhrase(
+        R"(error|exception|fail(?!over)|fatal|panic|\bwarn|timed[ _-]?out|expired|\blost\b|unreach|)"
+        R"(refused|cannot|can't|could ?n[o']t|unable|not (?:reach|respond|avail)|disconnect|)"
+        R"(reset by peer|\b(?:down|dead|oom|slow|killed|stopping|stopped|exited|signal)\b|)"
+        R"(out of memory|no space|失败|超时(?!时间))");
     return words.search(firstSentenceOf(text));
 }
 

@@ -11,11 +11,20 @@ namespace lightcone::real::logs {
 /// which timer it means.
 bool mentionsTimerExpiry(std::string_view text, bool isCampaign);
 
+/// Returns true if the line reports a shutdown, which may be that of a single component.
 bool mentionsShutdown(std::string_view text);
 
-/// The next two functions are for the line in which a leader steps down.
+/// For a line that mentions a shutdown: returns true if the whole process is meant.
+bool mentionsProcessShutdown(std::string_view text);
+
+/// For the line in which a leader steps down.
 bool mentionsLostQuorum(std::string_view text);
+
+/// For the line in which a node changes its role.
 bool mentionsReason(std::string_view text);
+
+/// Returns true if the line reports any kind of problem. Such a line is quoted, but proves nothing.
+bool mentionsProblem(std::string_view text);
 
 bool mentionsRefusedConnection(std::string_view text);
 

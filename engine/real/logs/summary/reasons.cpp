@@ -19,6 +19,8 @@ constexpr Duration minDelay = 500ms;
 constexpr Duration slackOfDelays = 2s;
 constexpr std::size_t delaysSearched = 64;
 constexpr std::size_t lastLinesSearched = 3;
+constexpr std::size_t contextLinesSearched = 40;
+constexpr std::size_t contextLinesOfNode = 2;
 
 /// How long the disk or the heartbeat was late, by the line's own words.
 Duration delayIn(std::string_view text)
@@ -76,13 +78,14 @@ public:
         if (!isKnown) {
             const bool isOfCandidate =
                 !isDeposedEarlier() && (start() || unreachable() || silence() || timer());
-            if (!isOfCandidate && !stepDown()) {
+            if (!isOfCandidate && !stepDown() && !statedByCandidate()) {
                 give(LoggedReason::Unknown, {m_begin});
             }
             if (m_result.namesFormer) {
                 addGap();
             }
         }
+        addContext();
         return std::move(m_result);
     }
 
@@ -180,6 +183,9 @@ private:
             return mentionsLostQuorum(textOf(down)) && give(LoggedReason::LostQuorum, {down});
         }
         auto line = lineBefore(m_former->node, m_begin);
+        if (line && line.event == m_former->fatalError.event) {
+            return give(LoggedReason::Fatal, {line});
+        }
         for (std::size_t i = 0; i < lastLinesSearched && line && isOfFormer(line); ++i) {
             if (mentionsShutdown(textOf(line))) {
                 return give(LoggedReason::Shutdown, {line});
@@ -344,6 +350,60 @@ private:
             && give(LoggedReason::Stated, {down});
     }
 
+    bool statedByCandidate()
+    {
+        const auto* campaign = m_campaign;
+        const bool isOwnLine =
+            campaign != nullptr ? campaign->isFirstHand() : m_begin.node == m_winner->node;
+        return isOwnLine && mentionsReason(textOf(m_begin))
+            && give(LoggedReason::StatedByCandidate, {m_begin}, m_begin.node);
+    }
+
+    /// Adds the node's last lines before `end` that report a problem. Without such lines, adds its
+    /// last line if `wantsLastLine` is true.
+    void addContextOf(NodeId node, const CitedLine& end, bool wantsLastLine)
+    {
+        const auto last = lineBefore(node, end);
+        // A leader that has died wrote its last lines at any time before the election.
+        const bool isFormer = m_former != nullptr && node == m_former->node;
+        const auto isRelevant = [&](const CitedLine& line) {
+            return line && isOfFormer(line) && (isFormer ? last : end).at - line.at < reachOfClues;
+        };
+        std::size_t found = 0;
+        auto line = last;
+        for (std::size_t i = 0;
+             i < contextLinesSearched && found < contextLinesOfNode && isRelevant(line); ++i) {
+            if (mentionsProblem(textOf(line))) {
+                m_result.context.push_back(line);
+                ++found;
+            }
+            line = lineBefore(node, line);
+        }
+        if (found == 0 && wantsLastLine && isRelevant(last)) {
+            m_result.context.push_back(last);
+        }
+    }
+
+    /// A log may state the cause in words that were not recognised, so the reader gets the lines.
+    void addContext()
+    {
+        const auto reason = m_result.reason;
+        if (reason == LoggedReason::Restart) {
+            return addContextOf(m_former->node, m_ending, true);
+        }
+        const bool isUnknown = reason == LoggedReason::Unknown;
+        const bool isTimeout = reason == LoggedReason::HeartbeatsStopped;
+        const bool lacksLeadersSide = isUnknown || isTimeout || reason == LoggedReason::Unreachable
+            || reason == LoggedReason::StatedByCandidate;
+        const bool hasFormer = m_former != nullptr && m_result.namesFormer;
+        if (lacksLeadersSide && hasFormer) {
+            addContextOf(m_former->node, m_begin, isUnknown);
+        }
+        if ((isUnknown || isTimeout) && (!hasFormer || m_former->node != m_begin.node)) {
+            addContextOf(m_begin.node, m_begin, isUnknown);
+        }
+    }
+
     [[nodiscard]] bool lacksLines(NodeId node) const
     {
         const auto first = m_builder.endsOf(node).first;
@@ -372,9 +432,8 @@ private:
                    || result.reason == LoggedReason::Start
                    || result.reason == LoggedReason::Stated) {
             return;
-        } else if (m_former->end.clue != ElectionClue::None) { // It has noticed only afterwards.
-            result.lines.push_back(m_former->end);
-        } else if (m_former->end && m_former->beforeEnd.rank < m_begin.rank) {
+        } else if (m_former->end && m_former->end.clue == ElectionClue::None
+                   && m_former->beforeEnd.rank < m_begin.rank) {
             set(LogGap::Restarts, m_former->node, m_former->end.event);
         } else if (const auto last = m_builder.endsOf(m_former->node).second;
                    m_builder.eventInfo(last).rank < m_begin.rank) {

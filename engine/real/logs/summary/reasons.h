@@ -10,6 +10,8 @@ struct ElectionExplanation
     explain::episodes::LoggedReason reason = explain::episodes::LoggedReason::Unknown;
     NodeId witness{};
     std::vector<CitedLine> lines{};
+    /// Earlier lines that may show a cause in words that were not recognised.
+    std::vector<CitedLine> context{};
     explain::episodes::LogGap gap = explain::episodes::LogGap::None;
     NodeId gapOf{};
     EventRef gapLine{};

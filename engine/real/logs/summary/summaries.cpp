@@ -1,4 +1,5 @@
 #include "engine/describe/utf8.h"
+#include "engine/real/logs/input/pattern.h"
 #include "engine/real/logs/summary/reason_phrases.h"
 #include "engine/real/logs/summary/reasons.h"
 
@@ -13,7 +14,8 @@ namespace {
 using explain::episodes::LoggedEpisode;
 using explain::episodes::LoggedKind;
 
-constexpr std::size_t longestQuote = 110;
+constexpr std::size_t longestQuoteWithPrefix = 110;
+constexpr std::size_t longestQuote = 200;
 constexpr std::size_t maxRefusals = 4;
 
 void addOnce(std::vector<NodeId>& nodes, NodeId node, const RunBuilder& builder)
@@ -23,6 +25,36 @@ void addOnce(std::vector<NodeId>& nodes, NodeId node, const RunBuilder& builder)
     if (place == nodes.end() || *place != node) {
         nodes.insert(place, node);
     }
+}
+
+/// Returns the text without the columns that a logger puts before the message: bracketed fields,
+/// levels, times, names of classes and source files, and the `key=value` pairs before `msg=`.
+std::string_view withoutLoggerPrefix(std::string_view text)
+{
+    thread_local auto prefix =
+        Pattern::compile(
+            R"(^(?:\w+=(?:"[^"]*"|\S*) )+(?=(?:msg|message)=)|^(?:(?:\[[^\]"]*\]\s*|(?:[-|]+|[IWED]|)"
+            R"((?i:trace|debug|info|warn|warning)|[\dTZ+-]*\d:\d\d:[\d.,:Z+-]+|\d{4}-\d\d-\d\d|)"
+            R"([A-Za-z]\w*(?:(?:\.|::)[A-Za-z_][\w$]*){2,}|\S+\.[a-z]{1,4}:\d+\]?):?\s+):?\s*)+)"
+            R"((?=\S))",
+            Pattern::Anchors::Text)
+            .value();
+    return text.substr(prefix.search(text) ? prefix.group(0U).size() : 0);
+}
+
+/// Shortens a line for a quotation. The end of a long line is kept too, because it has the message
+/// after an unknown prefix, and the cause after a chain of errors.
+std::string quotedText(std::string_view line)
+{
+    const auto message = line.size() > longestQuoteWithPrefix ? withoutLoggerPrefix(line) : line;
+    std::string text = message.size() < line.size() ? "…" : "";
+    if (message.size() <= longestQuote) {
+        return text.append(message);
+    }
+    const auto omitted = describe::utf8Prefix(message, message.size() - longestQuote / 2).size();
+    return text.append(describe::utf8Prefix(message, longestQuote / 2))
+        .append("…")
+        .append(message.substr(omitted));
 }
 
 /// From one stamp to the other, as if both were as coarse as the coarser one.
@@ -56,12 +88,18 @@ public:
             const CitedLine line{mark, m_builder.eventInfo(mark).node};
             addSummary(episode, {line}, line);
         }
-        if (!m_builder.raftOptions().summarises) {
-            return;
+        if (m_builder.raftOptions().summarises) {
+            for (const auto& election : m_found.elections) {
+                addElection(election);
+            }
+            addStepDowns();
         }
-        for (const auto& election : m_found.elections) {
-            addElection(election);
-        }
+        addNotices();
+    }
+
+private:
+    void addStepDowns()
+    {
         for (const auto& leadership : m_found.all) {
             const auto clue = leadership.end.clue;
             if ((clue == ElectionClue::LostQuorum || clue == ElectionClue::LostLock
@@ -75,9 +113,14 @@ public:
                            {leadership.end}, leadership.end);
             }
         }
+    }
+
+    void addNotices()
+    {
         for (const auto& line : m_found.notices) {
             const auto kind = line.clue == ElectionClue::Shutdown ? LoggedKind::Stop
                 : line.clue == ElectionClue::Fatal                ? LoggedKind::Crash
+                : line.clue == ElectionClue::FatalError           ? LoggedKind::FatalError
                 : line.clue == ElectionClue::Added                ? LoggedKind::Added
                 : line.clue == ElectionClue::Removed              ? LoggedKind::Removed
                                                                   : LoggedKind::Full;
@@ -88,7 +131,6 @@ public:
         }
     }
 
-private:
     [[nodiscard]] explain::episodes::Quote quoteOf(const CitedLine& line, bool withDate) const
     {
         const auto seen = m_builder.eventInfo(line.event);
@@ -96,16 +138,22 @@ private:
         text = text.substr(0, text.find_last_not_of(" \t") + 1);
         text.remove_prefix(std::min(text.find_first_not_of(" \t"), text.size()));
         const std::string_view file = m_builder.fileOf(seen.location);
-        return {line.node, m_builder.timeOf(line.event, withDate),
-                std::string(describe::utf8Prefix(text, longestQuote))
-                    + (text.size() > longestQuote ? "…" : ""),
+        return {line.node, m_builder.timeOf(line.event, withDate), quotedText(text),
                 fmt::format("{}:{}", file.substr(file.rfind('/') + 1), seen.location.line)};
     }
 
-    /// The summary stands after `last`.
-    void addSummary(LoggedEpisode episode, std::vector<CitedLine> lines, const CitedLine& last)
+    /// The summary stands after `last`. The `context` is quoted too, but explains nothing, so its
+    /// lines keep their own episodes.
+    void addSummary(LoggedEpisode episode, std::vector<CitedLine> lines, const CitedLine& last,
+                    const std::vector<CitedLine>& context = {})
     {
-
+        for (const auto& line : lines) {
+            m_quoted.insert(line.event);
+        }
+        if (!context.empty()) {
+            lines.insert(lines.end(), context.begin(), context.end());
+            std::ranges::stable_sort(lines, {}, &CitedLine::rank);
+        }
         std::string day;
         for (std::size_t i = 0; i < lines.size(); ++i) {
             if (std::ranges::count(std::span(lines).first(i), lines[i].event, &CitedLine::event)
@@ -113,7 +161,6 @@ private:
                 const auto time = m_builder.timeOf(lines[i].event, true);
                 const auto own = time.empty() ? day : time.substr(0, time.find(' '));
                 episode.quotes.push_back(quoteOf(lines[i], std::exchange(day, own) != own));
-                m_quoted.insert(lines[i].event);
             }
         }
         episode.evidence.emplace_back(last.event.value);
@@ -294,7 +341,7 @@ private:
             episode.formerTerm.reset();
         }
         explanation.lines.push_back(last);
-        addSummary(std::move(episode), std::move(explanation.lines), last);
+        addSummary(std::move(episode), std::move(explanation.lines), last, explanation.context);
     }
 
     RunBuilder& m_builder;

@@ -1,11 +1,10 @@
 /// Infers from a log of somebody's Raft where its lines have the node, the term and the role.
 
-#include "engine/real/logs/input/json_line.h"
+#include "engine/real/logs/text/inference_sample.h"
 #include "engine/real/logs/text/labels.h"
 #include "engine/real/logs/text/leader_evidence.h"
 #include "engine/real/logs/text/line_event_writer.h"
 #include "engine/real/logs/text/presets.h"
-#include "engine/real/logs/text/run_boundary_finder.h"
 #include "engine/real/logs/text/text_log.h"
 
 #include <algorithm>
@@ -17,105 +16,10 @@
 namespace lightcone::real::logs {
 namespace {
 
-constexpr std::size_t linesForInference = 3'000;
-constexpr std::size_t inputsForInference = 8;
-constexpr std::size_t bytesOfInferredLine = 400;
 constexpr std::size_t maxInferredNodes = 16;
 constexpr std::size_t minLinesOfRun = 20;
 
 constexpr std::string_view roleWord = "(?i:follower|candidate|leader)";
-
-/// A line, with what the mapping reads in it so far.
-struct InferenceLine
-{
-    std::string line;
-    std::size_t textAt = 0;
-    std::size_t run = 0;
-    std::string writer{}; ///< the node, or else its file or source
-    bool hasNode = false;
-    char role = 0; ///< its first letter, in lower case
-    std::string term{};
-    bool isHearsay = false; ///< the role is that of another node
-};
-
-bool isHearsay(const ParsedLine& line, std::string_view file, ReportedWinDetector& hearsay)
-{
-    const auto origin = line.line.source.empty() ? file : line.line.source;
-    return !hearsay
-                .otherWinner(line, line.has(MeaningSlot::Node) ? line[MeaningSlot::Node] : origin)
-                .empty();
-}
-
-/// The order in which files were named must not change what is inferred.
-std::vector<std::reference_wrapper<const InputFile>> firstByName(std::span<const InputFile> inputs,
-                                                                 std::size_t maximum)
-{
-    std::multimap<std::string_view, const InputFile*> byName;
-    for (const auto& input : inputs) {
-        byName.emplace(input.name, &input);
-    }
-    std::vector<std::reference_wrapper<const InputFile>> first;
-    for (auto each = byName.begin(); each != byName.end() && first.size() < maximum; ++each) {
-        first.emplace_back(*each->second);
-    }
-    return first;
-}
-
-/// unread: gets the lines that fit no form. separatesRuns: also those without a line between them.
-std::vector<InferenceLine> specimensOf(const Mapping& mapping, std::span<const InputFile> inputs,
-                                       std::vector<std::string>* unread = nullptr,
-                                       bool separatesRuns = false)
-{
-    std::vector<InferenceLine> all;
-    auto reader = LineReader::compile(mapping);
-    const auto sample = firstByName(inputs, reader ? inputsForInference : 0);
-    const auto files = nodesOfFiles(inputs);
-    std::string room;
-    ReportedWinDetector hearsay;
-    for (const InputFile& input : sample) {
-        const auto& file = files[static_cast<std::size_t>(&input - inputs.data())];
-        LineIterator lines(input.binary ? "" : std::string_view(input.text));
-        std::size_t run = 0;
-        auto left = linesForInference / sample.size();
-        std::optional<RunBoundaryFinder> appended;
-        if (separatesRuns) {
-            appended.emplace(mapping, LineReader::compile(mapping).value());
-        }
-        auto from = lines;
-        for (ParsedLine parsedLine; left-- > 0 && reader->read(lines, parsedLine); from = lines) {
-            run += parsedLine.kind == ParsedLine::Kind::Begins
-                    || parsedLine.kind == ParsedLine::Kind::Ends
-                ? 1
-                : 0;
-            if (parsedLine.kind == ParsedLine::Kind::NotUnderstood && unread != nullptr) {
-                unread->emplace_back(parsedLine.line.text.substr(0, bytesOfInferredLine));
-            }
-            if (parsedLine.kind != ParsedLine::Kind::Event) {
-                continue;
-            }
-            run += appended
-                    && appended->boundaryBefore(parsedLine, from)
-                        != RunBoundaryFinder::Boundary::None
-                ? 1
-                : 0;
-            const auto whole = mapping.fields.empty() ? parsedLine.searched
-                                                      : compactJson(parsedLine.searched, room);
-            const auto line = whole.substr(0, bytesOfInferredLine);
-            const auto role = parsedLine[MeaningSlot::Role];
-            const auto textAt =
-                mapping.fields.empty() ? line.find(parsedLine[MeaningSlot::Text].substr(0, 40)) : 0;
-            all.push_back({std::string(line), textAt == line.npos ? 0 : textAt, run,
-                           parsedLine.has(MeaningSlot::Node)
-                               ? std::string(parsedLine[MeaningSlot::Node])
-                               : input.name + std::string(parsedLine.line.source),
-                           parsedLine.has(MeaningSlot::Node),
-                           role.empty() ? '\0' : static_cast<char>(role.front() | 0x20),
-                           std::string(parsedLine[MeaningSlot::Term]),
-                           isHearsay(parsedLine, file, hearsay)});
-        }
-    }
-    return all;
-}
 
 /// The pattern without its named groups.
 std::string withoutNames(std::string pattern)
@@ -131,18 +35,35 @@ std::string withoutNames(std::string pattern)
 class ColumnInference
 {
 public:
-    ColumnInference(Mapping& mapping, std::span<const InputFile> inputs)
+    ColumnInference(Mapping& mapping, std::span<const InputFile> inputs,
+                    const InferenceSample& sample, InferenceSample::Selection selection)
         : m_mapping(mapping)
         , m_inputs(inputs)
-        , m_lines(specimensOf(mapping, inputs, &m_unread))
+        , m_sample(sample)
+        , m_selection(selection)
+        , m_lines(sample.parse(mapping, selection, &m_unread))
     {
+    }
+
+    static constexpr int partsOfWin = 3;
+
+    /// Returns how much the mapping reads of the best line of a win: its role, its term and its
+    /// node each count as one part.
+    [[nodiscard]] int partsOfBestWin() const
+    {
+        int best = 0;
+        for (const auto& each : m_sample.parse(m_mapping, m_selection)) {
+            if (each.role == 'l') {
+                best = std::max(
+                    best, 1 + (each.term.empty() ? 0 : 1) + (each.hasNode || m_hasOrigins ? 1 : 0));
+            }
+        }
+        return best;
     }
 
     void infer()
     {
-        if (m_lines.empty()
-            || !occurs(R"((?i:leader|elected|append\W?entr|request\W?vote)|领导|\d[(\[|:]L\b)")
-            || !occurs(R"((?i)term|\bT:?\d|elect|vote|candidate|任期|选举)")) {
+        if (m_lines.empty() || !mentionsLeadership()) {
             return;
         }
         std::vector<std::string_view> texts;
@@ -208,6 +129,19 @@ private:
                 || std::ranges::any_of(m_unread, matches));
     }
 
+    [[nodiscard]] bool mentionsLeadership() const
+    {
+        return (occurs(R"((?i:leader|elected|append\W?entr|request\W?vote)|领导|\d[(\[|:]L\b)")
+                && occurs(R"((?i)term|\bT:?\d|elect|vote|candidate|任期|选举)"))
+            || changesPrimary();
+    }
+
+    [[nodiscard]] bool changesPrimary() const
+    {
+        return std::ranges::any_of(
+            primaryPhrases(), [this](const MappingRule& each) { return occurs(each.pattern); });
+    }
+
     [[nodiscard]] Column columnOf(std::string source, std::string_view group) const
     {
         Column column{std::move(source), std::vector<std::string_view>(m_lines.size())};
@@ -238,7 +172,7 @@ private:
         return std::ranges::count(m_mapping.fields, meaning, &MeaningAssignment::meaning) > 0;
     }
 
-    void readAgain() { m_lines = specimensOf(m_mapping, m_inputs); }
+    void readAgain() { m_lines = m_sample.parse(m_mapping, m_selection); }
 
     /// Few values, which come again and again.
     static bool namesNodes(const Column& column, bool mayBeOne = false)
@@ -409,7 +343,8 @@ private:
     {
         constexpr std::size_t minimum = 80;
         auto end = std::min(minimum, m_lines.size());
-        while (end < m_lines.size() && m_lines[end].run == m_lines[end - 1].run) {
+        while (end < m_lines.size() && m_lines[end].run == m_lines[end - 1].run
+               && !m_lines[end].isLate) {
             ++end;
         }
         return end;
@@ -485,6 +420,10 @@ private:
     {
         auto phrases = rolePhrases();
         std::ranges::move(speculativePhrases(m_node), std::back_inserter(phrases));
+        if (changesPrimary()) {
+            std::ranges::move(primaryPhrases(), std::back_inserter(phrases));
+            phrases.push_back(replicaPhrase());
+        }
         for (auto& phrase : phrases) {
             if (std::ranges::count(m_mapping.rules, phrase) == 0
                 && count(phrase.pattern, true) > 0) {
@@ -594,10 +533,8 @@ private:
         const bool hasWins = std::ranges::any_of(m_lines, [this](const InferenceLine& each) {
             return each.role == 'l' && !each.term.empty() && (each.hasNode || m_hasOrigins);
         });
-        // A long sample may end before the first leader.
-        const bool awaitsLeader = m_lines.size() > linesForInference / 2 && !occurs("(?i)leader");
         for (auto& phrase : hasWins ? std::vector<MappingRule>() : indirectPhrases()) {
-            if (awaitsLeader || occurs(phrase.pattern)) {
+            if (occurs(phrase.pattern)) {
                 add(std::move(phrase));
             }
         }
@@ -629,7 +566,7 @@ private:
     bool hasAppendedRuns()
     {
         if (m_inputs.size() == 1 && !m_lines.empty() && m_lines.back().run == 0) {
-            m_lines = specimensOf(m_mapping, m_inputs, nullptr, true);
+            m_lines = m_sample.parse(m_mapping, m_selection, nullptr, true);
         }
         return !m_lines.empty() && m_lines.back().run > 0 && !contradictsItself();
     }
@@ -675,6 +612,8 @@ private:
 
     Mapping& m_mapping;
     std::span<const InputFile> m_inputs;
+    const InferenceSample& m_sample;
+    InferenceSample::Selection m_selection;
     std::vector<std::string> m_unread; ///< the lines that fit no form
     std::vector<InferenceLine> m_lines;
     std::vector<NumberLabel> m_labels;
@@ -690,8 +629,22 @@ void inferColumns(Mapping& mapping, std::span<const InputFile> inputs)
     const bool hasClocks = std::ranges::any_of(mapping.lines, [](const std::string& form) {
         return form.find("(?<clock>") != std::string::npos;
     });
-    if (!hasClocks && mapping.epoch.empty()) {
-        ColumnInference(mapping, inputs).infer();
+    if (hasClocks || !mapping.epoch.empty()) {
+        return;
+    }
+    const InferenceSample sample(inputs);
+    auto alternative = mapping;
+    ColumnInference usual(mapping, inputs, sample, InferenceSample::Selection::Beginnings);
+    usual.infer();
+    const auto parts = sample.hasLateLines() ? usual.partsOfBestWin() : ColumnInference::partsOfWin;
+    if (parts == ColumnInference::partsOfWin) {
+        return;
+    }
+    // Among the routine lines of a beginning, the columns of a late election are too rare.
+    ColumnInference late(alternative, inputs, sample, InferenceSample::Selection::Elections);
+    late.infer();
+    if (late.partsOfBestWin() > parts) {
+        mapping = alternative;
     }
 }
 

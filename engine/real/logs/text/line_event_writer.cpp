@@ -2,8 +2,6 @@
 
 #include "engine/real/logs/input/json_line.h"
 #include "engine/real/logs/run/scalar.h"
-#include "engine/real/logs/run/states.h"
-#include "engine/real/logs/summary/reason_phrases.h"
 
 #include <algorithm>
 #include <charconv>
@@ -29,6 +27,11 @@ std::optional<std::uint64_t> countIn(std::string_view text)
     return !text.empty() && read.ec == std::errc{} && read.ptr == text.data() + text.size()
         ? std::optional(count)
         : std::nullopt;
+}
+
+bool hasCauses(const Mapping& mapping)
+{
+    return std::ranges::any_of(mapping.rules, [](auto& rule) { return !rule.cause.empty(); });
 }
 
 } // namespace
@@ -62,6 +65,7 @@ LineEventWriter::LineEventWriter(const Mapping& mapping, const LineReader& reade
     , m_checksTerms(
           m_weighsEvidence
           || (mapping.checksRaft && mapping.epoch.empty() && reader.canFill(MeaningSlot::Term)))
+    , m_stops(!hasCauses(mapping))
 {
     if (mapping.oneClock) {
         builder.setOneClock();
@@ -70,8 +74,7 @@ LineEventWriter::LineEventWriter(const Mapping& mapping, const LineReader& reade
     options.rules = !mapping.checksRaft ? RaftRuleSet::None
         : mapping.checksOnlyLeaders     ? RaftRuleSet::OneLeader
                                         : RaftRuleSet::All;
-    options.hasClues =
-        std::ranges::any_of(mapping.rules, [](auto& rule) { return !rule.cause.empty(); });
+    options.hasClues = hasCauses(mapping);
     options.epoch = mapping.epoch.empty() ? options.epoch : mapping.epoch;
 }
 
@@ -322,6 +325,8 @@ void LineEventWriter::addRaft(const ParsedLine& line, EventRef eventRef, Author 
     facts.peer = line.clue != ElectionClue::None ? peerOf(line[MeaningSlot::Peer]) : NodeId();
     facts.isGuess = line.isGuessed(MeaningSlot::Node) || line.isGuessed(MeaningSlot::Role);
     facts.termIsGuess = line.isGuessed(MeaningSlot::Term);
+    facts.termIsKey =
+        std::ranges::count(m_mapping->fields, "term", &MeaningAssignment::meaning) > 0;
     if (author == Author::Either) {
         facts.vote.reset();
     } else if (author == Author::NodeAfterOld) {
@@ -333,7 +338,7 @@ void LineEventWriter::addRaft(const ParsedLine& line, EventRef eventRef, Author 
 void LineEventWriter::addEvidence(const ParsedLine& line, EventRef eventRef, NodeId writer,
                                   Scope scope)
 {
-    if (scope == Scope::None || !m_checksTerms) {
+    if (scope == Scope::None || !m_checksTerms || isSystemdLine(line.line)) {
         return;
     }
     const auto role =
@@ -345,41 +350,11 @@ void LineEventWriter::addEvidence(const ParsedLine& line, EventRef eventRef, Nod
     }
 }
 
-void LineEventWriter::trackLeadership(const ParsedLine& line, EventRef eventRef, NodeId node)
-{
-    auto& life = m_lives[node.value];
-    if (line.has(MeaningSlot::Role)) {
-        life.leads = raftRoleIn(line[MeaningSlot::Role]) == RaftRole::Leader;
-        life.lastLines = {};
-    }
-    life.leads = life.leads && !line.has(MeaningSlot::Started) && !line.has(MeaningSlot::Crashed);
-    life.lastLines = {life.lastLines[1], life.lastLines[2], eventRef};
-}
-
-/// A leader whose log ends with the usual words for a shutdown leads no longer.
-void LineEventWriter::addShutdowns()
-{
-    const auto stops = [this](EventRef eventRef) {
-        return eventRef && mentionsShutdown(builder.eventInfo(eventRef).text);
-    };
-    for (const auto& life : m_lives) {
-        const auto lines = std::span(life.lastLines).first(life.leads ? life.lastLines.size() : 0);
-        if (const auto line = std::ranges::find_if(lines, stops); line != lines.end()) {
-            builder.addRaftFacts(*line, {.clue = ElectionClue::Shutdown});
-            builder.setField(*line, "role",
-                             raftRoleNames[static_cast<std::size_t>(RaftRole::Unknown)],
-                             describe::Facet::Role);
-        }
-    }
-}
-
 RunBuilder LineEventWriter::finish() &&
 {
-    if (!builder.hasClues()) {
-        addShutdowns();
-    }
     m_evidence.reportTo(builder);
     m_unread.reportTo(builder, m_evidence.leaders());
+    m_stops.reportTo(builder);
     return std::move(builder);
 }
 
@@ -425,14 +400,24 @@ EventRef LineEventWriter::add(const ParsedLine& line, std::uint32_t input, std::
     return addOwn(heard, input, name, scope);
 }
 
+std::optional<Timestamp> LineEventWriter::stampOf(const ParsedLine& line)
+{
+    if (!line.has(MeaningSlot::Time)) {
+        return isLifecycleLine(line.line) ? m_journalClock.stampOf(line.line) : line.line.stamp;
+    }
+    const auto stamp = parseTimestamp(line[MeaningSlot::Time], m_mapping->unit);
+    if (stamp) {
+        m_journalClock.calibrate(line.line, *stamp);
+    }
+    return stamp;
+}
+
 /// Any role in the reading is that of the node with this name.
 EventRef LineEventWriter::addOwn(const ParsedLine& parsedLine, std::uint32_t input,
                                  std::string_view name, Scope scope)
 {
     using trace::Kind;
-    const auto stamp = parsedLine.has(MeaningSlot::Time)
-        ? parseTimestamp(parsedLine[MeaningSlot::Time], m_mapping->unit)
-        : parsedLine.line.stamp;
+    const auto stamp = stampOf(parsedLine);
     if ((parsedLine.has(MeaningSlot::Time) && !stamp)
         || (parsedLine.has(MeaningSlot::Clock) && !readClock(parsedLine[MeaningSlot::Clock]))) {
         return {};
@@ -486,7 +471,7 @@ EventRef LineEventWriter::addOwn(const ParsedLine& parsedLine, std::uint32_t inp
         addInferenceRemark(parsedLine, line);
     }
     if (scope == Scope::Node) {
-        trackLeadership(parsedLine, eventRef, line.node);
+        m_stops.add(parsedLine, eventRef, line.node);
     }
     addEvidence(parsedLine, eventRef, scope == Scope::Node ? line.node : NodeId(), scope);
     if (scope == Scope::Node

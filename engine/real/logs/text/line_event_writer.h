@@ -4,6 +4,7 @@
 #include "engine/real/logs/text/leader_evidence.h"
 #include "engine/real/logs/text/line_reader.h"
 #include "engine/real/logs/text/reported_win_detector.h"
+#include "engine/real/logs/text/stop_detector.h"
 
 #include <map>
 
@@ -69,14 +70,10 @@ private:
         bool isUp = false; ///< true once the node's first start is complete
         std::optional<Duration> since{};
         std::optional<std::string> start{}; ///< the line that reported the node's first start
-        bool leads = false;
-        std::array<EventRef, 3> lastLines{}; ///< the node's last lines, from its last line with a
-                                             ///< role onwards; the newest is last
     };
 
     EventRef addOwn(const ParsedLine&, std::uint32_t input, std::string_view name, Scope);
-    void trackLeadership(const ParsedLine&, EventRef, NodeId);
-    void addShutdowns();
+    std::optional<Timestamp> stampOf(const ParsedLine&);
 
     trace::Kind trackStart(const ParsedLine&, const EventLine&);
     NodeId nodeOf(std::string_view written);
@@ -99,6 +96,8 @@ private:
     LeaderEvidence m_evidence;
     UnparsedLeaderDetector m_unread;
     ReportedWinDetector m_reportedWins;
+    StopDetector m_stops;
+    JournalClock m_journalClock;
     std::string m_buffer;
     std::vector<ClockEntry> m_ticks;
     std::vector<Field> m_fields;

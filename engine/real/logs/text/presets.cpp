@@ -65,6 +65,28 @@ std::vector<MappingRule> raftPhrases()
     };
 }
 
+/// Returns a pattern for a clause whose subject is the writer, or is left out. "Primary" and
+/// "master" also name keys, branches and other nodes, so the words around the role must fit too.
+/// With `allowsName`, the clause may follow a name, which ReportedWinDetector then examines.
+std::string ownClause(std::string_view verbs, std::string_view roles, bool allowsName)
+{
+    return fmt::format(
+        R"((?i)(?:^|"|(?:[\]:,.;|*#>)-]|\b(?-i:[A-Z]+)|{}) +))"
+        R"((?:(?:i|i'm|we|(?:this|the) (?:node|member|server|instance)|successfully|and|has|have|)"
+        R"(been|is|am|are|was) )*(?:{}) (?:the |a |new |state )*(?:{}))"
+        R"((?= *$| *[^\w\s'/=-]| (?:role|state|mode|node|in|for|at|of|from|to|with|after|and|as|)"
+        R"(now|since|because|due|term|complete)\b))",
+        allowsName ? R"(\d)" : R"(:\d\d[.,\d]*(?:Z|[-+][\d:]+)?)", verbs, roles);
+}
+
+constexpr std::string_view primaryRoles = "primary|master";
+constexpr std::string_view replicaRoles = "secondary|replica|standby|backup|slave";
+constexpr std::string_view roleChangeVerbs =
+    R"(bec[ao]m(?:es?|ing)|assum(?:es|ed|ing)|enter(?:s|ed|ing)|now(?: acting as)?|elected(?: as)?|)"
+    R"((?:(?:promot|demot|reconfigur)(?:ed|ing)(?: self| myself)?|turn(?:ed|ing)|)"
+    R"((?:state )?transition(?:ed|ing)?(?: from \w+)?|(?:chang|switch)(?:ed|ing) (?:role|state))"
+    R"((?: from \w+)?) (?:to|into|as))";
+
 /// The keys that the system's logger uses in this text; none unless it writes JSON.
 std::vector<MeaningAssignment> keysOfSystem(const SystemMapping& system, std::string_view text)
 {
@@ -356,6 +378,32 @@ std::vector<MappingRule> speculativePhrases(const std::string& node)
                        + role + R"((?!\W{0,3}[a-z]{0,6}(?<!t)(?<!term)\W?\d))"});
     }
     return all;
+}
+
+std::vector<MappingRule> primaryPhrases()
+{
+    const MeaningAssignment leads{"role", "leader"};
+    const MeaningAssignment follows{"role", "follower"};
+    return {
+        {ownClause(roleChangeVerbs, primaryRoles, true), {leads}},
+        {fmt::format(
+             R"((?i)(?:\bnew_?(?:state|role)\W{{1,3}}|\b(?:state|role)\W{{1,3}}(?:{0}) ?-+> ?))"
+             R"((?:{1})\b(?![-.])|\b(?:(?:{1}) mode enabled|(?:i am|i'm) the new (?:{1})\b))",
+             replicaRoles, primaryRoles),
+         {leads}},
+        {ownClause(
+             R"(no longer|(?:stepp(?:ed|ing) down|demot(?:ed|ing)(?: self| myself)?) (?:from|as)|)"
+             R"(relinquish(?:ed|ing)|transition(?:ed|ing)?(?: to \w+)? from)",
+             primaryRoles, false),
+         {follows}},
+    };
+}
+
+MappingRule replicaPhrase()
+{
+    return {fmt::format(R"({}|\bnew_?(?:state|role)\W{{1,3}}(?:{})\b)",
+                        ownClause(roleChangeVerbs, replicaRoles, false), replicaRoles),
+            {{"role", "follower"}}};
 }
 
 void addGoTests(Mapping& mapping)

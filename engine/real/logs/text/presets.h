@@ -17,6 +17,13 @@ std::vector<MappingRule> rolePhrases();
 /// `node` is a pattern for the writer's name, and may be empty.
 std::vector<MappingRule> speculativePhrases(const std::string& node);
 
+/// Returns rules for the phrases in which a node takes or leaves the role "primary" or "master".
+/// They set the roles leader and follower.
+std::vector<MappingRule> primaryPhrases();
+
+/// Returns the rule for the phrases in which a node becomes a secondary, replica or standby.
+MappingRule replicaPhrase();
+
 /// Adds guesses for what the mapping leaves unparsed in a Raft log: the node, the group, the term
 /// and the role.
 void inferColumns(Mapping&, std::span<const InputFile>);

@@ -1,6 +1,8 @@
 #include "engine/real/logs/import.h"
 #include "engine/real/logs/input/lines.h"
 #include "engine/real/logs/input/pattern.h"
+#include "engine/real/logs/input/systemd.h"
+#include "engine/real/logs/text/inference_sample.h"
 #include "engine/real/logs/text/json_key_guesser.h"
 #include "engine/real/logs/text/presets.h"
 #include "engine/real/logs/text/text_log.h"
@@ -20,15 +22,43 @@ constexpr std::size_t maxWordsBeforeTime = 3;
 
 using LineTexts = std::vector<std::string_view>;
 
-/// The first lines of the inputs, in equal parts, without stack traces. They may point into
-/// `rooms`.
+/// Returns the text after the build output and the banner that precede a program's log, as with
+/// `cargo run`. The line numbers of a compiler's excerpts rise like timestamps.
+std::string_view skipPreamble(std::string_view text)
+{
+    constexpr std::uint32_t longestDiagnostic = 60;
+    auto ofBuild = Pattern::compile(
+                       R"(^\s+\|\s*(?:$|[\^~])|^\s*--> \S+:\d|^\S+:\d+:\d+: (?:warning|note):|)"
+                       R"(^\s+(?:Compiling|Finished|Running) |^\[ *\d+(?:%|/\d+)\] (?:Buil|Link))",
+                       Pattern::Anchors::Text)
+                       .value();
+    LineIterator lines(text);
+    std::size_t end = 0;
+    std::uint32_t lastOfBuild = 0;
+    for (TextLine line; lines.next(line) && line.number <= lastOfBuild + longestDiagnostic;) {
+        if (ofBuild.search(line.text)) {
+            end = lines.offset();
+            lastOfBuild = line.number;
+        } else if (auto rest = line.text; takeTimestamp(rest)) {
+            break;
+        }
+    }
+    return skipBanner(text.substr(end < text.size() ? end : 0));
+}
+
+/// The first lines of the inputs, in equal parts, without stack traces and the lines of systemd.
+/// They may point into `rooms`.
 LineTexts linesToSample(std::span<const InputFile> inputs, std::deque<std::string>& rooms)
 {
     LineTexts texts;
     for (const auto& input : inputs) {
         const auto end = texts.size() + std::max<std::size_t>(linesForProposal / inputs.size(), 1);
-        LineIterator lines(input.binary ? "" : skipBanner(input.head()));
+        LineIterator lines(input.binary ? ""
+                                        : skipPreamble(input.text).substr(0, input.head().size()));
         for (TextLine line; texts.size() < end && lines.next(line);) {
+            if (isSystemdLine(line)) {
+                continue;
+            }
             const auto inner = stripWrappers(line, rooms.emplace_back()).text;
             if (auto rest = inner.substr(inner.starts_with('[') ? 1 : 0); takeTimestamp(rest)) {
                 texts.push_back(inner.substr(0, 2000));
@@ -272,16 +302,24 @@ std::optional<Mapping> proposeForJson(std::span<const InputFile> inputs, bool ne
     std::size_t objects = 0;
     std::size_t others = 0;
     for (const auto& input : inputs) {
-        LineIterator lines(input.binary ? "" : skipBanner(input.text));
+        LineIterator lines(input.binary ? "" : skipPreamble(input.text));
         std::size_t left = std::max<std::size_t>(linesForProposal / inputs.size(), 1);
         for (TextLine line; left-- > 0 && lines.next(line);) {
             const bool isObject = keys.add(line.text);
             objects += isObject ? 1 : 0;
-            others += isObject || isContinuationLine(line.text) ? 0 : 1;
+            others += isObject || isContinuationLine(line.text) || isSystemdLine(line) ? 0 : 1;
         }
     }
     if (objects == 0 || objects < others) {
         return std::nullopt;
+    }
+    // The keys of roles and terms may first occur in a late election.
+    for (const auto& input : inputs) {
+        const auto elections = electionLinesOf(input);
+        LineIterator lines(elections);
+        for (TextLine line; lines.next(line);) {
+            keys.add(line.text);
+        }
     }
     Mapping mapping;
     mapping.fields = keys.allFields(needsNode);

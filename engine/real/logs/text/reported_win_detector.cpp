@@ -63,18 +63,54 @@ std::string_view subjectOfRole(std::string_view text, bool wins)
     return {};
 }
 
+/// Returns "db2" for "db2 is now the primary", and "2" for "node 2 became master". The result is
+/// empty if the text does not name the new primary.
+std::string_view namedPrimaryIn(std::string_view text)
+{
+    thread_local auto clause =
+        Pattern::compile(R"((?i)(?:\b(?:node|server|peer|replica|member)[ _#-]?(\d+)|)"
+                         R"((?<!\S)(?<!term )((?:[a-z]|\d+\.\d+\.)[\w.:-]*\d)) )"
+                         R"((?:(?:has|is|was|been|successfully) )*)"
+                         R"((?:bec|assum|enter|now|elected|promot|transition|turn|chang|switch))"
+                         R"([\w ]{0,40}? (?:primary|master)\b)",
+                         Pattern::Anchors::Text)
+            .value();
+    return clause.search(text) ? clause.group(clause.group(1U).empty() ? 2U : 1U)
+                               : std::string_view();
+}
+
+/// Returns true for "db1" and "db1.example.org:27017", and for "n1" and "node1".
+bool mayNameSameNode(std::string_view one, std::string_view other)
+{
+    const auto hostOf = [](std::string_view name) {
+        return name.substr(0, name.find_first_of(name.front() > '9' ? ".:" : ":"));
+    };
+    return !other.empty()
+        && (hostOf(one) == hostOf(other)
+            || (numberAtEnd(hostOf(one))
+                && numberAtEnd(hostOf(one)) == numberAtEnd(hostOf(other))));
+}
+
 } // namespace
 
 std::string ReportedWinDetector::otherWinner(const ParsedLine& line, std::string_view writer)
 {
+    const bool wins =
+        line.has(MeaningSlot::Role) && raftRoleIn(line[MeaningSlot::Role]) == RaftRole::Leader;
+    const auto primary =
+        wins && line.isGuessed(MeaningSlot::Role) ? namedPrimaryIn(line[MeaningSlot::Text]) : "";
+    if (!primary.empty() && (!beforeNumber(primary).empty() || !numberAtEnd(writer))) {
+        return std::string(mayNameSameNode(primary, writer) ? "" : primary);
+    }
     const auto own = line.has(MeaningSlot::Role) ? numberAtEnd(writer) : std::nullopt;
     if (!own) {
         return {};
     }
-    const bool wins = raftRoleIn(line[MeaningSlot::Role]) == RaftRole::Leader;
     const auto known = m_ownNumbers.find(writer);
     const bool isKnown = known != m_ownNumbers.end();
-    const auto subject = wins || !isKnown ? subjectOfRole(line[MeaningSlot::Text], wins) : "";
+    const auto subject = !primary.empty() ? primary
+        : wins || !isKnown                ? subjectOfRole(line[MeaningSlot::Text], wins)
+                                          : "";
     const auto number = numberAtEnd(subject);
     if (!number) {
         return {};

@@ -62,7 +62,7 @@ TEST(EtcdLogs, ACrashAndAPauseAreToldFromTheLogsAlone)
               "n2 campaigned for 500 ms.");
     EXPECT_THAT(summaries[2],
                 HasSubstr("The heartbeats of n2, the leader of term 3, stopped reaching n1.\n"
-                          "The log of n2 does not show the cause."));
+                          "Lightcone recognised no cause in the log of n2."));
     EXPECT_THAT(summaries[2], HasSubstr("n2 refused n1: its leader's lease had not run out"));
     EXPECT_FALSE(etcd.accuses());
     EXPECT_EQ(etcd.unchecked(false), Text{"No commit index falls"});

@@ -122,7 +122,7 @@ TEST(LogClaims, ATimeoutThatIsStartedHasNotRunOut)
     Texts lines{"node 1 election timeout started", "node 1 became candidate",
                 "node 1 became leader for term 1"};
     EXPECT_THAT(ForeignRun(everySecond(lines)).summaries(),
-                ElementsAre(Not(HasSubstr("timeout started"))));
+                ElementsAre(HasSubstr("recognised no reason")));
     lines.insert(lines.begin(), "node 1 timed out: Start Election");
     EXPECT_THAT(
         ForeignRun(everySecond(lines)).summaries(),

@@ -73,12 +73,12 @@ TEST(ElectionReasons, TheLeadersOwnLineIsTheReasonAndIsQuoted)
         {"25 failed to send out heartbeat on time (exceeded the 100ms timeout for 6s, to B)",
          "sent its heartbeats late."},
         {"panic: runtime error: index out of range", "crashed."},
-        {"10 etcd Version: 3.4.0", "restarted, and the logs do not show why it had stopped."},
+        {"10 etcd Version: 3.4.0", "restarted. Lightcone recognised no reason for that."},
     };
     for (const auto& [line, reason] : cases) {
         EXPECT_THAT(Failover{{line}}.narration(),
                     AllOf(HasSubstr("\nn1, the leader of term 2, " + reason),
-                          HasSubstr("(a.log:8)"), Not(HasSubstr("The log of"))))
+                          HasSubstr("(a.log:8)"), Not(testing::ContainsRegex("log of|line of"))))
             << line;
     }
 }
@@ -97,9 +97,9 @@ TEST(ElectionReasons, EachLogOfAHandOverSaysOnlyWhatItKnows)
     EXPECT_THAT(stop.narration(0), HasSubstr("was shut down, and transferred leadership."));
     EXPECT_THAT(
         stop.narration(1),
-        HasSubstr("transferred leadership.\nThe log of aaaaaaaaaaaa is needed to find the cause."));
+        HasSubstr("transferred leadership.\nNo line of aaaaaaaaaaaa from that time was read"));
     EXPECT_THAT(stop.narration(2),
-                HasSubstr("The logs show no reason.\nThe log of aaaaaaaaaaaa is needed"));
+                HasSubstr("Lightcone recognised no reason.\nNo line of aaaaaaaaaaaa"));
 }
 
 TEST(ElectionReasons, LinesThatCannotBeTheReasonAreNotTakenForIt)
@@ -149,7 +149,8 @@ TEST(ElectionReasons, AnotherMemberKnowsOfARemovalOrOfALostConnection)
     EXPECT_THAT((Failover{{}, {"19 removed member A from cluster 77"}}.narration(1)),
                 HasSubstr("was removed from the cluster."));
     EXPECT_THAT((Failover{{}, {"19 peer A became inactive"}}.narration()),
-                HasSubstr("could not be reached by n2.\nThe log of n1 ends at 12:00:01.100,"));
+                HasSubstr("could not be reached by n2.\nThe last line of n1 that was read is from "
+                          "12:00:01.100."));
 }
 
 TEST(ElectionReasons, ANodeThatCampaignedAloneDeposesTheLeader)

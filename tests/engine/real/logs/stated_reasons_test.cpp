@@ -49,7 +49,7 @@ TEST(StatedReasons, ATimerThatRanOutIsAReasonAndOneThatIsSetIsNone)
                                                 {starts + " on TimeoutNow"},
                                                 {"node 2 election timeout: 300ms", starts},
                                                 {"node 2 dial timed out", starts}}) {
-        EXPECT_THAT(summaryAfter(lines), HasSubstr("The logs show no reason"));
+        EXPECT_THAT(summaryAfter(lines), HasSubstr("Lightcone recognised no reason"));
     }
 }
 
@@ -64,7 +64,7 @@ TEST(StatedReasons, ALeaderOfLongAgoIsNotTheOneThatWasMissed)
 {
     EXPECT_THAT(summaryAfter({"node 2 timed out, starting election for term 7"}, 7),
                 AllOf(HasSubstr("S2 timed out waiting for a leader"),
-                      HasSubstr("which node led in between"), Not(HasSubstr("S1"))));
+                      HasSubstr("no leader for the terms in between"), Not(HasSubstr("S1"))));
 }
 
 TEST(StatedReasons, TheLeadersLastWordsCountInAnyLog)

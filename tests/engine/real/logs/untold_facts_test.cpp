@@ -31,7 +31,7 @@ TEST(UntoldFacts, ACandidateNamesThePeersThatItCouldNotReach)
     EXPECT_THAT(ForeignRun(log).summaries(),
                 ElementsAre(AllOf(HasSubstr("bb22 refused the connections of aa11aa11aa11."),
                                   HasSubstr("failed to reach cc33."), Not(HasSubstr("dd44")),
-                                  Not(HasSubstr("the logs do not show why")))));
+                                  Not(HasSubstr("no reason")))));
 }
 
 TEST(UntoldFacts, TheLinesOfAProgramThatEmbedsRaftStayWithTheirTimes)

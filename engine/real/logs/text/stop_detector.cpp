@@ -1,0 +1,188 @@
+#include "engine/real/logs/text/stop_detector.h"
+
+#include "engine/real/logs/summary/reason_phrases.h"
+
+#include <algorithm>
+#include <set>
+
+namespace lightcone::real::logs {
+namespace {
+
+/// A program writes a few more lines while it shuts down.
+constexpr std::size_t linesAfterShutdown = 2;
+
+bool hasFatalLevel(const ParsedLine& line, std::string_view text, bool hasPostgresLevels)
+{
+    thread_local auto level =
+        Pattern::compile(R"(^(?:(?!\b(?:INFO|WARN|ERROR|DEBUG|LOG)|msg=).){0,80}?)"
+                         R"((?:\b(FATAL|PANIC)\b|(?:\blevel="?|\[)(fatal|panic)\b))",
+                         Pattern::Anchors::Text)
+            .value();
+    auto name = inLowerCase(line[MeaningSlot::Topic]);
+    if (name != "fatal" && name != "panic" && name != "f") {
+        const bool hasOtherLevel = name == "info" || name == "debug" || name == "error"
+            || name == "log" || name.starts_with("warn");
+        name = !hasOtherLevel && level.search(text)
+            ? inLowerCase(level.group(level.group(1U).empty() ? 2U : 1U))
+            : "";
+    }
+    // PostgreSQL puts two blanks after its levels.
+    const bool endsSession =
+        hasPostgresLevels || line.searched.find("FATAL:  ") != std::string_view::npos;
+    return name == "panic" || (name == "fatal" && !endsSession)
+        || (name == "f" && !line.has(MeaningSlot::Role));
+}
+
+void addStop(RunBuilder& builder, EventRef event, ElectionClue clue)
+{
+    builder.addRaftFacts(event, {.stops = clue != ElectionClue::FatalError, .clue = clue});
+}
+
+} // namespace
+
+bool isLifecycleLine(const TextLine& line)
+{
+    return isSystemdLine(line) || isFatalLine(line.text);
+}
+
+void StopDetector::add(const ParsedLine& line, EventRef event, NodeId node)
+{
+    auto& log = m_nodes[node];
+    if (isSystemdLine(line.line)) {
+        // A mapping that reads the line knows better.
+        const bool isRead = line.clue != ElectionClue::None || line.has(MeaningSlot::Started)
+            || line.has(MeaningSlot::Crashed);
+        if (auto change = isRead ? std::nullopt : unitChangeIn(line.line)) {
+            log.unitLines.push_back({event, std::move(*change), log.lines});
+        }
+        return;
+    }
+    ++log.lines;
+    if (const auto program = line.line.program; !program.empty()) {
+        auto known = log.programs.find(program);
+        if (known == log.programs.end()) {
+            known = log.programs.try_emplace(std::string(program)).first;
+        }
+        known->second.first += line.has(MeaningSlot::Role) ? 1 : 0;
+        ++known->second.second;
+    }
+    if (line.clue != ElectionClue::None || line.has(MeaningSlot::Crashed)) {
+        return;
+    }
+    if (isFatalLine(line.line.text)) {
+        log.stops.emplace_back(event, ElectionClue::Fatal);
+    } else if (m_usesPhrases) {
+        addPhrases(line, event, log);
+    }
+}
+
+void StopDetector::addPhrases(const ParsedLine& line, EventRef event, NodeLog& log)
+{
+    // Most lines fail this test, which is quick.
+    thread_local auto cue =
+        Pattern::compile("(?i)shut|sig|fatal|panic|LOG: ", Pattern::Anchors::Text).value();
+    const auto text = line.has(MeaningSlot::Text) ? line[MeaningSlot::Text] : line.searched;
+    const bool hasCue = cue.search(line.searched) || line[MeaningSlot::Topic] == "F";
+    log.hasPostgresLevels =
+        log.hasPostgresLevels || (hasCue && line.searched.find(" LOG: ") != std::string_view::npos);
+    if (hasCue && hasFatalLevel(line, text, log.hasPostgresLevels)) {
+        log.fatalLine = log.fatalLine ? log.fatalLine : event;
+        return;
+    }
+    // The process has crashed only if its next line is a start, or if there is no next line.
+    const bool starts = line.has(MeaningSlot::Started);
+    if (const auto fatal = std::exchange(log.fatalLine, {})) {
+        log.stops.emplace_back(fatal, starts ? ElectionClue::Fatal : ElectionClue::FatalError);
+    }
+    if (log.possibleShutdown && starts) {
+        log.stops.emplace_back(log.possibleShutdown, ElectionClue::Shutdown);
+    }
+    if (starts || line.has(MeaningSlot::Role)
+        || log.lines > log.possibleShutdownAt + linesAfterShutdown) {
+        log.possibleShutdown = {};
+    }
+    if (!hasCue || !mentionsShutdown(text)) {
+        return;
+    }
+    if (mentionsProcessShutdown(text)) {
+        log.stops.emplace_back(event, ElectionClue::Shutdown);
+    } else if (!log.possibleShutdown) {
+        log.possibleShutdown = event;
+        log.possibleShutdownAt = log.lines;
+    }
+}
+
+/// `journalctl -u` shows one unit, whatever its program is called. The node then writes nothing
+/// between that unit's end and its next start.
+bool StopDetector::showsOnlyOwnUnit(const NodeLog& log)
+{
+    std::set<std::string_view> units;
+    std::set<std::string_view> descriptions;
+    const UnitLine* end = nullptr;
+    for (const auto& line : log.unitLines) {
+        if (end != nullptr && line.linesBefore > end->linesBefore) {
+            return false;
+        }
+        const auto kind = line.change.kind;
+        end =
+            kind == UnitChange::Kind::Stopped || kind == UnitChange::Kind::Failed ? &line : nullptr;
+        units.insert(line.change.unit);
+        descriptions.insert(line.change.description);
+    }
+    units.erase("");
+    descriptions.erase("");
+    return units.size() < 2 && descriptions.size() < 2
+        && (end == nullptr || end->linesBefore == log.lines);
+}
+
+void StopDetector::reportUnits(const NodeLog& log, NodeId node, RunBuilder& builder)
+{
+    using Kind = UnitChange::Kind;
+    const auto busiest =
+        std::ranges::max_element(log.programs, {}, [](const auto& each) { return each.second; });
+    const auto program = busiest != log.programs.end() ? std::string_view(busiest->first) : "";
+    const bool isOnlyUnit = showsOnlyOwnUnit(log);
+    bool isDown = false;
+    for (const auto& [event, change, linesBefore] : log.unitLines) {
+        if (!isOnlyUnit && !change.isNamedAfter(program)) {
+            if (change.kind == Kind::Failed) {
+                builder.knownEpisodes().push_back(
+                    {event,
+                     {.kind = explain::episodes::LoggedKind::UnitFailed,
+                      .node = node,
+                      .unit = change.unit}});
+            }
+        } else if (change.kind != Kind::Start) {
+            // systemd also reports a failed unit as stopped, before it restarts the unit.
+            if (change.kind != Kind::Stopped || !isDown) {
+                addStop(builder, event,
+                        change.kind == Kind::Failed ? ElectionClue::Fatal : ElectionClue::Shutdown);
+            }
+            isDown = change.kind != Kind::Stopping;
+        } else if (std::exchange(isDown, false)) {
+            builder.addRaftFacts(event, {.restarted = true});
+        }
+    }
+}
+
+void StopDetector::reportTo(RunBuilder& builder) const
+{
+    // Stops alone do not make a log one of Raft.
+    if (auto& options = builder.raftOptions(); builder.facts().empty() && !options.onLeaders) {
+        options.rules = RaftRuleSet::None;
+    }
+    for (const auto& [node, log] : m_nodes) {
+        for (const auto& [event, clue] : log.stops) {
+            addStop(builder, event, clue);
+        }
+        if (log.fatalLine) {
+            addStop(builder, log.fatalLine, ElectionClue::Fatal);
+        }
+        if (log.possibleShutdown) {
+            addStop(builder, log.possibleShutdown, ElectionClue::Shutdown);
+        }
+        reportUnits(log, node, builder);
+    }
+}
+
+} // namespace lightcone::real::logs

@@ -1,0 +1,144 @@
+/// Shutdowns, crashes and fatal errors are reported in any log, also from the lines of systemd.
+
+#include "tests/engine/real/logs/foreign_run.h"
+#include "tests/engine/real/logs/text_run.h"
+
+namespace lightcone::real::logs {
+namespace {
+
+using testing::AllOf;
+using testing::Contains;
+using testing::ElementsAre;
+using testing::HasSubstr;
+using testing::IsEmpty;
+using testing::Not;
+using testing::StartsWith;
+
+/// Returns the summaries of a.log, in which these lines follow a routine line, beside b.log.
+Text stopsIn(const Texts& lines)
+{
+    const std::string routine = "2026-05-04 09:00:00,000 INFO job done\n";
+    std::string log = routine;
+    for (std::size_t i = 0; i < lines.size(); ++i) {
+        const bool hasStamp = !lines[i].starts_with("panic: ");
+        log +=
+            (hasStamp ? fmt::format("2026-05-04 09:00:{:02},000 ", i + 1) : "") + lines[i] + "\n";
+    }
+    const ForeignRun run(ForeignFiles{{"a.log", log}, {"b.log", routine + routine}});
+    EXPECT_THAT(run.run.trace->about().card.invariants, IsEmpty());
+    return run.summaries();
+}
+
+/// Each line begins with its second and its host. The journal's clock is two hours ahead of the
+/// program's.
+std::string journalOf(const Texts& lines, std::string_view program = "stored",
+                      std::string_view form = "2026-05-04 09:00:{},100 INFO: {}")
+{
+    std::string log;
+    for (const auto& line : lines) {
+        const auto second = line.substr(0, 2);
+        const auto text = line.substr(6);
+        log += fmt::format("May 04 11:00:{} {} ", second, line.substr(3, 2));
+        log += text.starts_with("systemd[")
+            ? text
+            : fmt::format("{}[40]: {}", program, fmt::format(fmt::runtime(form), second, text));
+        log += "\n";
+    }
+    return log;
+}
+
+TEST(LoggedStops, ALogWithoutLeadersReportsItsFatalLines)
+{
+    EXPECT_THAT(stopsIn({"FATAL out of memory, exiting"}),
+                ElementsAre(AllOf(StartsWith("a crashed\n"), HasSubstr("out of memory"))));
+    EXPECT_THAT(stopsIn({"INFO job done", "panic: index out of range"}),
+                ElementsAre(AllOf(StartsWith("a crashed\n"), HasSubstr("(a.log:3)"))));
+    EXPECT_THAT(stopsIn({"FATAL job lost", "INFO job done", "FATAL job lost", "INFO job done"}),
+                ElementsAre(StartsWith("a logged a fatal error\n")));
+    EXPECT_THAT(stopsIn({"INFO the level FATAL is enabled"}), IsEmpty());
+}
+
+TEST(LoggedStops, AFatalLineOfPostgresEndsOnlyASession)
+{
+    EXPECT_THAT(stopsIn({"UTC [7] FATAL:  role \"x\" does not exist"}), IsEmpty());
+    EXPECT_THAT(stopsIn({"UTC [7] LOG: checkpoint starting", "UTC [8] FATAL: too many clients"}),
+                IsEmpty());
+    EXPECT_THAT(stopsIn({"UTC [7] PANIC:  could not write to file"}),
+                ElementsAre(StartsWith("a crashed")));
+}
+
+TEST(LoggedStops, ALogWithoutLeadersReportsItsShutdowns)
+{
+    const std::string routine = "INFO job done";
+    for (const std::string line : {"INFO Received SIGTERM", "INFO got signal 15 (Terminated)",
+                                   "INFO server is shutting down", "INFO Shutting down..."}) {
+        EXPECT_THAT(stopsIn({line, routine, routine, routine}),
+                    ElementsAre(StartsWith("a was shut down\n")))
+            << line;
+    }
+    EXPECT_THAT(stopsIn({"INFO compactor shutting down", routine, routine, routine}), IsEmpty());
+    EXPECT_THAT(stopsIn({"INFO received signal 1, reloading"}), IsEmpty());
+}
+
+TEST(LoggedStops, SystemdStopsPatronisLeader)
+{
+    for (const std::string unit : {"patroni.service - Shop database...", "Shop database..."}) {
+        const ForeignRun run(
+            journalOf({"01 p1 no action. I am (p1), the leader with the lock",
+                       "14 p1 systemd[1]: Stopping " + unit, "15 p1 systemd[1]: Stopped " + unit,
+                       "16 p2 promoted self to leader by acquiring session lock"},
+                      "patroni"));
+        EXPECT_EQ(run.run.report.notUnderstood, 0U);
+        EXPECT_THAT(run.summaries(),
+                    ElementsAre(StartsWith("p1 leads"),
+                                AllOf(HasSubstr("p1, the previous leader, was shut down."),
+                                      HasSubstr("09:00:14 p1: “Stopping " + unit))));
+    }
+}
+
+TEST(LoggedStops, SystemdReportsEachEndOfAnyService)
+{
+    const std::string exited = " h1 systemd[1]: store.service: Main process exited, ";
+    const ForeignRun run(journalOf(
+        {"01 h1 ready", "02 h1 systemd[1]: Stopping cron.service - Timed jobs...",
+         "03 h1 systemd[1]: backup.service: Main process exited, code=exited, status=2/INVALID",
+         "04" + exited + "code=killed, status=9/KILL", "05 h1 systemd[1]: Stopped store.service.",
+         "05 h1 systemd[1]: Started store.service.", "06 h1 ready",
+         "07" + exited + "code=dumped, status=6/ABRT", "08 h1 systemd[1]: Started store.service.",
+         "09 h1 ready", "10" + exited + "code=exited, status=143/n/a"}));
+    EXPECT_THAT(run.summaries(),
+                ElementsAre(StartsWith("The service backup.service failed on h1\n"),
+                            StartsWith("h1 crashed\n"), StartsWith("h1 crashed\n"),
+                            StartsWith("h1 was shut down\n")));
+}
+
+TEST(LoggedStops, AnotherUnitsStopIsNotTheNodes)
+{
+    const ForeignRun run(journalOf({"01 h1 ready", "02 h1 systemd[1]: Stopping Timed jobs...",
+                                    "02 h1 systemd[1]: Stopped Timed jobs.", "03 h1 job done"}));
+    EXPECT_THAT(run.summaries(), IsEmpty());
+}
+
+TEST(LoggedStops, SystemdsLinesCountForTheRaftLibraries)
+{
+    const auto killed = [](const std::string& unit) {
+        return "05 h1 systemd[1]: " + unit + ": Main process exited, code=killed, status=9/KILL";
+    };
+    const auto consul = [&](const std::string& unit) {
+        return ForeignRun(journalOf({"01 h1 entering candidate state: node=\"Node at a:1 "
+                                     "[Candidate]\" term=2",
+                                     "01 h1 election won: tally=1", killed(unit)},
+                                    "consul", "2026-05-04T09:00:{}.100Z [INFO]  raft: {}"))
+            .summaries();
+    };
+    EXPECT_THAT(consul("consul.service"),
+                Contains(AllOf(StartsWith("a:1 crashed"), HasSubstr("09:00:05"))));
+    EXPECT_THAT(consul("consul-template.service"), Not(Contains(HasSubstr("crashed"))));
+    const ForeignRun embedded(
+        journalOf({"01 h1 aaaaaaaaaaaa became leader at term 2", killed("placer.service")},
+                  "placer", "2026-05-04 09:00:{}.100000 I | raft: {}"));
+    EXPECT_THAT(embedded.summaries(), Contains(StartsWith("aaaaaaaaaaaa crashed")));
+}
+
+} // namespace
+} // namespace lightcone::real::logs

@@ -16,6 +16,7 @@ constexpr unsigned journalPrefix = 1; ///< Apr 29 10:17:50 HOST etcd[1224]:
 constexpr unsigned composePrefix = 2; ///< etcd-1  |
 constexpr unsigned podPrefix = 4; ///< [pod/etcd-0/etcd]
 constexpr unsigned containerStampPrefix = 8; ///< 2026-03-01T14:05:09.250000000Z [stderr F]
+constexpr unsigned syslogPrefix = 16; ///< Apr 29 10:17:50 HOST etcd:
 constexpr std::size_t linesForPrefixes = 200;
 constexpr auto noPosition = std::string_view::npos;
 
@@ -42,7 +43,7 @@ bool isComposeName(std::string_view name, std::size_t padding)
         && !parseTimestamp(name);
 }
 
-bool takeJournalPrefix(TextLine& line)
+bool takeHostPrefix(TextLine& line, bool hasProcessId)
 {
     auto rest = line.text;
     const auto stamp = takeTimestamp(rest);
@@ -55,13 +56,14 @@ bool takeJournalPrefix(TextLine& line)
     const auto hostEnd = rest.find(' ', 1);
     const auto unitEnd =
         hostEnd == noPosition ? noPosition : std::min(rest.find(' ', hostEnd + 1), rest.size());
-    if (unitEnd == noPosition || hostEnd == 1 || !rest.substr(0, unitEnd).ends_with("]:")) {
+    const std::string_view ending = hasProcessId ? "]:" : ":";
+    if (unitEnd == noPosition || hostEnd == 1 || !rest.substr(0, unitEnd).ends_with(ending)) {
         return false;
     }
-    const auto unit = rest.substr(hostEnd + 1, unitEnd - hostEnd - 3);
-    const auto process = unit.find_last_not_of("0123456789");
-    if (process == noPosition || process == 0 || process + 1 == unit.size()
-        || unit[process] != '[') {
+    const auto unit = rest.substr(hostEnd + 1, unitEnd - hostEnd - 1 - ending.size());
+    const auto process = hasProcessId ? unit.find_last_not_of("0123456789") : unit.size();
+    if (process == noPosition || process == 0
+        || (hasProcessId && (process + 1 == unit.size() || unit[process] != '['))) {
         return false;
     }
     line.stamp = stamp;
@@ -69,6 +71,16 @@ bool takeJournalPrefix(TextLine& line)
     line.program = unit.substr(0, process);
     line.text = rest.substr(std::min(unitEnd + 1, rest.size()));
     return true;
+}
+
+bool takeJournalPrefix(TextLine& line)
+{
+    return takeHostPrefix(line, true);
+}
+
+bool takeSyslogPrefix(TextLine& line)
+{
+    return takeHostPrefix(line, false);
 }
 
 bool takeComposePrefix(TextLine& line)
@@ -123,6 +135,9 @@ unsigned takePrefixes(TextLine& line, unsigned kinds)
         taken |= (kinds & kind) != 0 && taker(line) ? kind : 0;
     };
     take(journalPrefix, takeJournalPrefix);
+    if (taken == 0) {
+        take(syslogPrefix, takeSyslogPrefix);
+    }
     take(composePrefix, takeComposePrefix);
     take(podPrefix, takePodPrefix);
     take(containerStampPrefix, takeContainerStamp);
@@ -183,7 +198,9 @@ LineIterator::LineIterator(std::string_view text)
     std::size_t composed = 0;
     unsigned found = 0;
     for (TextLine line; lines < linesForPrefixes && next(line); ++lines) {
-        const auto taken = takePrefixes(line, ~0U);
+        // Without a process id, the prefix looks like "INFO raft:". A line of systemd settles it.
+        const bool isOfSystemd = line.text.find(" systemd: ") != noPosition;
+        const auto taken = takePrefixes(line, isOfSystemd ? ~0U : ~syslogPrefix);
         found |= taken;
         composed += (taken & composePrefix) != 0 ? 1 : 0;
     }

@@ -1,6 +1,7 @@
 #include "engine/real/logs/text/text_log.h"
 
 #include "engine/real/logs/import.h"
+#include "engine/real/logs/text/inference_sample.h"
 #include "engine/real/logs/text/line_event_writer.h"
 #include "engine/real/logs/text/run_boundary_finder.h"
 
@@ -28,10 +29,10 @@ struct InputSample
     std::map<std::string, std::set<std::string>, std::less<>> nodesBySource{};
 };
 
-InputSample sampleOf(const InputFile& input, const Mapping& mapping, LineReader& reader)
+InputSample sampleOf(std::string_view text, const Mapping& mapping, LineReader& reader)
 {
     InputSample glance;
-    LineIterator lines(input.text);
+    LineIterator lines(text);
     ParsedLine line;
     std::string room;
     for (std::size_t i = 0; i < linesOfSample && glance.events < eventsOfSample
@@ -85,7 +86,13 @@ public:
         , m_fileNodes(nodesOfFiles(job.inputs))
     {
         for (const auto& input : job.inputs) {
-            m_samples.push_back(sampleOf(input, mapping, m_reader));
+            m_samples.push_back(sampleOf(input.text, mapping, m_reader));
+        }
+        // The log of a whole cluster may name its nodes only in a late election.
+        if (m_samples.size() == 1 && m_samples.front().nodes.empty()
+            && m_reader.canFill(MeaningSlot::Node)) {
+            m_samples.front().nodes =
+                sampleOf(electionLinesOf(job.inputs.front()), mapping, m_reader).nodes;
         }
     }
 
@@ -298,6 +305,13 @@ private:
         }
     }
 
+    /// Returns true for a lifecycle line whose node is known.
+    bool isOwnLifecycleLine(const ParsedLine& line, const ReadState& at)
+    {
+        return isLifecycleLine(line.line) && !at.ended && !m_mixes
+            && !nearbyWriter(line, at.input).empty();
+    }
+
     void take(const ParsedLine& line, const LineIterator& lines, ReadState& at)
     {
         using Is = ParsedLine::Kind;
@@ -311,6 +325,7 @@ private:
         // A form that takes any line would make events of a stack trace.
         const bool isBare =
             (line.filledSlots & ~(1U << static_cast<unsigned>(MeaningSlot::Text))) == 0;
+        const bool isEvent = line.kind == Is::Event || isOwnLifecycleLine(line, at);
         if (line.kind == Is::Begins) {
             beginRun(line, at);
         } else if (line.kind == Is::Ends) {
@@ -320,7 +335,8 @@ private:
                 at.moreRuns && (at.ended || m_mapping.run.empty() || m_reader.nextRun(lines));
             at.ended = at.moreRuns;
             at.between = !m_mapping.run.empty();
-        } else if (line.kind != Is::Ignored && isBare && at.last && isContinuationLine(text)) {
+        } else if (line.kind != Is::Ignored && isBare && at.last && isContinuationLine(text)
+                   && !isOwnLifecycleLine(line, at)) {
             runAt(at).builder.appendText(at.last, text);
         } else if (line.kind != Is::Ignored) {
             if (line.kind == Is::Event && at.ended) {
@@ -333,9 +349,8 @@ private:
             using Scope = LineEventWriter::Scope;
             const bool isOutside = at.between || (!m_mapping.groups.empty() && at.group.empty());
             const auto scope = isOutside ? Scope::None : m_mixes ? Scope::Others : Scope::Node;
-            at.last = line.kind == Is::Event
-                ? runAt(at).add(line, at.input, nearbyWriter(line, at.input), scope)
-                : EventRef();
+            at.last = isEvent ? runAt(at).add(line, at.input, nearbyWriter(line, at.input), scope)
+                              : EventRef();
             at.begun = at.begun || at.last;
             if (!at.last) {
                 runAt(at).addEvidence(line, {}, {}, scope);

@@ -197,8 +197,8 @@ std::vector<Finding> checkOwnSentences(const Source& source)
         "engine/real/logs/readers/command_restarts.", "engine/real/logs/text/",
         "engine/real/systems/etcd/rafthttp.",
         // of stored words
-        "engine/faults/actions/", "engine/real/logs/exported/", "engine/session/saving/",
-        "engine/trace/silence."};
+        "app/cli/grammar/protected_files.", "engine/faults/actions/", "engine/real/logs/exported/",
+        "engine/session/saving/", "engine/trace/silence."};
     const auto isIn = [&](std::string_view folder) { return source.path.starts_with(folder); };
     std::vector<Finding> findings;
     if (isIn("tests/") || std::ranges::any_of(readers, isIn)) {

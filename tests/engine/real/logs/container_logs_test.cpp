@@ -126,8 +126,8 @@ TEST(ContainerLogs, OneLeaderIsNotCheckedIfNodesCannotBeToldApart)
         files.emplace_back(other);
         return oneLeaderVerdict(ForeignRun(files));
     };
-    EXPECT_THAT(oneLeaderVerdict(ForeignRun(prefixedWin("app  | ", 1, 2))),
-                testing::StartsWith("not judged"));
+    EXPECT_THAT(analysis::checkers::checksOf(*ForeignRun(prefixedWin("app  | ", 1, 2)).run.trace),
+                testing::IsEmpty());
     EXPECT_THAT(oneLeaderVerdict(ForeignRun(
                     {{"a.out", prefixedWin("", 1, 2)}, {"a.txt", prefixedWin("", 3, 2)}})),
                 HasSubstr("not judged: all lines are in lane a"));

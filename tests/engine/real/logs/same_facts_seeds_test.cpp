@@ -230,7 +230,11 @@ TEST(SameFacts, FollowingContainersThatRestartAndSplitLinesChangesNone)
     const std::uint64_t first = only != nullptr ? std::strtoull(only, nullptr, 10) : 1;
     for (auto seed = first; seed < first + (only != nullptr ? 1 : test::scaledSeeds(8)); ++seed) {
         Dice dice(seed);
-        const auto changes = randomElections(dice);
+        auto changes = randomElections(dice);
+        // The order of equal timestamps depends on the files, and these differ from the plain logs.
+        for (std::size_t i = 0; i < changes.size(); ++i) {
+            changes[i].second = i;
+        }
         for (const auto form : formsOfSameFacts) {
             SCOPED_TRACE(test::replayCommand(seed) + "\n" + std::string(form));
             FollowedPods pods(dice);

@@ -140,7 +140,7 @@ EpisodeText EpisodeFormatter::formatLoggedEpisode() const
                 : logged.gap == LogGap::Silent || logged.gapTime.empty()
                 ? "Lightcone recognised no cause in the log of {who}."
                 : logged.gap == LogGap::Ends
-                ? "The last line of {who} that was read is from {time}."
+                ? "The log of {who}, as far as it was read, ends at {time}."
                 : "The log of {who} continues with a restart at {time}.",
             {{"who", m_about.nameOf(logged.gapOf)}, {"time", logged.gapTime}}));
     }

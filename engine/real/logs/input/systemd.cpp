@@ -49,7 +49,7 @@ std::optional<UnitChange> unitChangeIn(const TextLine& line)
     // services, and the sessions of users, are left out.
     thread_local auto job =
         Pattern::compile(
-            R"(^(?<verb>Starting|Started|Stopping|Stopped) )"
+            R"(^(?<verb>Starting|Started|Stopping|Stopped|Failed to start) )"
             R"((?!target |Session |User |user[@-]|\S+\.(?:scope|slice|socket|timer|mount|path)\b))"
             R"((?:(?<unit>\S+\.service)(?: - )?)?(?<description>.{0,200}?)\.*\s*$)",
             Pattern::Anchors::Text)
@@ -69,9 +69,10 @@ std::optional<UnitChange> unitChangeIn(const TextLine& line)
         return std::nullopt;
     }
     const auto verb = job.group("verb");
-    return UnitChange{verb == "Stopping"      ? Kind::Stopping
-                          : verb == "Stopped" ? Kind::Stopped
-                                              : Kind::Start,
+    return UnitChange{verb == "Stopping"               ? Kind::Stopping
+                          : verb == "Stopped"          ? Kind::Stopped
+                          : verb.starts_with("Failed") ? Kind::NotStarted
+                                                       : Kind::Start,
                       std::string(job.group("unit")), std::string(job.group("description"))};
 }
 

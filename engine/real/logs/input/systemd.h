@@ -16,11 +16,15 @@ struct UnitChange
         Stopping, ///< systemd begins to stop the service
         Stopped, ///< the service has ended in an orderly way
         Failed, ///< the main process was killed, or has exited with an error
+        NotStarted, ///< the start has failed
     };
 
     Kind kind = Kind::Start;
     std::string unit{}; ///< "patroni.service"; empty if the line has only the description
     std::string description{};
+
+    /// Returns true if the service does not run after this change.
+    [[nodiscard]] bool leavesDown() const { return kind != Kind::Start && kind != Kind::Stopping; }
 
     /// Returns true if the unit is named after the program: "postgresql@16-main.service" for
     /// "postgres", but not "consul-template.service" for "consul".

@@ -40,7 +40,7 @@ bool isMismatchError(std::string_view error)
 {
     thread_local auto mismatch =
         Pattern::compile(R"((?i)^(?:nil|2[02]|)$|^\[2[02]\b|mismatch|precondition|compar|\bcas\b|)"
-                         R"(\bexpected|(?:^:|key\W)not\Wfound|not\Wexist|bad\W?version)",
+                         R"(\bexpected|(?:^:?|key\W)not\Wfound|not\Wexist|bad\W?version)",
                          Pattern::Anchors::Text)
             .value();
     return mismatch.search(error);

@@ -397,7 +397,12 @@ private:
             || reason == LoggedReason::StatedByCandidate;
         const bool hasFormer = m_former != nullptr && m_result.namesFormer;
         if (lacksLeadersSide && hasFormer) {
-            addContextOf(m_former->node, m_begin, isUnknown);
+            const auto& down = m_former->stepDown;
+            const bool hasSteppedDown = down && down.rank < m_begin.rank;
+            addContextOf(m_former->node, hasSteppedDown ? down : m_begin, isUnknown);
+            if (hasSteppedDown && isUnknown) {
+                m_result.context.push_back(down);
+            }
         }
         if ((isUnknown || isTimeout) && (!hasFormer || m_former->node != m_begin.node)) {
             addContextOf(m_begin.node, m_begin, isUnknown);

@@ -285,6 +285,18 @@ private:
         });
     }
 
+    /// The first leader's own line may be that of a win whose campaign was not recognised.
+    [[nodiscard]] std::vector<CitedLine> problemsBefore(const Election& election) const
+    {
+        auto lines = m_found.all[election.winner.value_or(0)].isFirstHand
+            ? explanationOf(election, m_found, m_builder).context
+            : std::vector<CitedLine>();
+        std::erase_if(lines, [this](const CitedLine& line) {
+            return !mentionsProblem(m_builder.eventInfo(line.event).text);
+        });
+        return lines;
+    }
+
     void addElection(const Election& election)
     {
         LoggedEpisode episode;
@@ -306,7 +318,8 @@ private:
         if (winner != nullptr && !election.former
             && (election.campaigns.empty() || (!winner->isFirstHand && isRoutine(election)))) {
             episode.kind = LoggedKind::Leads;
-            return addSummary(std::move(episode), {winner->begin}, winner->begin);
+            return addSummary(std::move(episode), {winner->begin}, winner->begin,
+                              problemsBefore(election));
         }
         if (election.former) {
             episode.former = m_found.all[*election.former].node;

@@ -131,7 +131,8 @@ private:
 
     [[nodiscard]] bool mentionsLeadership() const
     {
-        return (occurs(R"((?i:leader|elected|append\W?entr|request\W?vote)|领导|\d[(\[|:]L\b)")
+        return (occurs(
+                    R"((?i:leader|elected|start\w* (?:an? |new )*election|append\W?entr|request\W?vote)|领导|\d[(\[|:]L\b)")
                 && occurs(R"((?i)term|\bT:?\d|elect|vote|candidate|任期|选举)"))
             || changesPrimary();
     }
@@ -220,6 +221,24 @@ private:
         return found < 2 * maxInferredNodes || spanned * 4 > maximum;
     }
 
+    /// A five-digit number may be a node's port, but also a log index or the id of a message's
+    /// wording. Only nodes run the same code, so that two of them write the same wording.
+    [[nodiscard]] bool isSerialNumber(const Column& column) const
+    {
+        constexpr std::size_t digitsOfPort = 5;
+        std::map<std::string, std::string_view> writers;
+        for (std::size_t i = 0; i < m_lines.size(); ++i) {
+            const auto value = column.values[i];
+            if (!value.empty()
+                && (value.size() < digitsOfPort
+                    || writers.try_emplace(wordingOf(m_lines[i].line), value).first->second
+                        != value)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     [[nodiscard]] std::vector<Column> nodeColumns() const
     {
         const auto number = R"((?<node>\d{1,5})(?!\.?\d))" + std::string(beginsNoStamp);
@@ -245,7 +264,8 @@ private:
         for (const auto& pattern : patterns) {
             const bool isNamed = &pattern == patterns.data();
             if (auto column = columnOf(pattern, "node"); namesNodes(column, isNamed)
-                && (isNamed || (isOfRaft(column) && valuesOverlap(column)))) {
+                && (isNamed
+                    || (isOfRaft(column) && valuesOverlap(column) && !isSerialNumber(column)))) {
                 columns.push_back(std::move(column));
             }
         }

@@ -18,8 +18,8 @@ constexpr std::size_t bytesOfInferredLine = 400;
 constexpr std::size_t linesOfWording = 8;
 constexpr std::size_t linesOfKeyword = 200;
 
-/// Returns the words of a line that contain no digit, so that times, ids and counts do not make a
-/// new wording.
+} // namespace
+
 std::string wordingOf(std::string_view text)
 {
     std::string wording;
@@ -34,6 +34,8 @@ std::string wordingOf(std::string_view text)
     }
     return wording;
 }
+
+namespace {
 
 /// Picks the lines about elections. Each keyword has its own budget, so that a flood of lines such
 /// as "duplicate primary key …" cannot displace the only election.

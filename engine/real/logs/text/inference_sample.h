@@ -21,6 +21,10 @@ struct InferenceLine
     bool isLate = false; ///< true for an election line that was added after the first lines
 };
 
+/// Returns the words of a line that contain no digit, so that times, ids and counts do not make a
+/// new wording.
+std::string wordingOf(std::string_view text);
+
 /// Returns the input's lines about elections, wherever they are: a few of each wording, each with
 /// the line before it.
 std::string electionLinesOf(const InputFile&);

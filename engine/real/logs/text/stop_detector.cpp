@@ -123,9 +123,7 @@ bool StopDetector::showsOnlyOwnUnit(const NodeLog& log)
         if (end != nullptr && line.linesBefore > end->linesBefore) {
             return false;
         }
-        const auto kind = line.change.kind;
-        end =
-            kind == UnitChange::Kind::Stopped || kind == UnitChange::Kind::Failed ? &line : nullptr;
+        end = line.change.leavesDown() ? &line : nullptr;
         units.insert(line.change.unit);
         descriptions.insert(line.change.description);
     }
@@ -143,23 +141,22 @@ void StopDetector::reportUnits(const NodeLog& log, NodeId node, RunBuilder& buil
     const auto program = busiest != log.programs.end() ? std::string_view(busiest->first) : "";
     const bool isOnlyUnit = showsOnlyOwnUnit(log);
     bool isDown = false;
+    bool isOtherDown = false;
     for (const auto& [event, change, linesBefore] : log.unitLines) {
-        if (!isOnlyUnit && !change.isNamedAfter(program)) {
-            if (change.kind == Kind::Failed) {
-                builder.knownEpisodes().push_back(
-                    {event,
-                     {.kind = explain::episodes::LoggedKind::UnitFailed,
-                      .node = node,
-                      .unit = change.unit}});
-            }
-        } else if (change.kind != Kind::Start) {
-            // systemd also reports a failed unit as stopped, before it restarts the unit.
-            if (change.kind != Kind::Stopped || !isDown) {
-                addStop(builder, event,
-                        change.kind == Kind::Failed ? ElectionClue::Fatal : ElectionClue::Shutdown);
-            }
-            isDown = change.kind != Kind::Stopping;
-        } else if (std::exchange(isDown, false)) {
+        const bool isOwn = isOnlyUnit || change.isNamedAfter(program);
+        const bool wasDown = std::exchange(isOwn ? isDown : isOtherDown, change.leavesDown());
+        // systemd also reports a failed unit as not started, and as stopped before it restarts it.
+        if (change.kind == Kind::NotStarted ? !wasDown : change.kind == Kind::Failed && !isOwn) {
+            builder.knownEpisodes().push_back(
+                {event,
+                 {.kind = explain::episodes::LoggedKind::UnitFailed,
+                  .node = node,
+                  .unit = change.unit.empty() ? change.description : change.unit}});
+        } else if (isOwn && change.kind == Kind::Failed) {
+            addStop(builder, event, ElectionClue::Fatal);
+        } else if (isOwn && change.kind != Kind::Start && !wasDown) {
+            addStop(builder, event, ElectionClue::Shutdown);
+        } else if (isOwn && change.kind == Kind::Start && wasDown) {
             builder.addRaftFacts(event, {.restarted = true});
         }
     }

@@ -116,6 +116,21 @@ TEST(PrimaryRoles, APrimaryWinsElections)
     EXPECT_FALSE(run.accuses());
 }
 
+TEST(PrimaryRoles, TheIdOfAMessageIsNoNode)
+{
+    std::string log;
+    int id = 31'400;
+    for (const auto* message : {"Starting an election, since we have seen no PRIMARY for a while",
+                                "Election succeeded, assuming primary role", "Accepting writes"}) {
+        log += fmt::format(
+            R"({{"t":"2026-05-04T09:00:00.100Z","id":{},"msg":"{}","attr":{{"term":3}}}})"
+            "\n",
+            ++id, message);
+    }
+    EXPECT_THAT(ForeignRun(ForeignFiles{{"db.log", log}}).summaries(),
+                ElementsAre(StartsWith("db won term 3\ndb timed out waiting for a leader.")));
+}
+
 ForeignRun besideAnIdleNode(const Texts& lines)
 {
     return ForeignRun(ForeignFiles{{"db1.log", atNine(lines)}, {"db2.log", atNine({"INFO idle"})}});

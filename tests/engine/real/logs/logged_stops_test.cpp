@@ -85,7 +85,8 @@ TEST(LoggedStops, SystemdStopsPatronisLeader)
     for (const std::string unit : {"patroni.service - Shop database...", "Shop database..."}) {
         const ForeignRun run(
             journalOf({"01 p1 no action. I am (p1), the leader with the lock",
-                       "14 p1 systemd[1]: Stopping " + unit, "15 p1 systemd[1]: Stopped " + unit,
+                       "02 p2 Lock owner: p1; I am p2", "14 p1 systemd[1]: Stopping " + unit,
+                       "15 p1 systemd[1]: Stopped " + unit,
                        "16 p2 promoted self to leader by acquiring session lock"},
                       "patroni"));
         EXPECT_EQ(run.run.report.notUnderstood, 0U);
@@ -110,6 +111,14 @@ TEST(LoggedStops, SystemdReportsEachEndOfAnyService)
                 ElementsAre(StartsWith("The service backup.service failed on h1\n"),
                             StartsWith("h1 crashed\n"), StartsWith("h1 crashed\n"),
                             StartsWith("h1 was shut down\n")));
+}
+
+TEST(LoggedStops, AServiceThatFailsToStartWasNotShutDown)
+{
+    const ForeignRun run(journalOf(
+        {"01 h1 systemd[1]: Starting Store...", "01 h1 checks its settings",
+         "02 h1 systemd[1]: Failed to start Store.", "03 h1 systemd[1]: Stopped Store."}));
+    EXPECT_THAT(run.summaries(), ElementsAre(StartsWith("The service Store failed on h1\n")));
 }
 
 TEST(LoggedStops, AnotherUnitsStopIsNotTheNodes)

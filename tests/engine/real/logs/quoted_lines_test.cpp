@@ -73,6 +73,16 @@ TEST(QuotedLines, WithoutAReasonTheEarlierLinesAreQuoted)
               Not(HasSubstr("job done"))));
 }
 
+TEST(QuotedLines, TheLinesBeforeAStepDownAndBeforeTheFirstLeaderAreQuoted)
+{
+    EXPECT_THAT(runOfNodeLines({"n1 cannot reach n3", "n1 became leader in term 1",
+                                "n1 n2 has a better priority", "n1 became follower in term 1",
+                                "n1 job done", "n2 became leader in term 2"})
+                    .summaries(),
+                ElementsAre(HasSubstr("cannot reach n3"),
+                            testing::ContainsRegex("a better priority.*became follower")));
+}
+
 TEST(QuotedLines, AnElectionQuotesNoLaterShutdown)
 {
     const auto run =

@@ -149,8 +149,8 @@ TEST(ElectionReasons, AnotherMemberKnowsOfARemovalOrOfALostConnection)
     EXPECT_THAT((Failover{{}, {"19 removed member A from cluster 77"}}.narration(1)),
                 HasSubstr("was removed from the cluster."));
     EXPECT_THAT((Failover{{}, {"19 peer A became inactive"}}.narration()),
-                HasSubstr("could not be reached by n2.\nThe last line of n1 that was read is from "
-                          "12:00:01.100."));
+                HasSubstr("could not be reached by n2.\nThe log of n1, as far as it was read, ends "
+                          "at 12:00:01.100."));
 }
 
 TEST(ElectionReasons, ANodeThatCampaignedAloneDeposesTheLeader)

@@ -116,11 +116,12 @@ TEST(TextLog, APrefixGivesNodeAndTimeAndAStackTraceJoinsItsLine)
                                "Apr 29 10:17:52 beta raft[2]: waits\n"
                                "Apr 29 10:17:52 alpha raft[1]: main.(*Raft).apply(0xc0)\n"
                                "Apr 29 10:17:52 alpha raft[1]: \t/src/raft.go:12 +0x1d\n");
-    EXPECT_THAT(
-        linesOfRun(run),
-        ElementsAre("alpha applies\npanic: boom\nmain.(*Raft).apply(0xc0)\n\t/src/raft.go:12 +0x1d",
-                    "beta waits"));
-    EXPECT_EQ((*run.trace)[EventId(run.trace->size())].at, Instant(2s));
+    EXPECT_THAT(linesOfRun(run),
+                ElementsAre("alpha applies",
+                            "alpha panic: boom\nmain.(*Raft).apply(0xc0)\n\t/src/raft.go:12 +0x1d",
+                            "beta waits"));
+    // The two events of that second are spread over it.
+    EXPECT_EQ((*run.trace)[EventId(run.trace->size())].at, Instant(2500ms));
     const auto java = runOfText(
         "1 a fails\njava.io.IOException: no\n\tat A.b(A.java:1)\nCaused by: x\n2 a next\n",
         plainForm);

@@ -231,7 +231,7 @@ private:
             const auto value = column.values[i];
             if (!value.empty()
                 && (value.size() < digitsOfPort
-                    || writers.try_emplace(wordingOf(m_lines[i].line), value).first->second
+                    || writers.try_emplace(phraseOf(m_lines[i].line), value).first->second
                         != value)) {
                 return false;
             }

@@ -15,24 +15,24 @@ namespace {
 constexpr std::size_t linesOfBeginnings = 3'000;
 constexpr std::size_t inputsWithBeginnings = 8;
 constexpr std::size_t bytesOfInferredLine = 400;
-constexpr std::size_t linesOfWording = 8;
+constexpr std::size_t linesOfPhrase = 8;
 constexpr std::size_t linesOfKeyword = 200;
 
 } // namespace
 
-std::string wordingOf(std::string_view text)
+std::string phraseOf(std::string_view text)
 {
-    std::string wording;
+    std::string phrase;
     for (text = text.substr(0, bytesOfInferredLine); !text.empty();) {
         const auto end = std::ranges::find_if(
             text, [](char letter) { return (letter & 0x80) == 0 && !ascii::isAlnum(letter); });
         const std::string_view word(text.begin(), end);
         if (word.find_first_of("0123456789") == word.npos) {
-            wording += word;
+            phrase += word;
         }
         text.remove_prefix(std::min(word.size() + 1, text.size()));
     }
-    return wording;
+    return phrase;
 }
 
 namespace {
@@ -62,7 +62,7 @@ private:
     struct KeywordLines
     {
         std::size_t count = 0;
-        std::map<std::string, std::size_t> byWording{};
+        std::map<std::string, std::size_t> byPhrase{};
     };
 
     bool accepts(std::string_view text)
@@ -71,7 +71,7 @@ private:
             return false;
         }
         auto& lines = m_lines[inLowerCase(m_keyword.group(0U))];
-        if (lines.count >= linesOfKeyword || ++lines.byWording[wordingOf(text)] > linesOfWording) {
+        if (lines.count >= linesOfKeyword || ++lines.byPhrase[phraseOf(text)] > linesOfPhrase) {
             return false;
         }
         ++lines.count;

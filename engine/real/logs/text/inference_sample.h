@@ -23,7 +23,7 @@ struct InferenceLine
 
 /// Returns the words of a line that contain no digit, so that times, ids and counts do not make a
 /// new wording.
-std::string wordingOf(std::string_view text);
+std::string phraseOf(std::string_view text);
 
 /// Returns the input's lines about elections, wherever they are: a few of each wording, each with
 /// the line before it.

@@ -1,6 +1,7 @@
 #include "engine/real/logs/input/lines.h"
 
 #include "engine/core/ascii.h"
+#include "engine/real/logs/input/cri_lines.h"
 #include "engine/real/logs/input/json_line.h"
 
 #include <algorithm>
@@ -15,6 +16,7 @@ constexpr unsigned journalPrefix = 1; ///< Apr 29 10:17:50 HOST etcd[1224]:
 constexpr unsigned composePrefix = 2; ///< etcd-1  |
 constexpr unsigned podPrefix = 4; ///< [pod/etcd-0/etcd]
 constexpr unsigned containerStampPrefix = 8; ///< 2026-03-01T14:05:09.250000000Z [stderr F]
+constexpr unsigned syslogPrefix = 16; ///< Apr 29 10:17:50 HOST etcd:
 constexpr std::size_t linesForPrefixes = 200;
 constexpr auto noPosition = std::string_view::npos;
 
@@ -25,11 +27,23 @@ bool isBlankLine(std::string_view text)
 
 bool isOfServiceName(char letter)
 {
-    return (letter >= 'a' && letter <= 'z') || (letter >= '0' && letter <= '9') || letter == '-'
-        || letter == '_' || letter == '.';
+    return ascii::isAlnum(letter) || letter == '-' || letter == '_' || letter == '.';
 }
 
-bool takeJournalPrefix(TextLine& line)
+/// Compose also allows capitals and a leading digit, but so do levels, times and request ids. Such
+/// a name needs the number of its replica and the padding that Compose adds: "2pc-1  |".
+bool isComposeName(std::string_view name, std::size_t padding)
+{
+    constexpr std::array<std::string_view, 6> levels{"trace", "debug",   "info",
+                                                     "warn",  "warning", "error"};
+    if (ascii::isLower(name.front()) && std::ranges::none_of(name, ascii::isUpper)) {
+        return std::ranges::count(levels, name) == 0;
+    }
+    return padding > 1 && ascii::isDigit(name.back()) && std::ranges::any_of(name, ascii::isAlpha)
+        && !parseTimestamp(name);
+}
+
+bool takeHostPrefix(TextLine& line, bool hasProcessId)
 {
     auto rest = line.text;
     const auto stamp = takeTimestamp(rest);
@@ -42,13 +56,14 @@ bool takeJournalPrefix(TextLine& line)
     const auto hostEnd = rest.find(' ', 1);
     const auto unitEnd =
         hostEnd == noPosition ? noPosition : std::min(rest.find(' ', hostEnd + 1), rest.size());
-    if (unitEnd == noPosition || hostEnd == 1 || !rest.substr(0, unitEnd).ends_with("]:")) {
+    const std::string_view ending = hasProcessId ? "]:" : ":";
+    if (unitEnd == noPosition || hostEnd == 1 || !rest.substr(0, unitEnd).ends_with(ending)) {
         return false;
     }
-    const auto unit = rest.substr(hostEnd + 1, unitEnd - hostEnd - 3);
-    const auto process = unit.find_last_not_of("0123456789");
-    if (process == noPosition || process == 0 || process + 1 == unit.size()
-        || unit[process] != '[') {
+    const auto unit = rest.substr(hostEnd + 1, unitEnd - hostEnd - 1 - ending.size());
+    const auto process = hasProcessId ? unit.find_last_not_of("0123456789") : unit.size();
+    if (process == noPosition || process == 0
+        || (hasProcessId && (process + 1 == unit.size() || unit[process] != '['))) {
         return false;
     }
     line.stamp = stamp;
@@ -58,18 +73,26 @@ bool takeJournalPrefix(TextLine& line)
     return true;
 }
 
+bool takeJournalPrefix(TextLine& line)
+{
+    return takeHostPrefix(line, true);
+}
+
+bool takeSyslogPrefix(TextLine& line)
+{
+    return takeHostPrefix(line, false);
+}
+
 bool takeComposePrefix(TextLine& line)
 {
-    constexpr std::array<std::string_view, 6> levels{"trace", "debug",   "info",
-                                                     "warn",  "warning", "error"};
     const auto text = line.text;
     const auto name = text.substr(
         0,
         static_cast<std::size_t>(std::ranges::find_if_not(text, isOfServiceName) - text.begin()));
     const auto bar = text.find_first_not_of(' ', name.size());
-    if (name.empty() || name.front() < 'a' || bar == noPosition || bar == name.size()
-        || text[bar] != '|' || (bar + 1 < text.size() && text[bar + 1] != ' ')
-        || std::ranges::count(levels, name) > 0) {
+    if (name.empty() || bar == noPosition || bar == name.size() || text[bar] != '|'
+        || (bar + 1 < text.size() && text[bar + 1] != ' ')
+        || !isComposeName(name, bar - name.size())) {
         return false;
     }
     line.source = name;
@@ -91,17 +114,16 @@ bool takePodPrefix(TextLine& line)
 bool takeContainerStamp(TextLine& line)
 {
     auto rest = line.text;
-    const auto stamp = rest.size() >= 30 && rest[10] == 'T' ? takeTimestamp(rest) : std::nullopt;
+    const auto stamp = rest.size() > 10 && rest[10] == 'T' ? takeTimestamp(rest) : std::nullopt;
     if (!stamp || (!rest.empty() && rest.front() != ' ')) {
         return false;
     }
-    const bool hasStream = (rest.starts_with(" stdout ") || rest.starts_with(" stderr "))
-        && rest.size() > 8 && (rest[8] == 'F' || rest[8] == 'P');
-    if (!hasStream && stamp->resolution != Duration(1)) {
+    const auto record = parseCriRecord(line.text);
+    if (!record && stamp->resolution != Duration(1)) {
         return false;
     }
     line.stamp = stamp;
-    line.text = rest.substr(std::min<std::size_t>(hasStream ? 10 : 1, rest.size()));
+    line.text = record ? record->content : rest.substr(rest.empty() ? 0 : 1);
     return true;
 }
 
@@ -113,6 +135,9 @@ unsigned takePrefixes(TextLine& line, unsigned kinds)
         taken |= (kinds & kind) != 0 && taker(line) ? kind : 0;
     };
     take(journalPrefix, takeJournalPrefix);
+    if (taken == 0) {
+        take(syslogPrefix, takeSyslogPrefix);
+    }
     take(composePrefix, takeComposePrefix);
     take(podPrefix, takePodPrefix);
     take(containerStampPrefix, takeContainerStamp);
@@ -173,7 +198,9 @@ LineIterator::LineIterator(std::string_view text)
     std::size_t composed = 0;
     unsigned found = 0;
     for (TextLine line; lines < linesForPrefixes && next(line); ++lines) {
-        const auto taken = takePrefixes(line, ~0U);
+        // Without a process id, the prefix looks like "INFO raft:". A line of systemd settles it.
+        const bool isOfSystemd = line.text.find(" systemd: ") != noPosition;
+        const auto taken = takePrefixes(line, isOfSystemd ? ~0U : ~syslogPrefix);
         found |= taken;
         composed += (taken & composePrefix) != 0 ? 1 : 0;
     }

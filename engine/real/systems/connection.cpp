@@ -342,7 +342,7 @@ struct Connection::Inner : std::enable_shared_from_this<Inner>
         const auto& name = tls->files.serverName.empty() ? address.host : tls->files.serverName;
         auto* handle = secure->native_handle();
         if (X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(handle), name.c_str()) != 1) {
-            SSL_set1_host(handle, name.c_str());
+            X509_VERIFY_PARAM_set1_host(SSL_get0_param(handle), name.c_str(), name.size());
             SSL_ctrl(handle, SSL_CTRL_SET_TLSEXT_HOSTNAME, TLSEXT_NAMETYPE_host_name,
                      const_cast<char*>(name.c_str()));
         }

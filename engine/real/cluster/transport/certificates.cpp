@@ -21,9 +21,11 @@ Error failure(const std::string& what)
     return fail("cannot create " + what + ": " + lastError());
 }
 
-bool add(X509_NAME* name, const char* field, const std::string& value)
+using DistinguishedNamePtr = std::unique_ptr<X509_NAME, Deleter<X509_NAME_free>>;
+
+bool add(const DistinguishedNamePtr& name, const char* field, const std::string& value)
 {
-    return X509_NAME_add_entry_by_txt(name, field, MBSTRING_UTF8,
+    return X509_NAME_add_entry_by_txt(name.get(), field, MBSTRING_UTF8,
                                       reinterpret_cast<const unsigned char*>(value.data()),
                                       static_cast<int>(value.size()), -1, 0)
         == 1;
@@ -122,9 +124,10 @@ Result<Credentials> makeAuthority(const std::string& cluster, const Validity& va
     if (!certificate) {
         return failure("the CA key");
     }
-    auto* name = X509_get_subject_name(certificate.get());
-    if (!add(name, "O", cluster) || !add(name, "CN", cluster + " authority")
-        || X509_set_issuer_name(certificate.get(), name) != 1
+    const DistinguishedNamePtr name(X509_NAME_new());
+    if (!name || !add(name, "O", cluster) || !add(name, "CN", cluster + " authority")
+        || X509_set_subject_name(certificate.get(), name.get()) != 1
+        || X509_set_issuer_name(certificate.get(), name.get()) != 1
         || !extend(certificate.get(), certificate.get(), NID_basic_constraints,
                    "critical,CA:TRUE,pathlen:0")
         || !extend(certificate.get(), certificate.get(), NID_key_usage,
@@ -147,12 +150,13 @@ Result<Credentials> issueCertificate(const Credentials& authority,
         return failure("a certificate for " + certificateSubject.name);
     }
     const auto certificate = begin(validity, key.get());
-    auto* name = certificate ? X509_get_subject_name(certificate.get()) : nullptr;
-    if (name == nullptr || !add(name, "O", certificateSubject.cluster)
+    const DistinguishedNamePtr name(X509_NAME_new());
+    if (!certificate || !name || !add(name, "O", certificateSubject.cluster)
         || !add(name, "OU", describe::nameOf(certificateSubject.role))
         || (!certificateSubject.clusterId.empty()
             && !add(name, "serialNumber", certificateSubject.clusterId))
         || !add(name, "CN", certificateSubject.name)
+        || X509_set_subject_name(certificate.get(), name.get()) != 1
         || X509_set_issuer_name(certificate.get(), X509_get_subject_name(issuer.get())) != 1
         || !extend(certificate.get(), issuer.get(), NID_basic_constraints, "critical,CA:FALSE")
         || !extend(certificate.get(), issuer.get(), NID_key_usage, "critical,digitalSignature")

@@ -32,10 +32,11 @@ void writeOwnCertificate(const std::filesystem::path& file)
     ASN1_INTEGER_set(X509_get_serialNumber(made.get()), 1);
     X509_gmtime_adj(X509_getm_notBefore(made.get()), -3600);
     X509_gmtime_adj(X509_getm_notAfter(made.get()), 86400);
-    auto* name = X509_get_subject_name(made.get());
+    const std::unique_ptr<X509_NAME, void (*)(X509_NAME*)> name(X509_NAME_new(), X509_NAME_free);
     const std::array<unsigned char, 5> owner{"test"};
-    X509_NAME_add_entry_by_txt(name, "O", MBSTRING_ASC, owner.data(), -1, -1, 0);
-    X509_set_issuer_name(made.get(), name);
+    X509_NAME_add_entry_by_txt(name.get(), "O", MBSTRING_ASC, owner.data(), -1, -1, 0);
+    X509_set_subject_name(made.get(), name.get());
+    X509_set_issuer_name(made.get(), name.get());
     X509_set_pubkey(made.get(), key.get());
     for (const auto& [kind, text] : {std::pair(NID_subject_alt_name, "IP:127.0.0.1"),
                                      std::pair(NID_basic_constraints, "CA:TRUE")}) {

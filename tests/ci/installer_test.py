@@ -1,5 +1,5 @@
 """installer/run, test and web on a system without apt. CMake really looks for the libraries, but
-the build itself is only noted."""
+the build itself is only noted. Also installer/setup on a system with apt."""
 
 import os
 import pathlib
@@ -155,6 +155,33 @@ class WithoutApt(unittest.TestCase):
     def test_packages_are_not_made(self):
         self.assertEqual(self.start("package", status=2), "")
         self.assertIn("this system has no apt", self.said)
+
+
+class WithApt(unittest.TestCase):
+    def missing_in(self, locale):
+        """Stand-ins play apt, and coreutils whose sort collates while comm compares bytes."""
+        folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        for name, script in {
+            "apt-get": "exit 1",
+            "apt-cache": "echo '  Candidate: 9'",
+            "dpkg": "true",
+            "dpkg-query": "printf 'installed %s, \\n' cmake g++ mold",
+            "sort": f'[ "$LC_ALL" = C ] || set -- -r "$@"; exec "{PROGRAMS["sort"]}" "$@"',
+            "comm": f'LC_ALL=C exec "{PROGRAMS["comm"]}" "$@"',
+        }.items():
+            (folder / name).write_text(f"#!/bin/sh\n{script}\n")
+            (folder / name).chmod(0o755)
+        environment = {"PATH": f"{folder}:{os.environ['PATH']}", **locale}
+        done = subprocess.run([ROOT / "installer/setup", "--check", "--run"], env=environment,
+                              capture_output=True, text=True)
+        self.assertEqual((done.returncode, done.stderr), (1, ""))
+        return set(done.stdout.split())
+
+    def test_the_locale_decides_only_whether_a_chinese_font_is_needed(self):
+        missing = self.missing_in({"LC_ALL": "C"})
+        self.assertEqual(missing & {"cmake", "ccache", "fonts-noto-cjk"}, {"ccache"})
+        self.assertEqual(self.missing_in({"LANG": "en_US.UTF-8"}), missing)
+        self.assertEqual(self.missing_in({"LANG": "zh_CN.UTF-8"}), missing | {"fonts-noto-cjk"})
 
 
 unittest.main()

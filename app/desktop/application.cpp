@@ -1,5 +1,9 @@
 #include "app/desktop/application.h"
 
+#include <QDBusConnection>
+#include <QDBusError>
+#include <QDBusMessage>
+
 #include <cstdio>
 #include <cstdlib>
 
@@ -15,6 +19,24 @@ bool wantsWayland()
     const auto platform = qEnvironmentVariable("QT_QPA_PLATFORM");
     return platform.isEmpty() ? !qEnvironmentVariableIsEmpty("WAYLAND_DISPLAY")
                               : platform.contains(QStringLiteral("wayland"));
+}
+
+/// Qt's portal theme reads the colour scheme in its constructor, and waits up to 25 s for the
+/// reply. This sends the same request with a short timeout. A missing bus or portal fails at once,
+/// and so does not hang.
+bool portalHangs()
+{
+    constexpr int timeoutMilliseconds = 300;
+    auto call = QDBusMessage::createMethodCall("org.freedesktop.portal.Desktop",
+                                               "/org/freedesktop/portal/desktop",
+                                               "org.freedesktop.portal.Settings", "Read");
+    call << QStringLiteral("org.freedesktop.appearance") << QStringLiteral("color-scheme");
+    // The shared connection to the session bus must not be opened before the application exists.
+    const auto name = QStringLiteral("portal probe");
+    const QDBusError error(QDBusConnection::connectToBus(QDBusConnection::SessionBus, name)
+                               .call(call, QDBus::Block, timeoutMilliseconds));
+    QDBusConnection::disconnectFromBus(name);
+    return error.type() == QDBusError::NoReply;
 }
 
 /// The message handler while the application object is constructed. Qt would abort if there is no
@@ -53,7 +75,7 @@ std::unique_ptr<QApplication> makeApplication(int& argc, char** argv, bool opens
     usualHandler = qInstallMessageHandler(sayNoDisplay);
     // This theme wraps the usual one, and takes file dialogs from the portal if there is one.
     const bool choosesTheme = opensWindow && !qEnvironmentVariableIsSet("QT_QPA_PLATFORMTHEME")
-        && qputenv("QT_QPA_PLATFORMTHEME", "xdgdesktopportal");
+        && !portalHangs() && qputenv("QT_QPA_PLATFORMTHEME", "xdgdesktopportal");
     auto application = std::make_unique<QApplication>(argc, argv);
     if (choosesTheme) {
         qunsetenv("QT_QPA_PLATFORMTHEME"); // for the programs that the window starts

@@ -5,9 +5,56 @@
 #include <QApplication>
 #include <QFileInfo>
 
+#include <filesystem>
 #include <utility>
 
 namespace lightcone::common::run {
+namespace {
+
+/// Adds the folders in which a rename can change the file that the path leads to: the file's own
+/// folder, and that of each symbolic link on the way. `linksLeft` ends a cycle of links.
+void addFoldersLeadingTo(const std::filesystem::path& path, QStringList& folders, int& linksLeft)
+{
+    std::error_code error;
+    const auto addFolderOf = [&](const std::filesystem::path& entry) {
+        if (const auto folder = std::filesystem::canonical(entry.parent_path(), error); !error) {
+            folders << QString::fromStdString(folder.string());
+        }
+    };
+    addFolderOf(path);
+    for (auto entry = path; entry.has_relative_path(); entry = entry.parent_path()) {
+        if (const auto target = std::filesystem::read_symlink(entry, error);
+            !error && linksLeft-- > 0) {
+            addFolderOf(entry);
+            addFoldersLeadingTo(entry.parent_path() / target, folders, linksLeft);
+        }
+    }
+}
+
+/// Makes the watcher watch the file that the path leads to now, and nothing else. Many editors save
+/// by replacing the file, which ends the watch of the old one, so its folders are watched too.
+void renewWatches(QFileSystemWatcher& watcher, const QString& path)
+{
+    if (const auto old = watcher.files() + watcher.directories(); !old.isEmpty()) {
+        watcher.removePaths(old);
+    }
+    if (path.isEmpty()) {
+        return;
+    }
+    const QFileInfo file(path);
+    QStringList paths;
+    int linksLeft = 40; // as in Linux
+    addFoldersLeadingTo(file.absoluteFilePath().toStdString(), paths, linksLeft);
+    paths.removeDuplicates();
+    if (file.isFile()) {
+        paths << path;
+    }
+    if (!paths.isEmpty()) {
+        watcher.addPaths(paths);
+    }
+}
+
+} // namespace
 
 FileWatch::FileWatch(QObject* parent)
     : QObject(parent)
@@ -17,10 +64,9 @@ FileWatch::FileWatch(QObject* parent)
     connect(&m_debounceTimer, &QTimer::timeout, this, &FileWatch::reloadFile);
     connect(&m_watcher, &QFileSystemWatcher::fileChanged, &m_debounceTimer,
             qOverload<>(&QTimer::start));
-    // Many editors replace the file, which ends the watch of the old one.
+    // Changes of other files in a busy folder must not postpone the reload.
     connect(&m_watcher, &QFileSystemWatcher::directoryChanged, this, [this] {
-        if (!m_watcher.files().contains(m_path) && QFileInfo::exists(m_path)) {
-            m_watcher.addPath(m_path);
+        if (!m_debounceTimer.isActive()) {
             m_debounceTimer.start();
         }
     });
@@ -30,11 +76,9 @@ void FileWatch::watch(const QString& path)
 {
     m_path = path;
     m_debounceTimer.stop();
-    if (const auto old = m_watcher.files() + m_watcher.directories(); !old.isEmpty()) {
-        m_watcher.removePaths(old);
-    }
-    if (QFileInfo(path).isFile()) {
-        m_watcher.addPaths({path, QFileInfo(path).absolutePath()});
+    const bool isFile = QFileInfo(path).isFile();
+    renewWatches(m_watcher, isFile ? path : QString());
+    if (isFile) {
         const auto text = session::scenarioTextOf(path.toStdString());
         m_text = text ? *text : std::string();
     }
@@ -52,6 +96,7 @@ void FileWatch::reloadFile()
         m_debounceTimer.start();
         return;
     }
+    renewWatches(m_watcher, m_path);
     const auto text = session::scenarioTextOf(m_path.toStdString());
     if (text && std::exchange(m_text, *text) != *text) {
         emit fileChanged(QString::fromStdString(*text));

@@ -22,7 +22,7 @@ protected:
             return std::vector<panels::library::LessonGroup>{raft};
         };
         for (const auto& path : {lesson, own}) {
-            QFile(path).open(QIODevice::WriteOnly);
+            EXPECT_TRUE(QFile(path).open(QIODevice::WriteOnly));
         }
         window = std::make_unique<MainWindow>(
             WindowContext{theme, cursor, run, transport, settings, services});

@@ -171,7 +171,8 @@ void UnsavedCopy::markOpening(bool opening)
 {
     QFile mark(m_folder + QStringLiteral("/opening"));
     if (opening) {
-        mark.open(QIODevice::WriteOnly, ownerOnly);
+        // The copy is opened even if it cannot be marked.
+        static_cast<void>(mark.open(QIODevice::WriteOnly, ownerOnly));
     } else {
         mark.remove();
     }

@@ -66,13 +66,19 @@ InterruptGuard::InterruptGuard(SecondSignal second)
         std::signal(SIGINT, second == SecondSignal::IsCaught ? &interrupt : &interruptOnce))
     , m_onTerminate(
           std::signal(SIGTERM, second == SecondSignal::IsCaught ? &interrupt : &interruptOnce))
+    , m_onHangup(std::signal(SIGHUP, SIG_IGN))
 {
+    // A second SIGHUP is no sign of impatience: the shell and the kernel each send one.
+    if (m_onHangup != SIG_IGN) {
+        std::signal(SIGHUP, &interrupt);
+    }
 }
 
 InterruptGuard::~InterruptGuard()
 {
     std::signal(SIGINT, m_onInterrupt);
     std::signal(SIGTERM, m_onTerminate);
+    std::signal(SIGHUP, m_onHangup);
 }
 
 bool wasInterrupted()

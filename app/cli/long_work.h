@@ -30,7 +30,8 @@ private:
     Progress m_progress;
 };
 
-/// While this object exists, SIGINT and SIGTERM only make wasInterrupted() true.
+/// While this object exists, SIGINT, SIGTERM and SIGHUP only make wasInterrupted() true. Under
+/// nohup, SIGHUP stays ignored.
 class InterruptGuard
 {
 public:
@@ -44,6 +45,7 @@ public:
 private:
     void (*m_onInterrupt)(int);
     void (*m_onTerminate)(int);
+    void (*m_onHangup)(int);
 };
 
 /// Returns true if Ctrl+C has interrupted some work.

@@ -17,6 +17,7 @@
 
 #include <algorithm>
 #include <bit>
+#include <csignal>
 #include <cstdlib>
 #include <fmt/ranges.h>
 #include <iostream>
@@ -202,6 +203,8 @@ int watchCluster(const Arguments& arguments)
     std::optional<InterruptGuard> interrupts;
     if (record) {
         interrupts.emplace(InterruptGuard::SecondSignal::EndsProgram);
+        // A hangup also ends the reader of a pipe, and the recording must still be saved.
+        std::signal(SIGPIPE, SIG_IGN);
     }
     auto printed = printEpisodes(*watched, lasts, given);
     if (record) {

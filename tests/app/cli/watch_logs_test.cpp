@@ -29,6 +29,29 @@ TEST_F(WatchLogs, TellsTheStandardInputBeforeItEnds)
     EXPECT_THAT(cli("show " + at("a.lightcone")).out, HasSubstr("becomes leader"));
 }
 
+TEST_F(WatchLogs, AHangupSavesTheRecordingAndIsIgnoredUnderNohup)
+{
+    // The script sends SIGHUP twice, as a closing terminal does, and exits with the watch's status.
+    put("hangup.sh", R"(cd "${0%/*}"
+rm -f report
+"$@" watch --logs a.log --record a.lightcone >report 2>&1 &
+printed() { until grep -qs "$1" report; do kill -0 $! || exit; sleep 0.05; done; }
+printed S0
+kill -HUP $! $!
+if [ "$1" = nohup ]; then
+    echo '000900 LEAD S2|T2 becomes leader' >>a.log
+    printed 'term 2'
+    kill $!
+fi
+wait $!
+)");
+    const auto script = "timeout 120 sh " + at("hangup.sh");
+    EXPECT_EQ(cli("", script + " env --default-signal=HUP ").status, 0) << read("report");
+    EXPECT_THAT(cli("show " + at("a.lightcone")).out, HasSubstr("becomes leader"));
+    EXPECT_EQ(cli("", script + " nohup ").status, 0) << read("report");
+    EXPECT_THAT(cli("show " + at("a.lightcone")).out, HasSubstr("a.log:4"));
+}
+
 TEST_F(WatchLogs, StartsACommandOfAFileOnlyIfAllowed)
 {
     put("a.follow", "n1 = sh -c 'touch ran; cat a.log'\n");

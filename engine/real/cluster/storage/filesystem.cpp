@@ -182,6 +182,10 @@ public:
                 return made.error();
             }
         }
+        // "data/" and "data/." name the directory above them.
+        if (std::filesystem::is_directory(path, problem)) {
+            return {};
+        }
         if (::mkdir(path.c_str(), ownersOnly) == -1) {
             return refusal("make the directory " + path, errno);
         }

@@ -1,6 +1,7 @@
 #include "app/cli/arguments.h"
 
 #include "app/cli/grammar/common_forms.h"
+#include "app/cli/grammar/protected_files.h"
 #include "app/cli/grammar/standard_streams.h"
 #include "app/cli/memory_guard.h"
 #include "app/common/passwords.h"
@@ -63,7 +64,9 @@ Arguments withFullNames(Arguments arguments, const options::options_description&
         const auto isAbbreviated = [&](const auto& option) {
             return option->long_name().starts_with(name) && option->long_name() != name;
         };
+        const auto isFullName = [&](const auto& option) { return option->long_name() == name; };
         if (std::ranges::any_of(later.options(), isAbbreviated)
+            && std::ranges::none_of(earlier.options(), isFullName)
             && std::ranges::count_if(earlier.options(), isAbbreviated) == 1) {
             word->replace(2, name.size(),
                           (*std::ranges::find_if(earlier.options(), isAbbreviated))->long_name());
@@ -131,16 +134,25 @@ void Options::parse(const Arguments& arguments)
                                    [&](const Subcommand& known) { return known.name == m_verb; });
     const auto usage = " (usage: lightcone-cli " + std::string(verb->usage) + ")";
     const auto duration = otherNameOfDuration(m_verb);
+    options::options_description force;
+    Arguments outputs;
     try {
         options::options_description everything;
         everything.add(m_named).add(m_positionalOptions);
-        options::command_line_parser parser(withFullNames(arguments, everything, m_later));
+        const auto words = withFullNames(arguments, everything, m_later);
         everything.add(m_later);
+        if (takesOutputFile(m_verb, everything)) {
+            force.add_options()("force",
+                                "let the output replace a log, a history, a scenario or a trace");
+        }
+        options::command_line_parser parser(withFullNames(words, everything, force));
+        everything.add(force);
         auto parsed = parseArguments(parser.options(everything).positional(m_positions), duration);
         const auto isHelp = [](const options::option& word) { return word.string_key == "help"; };
         if (std::ranges::none_of(parsed.options, isHelp)) {
             applyCommonForms(m_verb, parsed.options);
         }
+        outputs = outputFilesOf(m_verb, parsed.options);
         refuseNegativeCounts(parsed);
         options::store(parsed, m_values);
         options::notify(m_values);
@@ -151,8 +163,10 @@ void Options::parse(const Arguments& arguments)
         refuse(error.what() + usage);
     }
     if (has("help")) {
-        for (const auto& option : m_later.options()) {
-            m_named.add(option);
+        for (const auto* later : {&m_later, &force}) {
+            for (const auto& option : later->options()) {
+                m_named.add(option);
+            }
         }
         if (!duration.empty()) {
             add()("duration", options::value<std::string>(),
@@ -172,6 +186,9 @@ void Options::parse(const Arguments& arguments)
         if (has(inputs)) {
             setGuardedInput(list(inputs).front());
         }
+    }
+    for (const auto& output : outputs) {
+        refuseIfProtected(*this, output);
     }
 }
 

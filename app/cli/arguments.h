@@ -40,9 +40,12 @@ public:
     void addPositional(const std::string& name);
     void addPositionalList(const std::string& name);
 
-    /// Parses the arguments, and applies applyCommonForms(). Ends the subcommand if the arguments
-    /// are wrong, and after --help.
+    /// Parses the arguments, and applies applyCommonForms(). A subcommand that writes a file gets
+    /// the option --force. Ends the subcommand if the arguments are wrong or name a protected file
+    /// as an output, and after --help.
     void parse(const Arguments& arguments);
+
+    [[nodiscard]] const std::string& verb() const { return m_verb; }
 
     /// Sets an option, unless it already has a value.
     void setIfMissing(const std::string& name, std::string value);

@@ -125,6 +125,7 @@ options::options_description repairOptions(const RepairCommand& verb)
         add("dump", "also show everything that the protocol has stored, as JSON");
     } else if (verb.name == "snapshot") {
         add("output,o", text("FILE"), "the file to write");
+        add("force", "let the snapshot replace a file that is not a snapshot");
     } else if (verb.name == "recover") {
         add("alone", "Raft: continue as the only member");
     }
@@ -450,7 +451,8 @@ int run(const options::variables_map& given, const RepairCommand* verb,
         }
     }
     verb->work({settings, again, given.count("yes") != 0, given.count("alone") != 0,
-                given.count("dump") != 0, textOf(given, "output"), textOf(given, "config")});
+                given.count("dump") != 0, textOf(given, "output"), textOf(given, "config"),
+                given.count("force") != 0});
     return fine;
 }
 

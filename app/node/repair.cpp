@@ -1,5 +1,6 @@
 #include "app/node/repair.h"
 
+#include "app/common/replaced_file.h"
 #include "app/common/wrong_input.h"
 #include "app/node/machines.h"
 #include "engine/core/output_file.h"
@@ -342,6 +343,11 @@ void snapshot(const RepairOptions& repair)
         || std::filesystem::equivalent(target.parent_path(), settings.directory, ignored)) {
         refuse("--output: expected a file outside the data directory, and not the "
                "configuration");
+    }
+    // This program has no importers, so it cannot tell a log from other files.
+    if (const auto old = repair.force ? "" : headOfReplacedFile(repair.output);
+        !old.empty() && !beginsLikeSnapshot(old)) {
+        refuseToReplace(repair.output, "is not a snapshot");
     }
     const auto offline = readOffline(repair);
     auto contents = node::rescueOf(*settings.protocol).contents(*offline.data.recovered.disk);

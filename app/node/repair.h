@@ -19,6 +19,7 @@ struct RepairOptions
     bool dump = false;
     std::string output{};
     std::string config{}; ///< the file that the settings come from, if any
+    bool force = false;
 };
 
 struct RepairCommand

@@ -57,11 +57,6 @@ constexpr ArgumentForm wordForms[]{
      ArgumentRole::Verbatim},
 };
 
-bool listsWord(std::string_view list, std::string_view word)
-{
-    return fmt::format(" {} ", list).find(fmt::format(" {} ", word)) != std::string::npos;
-}
-
 ArgumentRole roleOfWord(std::string_view verb, const options::option& word)
 {
     if (verb == "watch" && word.position_key == 0 && word.value.front() == "-") {
@@ -125,15 +120,11 @@ std::string resolvedWord(const std::string& word, ArgumentRole role)
 /// Once the standard input is copied, nobody can tell which file it was.
 void checkStandardInputIsNoOutput(std::string_view verb, const std::vector<options::option>& words)
 {
-    bool isRead = false;
-    Arguments outputs{std::string(standardOutputPath)};
-    for (const auto& word : words) {
-        if (isOutputRole(roleOfWord(verb, word))) {
-            outputs.insert(outputs.end(), word.value.begin(), word.value.end());
-        } else {
-            isRead = isRead || word.value == Arguments{"-"};
-        }
-    }
+    const bool isRead = std::ranges::any_of(words, [&](const options::option& word) {
+        return !isOutputRole(roleOfWord(verb, word)) && word.value == Arguments{"-"};
+    });
+    auto outputs = outputFilesOf(verb, words);
+    outputs.emplace(outputs.begin(), standardOutputPath);
     for (const auto& output : isRead ? outputs : Arguments()) {
         refuseIfOutputIsInput(output, "the output", {std::string(standardInputPath)});
     }
@@ -141,12 +132,38 @@ void checkStandardInputIsNoOutput(std::string_view verb, const std::vector<optio
 
 } // namespace
 
+bool listsWord(std::string_view list, std::string_view word)
+{
+    return fmt::format(" {} ", list).find(fmt::format(" {} ", word)) != std::string::npos;
+}
+
 std::string otherNameOfDuration(std::string_view verb)
 {
     return listsWord("find host", verb) ? "time"
         : verb == "test"                ? "time-limit"
         : verb == "watch"               ? "for"
                                         : "";
+}
+
+bool takesOutputFile(std::string_view verb, const options::options_description& known)
+{
+    return std::ranges::any_of(wordForms, [&](const ArgumentForm& form) {
+        return isOutputRole(form.role) && (form.verbs.empty() || listsWord(form.verbs, verb))
+            && std::ranges::any_of(known.options(), [&](const auto& option) {
+                   return listsWord(form.options, option->long_name());
+               });
+    });
+}
+
+Arguments outputFilesOf(std::string_view verb, const std::vector<options::option>& words)
+{
+    Arguments outputs;
+    for (const auto& word : words) {
+        if (isOutputRole(roleOfWord(verb, word))) {
+            outputs.insert(outputs.end(), word.value.begin(), word.value.end());
+        }
+    }
+    return outputs;
 }
 
 void applyCommonForms(std::string_view verb, std::vector<options::option>& words)

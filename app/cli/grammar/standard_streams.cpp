@@ -21,21 +21,6 @@ namespace {
 
 std::string_view extensionOfInput;
 
-/// After its comments, a scenario begins with the cluster line.
-std::string_view extensionOfContent(std::string_view head)
-{
-    if (head.starts_with(trace::formats::fileMagic)) {
-        return ".lightcone";
-    }
-    head.remove_prefix(head.starts_with("\xEF\xBB\xBF") ? 3 : 0);
-    std::istringstream lines{std::string(head)};
-    std::string word;
-    while (lines >> word && word.starts_with('#')) {
-        std::getline(lines, word);
-    }
-    return lines && word == "cluster" ? ".scenario" : "";
-}
-
 /// The copy and what is read from it must both fit into the memory.
 std::uint64_t maxInputBytes()
 {
@@ -54,6 +39,24 @@ void requireOfInput(bool done)
 }
 
 } // namespace
+
+std::string_view extensionOfContent(std::string_view head)
+{
+    if (head.starts_with(trace::formats::fileMagic)) {
+        return ".lightcone";
+    }
+    if (head.starts_with("\x89LCFLT\r\n")) {
+        return ".flight";
+    }
+    // After its comments, a scenario begins with the cluster line.
+    head.remove_prefix(head.starts_with("\xEF\xBB\xBF") ? 3 : 0);
+    std::istringstream lines{std::string(head)};
+    std::string word;
+    while (lines >> word && word.starts_with('#')) {
+        std::getline(lines, word);
+    }
+    return lines && word == "cluster" ? ".scenario" : "";
+}
 
 std::string claimStandardInput()
 {

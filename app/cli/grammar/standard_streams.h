@@ -18,6 +18,10 @@ std::string claimStandardInput();
 /// stderr from now on.
 std::string claimStandardOutput(bool isBinary);
 
+/// Returns ".lightcone", ".flight" or ".scenario" for a file that begins like one of these, and an
+/// empty string for any other file.
+std::string_view extensionOfContent(std::string_view head);
+
 /// Returns true if the file has this extension, ".scenario" or ".lightcone". The standard input has
 /// no extension, so its content decides.
 bool hasExtension(const std::string& path, std::string_view extension);

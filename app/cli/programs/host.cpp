@@ -348,7 +348,7 @@ int hostNodes(const Arguments& arguments)
 void checkOutputs(const real::programs::ProgramSettings& settings, const Options& given,
                   const std::optional<std::string>& record)
 {
-    checkOutput(given.find("shrink"), settings.program, "--shrink");
+    checkShrinkOutput(given, given.find("shrink"), settings.program, "--shrink");
     checkOutput(record, settings.program, "--record");
 }
 

@@ -1,4 +1,5 @@
 #include "app/cli/arguments.h"
+#include "app/cli/grammar/protected_files.h"
 #include "app/cli/grammar/standard_streams.h"
 #include "app/cli/json_text.h"
 #include "app/cli/numbers.h"
@@ -426,7 +427,7 @@ int findInSimulation(const std::string& scenario, const Options& given)
     const auto save = [&](const search::find::Counterexample& finding) {
         if (!output.empty() && saved) {
             auto file = fileFor(output, ++number);
-            while (isSameFile(file, scenario)) {
+            while (isSameFile(file, scenario) || isProtected(given, file)) {
                 file = fileFor(output, ++number);
             }
             written.push_back(std::move(file));

@@ -1,5 +1,6 @@
 #include "app/cli/search/find_programs.h"
 
+#include "app/cli/grammar/protected_files.h"
 #include "app/cli/json_text.h"
 #include "app/cli/run_options.h"
 #include "engine/core/output_file.h"
@@ -25,8 +26,9 @@ struct InterruptibleWork
 
 real::programs::SearchOptions wishesOf(const Options& given)
 {
-    constexpr std::array known{"scenario", "broken", "shrink",  "allow-program", "seeds", "repeats",
-                               "time",     "output", "threads", "seed",          "set",   "json"};
+    constexpr std::array known{"scenario", "broken", "shrink", "allow-program", "seeds",
+                               "repeats",  "time",   "output", "threads",       "seed",
+                               "set",      "json",   "force"};
     for (const auto& option : given.specifiedNames()) {
         if (std::ranges::count(known, option) == 0) {
             refuse("--" + option
@@ -64,10 +66,16 @@ boost::json::object jsonOfSize(const real::programs::RunSize& size)
     return {{"nodes", size.nodes}, {"requests", size.requests}, {"faults", size.faults}};
 }
 
-/// Where the failed run is recorded: beside the scenario's file. Empty if there is no such run.
+/// Where a failed run is recorded: beside the scenario's file. Empty if there is no such file.
+std::string recordingBeside(const std::string& file)
+{
+    return !file.empty() && !isWrittenDirectly(file) ? file + ".lightcone" : "";
+}
+
+/// Empty if no failed run is recorded.
 std::string recordingOf(const real::programs::ShrinkResult& shrunk, const std::string& file)
 {
-    return shrunk.failing && !file.empty() && !isWrittenDirectly(file) ? file + ".lightcone" : "";
+    return shrunk.failing ? recordingBeside(file) : "";
 }
 
 Result<void> writeShrunk(const real::programs::ShrinkResult& shrunk, const std::string& file)
@@ -116,6 +124,13 @@ void checkOutput(const std::optional<std::string>& path,
     if (!isWrittenDirectly(*path)) { // the reader of a pipe would take a trial for the whole file
         required(OutputFile::open(*path));
     }
+}
+
+void checkShrinkOutput(const Options& given, const std::optional<std::string>& path,
+                       const real::support::process::Program& program, std::string_view option)
+{
+    checkOutput(path, program, option);
+    refuseIfProtected(given, recordingBeside(path.value_or("")));
 }
 
 void printShrunk(const real::programs::ShrinkResult& shrunk, const std::string& file)
@@ -175,7 +190,7 @@ int findInPrograms(scenario::parser::Scenario scenario, const Options& given)
     const auto output = given.find("output").value_or("");
     if (!output.empty()) {
         refuseIfOutputIsScenario(output, "-o", file);
-        checkOutput(output, settings.program, "-o");
+        checkShrinkOutput(given, output, settings.program, "-o");
     }
     const auto seeds = required(
         real::programs::searchSeeds(settings, options, InterruptibleWork{ProgressLine(file)}.work));

@@ -24,6 +24,11 @@ shrinkInto(const std::string& file, const real::programs::ProgramSettings&,
 void checkOutput(const std::optional<std::string>& path, const real::support::process::Program&,
                  std::string_view option);
 
+/// Like checkOutput(), for a shrunk scenario. Also refuses to replace a protected file with the run
+/// that is recorded beside the scenario.
+void checkShrinkOutput(const Options&, const std::optional<std::string>& path,
+                       const real::support::process::Program&, std::string_view option);
+
 /// Prints the result of shrinking. `file` is where the scenario was written. If `file` is empty,
 /// the scenario itself is printed.
 void printShrunk(const real::programs::ShrinkResult&, const std::string& file);

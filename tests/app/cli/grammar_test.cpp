@@ -185,6 +185,7 @@ TEST_F(Grammar, EachVerbThatLooksIntoARunTakesSettingsAndAnOutput)
         EXPECT_THAT(cli(words + " -o a.txt"), testing::FieldsAre(0, "", "")) << verb;
         EXPECT_EQ(read("a.txt"), cli(words).out);
         expectSame(cli(words + " -o -"), words);
+        std::filesystem::remove("a.json"); // that of `show` is a trace
         cli(words + " -o a.json");
         EXPECT_EQ(read("a.json"), cli(words + " --json").out);
         expectComplaint(words + " -o a.svg", "'export' writes");

@@ -78,6 +78,22 @@ TEST_F(LiveCliTest, TakesTheCommonForms)
     EXPECT_EQ(cli("watch " + control + " --duration 100ms").status, 0);
 }
 
+TEST_F(LiveCliTest, ASubcommandReplacesItsOwnEarlierOutput)
+{
+    const auto& control = cluster->members.front().control;
+    for (int turn = 1; turn <= 2; ++turn) {
+        for (const auto& words :
+             {"snapshot " + control + " " + at("saved.log"),
+              "load " + addresses + " --operations 20 --history " + at("own.edn"),
+              "load " + addresses + " --operations 20 --key-prefix k --history " + at("kept.edn"),
+              "watch " + control + " --duration 100ms --record " + at("watched.lightcone")}) {
+            const auto outcome = cli(words);
+            EXPECT_EQ(outcome.status, 0) << words << "\n" << outcome.err;
+        }
+    }
+    expectComplaint("run raft --record " + at("watched.lightcone"), "'run' did not record");
+}
+
 TEST_F(LiveCliTest, WatchTellsEachEpisodeOnce)
 {
     const auto answered = boost::json::parse(cli("request " + addresses + " put x 1 --json").out);

@@ -67,7 +67,7 @@ TEST_F(CliTest, ExportWritesAFolderOfLessonsAsASite)
     EXPECT_THAT(read("a/site/index.html"), testing::HasSubstr("href=\"election.html\""));
     EXPECT_THAT(read("a/site/election.html"), testing::HasSubstr("href=\"index.html\""));
     expectComplaint("export --course " + at("a") + " --to html -o " + at("b"), "found none");
-    expectComplaint("export --course " + folder.string() + " --to html -o "
+    expectComplaint("export --course " + folder.string() + " --to html --force -o "
                         + at("election.scenario"),
                     "the folder cannot be created");
 }

@@ -1,6 +1,7 @@
 #include "engine/node/catalog.h"
 #include "engine/node/parameters.h"
 #include "engine/real/cluster/admin/cluster_file.h"
+#include "engine/real/cluster/storage/filesystem.h"
 #include "tests/app/node/node_program.h"
 
 #include <sys/stat.h>
@@ -109,6 +110,27 @@ TEST_F(NodeProgramTest, InitOverwritesNothing)
     expectComplaint({"init", "--dir", at("c")}, "c: expected a new or an empty directory");
     EXPECT_EQ(contentsOf(at("c/precious")), "old");
     EXPECT_FALSE(std::filesystem::exists(at("c/n1")));
+}
+
+TEST_F(NodeProgramTest, ASnapshotReplacesNoOtherKindOfFileWithoutForce)
+{
+    ASSERT_EQ(run({"init", "--dir", at("c"), "--no-tls"}).status, 0);
+    put("n1.log", "started\n");
+    std::vector<std::string> words{"snapshot", "--config", at("c/n1/node.toml"),
+                                   "--yes",    "-o",       at("n1.log")};
+    expectComplaint(words, "n1.log: is not a snapshot");
+    EXPECT_EQ(contentsOf(at("n1.log")), "started\n");
+    words.emplace_back("--force");
+    EXPECT_THAT(run(words).output, ::testing::HasSubstr(at("c/n1/data"))); // has no keys yet
+}
+
+TEST_F(NodeProgramTest, ANewDataDirectoryMayEndWithASlash)
+{
+    for (const auto* name : {"a/", "b/c//", "d/."}) {
+        const auto made = real::cluster::posixFilesystem().makeDirectory(at(name));
+        EXPECT_TRUE(made) << made.error().text();
+        EXPECT_EQ(modeOf(at(name)), 0700u) << name;
+    }
 }
 
 TEST_F(NodeProgramTest, InitSaysWhatIsWrong)

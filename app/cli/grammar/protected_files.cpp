@@ -1,0 +1,181 @@
+#include "app/cli/grammar/protected_files.h"
+
+#include "app/cli/grammar/common_forms.h"
+#include "app/cli/grammar/standard_streams.h"
+#include "app/cli/open_run.h"
+#include "app/common/replaced_file.h"
+#include "engine/real/logs/import.h"
+#include "engine/real/logs/input/lines.h"
+#include "engine/real/logs/input/pattern.h"
+#include "engine/trace/formats/lightcone_file.h"
+#include "engine/trace/origins.h"
+
+#include <algorithm>
+#include <optional>
+
+namespace lightcone::cli {
+
+namespace {
+
+/// A property by which the output of some subcommands is recognised.
+struct OutputSignature
+{
+    std::string_view verbs;
+    std::string_view signature;
+};
+
+/// The signature of a trace is its RunInfo::origin.
+constexpr OutputSignature traceSignatures[]{
+    {"run", "simulated"},
+    {"run", trace::realSystemOrigin},
+    {"run host test challenge find", trace::programsOrigin},
+    {"import watch", trace::importedOrigin},
+    {"import watch", trace::importedWithoutTimes},
+    {"watch", trace::realNodesOrigin},
+    {"watch", trace::watchedOrigin},
+};
+
+/// A report or a table is no log, although the importers accept one. So these subcommands may also
+/// replace each other's reports and tables.
+constexpr std::string_view reportingVerbs =
+    "explain show state when operations stats compare export experiment";
+
+/// The signature of a text is a pattern. The scenarios that `export` and `experiment` write have
+/// none, because they look like those that people write.
+constexpr OutputSignature textSignatures[]{
+    // The first lines of a shrunk scenario, in the wording of this release and of earlier ones.
+    {"find", R"(\A# (Invariant violated|How this breaks): |\A# .*\n# This line fails: )"},
+    {"find host test challenge", R"(\A# .*\n# Shrunk from )"},
+    // Jepsen's own histories have these keys in another order.
+    {"load", R"(\A\{:process \w+, :type :invoke, :f :\S+, :time -?\d+, :index 0, )"},
+    {"export show", R"(\A\{"format":"lightcone",)"},
+    {"export", R"(\A\n\n.*\n(\S+) \{.*"\1":\d+.*\}\n)"}, // ShiViz
+    {"export", R"(\A(%%.*\n)*sequenceDiagram\n|\A\{"displayTimeUnit":)"},
+    {"export import experiment", R"(\A(<\?xml .*\n)?<svg |\A<!DOCTYPE html>)"},
+    {reportingVerbs, R"(\A *#\d+ +-?[\d.]+ \S{1,3}  )"}, // an event
+    {reportingVerbs, R"(\A +(#\d+|-?[\d.]+ s|-?\d+(:\d\d)+)(?<=\A.{9})  \S)"}, // an episode
+    {reportingVerbs, R"(\A(.+\n)+\n +#\d+(?<=^.{9})  \S)"}, // a request, and then its steps
+    {reportingVerbs, R"(\A\nAt the end\b)"}, // a run without episodes
+    {reportingVerbs, R"(\A\S+  (notStarted|up|paused|crashed)(  disk .*)?$)"}, // a node's state
+    {reportingVerbs, R"(\A.+: \w+, \d+ nodes?, .*\d+ events? in )"}, // the heading of metrics
+    {reportingVerbs, R"(\A +(operation  |Value +Percentile ))"},
+    {reportingVerbs, R"(\A(event,nanoseconds,|operation,wanted,|run,.*seed,state,figure,))"},
+    {reportingVerbs, R"(\A(never|null|\[\]|\{"event":\d+,"at":-?\d+\})\n\z)"},
+    {reportingVerbs,
+     R"(\A(\[\s*)?\{\s*"(file":.*\s*"protocol"|node":.*\s*"life"|left":|operation":\s*"[^"]*#\d))"},
+};
+
+bool isOwnTrace(std::string_view verb, const std::string& path)
+{
+    const auto summary = trace::formats::readSummary(path);
+    return summary && std::ranges::any_of(traceSignatures, [&](const OutputSignature& row) {
+               return listsWord(row.verbs, verb) && row.signature == summary->about.origin;
+           });
+}
+
+bool isOwnText(std::string_view verb, std::string_view text)
+{
+    return std::ranges::any_of(textSignatures, [&](const OutputSignature& row) {
+        return listsWord(row.verbs, verb)
+            && required(real::logs::Pattern::compile(row.signature)).search(text);
+    });
+}
+
+bool hasTimestampedLine(std::string_view text)
+{
+    real::logs::LineIterator lines(text);
+    for (real::logs::TextLine line; lines.next(line);) {
+        if (line.stamp || real::logs::findTimestamp(line.text)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/// Also true for a rotated log, such as n1.log.2.zst or n1.log-20260301.
+bool isNamedAsLog(const std::filesystem::path& file)
+{
+    constexpr std::string_view ending =
+        R"((?i)\.(log|edn|jsonl|ndjson|journal)([.-]\d[\d.-]*)?(\.(gz|bz2|xz|zst))?$)";
+    return required(real::logs::Pattern::compile(ending)).search(file.filename().string());
+}
+
+/// The arguments that name the runs or logs that the subcommand reads.
+Arguments runArgumentsOf(const Options& given)
+{
+    return given.list(given.verb() == "watch" ? "words" : "file");
+}
+
+/// Whether one wildcard, such as *.txt, could have matched both the file and an input.
+bool isSiblingOfInput(const Options& given, const std::filesystem::path& file)
+{
+    return std::ranges::any_of(runArgumentsOf(given), [&](const std::filesystem::path input) {
+        std::error_code ignored;
+        return input.extension() == file.extension()
+            && (input.parent_path() == file.parent_path() || input.filename() == file.filename())
+            && std::filesystem::is_regular_file(input, ignored);
+    });
+}
+
+/// The importers try any text as a log. So a text of unknown format counts only with more
+/// evidence.
+bool readsAsLog(const Options& given, const real::logs::InputFile& input)
+{
+    using Status = real::logs::DetectedFormat::Status;
+    const auto status = real::logs::recognise({&input, 1}).status;
+    return status == Status::Known
+        || (status == Status::Unknown
+            && (hasTimestampedLine(input.text) || isSiblingOfInput(given, input.name)));
+}
+
+/// Returns why the subcommand may not replace the file, in words that continue the file's name.
+std::optional<std::string> protectionOf(const Options& given, const std::string& path)
+{
+    const auto head = given.has("force") ? "" : headOfReplacedFile(path);
+    if (head.empty() || (given.verb() == "snapshot" && beginsLikeSnapshot(head))) {
+        return std::nullopt;
+    }
+    const auto extension = extensionOfContent(head);
+    if (extension == ".lightcone" || extension == ".flight") {
+        return isOwnTrace(given.verb(), path)
+            ? std::nullopt
+            : std::optional("is a trace that '" + given.verb() + "' did not record");
+    }
+    const auto input = real::logs::makeInput(path, head);
+    if (input && !input->binary && isOwnText(given.verb(), input->text)) {
+        return std::nullopt;
+    }
+    if (extension == ".scenario" || path.ends_with(".scenario")) {
+        return "is a scenario";
+    }
+    if (isNamedAsLog(path) || (input && readsAsLog(given, *input))) {
+        return "reads as a log, a history or a trace";
+    }
+    return std::nullopt;
+}
+
+} // namespace
+
+bool isProtected(const Options& given, const std::string& path)
+{
+    return protectionOf(given, path).has_value();
+}
+
+void refuseIfProtected(const Options& given, const std::string& path)
+{
+    const auto reason = protectionOf(given, path);
+    if (!reason) {
+        return;
+    }
+    // --force does not replace an input, so the error must not suggest it.
+    for (const auto& scenario : given.list("scenario")) {
+        refuseIfOutputIsScenario(path, "the output", scenario);
+    }
+    refuseIfOutputIsInput(path, "the output", given.list("experiment"));
+    for (const auto& input : runArgumentsOf(given)) {
+        refuseIfOutputIsInput(path, "the output", inputFilesOf(input));
+    }
+    refuseToReplace(path, *reason);
+}
+
+} // namespace lightcone::cli

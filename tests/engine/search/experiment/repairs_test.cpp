@@ -109,10 +109,13 @@ TEST(TransferredRepairs, OneRepairEndsFaultsThatHaveDifferentAliases)
 
 TEST(TransferredRepairs, AQueryGetsANameForItsRepair)
 {
-    const auto design =
-        designOfRun("cluster partitioning\nat 2s pause (up) for 1s\nrun 2s\n", {}).value();
+    const auto design = designOfRun("cluster replication\nat 1s pause n1 for 10ms\nat 2s pause (id "
+                                    "== monitor) for 1s\nrun 2s\n",
+                                    {})
+                            .value();
     EXPECT_THAT(textOf(design),
-                testing::HasSubstr("let target_1 = (up)\npause target_1\nat 3s resume target_1\n"));
+                testing::HasSubstr(
+                    "let target_1 = (id == monitor)\npause target_1\nat 3s resume target_1\n"));
 }
 
 TEST(TransferredRepairs, TheEndOfAForSparesAFaultThatMayHitTheSameNode)

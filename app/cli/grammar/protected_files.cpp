@@ -58,6 +58,7 @@ constexpr OutputSignature textSignatures[]{
     {reportingVerbs, R"(\A\nAt the end\b)"}, // a run without episodes
     {reportingVerbs, R"(\A\S+  (notStarted|up|paused|crashed)(  disk .*)?$)"}, // a node's state
     {reportingVerbs, R"(\A.+: \w+, \d+ nodes?, .*\d+ events? in )"}, // the heading of metrics
+    {reportingVerbs, R"(\A\n  (no difference |.*\n    left   )|\A\{\s*"differences":)"},
     {reportingVerbs, R"(\A +(operation  |Value +Percentile ))"},
     {reportingVerbs, R"(\A(event,nanoseconds,|operation,wanted,|run,.*seed,state,figure,))"},
     {reportingVerbs, R"(\A(never|null|\[\]|\{"event":\d+,"at":-?\d+\})\n\z)"},

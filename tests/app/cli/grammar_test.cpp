@@ -164,7 +164,8 @@ TEST_F(Grammar, ARunGoesOnForItsDuration)
     put("a.scenario", "cluster raft\nat 1s stop");
     expectComplaint("run a.scenario --duration 3s", "a.scenario:2:1: this line ends the run");
     expectComplaint("run a.scenario -o a.json", "expected a .lightcone file");
-    expectComplaint("run a.scenario -o a.scenario", "expected a .lightcone file");
+    expectComplaint("run a.scenario -o b.scenario", "expected a .lightcone file");
+    expectComplaint("run a.scenario -o a.scenario", "is the scenario itself");
 }
 
 TEST_F(Grammar, EachVerbThatLooksIntoARunTakesSettingsAndAnOutput)

@@ -1,4 +1,3 @@
-#include "engine/real/logs/input/pattern.h"
 #include "tests/app/cli/program.h"
 
 #include <set>
@@ -33,8 +32,11 @@ protected:
     {
         const auto content = read(file);
         ASSERT_NE(content, "") << file;
-        expectComplaint(words, "or --force to replace it");
-        EXPECT_THAT(read("err"), HasSubstr(file + ": ")) << words;
+        const auto outcome = cli(words);
+        EXPECT_EQ(outcome.status, words.starts_with("test ") ? 254 : 2) << words; // as Maelstrom
+        EXPECT_THAT(outcome.err,
+                    testing::AllOf(HasSubstr(file + ": "),
+                                   testing::EndsWith("or --force to replace it\n")));
         EXPECT_EQ(read(file), content) << words;
     }
 
@@ -66,17 +68,13 @@ TEST_F(ProtectedFiles, NoOutputOfAnySubcommandReplacesALogAHistoryAScenarioOrATr
     ASSERT_EQ(cli("run election.scenario --record simulated").status, 0);
     ASSERT_EQ(cli("import n1.log -o imported").status, 0);
 
-    auto outputOption = real::logs::Pattern::compile(
-                            R"(^  (?:-o \[ )?(--output|--record|--history|--shrink)( \])? arg)")
-                            .value();
     std::set<std::string> writers;
     for (const auto& verb : verbNames()) {
         const auto help = cli(verb + " --help").out;
         std::vector<std::string> commands;
-        std::istringstream lines(help);
-        for (std::string line; std::getline(lines, line);) {
-            if (outputOption.search(line)) {
-                commands.push_back(verb + " " + std::string(outputOption.group(1)) + " ");
+        for (const std::string option : {"--output ]", "--record", "--history", "--shrink"}) {
+            if (help.find(" " + option + " arg") != std::string::npos) {
+                commands.push_back(verb + " " + option.substr(0, option.find(' ')) + " ");
             }
         }
         if (verb == "snapshot") {

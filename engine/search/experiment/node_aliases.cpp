@@ -15,6 +15,20 @@ namespace lightcone::search::experiment {
 
 using faults::actions::Verb;
 
+namespace {
+
+/// True for a role such as candidate, which a node has only on its way to another role.
+bool isPassingRole(const node::Card& card, const std::string& role)
+{
+    const auto* field = session::changingRoleField(card);
+    return field != nullptr
+        && std::ranges::any_of(field->shape->enumerators, [&](const auto& each) {
+               return each.name == role && each.tone == describe::Tone::Busy;
+           });
+}
+
+} // namespace
+
 bool isSoleRole(const std::map<std::string, std::string>& roles, const std::string& role)
 {
     return std::ranges::count_if(roles, [&](const auto& each) { return each.second == role; }) == 1;
@@ -182,8 +196,11 @@ NodeAliases::Alias* NodeAliases::aliasOf(const faults::actions::NodeReference& w
     const bool isName = !who.query && who.source.text == hit;
     const auto role = roles.contains(hit) ? roles.at(hit) : "";
     const auto known = m_aliases.find(*node);
+    // An isolated follower campaigns, but with another seed it may not have begun yet.
     if (isName && known != m_aliases.end()
-        && (role.empty() || (known->second.isHarmed && known->second.role == role))) {
+        && (role.empty()
+            || (known->second.isHarmed
+                && (known->second.role == role || isPassingRole(m_about.card, role))))) {
         return &known->second;
     }
     if (role.empty()) {

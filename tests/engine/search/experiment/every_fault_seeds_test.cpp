@@ -332,7 +332,13 @@ protected:
         }
         const auto experiment = prepare(designOfRun(text, {}).value());
         ASSERT_TRUE(experiment) << experiment.error().message;
-        expectSymptoms("experiment", commandLineRun(scenarioOf(*experiment, 1)), true);
+        // An operator's request would wait behind the load that the experiment adds.
+        static const std::regex load("\nload [^\n]*");
+        const auto other = scenarioOf(*experiment, 1);
+        const bool hasRequests = m_placed.front().line.starts_with("request");
+        expectSymptoms("experiment",
+                       commandLineRun(hasRequests ? std::regex_replace(other, load, "") : other),
+                       true);
     }
 
     void check(const std::vector<PlacedFault>& placed, bool isClicked)

@@ -61,18 +61,17 @@ protected:
 
 INSTANTIATE_TEST_SUITE_P(
     OfEachKind, RepairFollowsFault,
-    testing::Values(
-        FaultAndRepair{"clock", "clock n3 drift=3", "clock n3 skew=+0s drift=1"},
-        FaultAndRepair{"disk", "disk n3 slow=10", "disk n3 ok"},
-        FaultAndRepair{"cpu", "cpu n3 slow=1ms", "cpu n3 ok"},
-        // One way, so that n3 still hears its successor and is a follower in every seed.
-        FaultAndRepair{"cut", "cut n3 -> n1", "heal n3 -> n1"},
-        FaultAndRepair{"link", "link n3 n1 latency=5ms", "link n3 n1 reset"},
-        FaultAndRepair{"links", "link n3 latency=5ms", "link n3 reset"},
-        FaultAndRepair{"end", "cpu n3 slow=1ms", "end cpu n3 slow=1ms"},
-        FaultAndRepair{"rule", "rule delay 1ms any to n3 as late",
-                       "end rule delay 1ms any to n3 as late"},
-        FaultAndRepair{"partition", "partition {n3} {n1 n2}", "end partition {n3} {n1 n2}"}),
+    testing::Values(FaultAndRepair{"clock", "clock n3 drift=3", "clock n3 skew=+0s drift=1"},
+                    FaultAndRepair{"disk", "disk n3 slow=10", "disk n3 ok"},
+                    FaultAndRepair{"cpu", "cpu n3 slow=1ms", "cpu n3 ok"},
+                    FaultAndRepair{"cut", "cut n3 n1", "heal n3 n1"},
+                    FaultAndRepair{"link", "link n3 n1 latency=5ms", "link n3 n1 reset"},
+                    FaultAndRepair{"links", "link n3 latency=5ms", "link n3 reset"},
+                    FaultAndRepair{"end", "cpu n3 slow=1ms", "end cpu n3 slow=1ms"},
+                    FaultAndRepair{"rule", "rule delay 1ms any to n3 as late",
+                                   "end rule delay 1ms any to n3 as late"},
+                    FaultAndRepair{"partition", "partition {n3} {n1 n2}",
+                                   "end partition {n3} {n1 n2}"}),
     [](const auto& each) { return each.param.name; });
 
 TEST_P(RepairFollowsFault, InAnExperiment)

@@ -156,7 +156,13 @@ FaultStrip::SchedulePtr FaultStrip::pendingSchedule()
         }
         m_shown->schedule = std::make_shared<const Schedule>(std::move(schedule));
     }
-    return m_shown->schedule;
+    const auto isPending = [now = m_run.now()](const render::ScheduledFault& fault) {
+        return fault.from >= now || fault.to > now || fault.repetition;
+    };
+    const auto& schedule = m_shown->schedule;
+    return schedule->end > m_run.now() || std::ranges::any_of(schedule->faults, isPending)
+        ? schedule
+        : nullptr;
 }
 
 void FaultStrip::updateAddButton()

@@ -81,7 +81,7 @@ class Reader(Terminal):
         def is_missing(name):
             return f" {name}" in command and not (self.folder / name).exists()
 
-        if is_missing("run.lightcone"):
+        if is_missing("run.lightcone") and not re.search(r"(-o|--record) run\.", command):
             self.run("lightcone-cli run the_leader_crashes --record run.lightcone")
         if is_missing("my.mapping"):
             self.run("lightcone-cli import --propose n1.log > my.mapping")

@@ -170,11 +170,11 @@ TEST_F(ChineseErrorsInTheWindow, ARealSystemShowsThemAtTheCount)
     ASSERT_NE(postgres, systems.end());
     const dialogs::connect::SystemForm form({postgres->card, {}, false, {"shards", "synchronous"}},
                                             "cluster postgres synchronous=1 shards=2", nullptr);
-    auto* count = form.findChild<QSpinBox*>("synchronous");
+    const auto* count = form.findChild<QSpinBox*>("shards"); // the later of the two counts
     EXPECT_THAT(count->accessibleDescription().toStdString(), HasSubstr("分片没有备节点"));
     EXPECT_TRUE(form.note().isEmpty());
 
-    count->setValue(0);
+    form.findChild<QSpinBox*>("synchronous")->setValue(0);
     EXPECT_EQ(form.findChild<QLabel*>("fieldError"), nullptr);
     auto* more = form.findChild<QLineEdit*>("more");
     more->setText("standbys=99");

@@ -27,12 +27,13 @@ bool startsWithHan(std::string_view text)
 std::vector<std::string> searchTokensIn(std::string_view text)
 {
     constexpr std::array<std::string_view, 6> idle{"a", "an", "and", "by", "of", "the"};
-    // The blocks of UTF-8 with general, Chinese and full-width punctuation.
-    constexpr std::array<std::string_view, 3> marks{"\xE2\x80", "\xE3\x80", "\xEF\xBC"};
+    // The blocks of UTF-8 with general, Chinese and full-width punctuation, and the Chinese "of".
+    constexpr std::array<std::string_view, 4> marks{"\xE2\x80", "\xE3\x80", "\xEF\xBC", "的"};
     std::vector<std::string> words(1);
     for (std::size_t i = 0; i < text.size(); ++i) {
         const auto c = static_cast<unsigned char>(text[i]);
-        if (c < 0x80 ? !ascii::isAlnum(c) : std::ranges::count(marks, text.substr(i, 2)) > 0) {
+        const auto isNext = [&](std::string_view mark) { return text.substr(i).starts_with(mark); };
+        if (c < 0x80 ? !ascii::isAlnum(c) : std::ranges::any_of(marks, isNext)) {
             words.emplace_back();
             i += c < 0x80 ? 0 : 2;
             continue;

@@ -69,7 +69,7 @@ function rankOf(typed, written) {
     const terms = written.split(";").map((each) => each.split(","));
     const words = typed.replace(/[A-Z]/g, (each) => each.toLowerCase())
         .replace(/[\u4000-\u9fff]+/g, " $& ")
-        .split(/[^a-z\d\x80-\uffff]|[\u2000-\u203f\u3000-\u303f\uff00-\uff3f]/).filter(Boolean)
+        .split(/[^a-z\d\x80-\uffff]|[\u2000-\u203f\u3000-\u303f\uff00-\uff3f\u7684]/).filter(Boolean)
         .filter((word, i, all) => all.length === 1 || !/^(an?|and|by|of|the)$/.test(word))
         .map((word) => word.replace(/(...)s$/, "$1"));
     const ofPhrase = (/** @type {string} */ phrase) => Math.max(...terms.map(([whole, part, text]) =>

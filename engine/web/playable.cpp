@@ -6,7 +6,6 @@
 #include "engine/session/saving/session_metadata.h"
 #include "engine/web/html.h"
 
-#include <boost/algorithm/string/replace.hpp>
 #include <boost/json.hpp>
 
 #include <fmt/format.h>
@@ -76,8 +75,7 @@ std::string playerConfigOf(const ExportSource& source, const SiteNavigation& nei
         opening["narration"] =
             language::readText(std::filesystem::path(source.file).replace_extension(ending));
     }
-    // No text may end the element that holds it.
-    return boost::replace_all_copy(boost::json::serialize(opening), "<", "\\u003c");
+    return boost::json::serialize(opening);
 }
 
 Result<std::string> playerMarkup(const ExportSource& source, const PageTranslations& translations,
@@ -108,7 +106,7 @@ Result<std::string> playerMarkup(const ExportSource& source, const PageTranslati
 <div id="closing"></div><div id="tools"></div>
 <input id="file" type="file"></main>
 <footer id="keys"></footer>
-<script id="opening" type="application/json">{}</script>
+<script id="opening" type="application/octet-stream">{}</script>
 <script id="worker" type="text/plain">
 {}</script>
 {}
@@ -116,8 +114,8 @@ Result<std::string> playerMarkup(const ExportSource& source, const PageTranslati
 {}</script>
 )",
                                            escaped(translations.pageTexts("Actions")),
-                                           playerConfigOf(source, neighbours), *worker, engine,
-                                           *script));
+                                           compressToBase64(playerConfigOf(source, neighbours)),
+                                           *worker, engine, *script));
 }
 
 } // namespace lightcone::web

@@ -31,12 +31,16 @@ function importsFor(/** @type {WebAssembly.Module} */ module) {
 }
 
 /** @param {string} packed zlib in base64 */
-async function load(packed) {
+function inflate(packed) {
     const text = atob(packed);
     const bytes = new Uint8Array(text.length).map((zero, i) => text.charCodeAt(i));
     const Inflater = Reflect.get(self, "DecompressionStream");
-    const code = new Response(new Response(bytes).body?.pipeThrough(new Inflater("deflate")));
-    const module = await WebAssembly.compile(await code.arrayBuffer());
+    return new Response(new Response(bytes).body?.pipeThrough(new Inflater("deflate")));
+}
+
+/** @param {string} packed zlib in base64 */
+async function load(packed) {
+    const module = await WebAssembly.compile(await inflate(packed).arrayBuffer());
     engine = (await WebAssembly.instantiate(module, importsFor(module))).exports;
     engine._initialize();
 }
@@ -51,12 +55,17 @@ function execute([name, text, number]) {
     return new TextDecoder().decode(memory.subarray(begin, memory.indexOf(0, begin)));
 }
 
-self.onmessage = async (/** @type {MessageEvent<{packed?: string, calls: Call[]}>} */ {data}) => {
+/** @typedef {{packed?: string, opening?: string, calls: Call[]}} Work The first has both texts. */
+
+self.onmessage = async (/** @type {MessageEvent<Work>} */ {data}) => {
     let json = "{}";
     let began = 0;
     try {
         if (data.packed) {
             await load(data.packed);
+        }
+        if (data.opening) {
+            data.calls.unshift(["openPage", await inflate(data.opening).text(), 0]);
         }
         began = performance.now();
         for (const call of data.calls) {

@@ -422,12 +422,12 @@ async function play() {
         dispatchEvent(new Event("hashchange"));
     };
     const ask = (/** @type {number} */ passed, /** @type {string} */ packed = "") => {
-        const calls = [...packed ? [["openPage", element("opening").textContent]] : [],
-            ...inputs.map((input) => ["takeInput", input]), ["nextFrame", "", Math.min(passed, 1000) * 1000]];
+        const calls = [...inputs.map((input) => ["takeInput", input]),
+            ["nextFrame", "", Math.min(passed, 1000) * 1000]];
         const onlyRepeats = inputs.length === 0 && document.body.dataset.mode === "standing";
         document.body.classList.toggle("waiting", !onlyRepeats);
         [inputs, waits] = [[], true];
-        worker.postMessage({packed, calls});
+        worker.postMessage({packed, opening: packed && element("opening").textContent, calls});
         watchdog = setTimeout(() => fail("time-out"), longestSilence);
     };
     const askAgain = () => {

@@ -239,7 +239,14 @@ TEST_F(ExportTest, OffersAPlayablePageFirstWithWhatWasDoneByHand)
     const auto page = written(QStringLiteral("run.html"));
     qunsetenv("LIGHTCONE_WEB_ENGINES");
     EXPECT_EQ(list().currentItem()->text(), "Playable page");
-    EXPECT_TRUE(page.contains("var lightconeEngine") && page.contains(" crash n2")) << complaint();
+    EXPECT_TRUE(page.contains("var lightconeEngine")) << complaint();
+
+    const auto element = page.indexOf("<script id=\"opening\"");
+    ASSERT_GE(element, 0);
+    const auto begin = page.indexOf('>', element) + 1;
+    const auto packed = QByteArray::fromBase64(page.mid(begin, page.indexOf('<', begin) - begin));
+    // qUncompress() expects four bytes with an estimate of the size before the zlib stream.
+    EXPECT_TRUE(qUncompress(QByteArray(4, '\0') + packed).contains(" crash n2"));
 }
 
 TEST_F(ExportTest, DrawsTheNodesWithTheirBoardAtTheCursor)

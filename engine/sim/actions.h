@@ -150,6 +150,12 @@ struct DelayMessage
     Duration by{};
 };
 
+/// Keeps a message in flight until DeliverMessage or DropMessage names it.
+struct HoldMessage
+{
+    EventId message;
+};
+
 struct FireTimer
 {
     NodeId node;
@@ -205,7 +211,7 @@ using Action =
                  ResetNetwork, AddRule, RemoveRule, ClearRules, SetClock, SetDisk, DeliverMessage,
                  DropMessage, DuplicateMessage, DelayMessage, FireTimer, FinishSync, WakeClient,
                  StartArrival, Annotation, CloseConnection, ReplaceDisk, RegionAction, Reseed,
-                 SaveDisk, RestoreDisk, SetCpu, EndFault>;
+                 SaveDisk, RestoreDisk, SetCpu, EndFault, HoldMessage>;
 
 struct FaultWithRepair
 {

@@ -199,6 +199,10 @@ struct ActionFormatter
     {
         return onMessage(Verb::DelayMessage, act.message, act.by);
     }
+    Act operator()(const HoldMessage& act) const
+    {
+        return onMessage(Verb::HoldMessage, act.message);
+    }
     Act operator()(const FireTimer& act) const
     {
         const auto kind = act.timer.kind;

@@ -18,6 +18,9 @@ using Slot = std::uint32_t;
 /// A message, request or reply in flight.
 struct Packet
 {
+    /// A value of `heldBy` that no rule has, so that removing a rule does not release the packet.
+    static constexpr std::uint32_t heldManually = ~std::uint32_t{0};
+
     EventId id{}; ///< the packet's Send or Duplicate event; unset if this storage is unused
     Slot from = 0;
     Slot to = 0;

@@ -43,7 +43,7 @@ struct PendingEvent
     NodeId node{}; ///< the node at which the event happens
     NodeId from{}; ///< for a Message
     node::TimerId timer{};
-    bool held = false; ///< true if a rule holds the message, so it is not delivered by itself
+    bool held = false; ///< true if the message is held, so it is not delivered by itself
     bool waits = false; ///< true if the event waits for a paused node to resume
 };
 

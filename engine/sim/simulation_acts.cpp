@@ -209,6 +209,13 @@ void Simulation::ActionHandler::operator()(const DelayMessage& delay) const
     }
 }
 
+void Simulation::ActionHandler::operator()(const HoldMessage& hold) const
+{
+    auto& packet = simulation.m_packets[*simulation.findPacket(hold.message)];
+    packet.heldBy = Packet::heldManually;
+    packet.order = 0; // makes the packet's entry in the event queue stale
+}
+
 void Simulation::ActionHandler::operator()(const FireTimer& fire) const
 {
     const auto slot = *simulation.findTimer(fire.node, fire.timer);

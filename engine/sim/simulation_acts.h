@@ -52,6 +52,7 @@ struct Simulation::ActionValidator
     Reason operator()(const DropMessage&) const;
     Reason operator()(const DuplicateMessage&) const;
     Reason operator()(const DelayMessage&) const;
+    Reason operator()(const HoldMessage&) const;
     Reason operator()(const FireTimer&) const;
     Reason operator()(const FinishSync&) const;
     Reason operator()(const WakeClient&) const;
@@ -102,6 +103,7 @@ struct Simulation::ActionHandler
     void operator()(const DropMessage&) const;
     void operator()(const DuplicateMessage&) const;
     void operator()(const DelayMessage&) const;
+    void operator()(const HoldMessage&) const;
     void operator()(const FireTimer&) const;
     void operator()(const FinishSync&) const;
     void operator()(const WakeClient&) const;

@@ -389,6 +389,11 @@ Reason Simulation::ActionValidator::operator()(const DelayMessage& act) const
     return checkMessage(act.message);
 }
 
+Reason Simulation::ActionValidator::operator()(const HoldMessage& act) const
+{
+    return checkMessage(act.message);
+}
+
 Reason Simulation::ActionValidator::operator()(const FireTimer& act) const
 {
     if (auto reason = checkLife(act.node, {Life::Up}, "is not running")) {

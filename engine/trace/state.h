@@ -47,7 +47,7 @@ struct InFlightMessage
     RequestId request{};
     Instant sent{};
     Instant due{}; ///< the expected arrival time
-    bool held = false; ///< true if a rule holds the message until the rule is removed
+    bool held = false; ///< true if a rule or the user holds the message back
 };
 
 struct LinkState

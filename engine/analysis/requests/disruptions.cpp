@@ -88,7 +88,9 @@ void DisruptionLog::observe(EventId id, const trace::Event& event)
         observeDrop(id, event);
     } else if (event.kind == Kind::Act) {
         const auto act = faults::actions::actOf(m_trace->about(), event);
-        if (act.verb == faults::actions::Verb::DelayMessage && act.message && act.message < id) {
+        const bool postpones = act.verb == faults::actions::Verb::DelayMessage
+            || act.verb == faults::actions::Verb::HoldMessage;
+        if (postpones && act.message && act.message < id) {
             const auto& send = (*m_trace)[act.message];
             m_delayed[act.message] = id;
             m_links[{send.node, send.peer}][send.tag].inFlight.insert(act.message);

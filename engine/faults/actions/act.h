@@ -40,6 +40,7 @@ enum class Verb : std::uint8_t {
     DropMessage,
     DuplicateMessage,
     DelayMessage,
+    HoldMessage, ///< keeps a message in flight until it is delivered or dropped manually
     Pick, ///< makes a message or a timer the next event, at its due time
     FireTimer,
     AddRule,

@@ -142,6 +142,8 @@ public:
             return sim::DropMessage{message};
         case Verb::DuplicateMessage:
             return sim::DuplicateMessage{message};
+        case Verb::HoldMessage:
+            return sim::HoldMessage{message};
         default:
             check(act.verb == Verb::DelayMessage, "a verb for a message");
             return sim::DelayMessage{message, act.by};

@@ -194,6 +194,14 @@ struct Pictures
     /// The protocol's parser for the `plan` text of its board "steps". The parser must accept any
     /// text. Trace files do not store this.
     StepPlans (*parseStepPlans)(const std::string& text) = nullptr;
+    /// The votes, decisions and similar steps that the timeline marks on a node's lane. `name` is
+    /// a rule's name, `when` a condition on the parameters, and `words` a short template like
+    /// RuleCard::told: {"grantsVote", "", "vote: {from}"}.
+    std::vector<WordsCard> milestones{};
+    /// The requests that menus offer first. `name` is a request's name, `when` a condition on the
+    /// parameters, and `words` the request as in a scenario: {"propose", "mode=single", "propose
+    /// blue"}. A request that has rows is offered only where one of its rows matches.
+    std::vector<WordsCard> examples{};
 
     [[nodiscard]] bool empty() const
     {

@@ -41,6 +41,13 @@ struct Pace
     friend bool operator==(const Pace&, const Pace&) = default;
 };
 
+/// How much of a step a simulation completes after each act of the user.
+enum class Stepping : std::uint8_t {
+    Off, ///< nothing happens until the run plays
+    CompletesSyncs, ///< nodes boot, due lines of the scenario run, and disks finish their syncs
+    ShowsSyncs, ///< like CompletesSyncs, but the user chooses when each sync finishes
+};
+
 struct UnsimulatedRun;
 
 /// A branch of a run. Every branch except the first forks from another branch at some event.
@@ -263,6 +270,10 @@ public:
 
     virtual void play(Pace) = 0;
     virtual void pause() = 0;
+
+    /// Begins or ends manual stepping. A simulation completes its current step at once, and each
+    /// later act with the act itself, so that one undo() reverts both.
+    virtual void setStepping(Stepping) { }
 
     /// Executes the next `steps` events (deliveries, timers, scenario lines), then pauses.
     virtual void step(std::uint64_t steps = 1) = 0;

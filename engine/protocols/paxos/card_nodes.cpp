@@ -42,6 +42,14 @@ void describeNodes(node::Pictures& pictures)
                             {"newRun.far.electionTimeoutHigh", "", "1200ms"},
                             {"newRun.far.heartbeat", "", "100ms"},
                             {"newRun.far.retry", "", "400ms"}});
+    pictures.milestones = {{"promises", "", "promised {message.ballot}"}};
+    pictures.examples = {
+        {"propose", "mode=single", "propose blue"}, {"propose", "mode=single", "propose green"},
+        {"inquire", "mode=single", "inquire"},      {"put", "mode=multi", "put x 1"},
+        {"put", "mode=multi", "put x 2"},           {"get", "mode=multi", "get x"},
+        {"delete", "mode=multi", "delete x"},       {"cas", "mode=multi", "cas x 1 2"},
+        {"campaign", "mode=multi", "campaign"},
+    };
     pictures.traffic = {{"mode=single", "Clients propose values, and ask which one was chosen.",
                          R"(mix="propose:1 inquire:1")", 5},
                         {"", "Clients write 8 keys, and read them half as often.",

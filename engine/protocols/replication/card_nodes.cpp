@@ -25,6 +25,11 @@ void describeNodes(node::Pictures& pictures)
                             {"newRun.far.dropAfter", "", "2s"},
                             {"newRun.far.hintAfter", "", "400ms"},
                             {"newRun.far.giveUpAfter", "", "1s"}});
+    pictures.examples = {{"put", "", "put x 1"},
+                         {"put", "", "put x 2"},
+                         {"get", "", "get x"},
+                         {"putOver", "strategy=quorum", "putOver x 1"},
+                         {"deleteOver", "strategy=quorum", "deleteOver x"}};
     pictures.traffic = {{"", "Clients write 8 keys, and read them twice as often.",
                          R"(arrivals=even keys=8 mix="put:1 get:2")", 30,
                          "clientTimeout=300ms clientPatience=2s"}};

@@ -24,6 +24,18 @@ void describeNodes(node::Pictures& pictures)
     // In a choreography each service notifies the next service, in the order of their tiers.
     pictures.lines = {{"member=orchestrator", "member=service", "mode=orchestrated"}};
     pictures.fields.insert(pictures.fields.end(), {{"newRun.far.timeout", "", "500ms"}});
+    pictures.milestones = {
+        {"executes", "", "step {2} done", Voice::Consent},
+        {"declines", "", "step {2} declined", Voice::Refusal},
+        {"compensates", "", "step {2} compensated"},
+        {"completes", "", "saga {1} completed", Voice::Consent},
+        {"endsUndone", "", "saga {1} compensated", Voice::Refusal},
+    };
+    // The default script declines the second price.
+    pictures.examples = {{"start", "", "start trip {price=120}"},
+                         {"start", "", "start trip {price=9000}"},
+                         {"get", "", "get balance"},
+                         {"cancel", "mode=orchestrated", "cancel 1"}};
     pictures.traffic = {{"", "Clients start sagas, and wait for their outcomes.", "arrivals=even",
                          10, "clientTimeout=2s clientPatience=10s"}};
     pictures.meters = {

@@ -33,6 +33,24 @@ void describeNodes(node::Pictures& pictures)
                             {"newRun.far.inquiry", "", "1s"},
                             {"newRun.far.lockTimeout", "", "1s"},
                             {"newRun.far.restartAfter", "", "200ms"}});
+    pictures.milestones = {
+        {"votesYes", "", "T{1}: yes"},
+        {"votesReadOnly", "", "T{1}: read-only"},
+        {"votesNo", "", "T{1}: no", Voice::Refusal},
+        {"preCommits", "", "T{1}: pre-commit"},
+        {"abortsFailedWork", "", "T{message.transaction}: abort", Voice::Refusal},
+    };
+    for (const auto* rule : {"commits", "commitsInstead", "commitsReadOnly", "followsCommit"}) {
+        pictures.milestones.push_back({rule, "", "T{1}: commit", Voice::Consent});
+    }
+    for (const auto* rule :
+         {"abortsOnNo", "abortsOnSilence", "abortsUncertain", "abortsUndecided", "followsAbort",
+          "abortsAlone", "abortsOrphan", "abortsWhenAsked", "dies", "endsLockWait"}) {
+        pictures.milestones.push_back({rule, "", "T{1}: abort", Voice::Refusal});
+    }
+    pictures.examples = {{"transact", "", "transact [write a 1, write b 1]"},
+                         {"transact", "", "transact [write a 2, write b 2]"},
+                         {"read", "", "read a"}};
     // With a slower disk, a fault is likely to strike while a participant is in doubt.
     pictures.traffic = {{"", "Each transaction writes two of 300 keys. A disk write takes 5 ms.",
                          R"(arrivals=even keys=300 mix="{transact [write a 1, write b 1]}:1")", 30,

@@ -112,6 +112,7 @@ struct HitTarget
         Tab, ///< chooses a board; `count` is the index in boardsOf()
         Wall, ///< the wall between the sides of a partition
         Region, ///< `count` is the index among the run's regions
+        Choice, ///< a possible next event in manual stepping; `count` is its index in the list
     };
     Kind kind = Kind::None;
     EventId event{}; ///< for a Message: its Send

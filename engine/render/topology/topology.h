@@ -51,6 +51,7 @@ struct Zoom
 };
 
 struct FocusedRequest;
+struct Perspective;
 
 struct TopologyOptions
 {
@@ -85,6 +86,10 @@ struct TopologyOptions
     /// The request that boards show. If nullptr, each board chooses a request itself.
     std::shared_ptr<const FocusedRequest> request{};
     std::optional<ReplayMoment> replay{};
+    /// Set if the drawn state is a Perspective's, so that boards read only the observer's past.
+    std::shared_ptr<const Perspective> perspective{};
+    /// If true, a run with few clients draws only the clients that have sent a request.
+    bool hidesUnusedClients = false;
 
     /// Returns the moment whose messages are drawn.
     [[nodiscard]] ReplayMoment momentOfMessages(const trace::ClusterState& state) const

@@ -190,6 +190,14 @@ std::optional<Instant> ScenarioRunner::nextAt(const RunOutput& output) const
     return found.kind == NextStep::Kind::Nothing ? std::nullopt : std::optional(found.at);
 }
 
+bool ScenarioRunner::hasDueLine(const RunOutput& output) const
+{
+    const auto found = next(output);
+    return found.at == now()
+        && (found.kind == NextStep::Kind::Wait || found.kind == NextStep::Kind::Line
+            || found.kind == NextStep::Kind::Deadline);
+}
+
 bool ScenarioRunner::advance(const RunOutput& output)
 {
     tellLine(*m_plan, m_interpreter.lines());

@@ -79,6 +79,9 @@ public:
     /// Returns the time of the next event, or nullopt if there will be none.
     [[nodiscard]] std::optional<Instant> nextAt(const RunOutput&) const;
 
+    /// Returns true if the scenario's own lines have something to do before any time passes.
+    [[nodiscard]] bool hasDueLine(const RunOutput&) const;
+
     /// Executes the next intervention, line or simulation step. Returns false if there is none.
     bool advance(const RunOutput&);
 

@@ -169,6 +169,9 @@ public:
     /// through takeUpdate().
     virtual void act(const UserAct&, Playback&) { }
 
+    /// Does what follows an act without a further choice; see Stepping.
+    virtual void completeStep(Stepping) { }
+
     /// Returns why a fork at the given event cannot begin with this line, in one sentence; nullopt
     /// if it can.
     [[nodiscard]] virtual std::optional<std::string> whyNotAt(const UserAct&, EventId) const

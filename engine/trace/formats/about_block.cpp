@@ -49,9 +49,10 @@ enum class AboutPart : std::uint8_t {
 };
 
 /// The lists of words, by their number in the file.
-constexpr std::array wordLists{&node::Pictures::messages, &node::Pictures::roles,
-                               &node::Pictures::fields,   &node::Pictures::facts,
-                               &node::Pictures::failures, &node::Pictures::meanings};
+constexpr std::array wordLists{&node::Pictures::messages,   &node::Pictures::roles,
+                               &node::Pictures::fields,     &node::Pictures::facts,
+                               &node::Pictures::failures,   &node::Pictures::meanings,
+                               &node::Pictures::milestones, &node::Pictures::examples};
 
 class AboutWriter
 {

@@ -30,10 +30,13 @@ struct Staging;
 
 namespace lightcone::common::run {
 
+class ManualStepper;
 class PastFaultEditor;
+class PerspectiveModel;
 class Selection;
 class StagedRun;
 class EpisodeWorker;
+class ValueHistoryModel;
 
 /// The open run, shared by all views. It is the only object that polls the session (at most 60
 /// times per second) and that requests states. The window never waits for the engine.
@@ -188,6 +191,15 @@ public:
     /// Simulates the edits that act() starts.
     [[nodiscard]] PastFaultEditor& pastFaults() const { return *m_pastFaults; }
 
+    /// Manual stepping: the possible next events, and their previews.
+    [[nodiscard]] ManualStepper& stepper() const { return *m_stepper; }
+
+    /// *As seen by*: the cluster as far as one node's causal past reaches.
+    [[nodiscard]] PerspectiveModel& perspective() const { return *m_perspective; }
+
+    /// *Why this value?*: the changes of one value, and what triggered them.
+    [[nodiscard]] ValueHistoryModel& valueHistory() const { return *m_valueHistory; }
+
     /// Checks for changes now instead of at the next tick.
     void pollSoon();
 
@@ -296,6 +308,9 @@ private:
     std::shared_ptr<StagedRun> m_staged;
     std::shared_ptr<Selection> m_selection;
     std::unique_ptr<PastFaultEditor> m_pastFaults;
+    std::shared_ptr<ManualStepper> m_stepper;
+    std::shared_ptr<PerspectiveModel> m_perspective;
+    std::shared_ptr<ValueHistoryModel> m_valueHistory;
 };
 
 } // namespace lightcone::common::run

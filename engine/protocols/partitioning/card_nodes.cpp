@@ -22,14 +22,14 @@ void describeNodes(node::Pictures& pictures)
     pictures.examples = {
         {"put", "strategy!=column", "put x 1"},
         {"get", "strategy!=column", "get x"},
-        {"put", "strategy=column", "put x/name 1"},
-        {"get", "strategy=column", "get x/name"},
+        {"put", "strategy=column", "put x.name 1"},
+        {"get", "strategy=column", "get x.name"},
         {"project", "strategy=column", "project x {name, price}"},
         {"scan", "", "scan a n"},
         {"delete", "strategy!=column", "delete x"},
-        {"delete", "strategy=column", "delete x/name"},
+        {"delete", "strategy=column", "delete x.name"},
         {"cas", "strategy!=column", "cas x 1 2"},
-        {"cas", "strategy=column", "cas x/name 1 2"},
+        {"cas", "strategy=column", "cas x.name 1 2"},
         {"split", "strategy=range", "split 1 g"},
         {"merge", "strategy=range", "merge 1"},
     };

@@ -6,6 +6,7 @@
 #include "engine/node/pictures.h"
 
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <variant>
 #include <vector>
@@ -104,14 +105,25 @@ struct NoEffectCard
     std::string heldBy; ///< the name of the invariant that checks the guarantee, or "linearizable"
 };
 
+/// A guarantee whose strength depends on the parameters, such as durability. Advice warns about a
+/// setting that lowers the strength. See node/guarantees.h.
+struct GuaranteeCard
+{
+    std::string name; ///< "durability"
+    std::string risk; ///< one sentence: what can happen if the guarantee is weakened
+
+    /// Rates valid parameters; a higher number is a stronger guarantee. Only the order matters.
+    std::function<double(const describe::Value& parameters)> strength;
+};
+
 struct RoleCard
 {
     std::string name;
     std::string text;
 };
 
-/// A protocol's description of itself: its parameters, requests, invariants and types. A card is
-/// plain data, and contains all that views, help texts and files need.
+/// A protocol's description of itself: its parameters, requests, invariants and types. A card
+/// contains all that views, help texts and files need.
 struct Card
 {
     std::string id; ///< "raft", the name of the protocol's folder
@@ -141,6 +153,8 @@ struct Card
     Pictures pictures{};
     std::vector<VariableCard> variables{}; ///< not stored in trace files
     std::vector<NoEffectCard> withoutEffect{}; ///< not stored in trace files
+    /// The most important guarantee comes first. Not stored in trace files.
+    std::vector<GuaranteeCard> guarantees{};
 };
 
 /// One node of a cluster.

@@ -1,6 +1,7 @@
 #include "engine/sim/clients.h"
 
 #include "engine/core/check.h"
+#include "engine/sim/client_contacts.h"
 #include "engine/sim/client_port.h"
 
 #include <algorithm>
@@ -12,17 +13,6 @@ using trace::Event;
 using trace::Kind;
 
 namespace {
-
-/// How many of the first servers have the same fixed role, as routers do. Where steps take time,
-/// clients spread over them; otherwise the first one would limit the whole cluster.
-std::ptrdiff_t equalServerCount(const node::Setup& setup, const std::vector<NodeId>& servers)
-{
-    const auto& role = setup.member(servers.front())->role;
-    const auto differs = [&](NodeId id) {
-        return role.empty() || setup.member(id)->role != role || setup.member(id)->spare;
-    };
-    return std::find_if(servers.begin() + 1, servers.end(), differs) - servers.begin();
-}
 
 /// The number is higher than all earlier ones.
 void addToSeries(auto& series, std::uint32_t number)
@@ -46,10 +36,10 @@ Clients::Clients(const node::Protocol& protocol, const node::Setup& setup, const
         }
     }
     check(!servers.empty(), "a cluster in which somebody takes requests");
-    const auto equals = settings.cpuTime > Duration::zero() ? equalServerCount(setup, servers) : 1;
+    const auto contacts = std::ssize(firstContacts(setup.members, settings));
     for (std::uint32_t number = 1; number <= settings.clients; ++number) {
         m_clients.push_back({node::Client(clientId(number), servers, settings.client(), protocol)});
-        std::rotate(servers.begin(), servers.begin() + 1, servers.begin() + equals);
+        std::rotate(servers.begin(), servers.begin() + 1, servers.begin() + contacts);
     }
 }
 

@@ -169,6 +169,10 @@ const std::vector<SettingSpec>& rows()
         parsed("nodeBandwidth",
                "A node's total outgoing bandwidth: 500kB/s, 10Mbit/s or unlimited.",
                &Settings::nodeBandwidth, parseBandwidth, bandwidthText),
+        flagSetting("spreadClients",
+                    "Whether the clients are spread evenly over the nodes that accept their "
+                    "requests. Otherwise they all begin with the first node.",
+                    &Settings::spreadClients),
     };
     return all;
 }

@@ -39,6 +39,7 @@ struct Settings
     Duration cpuTime{};
     std::uint32_t cpuQueue = 1000;
     Bandwidth nodeBandwidth = faults::network::unlimited;
+    bool spreadClients = false; ///< see firstContacts()
 
     /// Makes `for` end a fault as release 0.6 did, which can also end overlapping faults. Only old
     /// runs need this setting, so it has no card and is not a described member.
@@ -58,7 +59,7 @@ struct Settings
 BOOST_DESCRIBE_STRUCT(Settings, (),
                       (seed, clients, latency, loss, duplicate, reorder, reorderBy, sync, flush,
                        clientTimeout, clientBackOff, clientPatience, retryRefused, bandwidth,
-                       geography, cpuTime, cpuQueue, nodeBandwidth))
+                       geography, cpuTime, cpuQueue, nodeBandwidth, spreadClients))
 
 constexpr std::string_view oldRepairsSetting = "oldRepairs";
 

@@ -1,6 +1,9 @@
+#include "engine/node/guarantees.h"
 #include "engine/node/releases.h"
 #include "engine/protocols/load_balancer/load_balancer.h"
 #include "engine/protocols/load_balancer/pictures.h"
+
+#include <algorithm>
 
 namespace lightcone::protocols::load_balancer {
 namespace {
@@ -228,6 +231,26 @@ std::vector<node::MistakeCard> mistakeCards()
     };
 }
 
+std::vector<node::GuaranteeCard> guaranteeCards()
+{
+    return {
+        node::guarantee<Parameters>(
+            "crash tolerance", "Fewer crashes are enough to stop the service.",
+            [](const Parameters& parameters) {
+                return std::min({parameters.agents, parameters.balancers, parameters.backends}) - 1;
+            }),
+        node::guarantee<Parameters>(
+            "removal of failing backends", "A failing backend can keep receiving requests.",
+            [](const Parameters& parameters) {
+                return (parameters.unhealthyAfter > 0 ? 1 : 0)
+                    + (parameters.ejectAfter > 0 && parameters.mostEjected > 0 ? 1 : 0);
+            }),
+        node::guarantee<Parameters>(
+            "slow start", "A recovered backend gets its full share while it is still cold.",
+            [](const Parameters& parameters) { return parameters.slowStart > Duration::zero(); }),
+    };
+}
+
 } // namespace
 
 node::Card LoadBalancer::card()
@@ -270,6 +293,7 @@ node::Card LoadBalancer::card()
     card.parameters = parameterCards();
     card.requests = requestCards();
     card.mistakes = mistakeCards();
+    card.guarantees = guaranteeCards();
     describeAlgorithm(card.pictures);
     describeData(card.pictures);
     describeEpisodes(card.pictures);

@@ -1,3 +1,4 @@
+#include "engine/node/guarantees.h"
 #include "engine/node/releases.h"
 #include "engine/protocols/partitioning/partitioning.h"
 #include "engine/protocols/partitioning/pictures.h"
@@ -153,6 +154,29 @@ std::vector<node::MistakeCard> mistakeCards()
     };
 }
 
+std::vector<node::GuaranteeCard> guaranteeCards()
+{
+    return {
+        node::guarantee<Parameters>(
+            "independence from clocks",
+            "Reads can be stale if clocks drift by more than leaseDriftBound.",
+            [](const Parameters& parameters) {
+                return parameters.lease > Duration::zero() ? parameters.leaseDriftBound
+                                                           : node::unconditional;
+            }),
+        node::guarantee<Parameters>(
+            "recovery from a lost node",
+            "The shards of a node that is lost for good stay unavailable.",
+            [](const Parameters& parameters) { return parameters.lease > Duration::zero(); }),
+        node::guarantee<Parameters>(
+            "monotone resizing", "Adding or removing a node moves most keys.",
+            [](const Parameters& parameters) { return parameters.strategy != Strategy::Modulo; }),
+        node::guarantee<Parameters>(
+            "crash tolerance", "Fewer crashes are enough to stop the service.",
+            [](const Parameters& parameters) { return parameters.routers - 1; }),
+    };
+}
+
 } // namespace
 
 node::Card Partitioning::card()
@@ -188,6 +212,7 @@ node::Card Partitioning::card()
     card.parameters = parameterCards();
     card.requests = requestCards();
     card.mistakes = mistakeCards();
+    card.guarantees = guaranteeCards();
     card.withoutEffect = {{"Result", "outcome=mismatch", "once only"}};
     describeAlgorithm(card.pictures);
     describeData(card.pictures);

@@ -1,6 +1,9 @@
+#include "engine/node/guarantees.h"
 #include "engine/node/releases.h"
 #include "engine/protocols/paxos/paxos.h"
 #include "engine/protocols/paxos/pictures.h"
+
+#include <algorithm>
 
 namespace lightcone::protocols::paxos {
 namespace {
@@ -150,6 +153,36 @@ std::string roleOf(const Topology& plan, NodeId node)
     return proposes ? "proposer" : accepts ? "acceptor" : "learner";
 }
 
+/// Returns how many nodes can crash, whichever they are, before no leader can be elected or no
+/// value can be chosen.
+std::size_t toleratedCrashes(const Parameters& parameters)
+{
+    const Topology plan(parameters);
+    const std::size_t phase1 = plan.quorums.phase1Size();
+    const std::size_t phase2 = plan.quorums.phase2Size();
+    const auto acceptors = parameters.quorums == QuorumKind::Grid
+        ? std::min(phase1, phase2) - 1
+        : plan.acceptors.size() - std::max(phase1, phase2);
+    return std::min(acceptors, plan.proposers.size() - 1);
+}
+
+std::vector<node::GuaranteeCard> guaranteeCards()
+{
+    return {
+        node::guarantee<Parameters>(
+            "independence from clocks",
+            "Reads can be stale if clocks drift by more than leaseDriftBound.",
+            [](const Parameters& parameters) {
+                return parameters.mode == Mode::Multi && parameters.reads == ReadMode::Lease
+                    ? parameters.leaseDriftBound
+                    : node::unconditional;
+            }),
+        node::guarantee<Parameters>(
+            "crash tolerance", "Fewer crashes are enough to stop the service.",
+            [](const Parameters& parameters) { return toleratedCrashes(parameters); }),
+    };
+}
+
 } // namespace
 
 node::Card Paxos::card()
@@ -192,6 +225,7 @@ node::Card Paxos::card()
     card.parameters = parameterCards();
     card.requests = requestCards();
     card.mistakes = mistakeCards();
+    card.guarantees = guaranteeCards();
     card.withoutEffect = {{"Result", "outcome=mismatch", "linearizable"}};
     describeAlgorithm(card.pictures);
     describeData(card.pictures);

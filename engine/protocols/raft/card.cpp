@@ -1,3 +1,4 @@
+#include "engine/node/guarantees.h"
 #include "engine/node/releases.h"
 #include "engine/protocols/raft/pictures.h"
 #include "engine/protocols/raft/raft.h"
@@ -172,6 +173,28 @@ std::vector<node::MistakeCard> mistakeCards()
     };
 }
 
+std::vector<node::GuaranteeCard> guaranteeCards()
+{
+    return {
+        node::guarantee<Parameters>(
+            "independence from clocks",
+            "Reads can be stale if clocks drift by more than leaseDriftBound.",
+            [](const Parameters& parameters) {
+                return parameters.readMode == ReadMode::Lease ? parameters.leaseDriftBound
+                                                              : node::unconditional;
+            }),
+        node::guarantee<Parameters>(
+            "crash tolerance", "Fewer crashes are enough to stop the service.",
+            [](const Parameters& parameters) { return (parameters.nodes - 1) / 2; }),
+        node::guarantee<Parameters>(
+            "progress in a partial partition",
+            "A partial partition can leave the cluster without a working leader.",
+            [](const Parameters& parameters) {
+                return (parameters.preVote ? 1 : 0) + (parameters.checkQuorum ? 1 : 0);
+            }),
+    };
+}
+
 } // namespace
 
 node::Card Raft::card()
@@ -206,6 +229,7 @@ node::Card Raft::card()
     card.parameters = parameterCards();
     card.requests = requestCards();
     card.mistakes = mistakeCards();
+    card.guarantees = guaranteeCards();
     card.withoutEffect = {{"Result", "outcome=mismatch", "once only"}};
     describeAlgorithm(card.pictures);
     describeData(card.pictures);

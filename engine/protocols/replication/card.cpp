@@ -1,6 +1,9 @@
+#include "engine/node/guarantees.h"
 #include "engine/node/releases.h"
 #include "engine/protocols/replication/pictures.h"
 #include "engine/protocols/replication/replication.h"
+
+#include <algorithm>
 
 namespace lightcone::protocols::replication {
 namespace {
@@ -202,6 +205,104 @@ std::vector<node::MistakeCard> mistakeCards()
     };
 }
 
+/// Returns how many nodes store a write before it is acknowledged, while all nodes are healthy.
+std::uint32_t acknowledgedCopies(const Parameters& parameters)
+{
+    if (parameters.strategy == Strategy::Quorum) {
+        return parameters.w;
+    }
+    if (parameters.strategy == Strategy::Chain || parameters.acknowledge == Acknowledge::Sync) {
+        return parameters.nodes;
+    }
+    return isSemiSync(parameters) ? std::min(parameters.k + 1, parameters.nodes) : 1;
+}
+
+/// Returns how many nodes store a write before it is acknowledged, whatever has failed.
+std::uint32_t minAcknowledgedCopies(const Parameters& parameters)
+{
+    const bool isFixed =
+        parameters.strategy == Strategy::Quorum || (isSemiSync(parameters) && !parameters.fallBack);
+    return isFixed ? acknowledgedCopies(parameters) : 1;
+}
+
+bool backupsServeReads(const Parameters& parameters)
+{
+    return parameters.strategy == Strategy::PrimaryBackup && parameters.reads == Reads::Any;
+}
+
+bool readsSeeAcknowledgedWrites(const Parameters& parameters)
+{
+    return parameters.strategy == Strategy::Quorum ? hasStrictQuorums(parameters)
+                                                   : !backupsServeReads(parameters);
+}
+
+std::vector<node::GuaranteeCard> guaranteeCards()
+{
+    return {
+        node::guarantee<Parameters>(
+            "durability",
+            "A write is acknowledged with fewer copies, so fewer failures can lose it.",
+            [](const Parameters& parameters) { return acknowledgedCopies(parameters); }),
+        node::guarantee<Parameters>(
+            "durability during faults",
+            "While nodes are unreachable, a write can be acknowledged with fewer copies.",
+            [](const Parameters& parameters) { return minAcknowledgedCopies(parameters); }),
+        node::guarantee<Parameters>(
+            "fresh reads", "A read can miss an acknowledged write.",
+            [](const Parameters& parameters) { return readsSeeAcknowledgedWrites(parameters); }),
+        node::guarantee<Parameters>(
+            "linearizability", "Clients can see writes in an order that no single copy would show.",
+            [](const Parameters& parameters) {
+                return parameters.strategy == Strategy::Chain
+                    || (parameters.strategy == Strategy::PrimaryBackup
+                        && parameters.acknowledge == Acknowledge::Sync
+                        && parameters.reads == Reads::Single);
+            }),
+        node::guarantee<Parameters>("session guarantees",
+                                    "A client can miss writes that it has made or seen.",
+                                    [](const Parameters& parameters) {
+                                        if (!backupsServeReads(parameters)) {
+                                            return readsSeeAcknowledgedWrites(parameters) ? 2 : 0;
+                                        }
+                                        return parameters.guarantees == Guarantees::Both ? 2
+                                            : parameters.guarantees == Guarantees::None  ? 0
+                                                                                         : 1;
+                                    }),
+        node::guarantee<Parameters>("bounded staleness", "Reads can return older values.",
+                                    [](const Parameters& parameters) {
+                                        if (readsSeeAcknowledgedWrites(parameters)) {
+                                            return 0.0;
+                                        }
+                                        return backupsServeReads(parameters)
+                                                && parameters.maxStaleness > Duration::zero()
+                                            ? -static_cast<double>(parameters.maxStaleness.count())
+                                            : -node::unconditional;
+                                    }),
+        node::guarantee<Parameters>("keeping concurrent writes",
+                                    "One of two concurrent writes is discarded without notice.",
+                                    [](const Parameters& parameters) {
+                                        return parameters.strategy != Strategy::Quorum
+                                            || parameters.versions == Versioning::VectorClock;
+                                    }),
+        node::guarantee<Parameters>(
+            "independence from clocks",
+            "Reads can be stale if clocks drift by more than leaseDriftBound.",
+            [](const Parameters& parameters) {
+                return parameters.strategy != Strategy::Quorum ? parameters.leaseDriftBound
+                                                               : node::unconditional;
+            }),
+        node::guarantee<Parameters>(
+            "crash tolerance", "Fewer crashes are enough to stop the service.",
+            [](const Parameters& parameters) {
+                if (parameters.strategy != Strategy::Quorum) {
+                    return parameters.nodes - minAcknowledgedCopies(parameters);
+                }
+                return (parameters.sloppy ? parameters.nodes : parameters.n)
+                    - std::max(parameters.r, parameters.w);
+            }),
+    };
+}
+
 } // namespace
 
 node::Card Replication::card()
@@ -252,6 +353,7 @@ node::Card Replication::card()
     }
     card.requests = requestCards();
     card.mistakes = mistakeCards();
+    card.guarantees = guaranteeCards();
     card.withoutEffect = {{"Result", "outcome=mismatch", "linearizable"}};
     describeAlgorithm(card.pictures);
     describeData(card.pictures);

@@ -1,3 +1,4 @@
+#include "engine/node/guarantees.h"
 #include "engine/node/releases.h"
 #include "engine/protocols/saga/pictures.h"
 #include "engine/protocols/saga/saga.h"
@@ -150,6 +151,22 @@ std::uint32_t tierOf(const Plan& plan, std::size_t service)
     return tier;
 }
 
+std::vector<node::GuaranteeCard> guaranteeCards()
+{
+    return {
+        node::guarantee<Parameters>(
+            "isolation", "Other sagas can read or change values that may still be compensated.",
+            [](const Parameters& parameters) { return parameters.semanticLock; }),
+        node::guarantee<Parameters>("protection from lost updates",
+                                    "A step or a compensation can overwrite another saga's change.",
+                                    [](const Parameters& parameters) {
+                                        return (parameters.commutative ? 1 : 0)
+                                            + (parameters.reread ? 1 : 0)
+                                            + (parameters.versionFile ? 1 : 0);
+                                    }),
+    };
+}
+
 } // namespace
 
 node::Card Saga::card()
@@ -181,6 +198,7 @@ node::Card Saga::card()
     card.parameters = parameterCards();
     card.requests = requestCards();
     card.mistakes = mistakeCards();
+    card.guarantees = guaranteeCards();
     card.withoutEffect = {{"Ended", "state=compensated", "an end is whole"}};
     describeAlgorithm(card.pictures);
     describeData(card.pictures);

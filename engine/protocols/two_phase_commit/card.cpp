@@ -1,3 +1,4 @@
+#include "engine/node/guarantees.h"
 #include "engine/node/releases.h"
 #include "engine/protocols/two_phase_commit/pictures.h"
 #include "engine/protocols/two_phase_commit/two_phase_commit.h"
@@ -114,6 +115,30 @@ std::vector<node::MistakeCard> mistakeCards()
     };
 }
 
+std::vector<node::GuaranteeCard> guaranteeCards()
+{
+    return {
+        node::guarantee<Parameters>(
+            "atomicity", "In a partition, some participants can commit while others abort.",
+            [](const Parameters& parameters) { return parameters.variant != Variant::ThreePhase; }),
+        node::guarantee<Parameters>(
+            "final aborts",
+            "After a crash, a transaction that was reported as aborted can still commit.",
+            [](const Parameters& parameters) { return parameters.logsAborts; }),
+        node::guarantee<Parameters>(
+            "non-blocking commit",
+            "Participants in doubt can keep their locks until the coordinator is back.",
+            [](const Parameters& parameters) {
+                return parameters.variant == Variant::ThreePhase ? 2
+                    : parameters.cooperative                     ? 1
+                                                                 : 0;
+            }),
+        node::guarantee<Parameters>(
+            "crash tolerance", "Fewer crashes are enough to stop the service.",
+            [](const Parameters& parameters) { return parameters.coordinators - 1; }),
+    };
+}
+
 } // namespace
 
 node::Card TwoPhaseCommit::card()
@@ -160,6 +185,7 @@ node::Card TwoPhaseCommit::card()
     card.parameters = parameterCards();
     card.requests = requestCards();
     card.mistakes = mistakeCards();
+    card.guarantees = guaranteeCards();
     card.withoutEffect = {{"Aborted", "", "an abort is final"}};
     describeAlgorithm(card.pictures);
     describeData(card.pictures);

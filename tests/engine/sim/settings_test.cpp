@@ -84,6 +84,7 @@ TEST(Settings, eachIsSetByItsNameAndWrittenBack)
         {"cpuTime", "10us"},
         {"cpuQueue", "64"},
         {"nodeBandwidth", "80MB/s"},
+        {"spreadClients", "true"},
     };
     ASSERT_EQ(texts.size(), settingCards().size());
     for (const auto& [name, text] : texts) {

@@ -48,6 +48,10 @@ struct Staging
     std::set<NodeId> hiddenNodes{}; ///< members and clients; their messages are hidden too
     std::map<std::string, bool, std::less<>> parts{}; ///< the parts that the lesson shows or hides
 
+    /// The original name of the member or client in whose causal past the other nodes are shown.
+    /// If it is empty, or the run has no such node, all nodes show their current states.
+    std::string seenBy{};
+
     std::map<NodeId, std::string> nodeNames{};
     Renames nodeRenames{}; ///< nodeNames by original name, for texts that mention nodes
     Renames roleNames{};

@@ -4,7 +4,6 @@
 #include "engine/render/drawing/staging.h"
 #include "engine/render/topology/offers.h"
 #include "engine/render/topology/split.h"
-#include "engine/trace/capabilities.h"
 #include "engine/trace/node_conditions.h"
 
 #include <algorithm>
@@ -64,11 +63,8 @@ std::vector<MenuGroup> nodeMenuOf(const trace::RunInfo& about, const trace::Clus
         return menuActions(menu, target, faults::actions::Frontend::Window,
                            vocabulary.phrases.get());
     };
-    // A load takes the first free client, so the last one is the least likely to hang in a request.
-    const auto from =
-        about.clients.size() > 1 && !vocabulary.staging && trace::capabilitiesOf(about).seesStart
-        ? " from " + about.clients.back()
-        : "";
+    const auto client = vocabulary.staging ? NodeId() : render::freeClientOf(about, state);
+    const auto from = client && client != clientId(1) ? " from " + about.nameOf(client) : "";
     // The protocol's own requests speak of roles, so a lesson that hides those has none.
     MenuGroup protocol{Kind::Protocol};
     if (known != nullptr && render::stagingOf(vocabulary).roles.all) {
@@ -77,11 +73,11 @@ std::vector<MenuGroup> nodeMenuOf(const trace::RunInfo& about, const trace::Clus
         }
     }
     MenuGroup requests{Kind::Requests};
-    if (!about.card.requests.empty()
-        && !vocabulary.staging) { // the sample is not in a lesson's words
-        const auto& sample = about.card.requests.front().sample;
-        requests.acts.push_back({"request " + sample + " to " + target.arguments,
-                                 translateAndFill(vocabulary, "Request {sample}", {sample})});
+    if (!vocabulary.staging) { // the samples are not in a lesson's words
+        for (const auto& sample : render::mainRequestSamplesOf(about)) {
+            requests.acts.push_back({render::requestLineOf(about, state, sample, node),
+                                     translateAndFill(vocabulary, "Request {sample}", {sample})});
+        }
     }
     std::vector<MenuGroup> groups{{Kind::Bar, of(faults::actions::MenuSection::NodeBar)},
                                   {Kind::Life, of(faults::actions::MenuSection::Life)},

@@ -2,6 +2,7 @@
 
 #include "engine/render/algorithm/rule_template.h"
 #include "engine/render/algorithm/step_rules.h"
+#include "engine/render/algorithm/unusual_steps.h"
 #include "engine/render/drawing/label.h"
 #include "engine/render/drawing/meaning.h"
 #include "engine/render/drawing/sentence.h"
@@ -65,6 +66,18 @@ public:
         return std::move(m_made);
     }
 
+    ExplanationText summaryOf(EventId step) &&
+    {
+        const auto rules = rulesOfStep(m_trace, step);
+        const auto* main = mainRuleOf(rules);
+        m_made.title = deedOf(Part::Summary, step, main).head;
+        if (main != nullptr) {
+            const auto& row = *main->row;
+            add({Part::Rule, m_vocabulary.translate(row.text), {}, Link::Rule, {}, row.name});
+        }
+        return std::move(m_made);
+    }
+
     ExplanationText ofMessage(EventId message) &&
     {
         const auto send = originalOf(message);
@@ -88,7 +101,7 @@ public:
             addDeed(Part::Last, lastStep);
         }
         auto earlier = stopsOf(Part::Earlier, id, {}, now);
-        for (const auto& [step, row] : unusualStepsOf(id, now, {role, lastStep})) {
+        for (const auto& [step, row] : unusualStepsOf(m_trace, id, now, {role, lastStep})) {
             const auto rules = rulesOfStep(m_trace, step);
             const auto rule = std::ranges::find(rules, row, &StepRule::row);
             earlier.push_back(
@@ -610,54 +623,6 @@ private:
             : first->event;
     }
 
-    /// The first event that shows a fault; none if there is none up to `now`.
-    [[nodiscard]] EventId firstTrouble(EventId now) const
-    {
-        for (EventId id(1); id <= now; ++id.value) {
-            const auto kind = m_trace[id].kind;
-            if (kind == EventKind::Crash || kind == EventKind::Pause || kind == EventKind::Cut
-                || kind == EventKind::Drop) {
-                return id;
-            }
-        }
-        return {};
-    }
-
-    using Steps = std::map<EventId, const node::RuleCard*, std::greater<>>;
-
-    /// Of the node's newest use of each rule, those that are rarest and most recent. A rule is
-    /// usual if the healthy cluster followed it too, and the core goes before the housekeeping.
-    [[nodiscard]] Steps unusualStepsOf(NodeId id, EventId now,
-                                       const std::set<EventId>& reported) const
-    {
-        constexpr std::size_t maxSteps = 5;
-        constexpr std::uint64_t maxUsesRead = 5000;
-        const auto& marks = m_trace.marks().rules();
-        const auto trouble = firstTrouble(now);
-        std::multimap<std::uint64_t, Steps::value_type> ranked;
-        for (const auto& row : algorithmRowsOf(m_about)) {
-            const auto count = row.rule != nullptr ? marks.count(row.rule->name, now) : 0;
-            for (auto i = count; i > 0 && count - i < maxUsesRead; --i) {
-                const auto step = marks.nthStepOf(row.rule->name, i - 1);
-                if (m_trace[step].node == id) {
-                    const auto age = now.value - step.value + now.value / 2;
-                    const auto uses = count + 20 * marks.count(row.rule->name, trouble);
-                    ranked.emplace(uses * age * (row.group->isFolded ? 3 : 1),
-                                   Steps::value_type(step, row.rule));
-                    break;
-                }
-            }
-        }
-        Steps steps;
-        for (const auto& [rank, use] : ranked) {
-            if (steps.size() < maxSteps && !reported.contains(use.first)
-                && m_trace[use.first].kind != EventKind::Start) {
-                steps.insert(use);
-            }
-        }
-        return steps;
-    }
-
     const ExplanationContext& m_source;
     const trace::Trace& m_trace;
     const trace::RunInfo& m_about;
@@ -675,6 +640,11 @@ private:
 ExplanationText explainStep(const ExplanationContext& source, EventId step)
 {
     return ExplanationBuilder(source).ofStep(step);
+}
+
+ExplanationText summarizeStep(const ExplanationContext& source, EventId step)
+{
+    return ExplanationBuilder(source).summaryOf(step);
 }
 
 ExplanationText explainMessage(const ExplanationContext& source, EventId message)

@@ -70,6 +70,9 @@ struct ExplanationContext
 /// the node sent.
 ExplanationText explainStep(const ExplanationContext&, EventId step);
 
+/// Like explainStep(), but returns only the title and the rule, and is much faster.
+ExplanationText summarizeStep(const ExplanationContext&, EventId step);
+
 /// Explains a Send or Duplicate: what the message means, whether it arrived, and why it was sent.
 ExplanationText explainMessage(const ExplanationContext&, EventId message);
 

@@ -21,6 +21,7 @@ struct CellSource
     std::function<std::string(const describe::Value& state)> read{};
     EventId event{}; ///< the event that wrote the cell, if known; replaces `read`
     std::string tip{}; ///< plain text for a tooltip
+    std::uint64_t logIndex = 0; ///< the entry's index if the cell is in the log with Facet::Log
 };
 
 struct Board

@@ -2,6 +2,7 @@
 
 #include "engine/render/boards/board.h"
 #include "engine/render/boards/focused_request.h"
+#include "engine/render/causes/perspective.h"
 #include "engine/render/drawing/fitting.h"
 #include "engine/render/drawing/meaning.h"
 #include "engine/render/drawing/staging.h"
@@ -117,12 +118,13 @@ public:
     [[nodiscard]] bool isHighlighted(NodeId) const;
 
     /// Calls visit(id, event) from the cursor backwards, until it returns false or has been called
-    /// `maximum` times.
+    /// `maximum` times. Skips the events that the options' Perspective does not contain.
     template <class Visit>
     void visitEventsBackwards(std::uint64_t maximum, Visit visit) const
     {
         auto id = trace != nullptr ? std::min(state.event.value, trace->size()) : 0;
-        for (; id > 0 && maximum > 0 && visit(EventId(id), (*trace)[EventId(id)]);
+        for (; id > 0 && maximum > 0
+             && (isOutsidePerspective(EventId(id)) || visit(EventId(id), (*trace)[EventId(id)]));
              --id, --maximum) { }
     }
 
@@ -157,6 +159,11 @@ public:
     void drawLegendText(const std::vector<std::string>& parts);
 
 private:
+    [[nodiscard]] bool isOutsidePerspective(EventId id) const
+    {
+        return options.perspective && !options.perspective->contains(*trace, id);
+    }
+
     std::vector<Rect> m_captions{};
 };
 

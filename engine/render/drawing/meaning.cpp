@@ -91,6 +91,12 @@ std::uint64_t entryEpoch(const Value& entry)
     return known ? epoch->held().asUInt() : 0;
 }
 
+bool isHole(const describe::Value& entry)
+{
+    return !entry.exists() || entry.isEmptyOptional()
+        || numberIn(entry.findFacet(describe::Facet::Epoch)) == 0U;
+}
+
 std::optional<ColorRole> colorNamedBy(std::string_view text)
 {
     static constexpr std::array<std::pair<std::string_view, ColorRole>, 10> colours{{

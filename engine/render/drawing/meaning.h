@@ -35,6 +35,9 @@ std::string entryText(const describe::Value& entry, const describe::NodeNames&);
 /// Returns the epoch of a log entry, or 0 if it has none.
 std::uint64_t entryEpoch(const describe::Value& entry);
 
+/// Returns true if a log has only a placeholder where the entry belongs, or nothing at all.
+bool isHole(const describe::Value& entry);
+
 /// Returns the colour that a text names, as in "green" or "accept green", or nullopt.
 std::optional<ColorRole> colorNamedBy(std::string_view text);
 

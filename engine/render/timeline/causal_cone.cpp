@@ -31,7 +31,7 @@ EventId fromElsewhere(const trace::Trace& trace, const trace::Event& event, Even
 
 } // namespace
 
-CausalCone CausalCone::of(const TimelineIndex& index, EventId apex)
+CausalCone CausalCone::pastOf(const TimelineIndex& index, EventId apex)
 {
     CausalCone cone;
     if (!apex || apex.value > index.size()) {
@@ -39,12 +39,8 @@ CausalCone CausalCone::of(const TimelineIndex& index, EventId apex)
     }
     const auto& trace = index.trace();
     cone.m_apex = apex;
-    if (isClient(trace[apex].node)) {
-        cone.m_request = trace[apex].request;
-    }
     // An event that belongs to no node has its cause's past.
     const auto origin = originOf(trace, apex, {});
-    const auto home = trace[apex].node;
 
     auto& past = cone.m_pastTo;
     if (origin) {
@@ -77,7 +73,21 @@ CausalCone CausalCone::of(const TimelineIndex& index, EventId apex)
             reached = std::max(reached, cause.value);
         }
     }
+    return cone;
+}
 
+CausalCone CausalCone::of(const TimelineIndex& index, EventId apex)
+{
+    auto cone = pastOf(index, apex);
+    if (!cone.m_apex) {
+        return cone;
+    }
+    const auto& trace = index.trace();
+    const auto home = trace[apex].node;
+    if (isClient(home)) {
+        cone.m_request = trace[apex].request;
+    }
+    const auto nodes = index.index().nodes();
     auto& future = cone.m_futureFrom;
     if (isLocal(trace[apex])) {
         future[home] = apex.value;

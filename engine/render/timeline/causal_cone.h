@@ -20,6 +20,9 @@ public:
     /// The cone of a client's request or reply contains only what was done for that request.
     static CausalCone of(const TimelineIndex&, EventId);
 
+    /// Computes only the causal past of an event, and reads no later event.
+    static CausalCone pastOf(const TimelineIndex&, EventId);
+
     /// Returns the whole causal past, even for a request's cone, without the future.
     [[nodiscard]] CausalCone past() const;
 

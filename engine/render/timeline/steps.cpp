@@ -140,9 +140,12 @@ std::vector<EventId> messagesOfSteps(const TimelineFrame& frame)
     return messages;
 }
 
-void drawArrowsOfSteps(TimelineFrame& frame, const AxisLayout& layout)
+void drawArrowsOfSteps(TimelineFrame& frame, const StepAxisView& view, const AxisLayout& layout)
 {
     for (const auto id : messagesOfSteps(frame)) {
+        if (layout.axis.positions.back().event > frame.lastKnown && view.isPending(id)) {
+            continue;
+        }
         const auto end = frame.endOf(id);
         if (const auto known = layout.arrows.find(id); known != layout.arrows.end()) {
             drawMessage(frame, id, known->second);
@@ -227,8 +230,12 @@ void drawCaptions(TimelineFrame& frame, const AxisLayout& layout)
         const bool dimmed = caption.hitTarget.kind == HitTarget::Kind::Message
             ? isDimmed(frame, id)
             : frame.isDimmingActive() && !frame.isHighlighted(id);
-        frame.tryDrawLabel(caption.at, caption.text, caption.color, layout.size, caption.face,
-                           caption.hitTarget, dimmed);
+        if (caption.frame) {
+            drawLaneMark(frame, caption, layout.size, dimmed);
+        } else {
+            frame.tryDrawLabel(caption.at, caption.text, caption.color, layout.size, caption.face,
+                               caption.hitTarget, dimmed);
+        }
     }
 }
 
@@ -241,7 +248,7 @@ void giveKeysBySubject(Drawing& drawing)
         const bool isPlate = items[i].hitTarget.kind == HitTarget::Kind::None
             && i + 1 < items.size() && std::holds_alternative<TextItem>(items[i + 1].shape);
         const auto& subject = items[isPlate ? i + 1 : i].hitTarget;
-        if (!subject.event) {
+        if (!subject.event || subject.kind == HitTarget::Kind::Choice) {
             continue;
         }
         Hasher hasher;
@@ -275,17 +282,25 @@ StepAxisPicture stepsInUsualSize(const TimelineIndex& index, const TimeScale& si
     picture.extent = layout.extent;
 
     TimelineFrame frame(index, scale, options, measure, view.last);
+    const bool showsPending = view.pending && layout.axis.positions.back().event > frame.lastKnown;
+    if (showsPending) {
+        drawPendingArea(frame);
+    }
     drawIdleTimes(frame);
     drawLightCone(frame);
     drawLanes(frame);
     drawOperations(frame);
-    drawArrowsOfSteps(frame, layout);
+    drawArrowsOfSteps(frame, view, layout);
     drawClockLabels(frame, layout.stamps);
     drawCaptions(frame, layout);
     labelRoles(frame);
     drawEventsOfSteps(frame, layout);
     drawMatches(frame);
     drawAnnotations(frame);
+    drawPerspective(frame);
+    if (showsPending) {
+        drawPendingMarks(frame, *view.pending, layout.pendingLeft);
+    }
     drawGutter(frame);
     if (trace::capabilitiesOf(index.trace().about()).seesTimes && frame.staging.shows("timers")) {
         drawTimesOfSteps(frame);

@@ -2,10 +2,24 @@
 
 #include "engine/render/timeline/timeline.h"
 
+#include <optional>
+#include <string>
 #include <utility>
 #include <vector>
 
 namespace lightcone::render {
+
+/// A possible next event, which manual stepping draws to the right of the cursor.
+struct PendingMark
+{
+    std::size_t index = 0; ///< becomes HitTarget::count
+    NodeId node{}; ///< where the event would happen
+    EventId message{}; ///< set for a message in flight, which gets an arrow from its Send
+    std::string label{};
+    ColorRole color = ColorRole::Calm;
+    bool isFaint = false; ///< true for a heartbeat, or a message that would not arrive
+    bool isSelected = false;
+};
 
 /// Which steps a picture shows.
 struct StepAxisView
@@ -17,6 +31,10 @@ struct StepAxisView
     double spacingFactor = 1; ///< stretches the arrows
     /// Ranges of events (first, last) in which routine messages are not folded.
     std::vector<std::pair<EventId, EventId>> unfolded{};
+    /// If set, these events are drawn after the end of the run, the first ones leftmost.
+    std::optional<std::vector<PendingMark>> pending{};
+
+    [[nodiscard]] bool isPending(EventId message) const;
 };
 
 struct StepAxisPicture

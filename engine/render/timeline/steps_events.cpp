@@ -165,7 +165,7 @@ AxisEvents chooseAxisEvents(const TimelineFrame& frame, const StepAxisView& view
         events.push_back(id);
     }
     chosen.toEnd = !id;
-    chosen.lastRound = chosen.toEnd
+    chosen.lastRound = chosen.toEnd && !view.pending
         ? lastRoundAfter(frame, frame.index.notableBefore(EventId(frame.lastKnown.value + 1)))
         : EventId{};
     for (id = chosen.lastRound; id && id <= frame.lastKnown; id = EventId(id.value + 1)) {
@@ -173,6 +173,7 @@ AxisEvents chooseAxisEvents(const TimelineFrame& frame, const StepAxisView& view
             events.push_back(id);
         }
     }
+    addLogChanges(frame, chosen);
     addCausesAndEnds(frame, chosen);
     return chosen;
 }

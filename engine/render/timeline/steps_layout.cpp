@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <iterator>
 
 /// Places events from left to right: each as early as its order, its arrow and its words allow.
 namespace lightcone::render {
@@ -57,6 +58,12 @@ public:
         double x = knots.empty() ? 0 : idles ? endOfIdle() : earliest(id, arrives);
         ArrowStyle look{ColorRole::Faint, 1, 0.5};
         auto captions = m_captions.captionsFor(id, look);
+        if (m_view.isPending(id)) { // its mark has the label
+            captions.clear();
+        }
+        if (trace::isStep(event) && showsLaneMarks(m_frame, m_crowd, id)) {
+            std::ranges::move(laneMarksOf(m_frame, id), std::back_inserter(captions));
+        }
         auto stamp = m_stamps.next(id);
         if (const auto taken = m_stampX.find(event.node); stamp.event && taken != m_stampX.end()) {
             x = std::max(x, taken->second + 10);
@@ -97,6 +104,10 @@ public:
             m_layout.extent = std::max(m_layout.extent, xOfKnot(lastRound) + 210 * m_spacingFactor);
         }
         m_layout.extent = std::max(m_layout.extent, (idles ? endX() + 8 : last.x + 44));
+        if (m_view.pending) {
+            m_layout.pendingLeft = std::max(m_layout.extent + 4, endX() + 16);
+            m_layout.extent = m_layout.pendingLeft + pendingWidthOf(m_frame.scale);
+        }
     }
 
     AxisLayout take()
@@ -331,6 +342,7 @@ void AxisLayout::move(double by)
         caption.at.x += by;
     }
     extent += by;
+    pendingLeft += by;
 }
 
 AxisLayout layOutAxis(const TimelineFrame& frame, const StepAxisView& view,

@@ -4,6 +4,7 @@
 #include "engine/render/timeline/timeline_frame.h"
 
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -20,6 +21,9 @@ struct EventCaption
     bool up = false; ///< true if an arrow leaves the event upwards
     bool down = false;
     Point at{};
+    /// Set for a log entry or a milestone, which has a frame: dashed until it is settled.
+    std::optional<Dash> frame{};
+    bool isStruck = false;
 };
 
 /// A clock's timestamp for an event, drawn on the lane to the right of the event.
@@ -66,6 +70,7 @@ struct AxisLayout
     std::vector<EventId> timers{}; ///< the timer events that get a dot
     double size = 11.5; ///< the font size of the captions
     double extent = 0; ///< where the last caption or arrow ends
+    double pendingLeft = 0; ///< where the marks of pending events begin
 
     void move(double by);
 };
@@ -149,6 +154,29 @@ private:
 /// Positions the events on the axis. Takes the lanes and the vocabulary from the frame, but not the
 /// scale.
 AxisLayout layOutAxis(const TimelineFrame&, const StepAxisView&, const AxisEvents&);
+
+/// Returns true if the picture marks log entries and milestones at this event.
+bool showsLaneMarks(const TimelineFrame&, const BackgroundTraffic&, EventId);
+
+/// Reads the changes of logs at the chosen steps, and chooses the routine steps that commit
+/// entries.
+void addLogChanges(const TimelineFrame&, AxisEvents&);
+
+/// Returns a step's framed captions: the entries that it appends, commits or overwrites, and its
+/// milestones.
+std::vector<EventCaption> laneMarksOf(const TimelineFrame&, EventId step);
+
+/// Draws one of laneMarksOf().
+void drawLaneMark(TimelineFrame&, const EventCaption&, double size, bool dimmed);
+
+/// Returns the width that the picture keeps free for StepAxisView::pending.
+double pendingWidthOf(const TimeScale&);
+
+/// Shades the area after the end of the run.
+void drawPendingArea(TimelineFrame&);
+
+/// Draws the pending events from `left` on.
+void drawPendingMarks(TimelineFrame&, const std::vector<PendingMark>&, double left);
 
 /// Returns how many landmarks of the same kind happen at once, such as the cuts of a partition.
 /// Returns 0 unless this event is the first of them.

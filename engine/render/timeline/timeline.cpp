@@ -624,6 +624,7 @@ Drawing drawTimeline(const TimelineIndex& index, const TimeScale& scale,
         std::swap(frame.drawing, marks);
         drawMessages(frame);
         std::ranges::move(marks.items, std::back_inserter(frame.drawing.items));
+        drawPerspective(frame);
     }
     drawGutter(frame);
     if (options.scroll > 0) {

@@ -8,6 +8,7 @@
 #include "engine/render/timeline/causal_cone.h"
 #include "engine/render/timeline/linearization.h"
 #include "engine/render/timeline/timeline_index.h"
+#include "engine/trace/state_source.h"
 
 #include <cstdint>
 #include <limits>
@@ -110,6 +111,8 @@ enum class ClockKind : std::uint8_t {
     Vector,
 };
 
+struct Perspective;
+
 struct TimelineOptions
 {
     std::vector<NodeId> lanes{}; ///< from top to bottom; see allLanes()
@@ -137,6 +140,10 @@ struct TimelineOptions
     std::size_t readableLanes = std::numeric_limits<std::size_t>::max();
     /// Only on the "Steps" axis; None leaves the choice to a lesson.
     ClockKind clocks = ClockKind::None;
+    /// If set, the "Steps" axis marks log entries, votes and decisions on the lanes.
+    std::shared_ptr<const trace::StateSource> states{};
+    /// If set, all that is outside the observer's causal past is greyed out.
+    std::shared_ptr<const Perspective> perspective{};
 
     /// Returns the node's group, or nullptr if it is in no group.
     [[nodiscard]] const std::vector<NodeId>* groupOf(NodeId) const;

@@ -148,6 +148,7 @@ void drawLandmarks(TimelineFrame&); ///< faults, narration, notes
 void drawGutter(TimelineFrame&);
 void drawFolds(TimelineFrame&);
 void drawAnnotations(TimelineFrame&);
+void drawPerspective(TimelineFrame&); ///< see TimelineOptions::perspective
 
 void drawEvents(TimelineFrame&);
 void drawMatches(TimelineFrame&); ///< a strip below the ruler, and ticks on the lanes

@@ -251,6 +251,10 @@ const std::vector<std::uint32_t>& TimelineIndex::notablesOf(std::uint64_t interv
             || event.kind == Kind::Drop) {
             notable = isNotableMessage(*this, id);
         }
+        // A heartbeat or a timer that the user has chosen is not folded away.
+        notable = notable
+            || ((event.kind == Kind::Deliver || event.kind == Kind::Timer) && id.value > 1
+                && trace()[EventId(id.value - 1)].kind == Kind::Act && !hides(event));
         if (!notable && trace::isStep(event)) {
             const auto after = changes.firstIndexAfter(id);
             notable = (after > 0 && changes[after - 1].event == id) || trace().reasons().find(id);

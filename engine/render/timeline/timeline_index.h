@@ -3,6 +3,7 @@
 #include "engine/analysis/requests/request_model.h"
 #include "engine/core/ids.h"
 #include "engine/core/time.h"
+#include "engine/render/timeline/log_changes.h"
 #include "engine/trace/index.h"
 #include "engine/trace/lanes.h"
 #include "engine/trace/trace.h"
@@ -119,6 +120,9 @@ public:
     /// Returns a cache for the logical clocks, so that the next picture need not count again.
     [[nodiscard]] std::shared_ptr<LogicalClocks>& clocks() const { return m_clocks; }
 
+    /// Returns the changes of logs that pictures of this trace have needed so far.
+    [[nodiscard]] LogChangeCache& logChanges() const { return m_logChanges; }
+
     /// Returns the half-open index range of the elements of a sorted list that are in [first,
     /// last].
     static std::pair<std::size_t, std::size_t>
@@ -140,6 +144,7 @@ private:
     };
     mutable std::vector<NotableEvents> m_notables; ///< by block
     mutable std::shared_ptr<LogicalClocks> m_clocks;
+    mutable LogChangeCache m_logChanges;
 
     trace::EventIndex m_index;
     std::optional<trace::RunInfo> m_shortened;

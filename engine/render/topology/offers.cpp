@@ -1,6 +1,7 @@
 #include "engine/render/topology/offers.h"
 
 #include "engine/render/drawing/meaning.h"
+#include "engine/trace/capabilities.h"
 
 #include <boost/algorithm/string/replace.hpp>
 
@@ -43,7 +44,67 @@ NodeId neighbourOf(const trace::ClusterState& state, NodeId selected)
     return found != state.nodes.end() ? found->id : NodeId();
 }
 
+std::vector<std::string> examplesOf(const trace::RunInfo& about)
+{
+    std::vector<std::string> examples;
+    const trace::CardEvaluator parameters(about, &about.parameters);
+    for (const auto& row : about.card.pictures.examples) {
+        if (parameters.holds(row.when)) {
+            examples.push_back(row.words);
+        }
+    }
+    return examples;
+}
+
 } // namespace
+
+std::vector<std::string> requestSamplesOf(const trace::RunInfo& about)
+{
+    auto samples = examplesOf(about);
+    for (const auto& request : about.card.requests) {
+        if (std::ranges::count(about.card.pictures.examples, request.name, &node::WordsCard::name)
+            == 0) {
+            samples.push_back(request.sample);
+        }
+    }
+    return samples;
+}
+
+std::vector<std::string> mainRequestSamplesOf(const trace::RunInfo& about)
+{
+    constexpr std::size_t maxExamples = 3;
+    const auto count = std::clamp<std::size_t>(examplesOf(about).size(), 1, maxExamples);
+    auto samples = requestSamplesOf(about);
+    samples.resize(std::min(samples.size(), count));
+    return samples;
+}
+
+NodeId freeClientOf(const trace::RunInfo& about, const trace::ClusterState& state)
+{
+    if (!trace::capabilitiesOf(about).seesStart) {
+        return {};
+    }
+    // A load takes the first free client, so among many the last one is the likeliest to stay free.
+    // Among few, reusing the first one keeps the others out of the pictures.
+    const bool takesLast = about.clients.size() > maxClientCards;
+    NodeId chosen;
+    for (const auto& node : state.nodes) {
+        if (isClient(node.id) && (takesLast || !chosen)
+            && trace::CardEvaluator(about, node).holds("phase=idle and !queued")) {
+            chosen = node.id;
+        }
+    }
+    return chosen;
+}
+
+std::string requestLineOf(const trace::RunInfo& about, const trace::ClusterState& state,
+                          const std::string& request, NodeId to)
+{
+    const auto client = freeClientOf(about, state);
+    return "request " + request
+        + (client && client != clientId(1) ? " from " + about.nameOf(client) : "")
+        + (to ? " to " + about.nameOf(to) : "");
+}
 
 std::vector<OfferedNodeRequest> offeredRequestsOf(const trace::RunInfo& about,
                                                   const trace::ClusterState& state, NodeId selected)

@@ -21,4 +21,23 @@ struct OfferedNodeRequest
 std::vector<OfferedNodeRequest> offeredRequestsOf(const trace::RunInfo&, const trace::ClusterState&,
                                                   NodeId);
 
+/// Returns the requests that the run's mode accepts, as in a scenario ("put x 1"): the card's
+/// examples, then a sample of each request that has no examples.
+std::vector<std::string> requestSamplesOf(const trace::RunInfo&);
+
+/// Returns the first few of requestSamplesOf(), for lists and menus with little space.
+std::vector<std::string> mainRequestSamplesOf(const trace::RunInfo&);
+
+/// Returns a client that can start a request at once. Returns none if all clients are busy, or if
+/// the run's source chooses the client.
+NodeId freeClientOf(const trace::RunInfo&, const trace::ClusterState&);
+
+/// Returns the line that sends a request from a free client. If `to` is none, the client chooses
+/// the node.
+std::string requestLineOf(const trace::RunInfo&, const trace::ClusterState&,
+                          const std::string& request, NodeId to = {});
+
+/// More clients than this share one card in the picture of the nodes.
+constexpr std::size_t maxClientCards = 6;
+
 } // namespace lightcone::render

@@ -1,6 +1,8 @@
+#include "engine/render/topology/offers.h"
 #include "engine/render/topology/topology_arrange.h"
 #include "engine/render/topology/topology_card.h"
 #include "engine/render/topology/topology_fold.h"
+#include "engine/trace/card_evaluator.h"
 
 #include <algorithm>
 #include <array>
@@ -90,8 +92,9 @@ MemberRows castOf(const trace::RunInfo& about)
 
 /// The planned clients, and those that have come.
 std::vector<NodeId> clientsIn(const trace::RunInfo& about, const trace::ClusterState& state,
-                              const Staging& staging)
+                              const TopologyOptions& options)
 {
+    const auto& staging = stagingOf(options.vocabulary);
     std::set<NodeId> all;
     for (std::uint32_t number = 1; number <= about.clients.size(); ++number) {
         all.insert(all.end(), clientId(number));
@@ -109,8 +112,13 @@ std::vector<NodeId> clientsIn(const trace::RunInfo& about, const trace::ClusterS
         }
     }
     std::vector<NodeId> clients(all.begin(), all.end());
+    const auto isUnused = [&](NodeId client) {
+        const auto* node = state.node(client);
+        return options.hidesUnusedClients && all.size() <= maxClientCards && client != clientId(1)
+            && node != nullptr && trace::CardEvaluator(about, *node).holds("begun=0");
+    };
     std::erase_if(clients, [&](NodeId client) {
-        return !staging.shows("clients") || !staging.shows(client);
+        return !staging.shows("clients") || !staging.shows(client) || isUnused(client);
     });
     std::ranges::sort(clients, [&about](NodeId a, NodeId b) { return about.precedes(a, b); });
     return clients;
@@ -157,7 +165,8 @@ void layOutClients(TopologyLayout& layout, const StageAreas& ground,
     const double maximum = ground.isWide
         ? (strip.height + clientGap) / (clientHeight + clientGap)
         : (strip.width + clientGap) / (narrowestClient + clientGap);
-    const bool crowded = static_cast<double>(clients.size()) > std::clamp(maximum, 1.0, 6.0);
+    const bool crowded = static_cast<double>(clients.size())
+        > std::clamp(maximum, 1.0, static_cast<double>(maxClientCards));
     const double count = crowded ? 1 : static_cast<double>(clients.size());
     const double room = ((ground.isWide ? strip.height : strip.width) + clientGap) / count;
     const double width = ground.isWide ? strip.width : std::min(widestClient, room - clientGap);
@@ -404,8 +413,7 @@ UnitLayout layOutInUnits(const trace::RunInfo& about, const trace::ClusterState&
         placed.layout.nodes[cast.members[i]->id] = {whole(rect.x), whole(rect.y), whole(rect.width),
                                                     rect.height};
     }
-    if (const auto clients = clientsIn(about, state, stagingOf(options.vocabulary));
-        !clients.empty()) {
+    if (const auto clients = clientsIn(about, state, options); !clients.empty()) {
         layOutClients(placed.layout, ground, clients);
     }
     movePerson(placed.layout, placed.options);

@@ -17,6 +17,12 @@ void SessionCore::play(Pace pace)
     }
 }
 
+void SessionCore::setStepping(Stepping stepping)
+{
+    m_stepping = stepping;
+    source().completeStep(stepping);
+}
+
 void SessionCore::step(std::uint64_t steps)
 {
     // In real time a step waits for its event, and the user may ask for the next one meanwhile.
@@ -144,6 +150,9 @@ void SessionCore::actTogether(const std::vector<UserAct>& group, EventId at, boo
     atEnd = atEnd || (group.size() > 1 && at >= source().last());
     for (const auto& each : group) {
         act(each, at, atEnd || m_branches.current().id != branch);
+        if (m_problem.empty() && !m_playback.running()) {
+            source().completeStep(m_stepping);
+        }
     }
     auto& track = m_branches.current();
     const auto first = (track.id == branch ? before : 0) + 1;

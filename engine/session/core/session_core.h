@@ -48,6 +48,7 @@ public:
 
     void play(Pace pace);
     void setMinSleep(Duration sleep) { m_playback.setMinSleep(sleep); }
+    void setStepping(Stepping);
     void step(std::uint64_t steps);
     void runToNextText();
     void runToEnd();
@@ -107,6 +108,7 @@ private:
     std::shared_ptr<const EditReport> m_lastEdit;
     EventId m_opensAt;
     bool m_followsScript = true;
+    Stepping m_stepping = Stepping::Off;
     std::optional<RunningVariant> m_running;
     BranchId m_variant; ///< the branch of the latest variant
     std::string m_variantName; ///< that branch's original name, to detect a rename

@@ -278,6 +278,11 @@ std::uint64_t BranchingSession::runVariant(ScenarioVariant variant)
     return number;
 }
 
+void BranchingSession::setStepping(Stepping stepping)
+{
+    post([this, stepping] { m_core.setStepping(stepping); });
+}
+
 void BranchingSession::followScript(bool follows)
 {
     post([this, follows] { m_core.followScript(follows); });

@@ -56,6 +56,7 @@ public:
     void fork(EventId at, std::string name) final;
     bool addBranch(const std::string& scenario, const std::string& name) final;
     std::uint64_t runVariant(ScenarioVariant) final;
+    void setStepping(Stepping) override;
     void followScript(bool follows) final;
     void switchTo(BranchId) final;
     void rename(BranchId, std::string name) final;

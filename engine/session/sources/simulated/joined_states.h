@@ -59,6 +59,12 @@ public:
         }
     }
 
+    /// Returns the source of the states from the event on, or nullptr for an earlier event.
+    [[nodiscard]] const trace::StateSource* laterPartAt(EventId event) const
+    {
+        return event >= m_end ? m_after.get() : nullptr;
+    }
+
 private:
     std::shared_ptr<const trace::StateSource> m_before;
     EventId m_end;

@@ -2,6 +2,7 @@
 
 #include "engine/scenario/interpreter/statement.h"
 #include "engine/session/line_results.h"
+#include "engine/session/stepping/complete_step.h"
 #include "engine/trace/origins.h"
 
 #include <algorithm>
@@ -20,23 +21,6 @@ bool onlyStartsLoads(const scenario::parser::Plan& plan)
                    scenario::interpreter::statementOf<scenario::parser::Act>(line))
             != nullptr;
     });
-}
-
-/// Between two events, the pace leaves the clock at any nanosecond. An act waits for a round time
-/// before the next event, so that its line is short.
-void waitForRoundTime(TracedSimulation& simulation)
-{
-    const auto& run = simulation.run();
-    if (!run.last() || (*simulation.trace())[run.last()].at == run.now()) {
-        return;
-    }
-    for (Duration unit = std::chrono::milliseconds(1); unit > Duration(1); unit /= 10) {
-        const auto round = run.now() + (unit - run.now().time_since_epoch() % unit) % unit;
-        if (round < simulation.nextAt().value_or(Instant::max())) {
-            simulation.waitUntil(round);
-            return;
-        }
-    }
 }
 
 } // namespace
@@ -164,13 +148,18 @@ void SimulatedSource::act(const UserAct& act, Playback& playback)
                && step(playback, limit)) { }
         m_simulation->waitUntil(std::min(limit, m_simulation->nextAt().value_or(limit)));
     }
-    const auto planned = readAct(run().plan(), act.line);
-    waitForRoundTime(*m_simulation);
-    const auto done = planned ? m_simulation->intervene(*planned) : planned.error();
-    if (done) {
+    if (const auto done = performUserAct(*m_simulation, act.line)) {
         pendingUpdate().acted = true;
     } else {
         pendingUpdate().problem = "Cannot " + act.name + ": " + done.error().message;
+    }
+}
+
+void SimulatedSource::completeStep(Stepping stepping)
+{
+    if (abilities().grow) {
+        session::completeStep(*m_simulation, stepping);
+        invalidate();
     }
 }
 

@@ -52,6 +52,7 @@ public:
     void halt(const Playback& playback, HaltReason) override { waitForPace(playback); }
 
     void act(const UserAct&, Playback&) override;
+    void completeStep(Stepping) override;
     [[nodiscard]] std::optional<std::string> whyNotAt(const UserAct&, EventId) const override;
     [[nodiscard]] Result<Fork> fork(EventId, const std::string& name,
                                     const std::string& parent) const override;

@@ -1,0 +1,129 @@
+#include "engine/render/causes/perspective.h"
+
+#include "engine/render/drawing/fitting.h"
+#include "engine/trace/capabilities.h"
+#include "engine/trace/duration_text.h"
+#include "engine/trace/guessed_causes.h"
+#include "engine/trace/vector_clocks.h"
+
+#include <algorithm>
+
+namespace lightcone::render {
+namespace {
+
+EventId latestLocalEventOf(const TimelineIndex& index, NodeId node, EventId upTo)
+{
+    auto event = index.index().previousOf(node, EventId(upTo.value + 1));
+    while (event && !trace::isLocal(index.trace()[event])) {
+        event = index.index().previousOf(node, event);
+    }
+    return event;
+}
+
+void replaceOtherMembers(Perspective& seen, const trace::Trace& trace,
+                         const trace::StateSource& states)
+{
+    std::map<EventId, trace::NodeState*> byEvent;
+    for (auto& node : seen.state.nodes) {
+        if (node.id == seen.observer || isClient(node.id)) {
+            continue;
+        }
+        const auto latest = seen.past.endOfPast(node.id);
+        seen.asOf[node.id] = latest ? std::optional(trace[latest].at) : std::nullopt;
+        const auto member = std::ranges::find(trace.about().members, node.id, &node::Member::id);
+        const bool isSpare = member != trace.about().members.end() && member->spare;
+        node = {.id = node.id, .life = isSpare ? trace::Life::NotStarted : trace::Life::Up};
+        if (latest) {
+            byEvent.emplace(latest, &node);
+        }
+    }
+    std::vector<EventId> events;
+    events.reserve(byEvent.size());
+    for (const auto& each : byEvent) {
+        events.push_back(each.first);
+    }
+    states.visit(events, [&](EventId event, const trace::ClusterState& state) {
+        auto& node = *byEvent.at(event);
+        if (const auto* then = state.node(node.id)) {
+            node = *then;
+            node.timers.clear(); // they would run on in the picture
+            node.unsyncedWrites = 0;
+        }
+        return true;
+    });
+}
+
+} // namespace
+
+bool Perspective::contains(const trace::Trace& trace, EventId id) const
+{
+    return !trace::isLocal(trace[id]) || past.inPast(trace[id].node, id);
+}
+
+bool supportsPerspectives(const trace::RunInfo& about)
+{
+    return trace::capabilitiesOf(about).seesRequests;
+}
+
+Perspective perspectiveOf(const TimelineIndex& index, const trace::StateSource& states,
+                          NodeId observer, const trace::ClusterState& actual)
+{
+    const auto& trace = index.trace();
+    Perspective seen{observer,
+                     CausalCone::pastOf(index, latestLocalEventOf(index, observer, actual.event)),
+                     actual};
+    replaceOtherMembers(seen, trace, states);
+    std::erase_if(seen.state.flights, [&](const trace::InFlightMessage& flight) {
+        return !seen.past.contains(trace, flight.message);
+    });
+    const auto sees = trace::capabilitiesOf(trace.about());
+    seen.hasGuessedCauses = !sees.seesCauses || trace::guessesCauses(trace.about());
+    seen.lacksEvents = !sees.seesStart || sees.readsLines
+        || std::ranges::any_of(index.landmarks(), [&](std::uint32_t number) {
+               return number <= actual.event.value
+                   && trace[EventId(number)].kind == trace::Kind::Gap;
+           });
+    return seen;
+}
+
+void drawStateAges(Drawing& drawing, const Perspective& seen, const TopologyLayout& layout,
+                   const TopologyOptions& options, const TextMeasure& measure)
+{
+    const auto& words = options.vocabulary;
+    const auto drawPlate = [&](NodeId node, const std::string& text, bool isObserver) {
+        const auto* card = layout.find(node);
+        if (card == nullptr) {
+            return;
+        }
+        const double size = 10.5 * std::clamp(layout.scale, 1.0, 1.5);
+        const double bottom = card->y + card->height;
+        const auto label = fitText(measure,
+                                   {{card->centre().x, bottom + 0.75 * size},
+                                    text,
+                                    isObserver ? ColorRole::Background : ColorRole::Cursor,
+                                    size,
+                                    Typeface::UiBold,
+                                    Align::Centre},
+                                   card->width + 8);
+        const HitTarget target{HitTarget::Kind::Node, {}, node};
+        const double width = textBounds(measure, label).width + 12;
+        drawing.add(RectItem{{label.at.x - width / 2, bottom - 0.3 * size, width, 1.4 * size},
+                             0.7 * size,
+                             {isObserver ? ColorRole::Cursor : ColorRole::Panel},
+                             true,
+                             {ColorRole::Cursor, 1},
+                             true},
+                    target);
+        drawing.add(label, target);
+    };
+    drawPlate(seen.observer, words.translate("seen from here"), true);
+    for (const auto& [node, instant] : seen.asOf) {
+        drawPlate(node,
+                  instant ? fillPlaceholders(words.translate("as of {} ago"),
+                                             {trace::durationText(options.now - *instant)})
+                          : words.translate("no news yet"),
+                  false);
+    }
+}
+
+} // namespace lightcone::render

@@ -1,0 +1,157 @@
+#include "engine/session/stepping/choices.h"
+
+#include "engine/render/drawing/label.h"
+#include "engine/render/topology/offers.h"
+#include "engine/session/runner/simulation_states.h"
+#include "engine/session/sources/simulated/joined_states.h"
+#include "engine/session/stepping/complete_step.h"
+#include "engine/sim/lines.h"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+namespace lightcone::session {
+namespace {
+
+const SimulationView* simulationAt(const BranchPoint& point)
+{
+    const auto* states = point.states.get();
+    if (const auto* joined = dynamic_cast<const JoinedStates*>(states)) {
+        states = joined->laterPartAt(point.event);
+    }
+    const auto* simulated = dynamic_cast<const SimulationStates*>(states);
+    return simulated != nullptr ? &simulated->view() : nullptr;
+}
+
+std::vector<Choice> messagesIn(const trace::Trace& trace, const trace::ClusterState& state)
+{
+    using Obstacle = Choice::Obstacle;
+    std::set<std::pair<NodeId, NodeId>> cuts;
+    for (const auto& link : state.links) {
+        if (link.cut) {
+            cuts.emplace(link.from, link.to);
+        }
+    }
+    std::vector<Choice> messages;
+    for (const auto& flight : state.flights) {
+        const auto* receiver = state.node(flight.to);
+        const auto life =
+            receiver != nullptr && !isClient(flight.to) ? receiver->life : trace::Life::Up;
+        const auto obstacle = life == trace::Life::Paused ? Obstacle::Paused
+            : flight.held                                 ? Obstacle::Held
+            : cuts.contains({flight.from, flight.to})     ? Obstacle::LinkCut
+            : life != trace::Life::Up                     ? Obstacle::ReceiverDown
+                                                          : Obstacle::None;
+        messages.push_back({.kind = Choice::Kind::Message,
+                            .node = flight.to,
+                            .due = flight.due,
+                            .line = "pick #" + std::to_string(flight.message.value),
+                            .message = flight.message,
+                            .from = flight.from,
+                            .obstacle = obstacle,
+                            .isRoutine = flight.message.value <= trace.size()
+                                && render::voiceOf(trace, flight.message) == node::Voice::Routine});
+    }
+    return messages;
+}
+
+/// Adds the pending events that a ClusterState does not show.
+void addHiddenEvents(const ScenarioRunner& run, std::vector<Choice>& choices)
+{
+    using Kind = sim::PendingEvent::Kind;
+    constexpr auto due = sim::EventTiming::Due;
+    for (const auto& event : run.simulation().pendingEvents()) {
+        const auto add = [&](Choice::Kind kind, const sim::Action& action) {
+            choices.push_back(
+                {.kind = kind,
+                 .node = event.node,
+                 .due = event.due,
+                 .line = toLine(action, run.plan().about.names(), {}),
+                 .obstacle = event.waits ? Choice::Obstacle::Paused : Choice::Obstacle::None});
+        };
+        if (event.kind == Kind::Sync) {
+            add(Choice::Kind::Sync, sim::FinishSync{event.node, due});
+        } else if (event.kind == Kind::Client) {
+            add(Choice::Kind::ClientTimeout, sim::WakeClient{event.node, due});
+        } else if (event.kind == Kind::Arrival) {
+            add(Choice::Kind::Arrival, sim::StartArrival{event.node, due});
+        } else if (event.kind == Kind::Boot
+                   && run.simulation().lifeOf(event.node) == trace::Life::NotStarted) {
+            add(Choice::Kind::Boot, sim::StartNode{event.node});
+        } else if (event.kind == Kind::Boot) {
+            add(Choice::Kind::Boot, sim::Restart{event.node});
+        }
+    }
+    std::ranges::stable_sort(choices, {}, &Choice::due);
+}
+
+} // namespace
+
+std::vector<Choice> choicesIn(const trace::Trace& trace, const trace::ClusterState& state)
+{
+    auto choices = messagesIn(trace, state);
+    for (const auto& node : state.nodes) {
+        for (const auto& timer : node.timers) {
+            const auto about = timer.about == 0 ? "" : " about=" + std::to_string(timer.about);
+            choices.push_back(
+                {.kind = Choice::Kind::Timer,
+                 .node = node.id,
+                 .due = timer.due,
+                 .line = "pick " + trace.about().nameOf(node.id) + " " + timer.name + about,
+                 .name = timer.name,
+                 .about = timer.about,
+                 .obstacle = node.life == trace::Life::Paused ? Choice::Obstacle::Paused
+                                                              : Choice::Obstacle::None});
+        }
+    }
+    std::ranges::stable_sort(choices, {}, &Choice::due);
+    return choices;
+}
+
+std::vector<Choice> choicesAt(const BranchPoint& point)
+{
+    const auto* simulation = simulationAt(point);
+    const auto run = simulation != nullptr ? simulation->replayTo(point.event) : nullptr;
+    const auto state = run ? run->simulation().state() : point.states->at(point.event);
+    auto choices = choicesIn(*point.trace, state);
+    if (run) {
+        addHiddenEvents(*run, choices);
+    }
+    const auto& about = point.trace->about();
+    const auto client = render::freeClientOf(about, state);
+    if (client || !run) {
+        for (auto& sample : render::mainRequestSamplesOf(about)) {
+            choices.push_back({.kind = Choice::Kind::Request,
+                               .node = client,
+                               .due = state.now,
+                               .line = render::requestLineOf(about, state, sample),
+                               .name = std::move(sample)});
+        }
+    }
+    return choices;
+}
+
+Result<Preview> previewOf(const BranchPoint& point, const std::vector<std::string>& lines,
+                          Stepping stepping)
+{
+    const auto* view = simulationAt(point);
+    if (view == nullptr) {
+        return fail("only a simulation can preview a step");
+    }
+    auto run = view->replayTo(point.event);
+    if (point.event.value >= view->events) {
+        run->waitUntil(point.now);
+    }
+    const EventId first(run->last().value + 1);
+    TracedSimulation copy(*view, std::move(run), point.trace->about().origin);
+    for (const auto& line : lines) {
+        if (const auto done = performUserAct(copy, line); !done) {
+            return done.error();
+        }
+        completeStep(copy, stepping);
+    }
+    return Preview{copy.trace(), std::make_shared<SimulationStates>(copy.view()), first};
+}
+
+} // namespace lightcone::session

@@ -1,5 +1,6 @@
 // The list of the main window's panels.
 
+#include "views/window/panels/causes_panel.h"
 #include "views/window/panels/charts_panel.h"
 #include "views/window/panels/checks_panel.h"
 #include "views/window/panels/cluster_panel.h"
@@ -12,6 +13,7 @@
 #include "views/window/panels/nodes_panel.h"
 #include "views/window/panels/panel_set.h"
 #include "views/window/panels/requests_panel.h"
+#include "views/window/panels/stepping_panel.h"
 #include "views/window/panels/timeline_panel.h"
 #include "views/window/parts/notice_bar.h"
 #include "views/window/stage/filter_bar.h"
@@ -46,6 +48,8 @@ void PanelSet::registerPanels()
     auto* range = new panels::strip::RangeDetails(theme, run, *inspector, window);
     add<FaultStripPanel>(*topology);
     add<DetailsPanel>(*inspector, *range, cluster);
+    add<SteppingPanel>(cluster);
+    add<CausesPanel>(cluster);
 }
 
 } // namespace lightcone::window

@@ -5,6 +5,7 @@
 #include "views/common/run/event_formatter.h"
 #include "views/common/run/event_provenance.h"
 #include "views/common/run/selection.h"
+#include "views/common/run/stepping/manual_stepper.h"
 
 #include <algorithm>
 #include <array>
@@ -51,7 +52,7 @@ PlaybackController::PlaybackController(theme::Cursor& cursor, RunView& run, QObj
     connect(&m_replay, &QTimer::timeout, this, &PlaybackController::tick);
     connect(&run, &RunView::opened, this, [this] {
         m_replay.stop();
-        m_manual = false;
+        m_run.stepper().setActive(false);
         m_acted = false;
         m_pace = chosenPace();
         m_isProposed = false;
@@ -128,11 +129,6 @@ Instant PlaybackController::replayedInstant(int place, const std::vector<trace::
     return pace.kind == Pace::Kind::Unbounded ? end : std::min(now + step, end);
 }
 
-Pace PlaybackController::requestedPace() const
-{
-    return m_manual ? Pace{Pace::Kind::Manual, 1.0} : paceAt(m_pace);
-}
-
 void PlaybackController::setPace(int place)
 {
     changePace(std::clamp(place, 0, paceCount - 1), false);
@@ -152,28 +148,30 @@ void PlaybackController::changePace(int place, bool isProposed)
     }
     m_isProposed = isProposed;
     m_pace = place;
-    if (m_run.isOpen() && m_run.snapshot().running && !m_manual) {
-        m_run.session().play(requestedPace());
+    if (m_run.isOpen() && m_run.snapshot().running && !isManual()) {
+        m_run.session().play(paceAt(m_pace));
         m_run.pollSoon();
     }
     emit changed();
 }
 
+bool PlaybackController::isManual() const
+{
+    return m_run.stepper().isActive();
+}
+
 void PlaybackController::setManual(bool byHand)
 {
-    if (byHand == m_manual) {
+    if (byHand == isManual()) {
         return;
     }
-    m_manual = byHand;
     m_replay.stop();
-    if (m_run.isOpen()) {
-        if (byHand) {
-            m_run.session().play(requestedPace());
-        } else {
-            m_run.session().pause();
-        }
-        m_run.pollSoon();
+    if (m_run.isOpen() && byHand) {
+        m_run.session().play({Pace::Kind::Manual, 1.0});
+    } else if (m_run.isOpen()) {
+        m_run.session().pause();
     }
+    m_run.stepper().setActive(byHand);
     emit changed();
 }
 
@@ -184,12 +182,12 @@ bool PlaybackController::atEnd() const
 
 bool PlaybackController::followsRealNodes() const
 {
-    return atEnd() && !m_run.abilities().changePace && !m_manual;
+    return atEnd() && !m_run.abilities().changePace && !isManual();
 }
 
 bool PlaybackController::isPlaying() const
 {
-    return m_replay.isActive() || (m_run.isOpen() && m_run.snapshot().running && !m_manual);
+    return m_replay.isActive() || (m_run.isOpen() && m_run.snapshot().running && !isManual());
 }
 
 QString PlaybackController::whyCannotPlay() const
@@ -254,7 +252,7 @@ void PlaybackController::play()
         m_cursor.setFollowsEnd(true);
         followEnd();
         if (!m_run.isRecorded() && !m_run.snapshot().question) {
-            m_manual = false;
+            m_run.stepper().setActive(false);
             m_run.session().play(paceAt(m_pace));
             m_run.pollSoon();
         }

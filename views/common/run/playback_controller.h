@@ -49,7 +49,7 @@ public:
     void proposePace(int place);
     [[nodiscard]] int chosenPace() const { return m_isProposed ? defaultPace : m_pace; }
 
-    [[nodiscard]] bool isManual() const { return m_manual; }
+    [[nodiscard]] bool isManual() const;
     void setManual(bool byHand);
 
     /// Whether the engine is running or the cursor is moving through recorded events.
@@ -88,13 +88,11 @@ private:
     void changePace(int place, bool isProposed);
     void followEnd();
     void tick();
-    [[nodiscard]] session::Pace requestedPace() const;
     [[nodiscard]] EventId lastEventAtOrBefore(Instant instant) const;
 
     theme::Cursor& m_cursor;
     RunView& m_run;
     int m_pace = defaultPace;
-    bool m_manual = false;
     bool m_acted = false; ///< true until the result of an action is shown
     bool m_isStepping = false; ///< true until the newest step's events arrive
     bool m_isProposed = false; ///< true if proposePace() has set m_pace

@@ -2,11 +2,14 @@
 
 #include "engine/trace/capabilities.h"
 #include "engine/trace/counterpart.h"
+#include "views/common/run/causes/perspective_model.h"
+#include "views/common/run/causes/value_history_model.h"
 #include "views/common/run/editing/past_fault_editor.h"
 #include "views/common/run/episode_worker.h"
 #include "views/common/run/error_text.h"
 #include "views/common/run/selection.h"
 #include "views/common/run/staged_run.h"
+#include "views/common/run/stepping/manual_stepper.h"
 
 #include <QThreadPool>
 
@@ -47,6 +50,9 @@ RunView::RunView(QObject* parent)
     , m_staged(std::make_shared<StagedRun>(*this))
     , m_selection(std::make_shared<Selection>(*this))
     , m_pastFaults(std::make_unique<PastFaultEditor>(*this))
+    , m_stepper(std::make_shared<ManualStepper>(*this))
+    , m_perspective(std::make_shared<PerspectiveModel>(*this))
+    , m_valueHistory(std::make_shared<ValueHistoryModel>(*this))
 {
     m_timer.setTimerType(Qt::PreciseTimer);
     connect(&m_timer, &QTimer::timeout, this, &RunView::poll);
@@ -61,6 +67,9 @@ RunView::~RunView()
 {
     // Ends the session's callbacks, which post to this object, before its members are destroyed.
     delete findChild<QThreadPool*>();
+    m_stepper.reset();
+    m_perspective.reset();
+    m_valueHistory.reset();
     m_session.reset();
 }
 

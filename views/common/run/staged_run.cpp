@@ -1,5 +1,6 @@
 #include "views/common/run/staged_run.h"
 
+#include "views/common/run/causes/perspective_model.h"
 #include "views/common/run/run_view.h"
 
 #include <utility>
@@ -33,7 +34,7 @@ void StagedRun::showEverything(bool everything)
 
 std::vector<render::Gauge> StagedRun::gauges()
 {
-    const auto& state = m_run.state();
+    const auto state = m_run.perspective().shownState();
     if (!m_run.staging() || !state) {
         return {};
     }

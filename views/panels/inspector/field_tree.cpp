@@ -99,13 +99,16 @@ FieldTree::FieldTree(const common::theme::Theme& theme, QWidget* parent)
     header()->setMinimumSectionSize(40);
     connect(this, &QTreeView::expanded, this, &FieldTree::refit);
     connect(this, &QTreeView::collapsed, this, &FieldTree::refit);
-    const auto reveal = [this](const QModelIndex& index) {
+    const auto open = [this](const QModelIndex& index) {
+        const auto row = index.siblingAtColumn(0);
         if (index.data(FieldModel::HiddenRole).toULongLong() > 0) {
             static_cast<FieldModel*>(model())->reveal(index);
+        } else if (!model()->hasChildren(row) || row.parent().data(FieldModel::LogRole).toBool()) {
+            emit historyRequested(index.data(FieldModel::PathRole).toString());
         }
     };
-    connect(this, &QTreeView::activated, this, reveal);
-    connect(this, &QTreeView::clicked, this, reveal);
+    connect(this, &QTreeView::activated, this, open);
+    connect(this, &QTreeView::clicked, this, open);
 }
 
 void FieldTree::setModel(QAbstractItemModel* model)
@@ -279,6 +282,7 @@ void FieldTree::contextMenuEvent(QContextMenuEvent* event)
                    [value] { QApplication::clipboard()->setText(value); });
     menu.addAction(tr("Copy the path"), this, [path] { QApplication::clipboard()->setText(path); });
     menu.addSeparator();
+    menu.addAction(tr("Why this value?"), this, [this, path] { emit historyRequested(path); });
     menu.addAction(tr("Run until this value changes…"), this,
                    [this, path, value] { emit filterRequested(path, value); });
     menu.exec(event->globalPos());

@@ -31,6 +31,9 @@ signals:
     /// The user wants to filter by that field: "term", "==", "3".
     void filterRequested(const QString& path, const QString& value);
 
+    /// The user wants to know why the field has its value.
+    void historyRequested(const QString& path);
+
     /// minorFieldCount() may have changed.
     void minorFieldsChanged();
 

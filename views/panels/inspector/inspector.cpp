@@ -8,6 +8,7 @@
 #include "engine/trace/guessed_causes.h"
 #include "engine/trace/logged.h"
 #include "engine/trace/marks.h"
+#include "views/common/run/causes/value_history_model.h"
 #include "views/common/run/event_formatter.h"
 #include "views/common/run/local_time.h"
 #include "views/common/theme/text.h"
@@ -189,6 +190,7 @@ void Inspector::build()
                     emit runUntilRequested(QStringLiteral("%1.%2 != %3").arg(name, path, now));
                 }
             });
+    connect(m_tree, &FieldTree::historyRequested, this, &Inspector::askForHistory);
     body->addWidget(m_tree);
     m_moreFields = new QToolButton(m_body);
     m_moreFields->setProperty("link", true);
@@ -223,6 +225,21 @@ void Inspector::build()
     m_layout->addWidget(m_body);
     m_layout->addStretch(1);
     setWidget(m_content);
+}
+
+void Inspector::askForHistory(const QString& path)
+{
+    const auto* node = shownState();
+    if (node == nullptr || path.isEmpty()) {
+        return;
+    }
+    const auto reference = render::referenceTo(*node, path.toStdString());
+    const auto name = q(m_run.trace()->about().nameOf(node->id));
+    m_run.valueHistory().ask(
+        reference,
+        reference.logIndex != 0 ? tr("%1 · entry %2").arg(name, QString::number(reference.logIndex))
+                                : name + u'.' + path,
+        m_run.state()->event);
 }
 
 /// While stepping, the inspector follows each step's node; while playing that would change too

@@ -51,6 +51,7 @@ private:
     void build();
     bool updateFollowedNode();
     QLabel* addSection(const QString& title);
+    void askForHistory(const QString& path);
     void showCurrentNode();
     void refresh();
     void followCursor();

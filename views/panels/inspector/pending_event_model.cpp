@@ -11,6 +11,15 @@ namespace lightcone::panels::inspector {
 using common::run::EventFormatter;
 using render::ColorRole;
 
+namespace {
+
+bool isSamePendingEvent(const session::Choice& one, const session::Choice& other)
+{
+    return one.line == other.line;
+}
+
+} // namespace
+
 PendingEventModel::PendingEventModel(const common::theme::Theme& theme, common::run::RunView& run,
                                      QObject* parent)
     : QAbstractTableModel(parent)
@@ -27,51 +36,15 @@ PendingEventModel::PendingEventModel(const common::theme::Theme& theme, common::
     refresh();
 }
 
-std::vector<PendingEventModel::PendingEvent> PendingEventModel::collectRows() const
-{
-    std::vector<PendingEvent> rows;
-    const auto& state = m_run.state();
-    if (!state || !m_run.trace()) {
-        return rows;
-    }
-    for (const auto& flight : state->flights) {
-        PendingEvent next;
-        next.message = flight.message;
-        next.from = flight.from;
-        next.to = flight.to;
-        next.due = flight.due;
-        next.held = flight.held;
-        next.payload = flight.payload;
-        next.cut = std::ranges::any_of(state->links, [&](const trace::LinkState& link) {
-            return link.cut && link.from == flight.from && link.to == flight.to;
-        });
-        rows.push_back(std::move(next));
-    }
-    for (const auto& node : state->nodes) {
-        for (const auto& timer : node.timers) {
-            PendingEvent next;
-            next.to = node.id;
-            next.timer = timer.name;
-            next.about = timer.about;
-            next.due = timer.due;
-            rows.push_back(std::move(next));
-        }
-    }
-    std::ranges::stable_sort(rows, {}, &PendingEvent::due);
-    return rows;
-}
-
 // Keeps the selection: existing rows stay in place as far as the order allows.
 void PendingEventModel::refresh()
 {
-    auto rows = collectRows();
+    auto rows = m_run.state() && m_run.trace() ? session::choicesIn(*m_run.trace(), *m_run.state())
+                                               : std::vector<session::Choice>();
     m_now = m_run.state() ? m_run.state()->now : Instant{};
     m_messages = static_cast<int>(
-        std::ranges::count_if(rows, [](const PendingEvent& next) { return next.timer.empty(); }));
-    const bool sameRows = rows.size() == m_rows->size()
-        && std::ranges::equal(rows, *m_rows, [](const PendingEvent& a, const PendingEvent& b) {
-                              return a.isSameEvent(b);
-                          });
+        std::ranges::count(rows, session::Choice::Kind::Message, &session::Choice::kind));
+    const bool sameRows = std::ranges::equal(rows, *m_rows, isSamePendingEvent);
     if (sameRows) {
         *m_rows = std::move(rows);
         if (!m_rows->empty()) {
@@ -83,8 +56,9 @@ void PendingEventModel::refresh()
     const auto persistent = persistentIndexList();
     QModelIndexList moved;
     for (const auto& old : persistent) {
-        const auto found = std::ranges::find_if(
-            rows, [&](const PendingEvent& next) { return next.isSameEvent(at(old.row())); });
+        const auto found = std::ranges::find_if(rows, [&](const session::Choice& next) {
+            return isSamePendingEvent(next, at(old.row()));
+        });
         moved << (found == rows.end()
                       ? QModelIndex()
                       : createIndex(static_cast<int>(found - rows.begin()), old.column()));
@@ -100,32 +74,22 @@ QString PendingEventModel::name(NodeId node) const
                                  : QString();
 }
 
-std::string PendingEventModel::timerLabel(const PendingEvent& next) const
-{
-    auto words = m_run.trace()->about().nameOf(next.to) + " " + next.timer;
-    return next.about == 0 ? words : words + " about=" + std::to_string(next.about);
-}
-
-std::string PendingEventModel::pickLine(int row) const
-{
-    const auto& next = at(row);
-    return next.timer.empty() ? "pick #" + std::to_string(next.message.value)
-                              : "pick " + timerLabel(next);
-}
-
 std::string PendingEventModel::executeNowLine(int row) const
 {
     const auto& next = at(row);
-    return next.timer.empty() ? "deliver #" + std::to_string(next.message.value)
-                              : "fire " + timerLabel(next);
+    if (next.message) {
+        return "deliver #" + std::to_string(next.message.value);
+    }
+    const auto line = "fire " + m_run.trace()->about().nameOf(next.node) + " " + next.name;
+    return next.about == 0 ? line : line + " about=" + std::to_string(next.about);
 }
 
-QString PendingEventModel::whenText(const PendingEvent& next) const
+QString PendingEventModel::whenText(const session::Choice& next) const
 {
-    if (next.held) {
-        return tr("held by a message rule");
+    if (next.obstacle == session::Choice::Obstacle::Held) {
+        return tr("held");
     }
-    if (next.cut) {
+    if (next.obstacle == session::Choice::Obstacle::LinkCut) {
         return tr("will be lost: the link is cut");
     }
     return next.due > m_now ? tr("in %1").arg(EventFormatter::durationText(next.due - m_now))
@@ -148,38 +112,40 @@ QVariant PendingEventModel::data(const QModelIndex& index, int role) const
         return {};
     }
     const auto& next = at(index.row());
+    const auto payload =
+        m_run.hasEvent(next.message) ? (*m_run.trace())[next.message].payload : nullptr;
     switch (role) {
     case Qt::DisplayRole:
         switch (index.column()) {
         case What:
-            if (!next.timer.empty()) {
+            if (!next.message) {
                 return tr("%1 timer")
-                    .arg(EventFormatter::protocolText(m_run.trace()->about(), next.timer));
+                    .arg(EventFormatter::protocolText(m_run.trace()->about(), next.name));
             }
-            return next.payload ? QString::fromStdString(
-                       describe::brief(next.payload->describe(), m_run.trace()->about().names()))
-                                : QString();
+            return payload ? QString::fromStdString(
+                       describe::brief(payload->describe(), m_run.trace()->about().names()))
+                           : QString();
         case From:
             return name(next.from);
         case To:
-            return name(next.to);
+            return name(next.node);
         default:
             return whenText(next);
         }
     case Qt::ToolTipRole:
-        return next.payload ? plainTooltip(
-                   q(describe::toText(next.payload->describe(), m_run.trace()->about().names())))
-                            : QString();
+        return payload
+            ? plainTooltip(q(describe::toText(payload->describe(), m_run.trace()->about().names())))
+            : QString();
     case Qt::ForegroundRole:
         if (index.column() == When) {
-            return m_theme.colorOf(next.cut        ? ColorRole::Bad
-                                       : next.held ? ColorRole::Cursor
-                                                   : ColorRole::Muted);
+            return m_theme.colorOf(next.isLost() ? ColorRole::Bad
+                                       : next.obstacle == session::Choice::Obstacle::Held
+                                       ? ColorRole::Cursor
+                                       : ColorRole::Muted);
         }
         if (index.column() == What) {
-            return m_theme.colorOf(next.timer.empty()
-                                       ? render::colorOf(EventFormatter::toneOf(next.payload))
-                                       : ColorRole::Cursor);
+            return m_theme.colorOf(next.message ? render::colorOf(EventFormatter::toneOf(payload))
+                                                : ColorRole::Cursor);
         }
         return {};
     default:

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/session/stepping/choices.h"
 #include "engine/trace/trace.h"
 #include "views/common/run/run_view.h"
 #include "views/common/run/trace_scoped.h"
@@ -20,28 +21,6 @@ class PendingEventModel final : public QAbstractTableModel
 public:
     enum Column { What, From, To, When, ColumnCount };
 
-    /// A message in flight or an armed timer.
-    struct PendingEvent
-    {
-        EventId message{}; ///< not set for a timer
-        NodeId from{};
-        NodeId to{};
-        std::string timer; ///< empty for a message
-        std::uint64_t about = 0;
-        Instant due{};
-        bool held = false;
-        bool cut = false;
-        node::PayloadPtr payload{};
-
-        /// Whether both refer to the same message or timer. Used to keep the selection across
-        /// updates.
-        [[nodiscard]] bool isSameEvent(const PendingEvent& other) const
-        {
-            return message == other.message && to == other.to && timer == other.timer
-                && about == other.about;
-        }
-    };
-
     PendingEventModel(const common::theme::Theme& theme, common::run::RunView& run,
                       QObject* parent = nullptr);
 
@@ -49,14 +28,11 @@ public:
     void refresh();
 
     /// Requires row < rowCount().
-    [[nodiscard]] const PendingEvent& at(int row) const
+    [[nodiscard]] const session::Choice& at(int row) const
     {
         return (*m_rows)[static_cast<std::size_t>(row)];
     }
     [[nodiscard]] int messageCount() const { return m_messages; }
-
-    /// Returns the scenario line that makes the row the next event: "pick #12", "pick n3 election".
-    [[nodiscard]] std::string pickLine(int row) const;
 
     /// Returns the scenario line that executes the row's event at once: "deliver #12", "fire n3
     /// election".
@@ -69,14 +45,12 @@ public:
                                       int role) const override;
 
 private:
-    [[nodiscard]] std::vector<PendingEvent> collectRows() const;
     [[nodiscard]] QString name(NodeId node) const;
-    [[nodiscard]] QString whenText(const PendingEvent& next) const;
-    [[nodiscard]] std::string timerLabel(const PendingEvent& next) const;
+    [[nodiscard]] QString whenText(const session::Choice& next) const;
 
     const common::theme::Theme& m_theme;
     common::run::RunView& m_run;
-    common::run::TraceScoped<std::vector<PendingEvent>> m_rows{m_run};
+    common::run::TraceScoped<std::vector<session::Choice>> m_rows{m_run};
     Instant m_now{};
     int m_messages = 0;
 };

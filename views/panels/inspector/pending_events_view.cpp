@@ -1,6 +1,7 @@
 #include "views/panels/inspector/pending_events_view.h"
 
 #include "views/common/run/field_error.h"
+#include "views/common/run/stepping/act_menus.h"
 
 #include <QHBoxLayout>
 #include <QHeaderView>
@@ -92,7 +93,7 @@ void PendingEventsView::act(const std::string& line)
 void PendingEventsView::pickSelected()
 {
     if (selectedRow() >= 0) {
-        act(m_model.pickLine(selectedRow()));
+        act(m_model.at(selectedRow()).line);
     }
 }
 
@@ -112,18 +113,16 @@ void PendingEventsView::fillMenu(const QPoint& at)
     if (selectedRow() < 0) {
         return;
     }
-    const bool message = m_model.at(selectedRow()).timer.empty();
+    const auto sent = m_model.at(selectedRow()).message;
     QMenu menu;
     menu.addAction(tr("Do this next"), this, &PendingEventsView::pickSelected)
         ->setShortcut(Qt::Key_Return);
     menu.addSeparator();
-    menu.addAction(message ? tr("Deliver now") : tr("Fire now"), m_now, &QPushButton::click);
-    if (message) {
-        menu.addAction(tr("Drop"), m_drop, &QPushButton::click);
-        menu.addAction(tr("Duplicate"), m_duplicate, &QPushButton::click);
-        menu.addAction(tr("Delay…"), m_delay, &QPushButton::click);
+    if (!sent) {
+        menu.addAction(tr("Fire now"), m_now, &QPushButton::click);
+    } else {
+        common::run::ActMenus::addMessageCommands(menu, m_run, sent);
         menu.addSeparator();
-        const auto sent = m_model.at(selectedRow()).message;
         menu.addAction(tr("Go to the send event"), this,
                        common::run::guardedByTrace(m_run, [this, sent] {
                            if (m_run.hasEvent(sent)) {
@@ -137,18 +136,15 @@ void PendingEventsView::fillMenu(const QPoint& at)
 void PendingEventsView::refresh()
 {
     const bool any = selectedRow() >= 0;
-    const bool message = any && m_model.at(selectedRow()).timer.empty();
+    const bool message = any && m_model.at(selectedRow()).message;
     m_now->setEnabled(any);
     m_now->setText(any && !message ? tr("Fire now") : tr("Deliver"));
     m_drop->setEnabled(message);
     m_duplicate->setEnabled(message);
     m_delay->setEnabled(message);
-    const bool byHand = m_run.isOpen() && m_run.snapshot().pace.kind == session::Pace::Kind::Manual;
-    m_hint->setText(
-        m_model.rowCount() == 0 ? tr("No message is in flight and no timer is set.")
-            : byHand
-            ? tr("Manual stepping: select a row and press Enter to make it the next event.")
-            : tr("Press Enter to make the selected row the next event."));
+    m_hint->setText(m_model.rowCount() == 0
+                        ? tr("No message is in flight and no timer is set.")
+                        : tr("Press Enter to make the selected row the next event."));
     emit messageCountChanged(m_model.messageCount());
 }
 

@@ -1,5 +1,8 @@
 #include "views/panels/timeline/canvas.h"
 
+#include "views/common/run/causes/perspective_model.h"
+#include "views/common/run/causes/value_history_model.h"
+#include "views/common/run/stepping/manual_stepper.h"
 #include "views/common/theme/painter.h"
 
 #include <QHelpEvent>
@@ -44,6 +47,14 @@ Canvas::Canvas(const common::theme::Theme& theme, common::theme::Cursor& cursor,
             requestPicture();
         }
     });
+    for (const auto signal :
+         {&common::run::ManualStepper::listChanged, &common::run::ManualStepper::modeChanged}) {
+        connect(&run.stepper(), signal, this, [this] { requestPictureNow(Transition::Glide); });
+    }
+    connect(&run.perspective(), &common::run::PerspectiveModel::changed, this,
+            &Canvas::requestPicture);
+    connect(&run.valueHistory(), &common::run::ValueHistoryModel::selectionChanged, this,
+            &Canvas::requestPicture);
     connect(&cursor, &common::theme::Cursor::rangeRequested, this, &Canvas::showInterval);
     applyTheme();
 }
@@ -156,6 +167,11 @@ void Canvas::requestPicture()
 void Canvas::requestPictureNow(Transition transition)
 {
     if (!m_run.isOpen() || !m_run.trace() || width() < 40 || height() < 40) {
+        return;
+    }
+    // Without its choices, the picture would flicker after each step. They follow within a frame.
+    if (const auto& stepper = m_run.stepper(); stepper.isActive() && stepper.isAtEnd()
+        && stepper.isListing() && !m_run.snapshot().running && m_run.abilities().changePace) {
         return;
     }
     m_navigator.updateSize();

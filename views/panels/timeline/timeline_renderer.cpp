@@ -8,6 +8,20 @@ namespace lightcone::panels::timeline {
 
 namespace {
 
+/// A free client has no lane until its first request, but that request is already drawn.
+void addLanesOfRequests(const std::vector<render::PendingMark>& marks,
+                        render::TimelineOptions& options)
+{
+    auto& lanes = options.lanes;
+    for (const auto& mark : marks) {
+        if (isClient(mark.node) && !options.vocabulary.staging
+            && std::ranges::count(lanes, mark.node) + std::ranges::count(lanes, render::clientsLane)
+                == 0) {
+            lanes.push_back(mark.node);
+        }
+    }
+}
+
 /// State that is kept between two pictures.
 class PictureBuilder
 {
@@ -84,6 +98,9 @@ private:
         }
         options.lanes =
             order.overview ? m_overview->members() : render::allLanes(*m_index, options);
+        if (order.view.pending && options.steps) {
+            addLanesOfRequests(*order.view.pending, options);
+        }
         made.lanes = options.lanes;
         made.types = m_index->types();
         if (order.overview) {

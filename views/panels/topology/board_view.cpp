@@ -2,8 +2,11 @@
 
 #include "engine/render/algorithm/step_rules.h"
 #include "engine/render/drawing/blend.h"
+#include "views/common/run/causes/perspective_model.h"
+#include "views/common/run/causes/value_history_model.h"
 #include "views/common/run/selection.h"
 #include "views/common/theme/damage.h"
+#include "views/common/theme/text.h"
 #include "views/panels/topology/board_accessible.h"
 
 #include <QHelpEvent>
@@ -71,6 +74,11 @@ void BoardView::applyTheme()
     m_image = {};
     update();
     layOut(false);
+}
+
+session::StatePtr BoardView::shownState() const
+{
+    return showsPreview() ? m_preview->state : m_run.perspective().shownState();
 }
 
 void BoardView::refresh(render::TopologyOptions options)
@@ -274,11 +282,31 @@ void BoardView::handleClick(const HitTarget& target)
         layOut(false);
     } else if (target.kind == HitTarget::Kind::Node) {
         m_cursor.setNode(target.node);
-    } else if (target.kind == HitTarget::Kind::Cell && *m_state == m_run.state()
+    } else if (target.kind == HitTarget::Kind::Cell && *m_state && !showsPreview()
                && m_run.states()) {
-        m_searches.submit(
-            {m_board->cells[target.count], m_run.trace(), m_run.states(), (*m_state)->event});
+        explainCell(m_board->cells[target.count]);
     }
+}
+
+bool BoardView::listsChangesOf(const render::CellSource& cell) const
+{
+    return cell.read && !cell.event && !m_run.staging();
+}
+
+void BoardView::explainCell(const render::CellSource& cell)
+{
+    const auto& seen = m_options.perspective;
+    const auto at = seen && seen->asOf.contains(cell.node) ? seen->past.endOfPast(cell.node)
+                                                           : (*m_state)->event;
+    if (!listsChangesOf(cell)) {
+        m_searches.submit({cell, m_run.trace(), m_run.states(), at});
+        return;
+    }
+    const auto node = q(m_run.trace()->about().nameOf(cell.node));
+    m_run.valueHistory().ask(
+        cell.logIndex != 0 ? render::ValueReference{.node = cell.node, .logIndex = cell.logIndex}
+                           : render::ValueReference{.node = cell.node, .read = cell.read},
+        cell.tip.empty() ? node : node + QStringLiteral(" · ") + q(cell.tip), at);
 }
 
 void BoardView::goTo(const trace::TracePtr& trace, NodeId node, EventId event)
@@ -312,7 +340,9 @@ bool BoardView::event(QEvent* event)
     QToolTip::showText(help->globalPos(),
                        QStringLiteral("<b>%1</b>%2%3")
                            .arg(tip, tip.isEmpty() ? QString() : QStringLiteral("<br>"),
-                                tr("Click to go to the event that wrote this value")),
+                                listsChangesOf(m_board->cells[subject.count])
+                                    ? tr("Click to see why it has this value")
+                                    : tr("Click to go to the event that wrote this value")),
                        this);
     return true;
 }

@@ -16,8 +16,8 @@
 
 namespace lightcone::panels::topology {
 
-/// The board beside the nodes. It animates cells that change, and a click on a cell goes to the
-/// event that wrote it.
+/// The board beside the nodes. It animates cells that change, and a click on a cell lists its
+/// changes. On a lesson's stage, the click goes to the event that wrote the cell.
 class BoardView final : public QWidget
 {
     Q_OBJECT
@@ -43,10 +43,8 @@ public:
     };
     void setPreview(Preview preview) { *m_preview = std::move(preview); }
     [[nodiscard]] bool showsPreview() const { return m_preview->state != nullptr; }
-    [[nodiscard]] const session::StatePtr& shownState() const
-    {
-        return showsPreview() ? m_preview->state : m_run.state();
-    }
+    /// Returns the preview's state, or else the state at the cursor as its observer sees it.
+    [[nodiscard]] session::StatePtr shownState() const;
     [[nodiscard]] const trace::TracePtr& shownTrace() const
     {
         return showsPreview() ? m_preview->trace : m_run.trace();
@@ -84,6 +82,8 @@ private:
 
     void applyTheme();
     void layOut(bool animated);
+    void explainCell(const render::CellSource& cell);
+    [[nodiscard]] bool listsChangesOf(const render::CellSource& cell) const;
     void handleClick(const render::HitTarget& target);
     void activateRuleControl(const render::RuleControl& control);
     bool handleKey(int key);

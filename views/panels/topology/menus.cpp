@@ -2,10 +2,11 @@
 #include "engine/lessons/node_menu.h"
 #include "engine/render/drawing/label.h"
 #include "engine/render/drawing/staging.h"
+#include "views/common/run/causes/perspective_model.h"
 #include "views/common/run/event_formatter.h"
-#include "views/common/run/field_error.h"
 #include "views/common/run/protocol_translations.h"
 #include "views/common/run/selection.h"
+#include "views/common/run/stepping/act_menus.h"
 #include "views/common/run/system_formatter.h"
 #include "views/common/theme/text.h"
 #include "views/panels/topology/board_view.h"
@@ -129,6 +130,17 @@ QMenu* Topology::nodeMenu(NodeId node)
     auto* menu = new QMenu(this);
     menu->setToolTipsVisible(true);
     const auto called = name(node);
+    if (auto& perspective = m_run.perspective(); perspective.isAvailable()) {
+        auto* seenBy = menu->addAction(tr("As seen by %1").arg(escapeMnemonics(shownName(node))));
+        seenBy->setCheckable(true);
+        seenBy->setChecked(perspective.chosenObserver() == node);
+        connect(seenBy, &QAction::triggered, this,
+                [&perspective, node](bool on) { perspective.setObserver(on ? node : NodeId()); });
+        menu->addSeparator();
+    }
+    if (!offersFaults()) {
+        return menu;
+    }
     if (isClient(node)) {
         auto* request = menu->addAction(tr("Send a request…"));
         connect(request, &QAction::triggered, this,
@@ -214,17 +226,9 @@ QMenu* Topology::messageMenu(const HitTarget& flight)
 {
     auto* menu = new QMenu(this);
     menu->setToolTipsVisible(true);
-    const auto number = "#" + std::to_string(flight.event.value);
-    addMenuActions(*menu, faults::actions::MenuSection::Message, {number});
-    auto* other = menu->addAction(tr("Delay…"));
-    connect(other, &QAction::triggered, this, [this, number, trace = m_run.trace()] {
-        const auto text =
-            common::run::askDuration(this, tr("Delay the message"),
-                                     tr("Delay, such as 20ms or 1.5s:"), QStringLiteral("20ms"));
-        if (!text.isEmpty() && trace == m_run.trace()) {
-            act("delay " + number + " " + text.toStdString());
-        }
-    });
+    if (offersFaults()) {
+        common::run::ActMenus::addMessageCommands(*menu, m_run, flight.event);
+    }
     menu->addSeparator();
     auto* sent = menu->addAction(tr("Go to the send event"));
     connect(sent, &QAction::triggered, this, common::run::guardedByTrace(m_run, [this, flight] {
@@ -259,7 +263,8 @@ void Topology::contextMenuEvent(QContextMenuEvent* event)
     }
     const auto subject = onBoard.kind == HitTarget::Kind::Node ? onBoard : subjectAt(event->pos());
     // A message's menu also leads to its sending.
-    const bool hasMenu = offersFaults() || subject.kind == HitTarget::Kind::Flight;
+    const bool hasMenu = offersFaults() || subject.kind == HitTarget::Kind::Flight
+        || (subject.kind == HitTarget::Kind::Node && m_run.perspective().isAvailable());
     switch (hasMenu ? subject.kind : HitTarget::Kind::None) {
     case HitTarget::Kind::Node:
         m_cursor.setNode(subject.node);
@@ -398,7 +403,7 @@ QString Topology::tooltipOf(const HitTarget& target) const
         for (const auto& flight : m_run.state()->flights) {
             if (flight.message == target.event) {
                 text += QStringLiteral("<br>")
-                    + (flight.held ? tr("held by a message rule")
+                    + (flight.held ? tr("held")
                                    : tr("arrives %1").arg(EventFormatter::instantText(flight.due)));
             }
         }

@@ -3,13 +3,16 @@
 #include "engine/describe/text.h"
 #include "engine/render/drawing/staging.h"
 #include "engine/render/stage.h"
+#include "views/common/run/causes/perspective_model.h"
 #include "views/common/run/event_formatter.h"
 #include "views/common/run/event_provenance.h"
 #include "views/common/run/selection.h"
 #include "views/common/run/silent_nodes.h"
 #include "views/common/run/staged_run.h"
+#include "views/common/run/stepping/manual_stepper.h"
 #include "views/common/theme/damage.h"
 #include "views/panels/topology/board_view.h"
+#include "views/panels/topology/drawn_flights.h"
 #include "views/panels/topology/legend.h"
 #include "views/panels/topology/node_action_bar.h"
 
@@ -43,20 +46,6 @@ constexpr double zoomStep = 1.25; ///< for a key, and for a notch of the wheel
 QPointF toQt(render::Point point)
 {
     return {point.x, point.y};
-}
-
-/// While a request is shown alone, the messages of other requests are left out.
-session::StatePtr withSelectedFlights(const session::StatePtr& state,
-                                      const common::run::Selection& selection)
-{
-    if (!selection.isIsolated() || !selection.request()) {
-        return state;
-    }
-    auto own = std::make_shared<trace::ClusterState>(*state);
-    std::erase_if(own->flights, [&](const trace::InFlightMessage& flight) {
-        return !selection.request()->shown.hasEvent(flight.message);
-    });
-    return own;
 }
 
 } // namespace
@@ -103,10 +92,14 @@ Topology::Topology(const common::theme::Theme& theme, common::theme::Cursor& cur
         refresh();
     });
     connect(&run, &common::run::RunView::stateChanged, this, &Topology::refresh);
-    connect(&run, &common::run::RunView::selectionChanged, this, [this] {
+    const auto redraw = [this] {
         m_shownState->reset();
         refresh();
-    });
+    };
+    connect(&run, &common::run::RunView::selectionChanged, this, redraw);
+    connect(&run.stepper(), &common::run::ManualStepper::modeChanged, this, redraw);
+    connect(&run.stepper(), &common::run::ManualStepper::listChanged, this, &Topology::refresh);
+    connect(&run.perspective(), &common::run::PerspectiveModel::changed, this, &Topology::refresh);
     connect(&run, &common::run::RunView::stagingChanged, this, &Topology::refresh);
     for (const auto signal :
          {&common::run::RunView::changed, &common::run::RunView::episodeLogChanged}) {
@@ -147,14 +140,20 @@ render::TopologyOptions Topology::options() const
     options.width = m_area.width;
     options.height = m_area.height;
     options.selected = m_cursor.node();
-    options.hovered = m_hovered->kind == HitTarget::Kind::None && m_cursor.message()
-        ? HitTarget{HitTarget::Kind::Flight, m_cursor.message()}
+    const auto& stepper = m_run.stepper();
+    const auto message = stepper.selected() < stepper.entries().size()
+        ? stepper.entries()[stepper.selected()].choice.message
+        : m_cursor.message();
+    options.hovered = m_hovered->kind == HitTarget::Kind::None && message
+        ? HitTarget{HitTarget::Kind::Flight, message}
         : *m_hovered;
     options.positions = m_positions;
     options.highlight = *m_highlight;
     options.replay = *m_replay;
     options.coveredFields = m_hiddenFields;
     options.silentNodes = common::run::silentNodes(m_run);
+    options.perspective = m_board->showsPreview() ? nullptr : m_run.perspective().current();
+    options.hidesUnusedClients = !m_run.staging();
     options.scale = m_scale;
     options.zoom = m_zoom;
     EventFormatter::translateVocabulary(
@@ -168,13 +167,13 @@ render::TopologyOptions Topology::options() const
         options.hovered = {};
         options.highlight = {};
         options.replay.reset();
-    } else if (const auto& state = m_run.state()) {
+    } else if (const auto state = m_board->shownState()) {
         options.now = std::max(options.now, state->now);
         if (state->event != m_cursor.event()) {
             options.now = state->now;
         }
     }
-    if (!m_theme.reducedMotion()) {
+    if (!m_theme.reducedMotion() && !options.perspective) {
         // A lost message falls for about half a second of real time.
         const auto& pace = m_run.snapshot().pace;
         const bool plays = m_run.snapshot().running && pace.kind == session::Pace::Kind::Scaled;
@@ -203,7 +202,8 @@ bool Topology::isDrawingCurrent(const render::TopologyOptions& requested) const
         && requested.gauges == shown.gauges
         && std::ranges::equal(requested.positions, shown.positions, same)
         && (requested.now == shown.now
-            || (requested.now > shown.now && std::ranges::none_of(m_drawing->items, moves)));
+            || (requested.now > shown.now && !shown.perspective
+                && std::ranges::none_of(m_drawing->items, moves)));
 }
 
 void Topology::refresh()
@@ -217,7 +217,7 @@ void Topology::refresh()
         m_partitionButton->hide();
         update();
     };
-    const auto& state = m_board->shownState();
+    const auto state = m_board->shownState();
     if (!m_run.isOpen() || !m_run.trace() || !state || width() < 60 || height() < 60) {
         m_board->hide();
         return hideNodes();
@@ -247,10 +247,13 @@ void Topology::refresh()
     m_shownOptions = requested;
     *m_layout = render::layOutNodes(about, *state, requested);
     const auto drawn =
-        m_board->showsPreview() ? state : withSelectedFlights(state, m_run.selection());
+        m_board->showsPreview() ? state : withDrawnFlights(state, m_run, requested.now);
     const auto before = std::exchange(
         *m_drawing,
         render::drawTopology(about, *drawn, m_board->shownTrace().get(), requested, *m_measure));
+    if (requested.perspective) {
+        drawStateAges(*m_drawing, *requested.perspective, *m_layout, requested, *m_measure);
+    }
     m_legendButton->show();
     positionNodeBar();
     positionPartitionButton();
@@ -437,6 +440,7 @@ void Topology::mouseReleaseEvent(QMouseEvent* event)
         } else if (subject.kind == HitTarget::Kind::Flight
                    || subject.kind == HitTarget::Kind::Message) {
             m_cursor.setMessage(subject.event);
+            m_run.stepper().selectMessage(subject.event);
         } else if (subject.kind == HitTarget::Kind::None) {
             m_cursor.setNode({});
         }
@@ -451,8 +455,10 @@ void Topology::mouseReleaseEvent(QMouseEvent* event)
 
 void Topology::mouseDoubleClickEvent(QMouseEvent* event)
 {
-    if (event->button() == Qt::LeftButton
-        && subjectAt(event->position()).kind == HitTarget::Kind::None) {
+    const auto kind = subjectAt(event->position()).kind;
+    if (event->button() == Qt::LeftButton && kind == HitTarget::Kind::Flight) {
+        m_run.stepper().chooseSelected();
+    } else if (event->button() == Qt::LeftButton && kind == HitTarget::Kind::None) {
         if (m_zoom.factor > 1) {
             setZoom({});
         } else {
@@ -559,7 +565,9 @@ void Topology::keyPressEvent(QKeyEvent* event)
     case Qt::Key_Return:
     case Qt::Key_Enter:
     case Qt::Key_Menu:
-        if (known && offersFaults()) {
+        // During manual stepping, Enter takes a choice.
+        if (known && (offersFaults() || m_run.perspective().isAvailable())
+            && (event->key() == Qt::Key_Menu || !m_run.stepper().isActive())) {
             const auto* rect = m_layout->find(node);
             openMenu(nodeMenu(node),
                      mapToGlobal(QPoint(static_cast<int>(rect->x + 12),

@@ -1,6 +1,7 @@
 #include "views/window/commands/fault_commands.h"
 
 #include "engine/lessons/repair.h"
+#include "engine/render/topology/offers.h"
 #include "engine/scenario/parser/scenario.h"
 #include "engine/trace/capabilities.h"
 #include "engine/trace/event_text.h"
@@ -392,8 +393,8 @@ void FaultCommands::askRequestOf(NodeId node)
     const auto& about = m_shared.run.trace()->about();
     const auto name = q(about.nameOf(node));
     QStringList samples;
-    for (const auto& request : about.card.requests) {
-        samples << q(request.sample);
+    for (const auto& sample : render::requestSamplesOf(about)) {
+        samples << q(sample);
     }
     const bool sends = isClient(node);
     const auto title = sends ? tr("Send a request from %1") : tr("Send a request to %1");
@@ -402,10 +403,16 @@ void FaultCommands::askRequestOf(NodeId node)
     // Only the session can check a request, so the prompt sends it before it closes.
     const auto send = [&](const std::string& text) {
         const auto typed = "request " + text;
-        const auto whole = typed + (sends ? " from " : " to ") + name.toStdString();
-        // If the words name that side themselves, as those of a hint may, they decide.
-        return common::run::errorOf(m_shared.run.tryAct(
-            scenario::parser::parseLine(whole) ? whole : typed, m_shared.cursor.event()));
+        const auto named = typed + (sends ? " from " : " to ") + name.toStdString();
+        const auto& state = m_shared.run.state();
+        const auto whole = sends || !state
+            ? named
+            : render::requestLineOf(m_shared.run.trace()->about(), *state, text, node);
+        // If the words name a side themselves, as those of a hint may, they decide.
+        const auto& line = scenario::parser::parseLine(whole) ? whole
+            : scenario::parser::parseLine(named)              ? named
+                                                              : typed;
+        return common::run::errorOf(m_shared.run.tryAct(line, m_shared.cursor.event()));
     };
     common::run::askValidItem(&m_window, title.arg(name), label, samples, about.card.id, send);
 }

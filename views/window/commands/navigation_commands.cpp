@@ -1,5 +1,7 @@
 #include "views/window/commands/navigation_commands.h"
 
+#include "views/common/run/causes/perspective_model.h"
+#include "views/common/run/causes/value_history_model.h"
 #include "views/common/run/event_formatter.h"
 #include "views/common/run/selection.h"
 #include "views/window/lesson/lesson_stage.h"
@@ -59,7 +61,16 @@ void NavigationCommands::refresh()
 
 void NavigationCommands::leaveSelection()
 {
-    auto& selection = m_shared.run.selection();
+    auto& run = m_shared.run;
+    if (run.valueHistory().history().node) {
+        run.valueHistory().clear();
+        return;
+    }
+    if (run.perspective().chosenObserver()) {
+        run.perspective().setObserver({});
+        return;
+    }
+    auto& selection = run.selection();
     const bool isNarrating = m_panels.lesson().player().isNarrating();
     isNarrating ? selection.clear() : selection.leaveLevel(); // a lesson owns the cursor
 }

@@ -68,11 +68,7 @@ void RunCommands::addPlayback()
         "fastest", tr("As fast as possible"), {Qt::CTRL | Qt::Key_Backslash},
         [&transport] { transport.setPace(common::run::PlaybackController::paceCount - 1); });
     auto* byHand = m_actions.add("byHand", tr("&Manual stepping"), {Qt::CTRL | Qt::Key_H}, [this] {
-        const bool on = m_actions["byHand"]->isChecked();
-        m_shared.playback.setManual(on);
-        if (on) {
-            m_panels.stage().revealBeside(PanelId::InFlight);
-        }
+        m_shared.playback.setManual(m_actions["byHand"]->isChecked());
     });
     byHand->setCheckable(true);
 }

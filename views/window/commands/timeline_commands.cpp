@@ -1,5 +1,8 @@
 #include "views/window/commands/timeline_commands.h"
 
+#include "views/common/run/causes/perspective_model.h"
+#include "views/common/run/event_provenance.h"
+#include "views/common/run/stepping/act_menus.h"
 #include "views/common/theme/text.h"
 #include "views/window/stage/fault_strip_pane.h"
 
@@ -121,12 +124,32 @@ void TimelineCommands::refresh()
     m_actions["showAll"]->setEnabled(m_canvas.hasHiddenParts());
 }
 
+void TimelineCommands::addCommandsOfTarget(QMenu& menu, const render::HitTarget& target)
+{
+    using Kind = render::HitTarget::Kind;
+    auto& run = m_shared.run;
+    if ((target.kind == Kind::Message || target.kind == Kind::Choice) && run.hasEvent(target.event)
+        && run.acceptsActs() && !run.showsRealNodes()
+        && common::run::EventProvenance::readOnlyReason(run.trace()).isEmpty()) {
+        common::run::ActMenus::addMessageCommands(menu, run, target.event);
+        menu.addSeparator();
+    }
+    if (target.kind == Kind::Lane && target.node != render::clientsLane
+        && run.perspective().isAvailable()) {
+        menu.addAction(
+            tr("As seen by %1").arg(escapeMnemonics(q(run.trace()->about().nameOf(target.node)))),
+            this, [&run, node = target.node] { run.perspective().setObserver(node); });
+        menu.addSeparator();
+    }
+}
+
 void TimelineCommands::fillContextMenu(QMenu& menu, QPoint at)
 {
     using Kind = render::HitTarget::Kind;
     const auto subject = m_canvas.subjectAt(at);
     const auto event = m_canvas.eventAt(at);
     const auto trace = m_shared.run.trace();
+    addCommandsOfTarget(menu, subject);
     const auto& checks = m_shared.run.snapshot().checks;
     const auto& linearizability = m_shared.run.linearizability();
     if ((linearizability && linearizability->verdict.isViolated())
@@ -147,7 +170,7 @@ void TimelineCommands::fillContextMenu(QMenu& menu, QPoint at)
             trace->annotations().remove(subject.event, subject.last);
             m_canvas.redraw();
         });
-    } else if (event) {
+    } else if (event && subject.kind != Kind::Choice) {
         menu.addAction(m_actions["note"]->text(), this,
                        common::run::guardedByTrace(
                            m_shared.run, [this, event] { askAnnotationText(event, {}); }));

@@ -27,6 +27,7 @@ signals:
 
 private:
     void refresh();
+    void addCommandsOfTarget(QMenu& menu, const render::HitTarget& target);
     void askHiddenTypes();
     void askFoldedNodes();
     void foldIdleTime(std::optional<Instant> around);

@@ -1,5 +1,6 @@
 #include "views/window/stage/details_revealer.h"
 
+#include "views/common/run/stepping/manual_stepper.h"
 #include "views/panels/topology/topology.h"
 
 #include <QMouseEvent>
@@ -10,14 +11,14 @@ namespace lightcone::window {
 DetailsRevealer::DetailsRevealer(Stage& stage, common::run::RunView& run)
     : QObject(&stage)
     , m_stage(stage)
+    , m_run(run)
     , m_cursor(run.cursor())
 {
     connect(&stage, &Stage::arranged, this,
             [this] { m_covers = m_covers && m_stage.isInFront(PanelId::Details); });
     connect(&m_cursor, &common::theme::Cursor::changed, this, [this, known = EventId()]() mutable {
         const auto message = m_cursor.message();
-        if (std::exchange(known, message) != message && message
-            && !m_stage.isInFront(PanelId::Details)) {
+        if (std::exchange(known, message) != message && message && mayCover()) {
             m_stage.bringForward(PanelId::Details);
             m_covers = true;
         }
@@ -55,12 +56,17 @@ void DetailsRevealer::revealIfChanged(NodeId node, EventId event)
 {
     const bool selects = m_cursor.node()
         && (m_cursor.node() != node || (m_cursor.event() != event && !m_cursor.followsEnd()));
-    if (selects && !m_stage.isInFront(PanelId::Details)) {
+    if (selects && mayCover()) {
         m_stage.bringForward(PanelId::Details);
         m_covers = true;
     } else if (node && !m_cursor.node()) {
         restoreCoveredPanel();
     }
+}
+
+bool DetailsRevealer::mayCover() const
+{
+    return !m_stage.isInFront(PanelId::Details) && !m_run.stepper().isActive();
 }
 
 void DetailsRevealer::restoreCoveredPanel()

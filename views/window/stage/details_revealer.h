@@ -21,9 +21,12 @@ protected:
 
 private:
     void revealIfChanged(NodeId node, EventId event);
+    /// Whether the details can come to the front. The list of manual stepping must stay in view.
+    [[nodiscard]] bool mayCover() const;
     void restoreCoveredPanel();
 
     Stage& m_stage;
+    const common::run::RunView& m_run;
     const common::theme::Cursor& m_cursor;
     bool m_covers = false; ///< true if Details is in front because of a selection
 };

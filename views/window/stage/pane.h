@@ -14,9 +14,11 @@ namespace lightcone::window {
 
 /// Everything that the stage can show, in the order of the tabs. `Scenario` stays the last.
 enum class PanelId {
+    Stepping,
     Episodes,
     Findings,
     Details,
+    Causes,
     Checks,
     Library,
     Cluster, ///< the nodes and the board
@@ -35,6 +37,7 @@ enum class PanelId {
 enum class PanelArea {
     Column,
     ColumnOrAside, ///< in a wide window, a pane at the right edge
+    ColumnOrSide, ///< beside the timeline while a lesson replaces the column
     Upper,
     Lower,
     LowerOrSide, ///< behind the timeline, or beside it while the stage is split

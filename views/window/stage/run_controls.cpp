@@ -1,6 +1,9 @@
 #include "views/window/stage/run_controls.h"
 
+#include "engine/render/topology/offers.h"
 #include "views/common/run/event_provenance.h"
+#include "views/common/run/stepping/act_menus.h"
+#include "views/common/theme/text.h"
 #include "views/window/parts/request_outcome_label.h"
 #include "views/window/stage/rate_slider.h"
 
@@ -48,6 +51,10 @@ RunControls::RunControls(const WindowContext& shared, const ActionRegistry& acti
     acting->setContentsMargins(0, 0, 0, 0);
     acting->setSpacing(controlGap);
     m_outcome = new RequestOutcomeLabel(shared.theme, shared.run, m_acting);
+    m_messageRow = new QWidget(m_acting);
+    m_messageRow->setLayout(makeMessageRow());
+    m_messageRow->layout()->setContentsMargins(0, 0, 0, 0);
+    acting->addWidget(m_messageRow);
     acting->addLayout(makeActRow());
     acting->addWidget(new RateSlider(shared, m_acting));
     m_requestRow = new QWidget(m_acting);
@@ -69,6 +76,7 @@ RunControls::RunControls(const WindowContext& shared, const ActionRegistry& acti
             &RunControls::refresh);
     connect(&shared.cursor, &common::theme::Cursor::changed, this, &RunControls::refresh);
     connect(&shared.run, &common::run::RunView::opened, this, &RunControls::loadRequestSamples);
+    connect(&shared.run, &common::run::RunView::actAccepted, this, &RunControls::playIfIdle);
     connect(&shared.theme, &common::theme::Theme::changed, this, [this] {
         m_play->setIcon({});
         refreshPlay();
@@ -99,6 +107,52 @@ QLayout* RunControls::makeActRow()
         }
     }
     return row;
+}
+
+QLayout* RunControls::makeMessageRow()
+{
+    m_sendSample = new QToolButton(this);
+    m_sendSample->setObjectName(QStringLiteral("sendSample"));
+    m_sendSample->setText(tr("Send a request"));
+    m_sendSample->setFocusPolicy(Qt::TabFocus);
+    m_sendSample->setPopupMode(QToolButton::MenuButtonPopup);
+    shareRow(*m_sendSample);
+    auto* requests = new QMenu(m_sendSample);
+    connect(requests, &QMenu::aboutToShow, this, [this, requests] {
+        requests->clear();
+        qDeleteAll(requests->findChildren<QMenu*>(Qt::FindDirectChildrenOnly));
+        common::run::ActMenus::addRequestCommands(*requests, m_shared.run);
+    });
+    m_sendSample->setMenu(requests);
+    connect(m_sendSample, &QToolButton::clicked, this, &RunControls::sendFirstSample);
+    auto* row = makeControlRow();
+    row->addWidget(m_sendSample, 8);
+    row->addWidget(makeButton(m_actions["byHand"], Qt::ToolButtonTextOnly), 7);
+    for (const auto* id : {"traffic", "byHand"}) {
+        connect(m_actions[id], &QAction::changed, this, [this] {
+            m_messageRow->setVisible(
+                m_actions["byHand"]->isEnabled()
+                && (m_actions["byHand"]->isChecked() || !m_actions["traffic"]->isChecked()));
+        });
+    }
+    return row;
+}
+
+void RunControls::sendFirstSample()
+{
+    if (const auto samples = m_samples.stringList(); !samples.isEmpty()) {
+        m_outcome->trackRequest(samples.first(), m_shared.cursor.event());
+        common::run::ActMenus::sendRequest(m_shared.run, samples.first().toStdString());
+    }
+}
+
+/// A run without timers stops when its last request has been served. The next request continues it.
+void RunControls::playIfIdle()
+{
+    if (m_shared.run.snapshot().status.kind == session::Status::Kind::NothingLeft
+        && !m_shared.playback.isManual() && m_shared.playback.atEnd() && !m_shared.run.staging()) {
+        m_shared.playback.play();
+    }
 }
 
 QLayout* RunControls::makeRequestRow()
@@ -174,8 +228,8 @@ void RunControls::loadRequestSamples()
 {
     QStringList samples;
     if (const auto& trace = m_shared.run.trace()) {
-        for (const auto& request : trace->about().card.requests) {
-            samples << QString::fromStdString(request.sample);
+        for (const auto& sample : render::requestSamplesOf(trace->about())) {
+            samples << q(sample);
         }
     }
     m_samples.setStringList(samples);
@@ -238,6 +292,11 @@ void RunControls::refresh()
                 ? tr("Sends a client request to the cluster; to address one node, add: to n2")
                 : whyNot);
     }
+    m_sendSample->setEnabled(whyNot.isEmpty());
+    m_sendSample->setToolTip(whyNot.isEmpty() ? plainTooltip(
+                                 tr("Sends “%1” from a free client. The arrow has other requests")
+                                     .arg(m_samples.stringList().value(0)))
+                                              : whyNot);
     refreshPlay();
 }
 

@@ -34,16 +34,21 @@ protected:
 private:
     QToolButton* makeButton(QAction* action, Qt::ToolButtonStyle style);
     QLayout* makeActRow();
+    QLayout* makeMessageRow();
     QLayout* makeRequestRow();
     QLayout* makePlaybackRow();
     void fillSpeeds(QMenu& menu);
     void refresh();
     void refreshPlay();
+    void sendFirstSample();
+    void playIfIdle();
     void loadRequestSamples();
 
     WindowContext m_shared;
     const ActionRegistry& m_actions;
     QWidget* m_acting; ///< the controls that are hidden for a read-only run
+    QWidget* m_messageRow = nullptr; ///< for runs without traffic, and for manual stepping
+    QToolButton* m_sendSample = nullptr;
     QWidget* m_requestRow = nullptr;
     QLineEdit* m_request = nullptr;
     QPushButton* m_send = nullptr;

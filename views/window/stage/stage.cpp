@@ -181,6 +181,8 @@ Stage::PaneSlot Stage::paneSlotOf(PanelId id) const
         return PaneSlot::Column;
     case PanelArea::ColumnOrAside:
         return m_wide ? PaneSlot::Aside : PaneSlot::Column;
+    case PanelArea::ColumnOrSide:
+        return m_lesson ? PaneSlot::Side : PaneSlot::Column;
     case PanelArea::Upper:
         return PaneSlot::Upper;
     case PanelArea::Lower:
@@ -214,7 +216,8 @@ bool Stage::isPaneVisible(PaneSlot place) const
     if (m_maximized) {
         return place == *m_maximized;
     }
-    const bool lower = !m_lesson || m_lessonLower || !isInFront(PanelId::Timeline);
+    const bool lower = !m_lesson || m_lessonLower || !isInFront(PanelId::Timeline)
+        || frontOf(PaneSlot::Side) != nullptr;
     if ((place == PaneSlot::Upper && !upper) || (place == PaneSlot::Lower && !lower)) {
         return false;
     }

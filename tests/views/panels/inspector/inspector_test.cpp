@@ -118,9 +118,9 @@ TEST_F(Watched, FlightsListMessagesAndTimersSoonestFirst)
     look(7, NodeId(1));
     ASSERT_EQ(model.rowCount(), 3);
     EXPECT_EQ(model.messageCount(), 2);
-    EXPECT_EQ(model.pickLine(0), "pick #6");
+    EXPECT_EQ(model.at(0).line, "pick #6");
     EXPECT_EQ(model.executeNowLine(2), "fire n2 election");
-    EXPECT_TRUE(model.at(1).cut);
+    EXPECT_EQ(model.at(1).obstacle, session::Choice::Obstacle::LinkCut);
     look(10, NodeId(1));
     EXPECT_EQ(model.messageCount(), 1);
 }
@@ -132,7 +132,7 @@ TEST_F(Watched, FlightsKeepTheSelectionWhileOthersArrive)
     const QPersistentModelIndex timer = model.index(2, 0);
     look(8, NodeId(1));
     ASSERT_TRUE(timer.isValid());
-    EXPECT_EQ(model.at(timer.row()).timer, "election");
+    EXPECT_EQ(model.at(timer.row()).name, "election");
 }
 
 TEST_F(Watched, PickingAFlightMakesItHappenNext)

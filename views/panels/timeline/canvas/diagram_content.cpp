@@ -1,8 +1,11 @@
 #include "views/panels/timeline/canvas/diagram_content.h"
 
 #include "engine/explain/episodes/overview.h"
+#include "views/common/run/causes/perspective_model.h"
+#include "views/common/run/causes/value_history_model.h"
 #include "views/common/run/event_formatter.h"
 #include "views/common/run/selection.h"
+#include "views/common/run/stepping/manual_stepper.h"
 
 #include <algorithm>
 #include <utility>
@@ -66,6 +69,11 @@ render::TimelineOptions DiagramContent::timelineOptions() const
     options.scroll = m_viewport.laneScroll();
     options.showCursor = false;
     options.highlight = *m_highlights;
+    if (const auto* change = m_run.valueHistory().selectedChange()) {
+        options.highlight = {.messages = change->chain.messages};
+    }
+    options.states = m_run.states();
+    options.perspective = m_run.perspective().current();
     options.lesson = m_mode.isLesson();
     options.steps = m_mode.showsSteps();
     options.clocks = m_clocks;
@@ -113,6 +121,11 @@ RenderRequest DiagramContent::renderRequest() const
     request.view = m_stepViewport.view();
     if (request.view.last.value >= m_run.eventCount() && !m_mode.isLesson()) {
         request.view.now = m_run.now();
+    }
+    if (const auto& stepper = m_run.stepper(); stepper.isActive() && stepper.isAtEnd()) {
+        request.view.pending = !stepper.isListing()
+            ? common::run::ChoiceList::marksOf(stepper.entries(), stepper.selected())
+            : std::vector<render::PendingMark>();
     }
     if (m_mode.showsOverview()) {
         request.overview = overviewOptions();

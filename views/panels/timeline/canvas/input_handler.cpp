@@ -1,5 +1,7 @@
 #include "views/panels/timeline/canvas/input_handler.h"
 
+#include "views/common/run/stepping/manual_stepper.h"
+
 #include <QKeyEvent>
 #include <QMouseEvent>
 #include <QNativeGestureEvent>
@@ -83,7 +85,11 @@ void InputHandler::mouseMove(const QMouseEvent& event)
 
 void InputHandler::hover(QPointF at)
 {
-    const auto kind = m_hitTester.subjectAt(at).kind;
+    const auto target = m_hitTester.subjectAt(at);
+    const auto kind = target.kind;
+    if (kind == HitTarget::Kind::Choice && m_run.stepper().hasCurrentList()) {
+        m_run.stepper().select(target.count);
+    }
     m_widget.setCursor(m_isPicking                         ? Qt::CrossCursor
                            : kind == HitTarget::Kind::None ? Qt::ArrowCursor
                                                            : Qt::PointingHandCursor);
@@ -110,6 +116,10 @@ void InputHandler::click(QPointF at)
         return;
     }
     const auto subject = m_hitTester.subjectAt(at);
+    if (subject.kind == HitTarget::Kind::Choice) {
+        choose(subject);
+        return;
+    }
     if (unfold(subject, at)) {
         return;
     }
@@ -118,6 +128,18 @@ void InputHandler::click(QPointF at)
         toggleClients();
     } else {
         m_selector.select(subject, at);
+    }
+}
+
+/// The picture may still show an earlier list, whose indexes stand for other choices.
+void InputHandler::choose(const HitTarget& mark)
+{
+    auto& stepper = m_run.stepper();
+    const auto& entries = stepper.entries();
+    if (m_pictures.current()->events == m_run.eventCount() && mark.count < entries.size()
+        && entries[mark.count].choice.message == mark.event
+        && entries[mark.count].choice.node == mark.node) {
+        stepper.choose(mark.count);
     }
 }
 
@@ -147,6 +169,10 @@ void InputHandler::mouseDoubleClick(const QMouseEvent& event)
         return;
     }
     const auto subject = m_hitTester.subjectAt(event.position());
+    if (subject.kind == HitTarget::Kind::Choice) { // the second of two quick choices
+        choose(subject);
+        return;
+    }
     if (subject.kind == HitTarget::Kind::Annotation) {
         emit annotationOpened(subject.event, subject.last);
         return;
@@ -223,6 +249,9 @@ bool InputHandler::selectionKey(const QKeyEvent& event)
         return true;
     case Qt::Key_Up:
     case Qt::Key_Down:
+        if (m_run.stepper().isActive()) { // the keys select a choice
+            return false;
+        }
         if (const auto& shown = m_pictures.shown()) {
             m_selector.stepLanes(event.key() == Qt::Key_Up ? -1 : 1, shown->lanes);
         }

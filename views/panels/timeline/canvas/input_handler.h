@@ -59,6 +59,7 @@ private:
     void click(QPointF at);
     bool unfold(const render::HitTarget& target, QPointF at);
     void zoomInOn(const render::HitTarget& target, double x);
+    void choose(const render::HitTarget& mark);
     void toggleClients();
     bool selectionKey(const QKeyEvent& event);
     bool viewKey(int key);

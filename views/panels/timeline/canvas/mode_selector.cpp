@@ -101,8 +101,13 @@ bool ModeSelector::opensOnOverview() const
 
 bool ModeSelector::suitsSteps(Instant first, Instant last) const
 {
+    return m_prefersSteps && hasFewEvents(first, last);
+}
+
+bool ModeSelector::hasFewEvents(Instant first, Instant last) const
+{
     constexpr std::uint64_t maxEvents = 150;
-    return m_prefersSteps && m_run.isOpen()
+    return m_run.isOpen()
         && lastEventAtOrBefore(m_run, last).value
         <= lastEventAtOrBefore(m_run, first).value + maxEvents;
 }

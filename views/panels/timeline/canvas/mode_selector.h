@@ -51,6 +51,8 @@ public:
     [[nodiscard]] bool hasOverview() const;
 
     [[nodiscard]] bool opensOnOverview() const;
+    /// Whether the interval has few enough events to give each its own label.
+    [[nodiscard]] bool hasFewEvents(Instant first, Instant last) const;
     [[nodiscard]] bool suitsSteps(Instant first, Instant last) const;
     [[nodiscard]] bool needsOverview(Instant first, Instant last) const;
 

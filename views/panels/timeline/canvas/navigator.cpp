@@ -174,9 +174,9 @@ void Navigator::showRange(Instant from, Instant to)
     updateSize();
     m_hasFirstView = true;
     m_viewport.clearFolds();
-    if (m_mode.isLesson() || from >= to
-        || countEvents(m_run, from, to) <= ModeSelector::maxReadableEvents
-        || !m_mode.hasOverview()) {
+    // Only the step axis keeps arrows and labels apart, so a longer range gets the overview.
+    if (m_mode.isLesson() || from >= to || m_mode.suitsSteps(from, to)
+        || (!m_mode.showsOverview() && m_mode.hasFewEvents(from, to)) || !m_mode.hasOverview()) {
         showInterval(from, to);
         return;
     }

@@ -1,0 +1,142 @@
+#include "views/common/run/stepping/act_menus.h"
+
+#include "engine/faults/actions/menus.h"
+#include "engine/render/topology/offers.h"
+#include "views/common/run/event_formatter.h"
+#include "views/common/run/field_error.h"
+#include "views/common/run/protocol_translations.h"
+#include "views/common/run/trace_scoped.h"
+#include "views/common/theme/text.h"
+
+#include <QApplication>
+#include <QMenu>
+
+#include <algorithm>
+
+namespace lightcone::common::run {
+namespace {
+
+std::string messageArgument(EventId message)
+{
+    return "#" + std::to_string(message.value);
+}
+
+std::vector<faults::actions::MenuAction> messageActionsOf(const RunView& run, EventId message)
+{
+    return menuActions(faults::actions::MenuSection::Message, {messageArgument(message)},
+                       faults::actions::Frontend::Window,
+                       ProtocolTranslations::forProtocol(run.trace()->about().card.id).get());
+}
+
+/// A cursor that follows the end may not have heard of the newest events yet.
+EventId actingEventOf(const RunView& run)
+{
+    return run.cursor().followsEnd() ? EventId(run.eventCount()) : run.cursor().event();
+}
+
+} // namespace
+
+EventId ActMenus::momentOf(const RunView& run, EventId message)
+{
+    using trace::Kind;
+    const auto& trace = *run.trace();
+    const EventId last(run.eventCount());
+    auto before = std::min(message, last);
+    const auto endsNext = [&] {
+        const auto& next = trace[EventId(before.value + 1)];
+        return (next.kind == Kind::Deliver || next.kind == Kind::Drop) && next.cause == message;
+    };
+    while (before < last && !endsNext()) {
+        ++before.value;
+    }
+    // The message may have been picked by hand, and a branch cannot begin within that act.
+    if (before < last && before > message && trace[before].kind == Kind::Act) {
+        --before.value;
+    }
+    const auto cursor = actingEventOf(run);
+    return cursor >= message && cursor <= before ? cursor : before;
+}
+
+void ActMenus::addAct(QMenu& menu, RunView& run, const QString& text, const std::string& line,
+                      EventId at)
+{
+    auto* action = menu.addAction(text);
+    action->setData(q(line));
+    const auto reason = run.whyCannotAct(line, at);
+    action->setEnabled(!reason);
+    action->setToolTip(
+        plainTooltip(reason ? EventFormatter::protocolText(run.trace()->about(), *reason)
+                         : at.value < run.eventCount() ? tr("%1, on a new branch").arg(q(line))
+                                                       : q(line)));
+    QObject::connect(action, &QAction::triggered, &run,
+                     guardedByTrace(run, [&run, line, at] { run.act(line, at); }));
+}
+
+void ActMenus::addDelayQuestion(QMenu& menu, RunView& run, EventId message, EventId at)
+{
+    QObject::connect(
+        menu.addAction(tr("Delay…")), &QAction::triggered, &run,
+        [&run, message, at, trace = run.trace()] {
+            const auto text =
+                askDuration(QApplication::activeWindow(), tr("Delay the message"),
+                            tr("Delay, such as 20ms or 1.5s:"), QStringLiteral("20ms"));
+            const auto time = parseDuration(text.toStdString());
+            if (time && trace == run.trace()) {
+                run.act("delay " + messageArgument(message) + " " + toScenarioText(*time), at);
+            }
+        });
+}
+
+void ActMenus::addMessageCommands(QMenu& menu, RunView& run, EventId message)
+{
+    const auto at = momentOf(run, message);
+    menu.setToolTipsVisible(true);
+    for (const auto& each : messageActionsOf(run, message)) {
+        // Just before its arrival, delivering a message would change nothing.
+        const bool deliversAtOnce = at != actingEventOf(run)
+            && each.line == lineOf(faults::actions::Verb::DeliverMessage, messageArgument(message));
+        addAct(menu, run, q(each.label), each.line, deliversAtOnce ? message : at);
+    }
+    addDelayQuestion(menu, run, message, at);
+}
+
+void ActMenus::addDelayCommands(QMenu& menu, RunView& run, EventId message)
+{
+    const auto at = momentOf(run, message);
+    const auto delay = lineOf(faults::actions::Verb::DelayMessage, messageArgument(message));
+    for (const auto& each : messageActionsOf(run, message)) {
+        if (each.line.starts_with(delay)) {
+            addAct(menu, run, q(each.label), each.line, at);
+        }
+    }
+    addDelayQuestion(menu, run, message, at);
+}
+
+void ActMenus::sendRequest(RunView& run, const std::string& request, NodeId to)
+{
+    const trace::ClusterState unknown;
+    run.act(render::requestLineOf(run.trace()->about(), run.state() ? *run.state() : unknown,
+                                  request, to),
+            actingEventOf(run));
+}
+
+void ActMenus::addRequestCommands(QMenu& menu, RunView& run)
+{
+    const auto& about = run.trace()->about();
+    for (const auto& sample : render::requestSamplesOf(about)) {
+        auto* receivers = menu.addMenu(escapeMnemonics(q(sample)));
+        const auto add = [&](const QString& text, NodeId to) {
+            receivers->addAction(text, &run, guardedByTrace(run, [&run, sample, to] {
+                                     sendRequest(run, sample, to);
+                                 }));
+        };
+        add(tr("To any node"), {});
+        for (const auto& member : about.members) {
+            if (member.takesRequests) {
+                add(tr("To %1").arg(escapeMnemonics(q(member.name))), member.id);
+            }
+        }
+    }
+}
+
+} // namespace lightcone::common::run

@@ -46,6 +46,18 @@ BOARDS = {
     "replication/a_slow_backup": 3,
     "load_balancer/the_herd": 2,
 }
+STEPPED_RUN = "cluster raft nodes=3 seed=1 clients=4 preVote=false checkQuorum=false\n"
+DEPOSED_LEADER = """cluster raft nodes=5 seed=1 clients=2 preVote=false checkQuorum=false
+request campaign to n1
+run 50ms
+request put x 4 to n1
+run 50ms
+partition n1 n2 | n3 n4 n5
+request put x 5 to n1
+run 330ms
+request put x 9 from c2 to n3
+run 60ms
+"""
 CALM_RUN = "cluster raft seed=1 clients=3\nrequest campaign to n1\nload rate=20/s\nrun 2s\n"
 
 
@@ -148,6 +160,18 @@ def lessons() -> None:
         for _ in range(2):
             press("space", wait=6)
         shoot("lesson")
+
+
+def stepping() -> None:
+    with window(scenario(STEPPED_RUN)):
+        press("ctrl+h")
+        press(*["Return"] * 7, wait=0.5)
+        shoot("stepping")
+    with window(scenario(DEPOSED_LEADER)):
+        play_to_the_end()
+        click(FIRST_NODE)
+        press("ctrl+shift+j", wait=2)
+        shoot("seen-by")
 
 
 def tour() -> None:
@@ -300,7 +324,7 @@ def watched_etcd() -> None:
 
 
 def film() -> None:
-    """The README's moving picture: two faults are dragged apart, and their outage goes."""
+    """The README's moving picture: an election by hand, then two faults are dragged apart."""
     frames = Path("frames")
     frames.mkdir()
 
@@ -309,6 +333,12 @@ def film() -> None:
             call("import", "-window", "root", frames / f"{len(list(frames.iterdir())):03}.bmp")
             time.sleep(0.15)
 
+    with window(scenario(STEPPED_RUN)):
+        press("ctrl+h")
+        for _ in range(8):
+            record(3)
+            press("Return", wait=0.8)
+        record(4)
     with window(scenario(TWO_FAULTS)):
         play_to_the_end()
         click(OVERVIEW)
@@ -341,8 +371,8 @@ OVERVIEW = (1012, 396)
 BOARD = "960x680+1586+186"
 
 SCENES: list[Callable[[], None]] = [
-    lessons, tour, own_run, checks, programs, real_nodes, started_etcd, watched_etcd, haproxy,
-    postgres, experiment, boards, film,
+    lessons, stepping, tour, own_run, checks, programs, real_nodes, started_etcd, watched_etcd,
+    haproxy, postgres, experiment, boards, film,
 ]
 
 

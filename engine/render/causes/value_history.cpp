@@ -29,7 +29,7 @@ describe::Object memberOf(describe::Object record, std::string_view name)
     const auto parts = record.layout->parts;
     for (std::size_t i = 0; i < parts.size(); ++i) {
         if (describe::isMemberName(parts[i].name, name)) {
-            return {parts[i].layout, describe::Places(*record.layout, record.address)[i]};
+            return {parts[i].layout, describe::detail::Places(*record.layout, record.address)[i]};
         }
     }
     return {};

@@ -1,0 +1,274 @@
+// The textbook cases, built by clicks in manual stepping.
+
+#include "tests/views/window/stepping_window.h"
+
+#include <QContextMenuEvent>
+#include <QLabel>
+#include <QTimer>
+
+#include <gmock/gmock.h>
+
+namespace lightcone::window {
+namespace {
+
+using testing::HasSubstr;
+
+class ManualStepping : public SteppingWindow
+{
+protected:
+    [[nodiscard]] std::string previewText() const
+    {
+        return window().findChild<QLabel*>(QStringLiteral("preview"))->text().toStdString();
+    }
+
+    [[nodiscard]] std::vector<std::string> violatedInvariants() const
+    {
+        std::vector<std::string> names;
+        for (const auto& check : run().snapshot().checks) {
+            if (check.verdict.isViolated()) {
+                names.push_back(check.card.name);
+            }
+        }
+        return names;
+    }
+
+    void fireElection(const char* node)
+    {
+        take(QStringLiteral("^election timer, ") + QString::fromLatin1(node), "Fire");
+    }
+
+    /// Delivers the messages in flight, round after round, until the condition holds.
+    template <class Condition>
+    void deliverUntil(Condition holds)
+    {
+        for (int round = 0; round < 30 && !holds() && !HasFatalFailure(); ++round) {
+            if (stepper().deliverableLines().empty()) {
+                clickButton(child<panels::stepping::SteppingView>(), "Fire");
+            } else {
+                clickButton(window(), "Deliver all");
+            }
+        }
+        ASSERT_TRUE(holds()) << listedChoices();
+    }
+
+    /// Returns a point of the timeline's first item that the predicate accepts.
+    template <class Predicate>
+    [[nodiscard]] QPoint pointOnTimeline(Predicate accepts) const
+    {
+        const auto& canvas = child<panels::timeline::Canvas>();
+        for (int x = canvas.width() - 1; x > 0; x -= 3) {
+            for (int y = 40; y < canvas.height(); y += 3) {
+                if (accepts(canvas.subjectAt(QPointF(x, y)))) {
+                    return {x, y};
+                }
+            }
+        }
+        ADD_FAILURE() << "the timeline does not draw it";
+        return {};
+    }
+
+    [[nodiscard]] EventId lastEventOf(trace::Kind kind) const
+    {
+        EventId id(run().eventCount());
+        while (id && (*run().trace())[id].kind != kind) {
+            --id.value;
+        }
+        return id;
+    }
+};
+
+TEST_F(ManualStepping, BuildsDuellingProposers)
+{
+    beginStepping("paxos mode=single nodes=3 clients=4");
+    EXPECT_EQ(rowMatching("^put"), nullptr) << "this mode refuses put";
+    take("^propose blue, c1", "n1");
+    deliver("c1", "n1");
+    exchange("n1", "n3");
+    take("^propose green, c2", "n2");
+    deliver("c2", "n2");
+    exchange("n2", "n3");
+    for (int round = 0; round < 2; ++round) {
+        for (const auto* proposer : {"n1", "n2"}) {
+            exchange(proposer, "n3"); // its accept is refused
+            take(QStringLiteral("^back-off timer, ") + proposer, "Fire");
+            exchange(proposer, "n3");
+        }
+    }
+    EXPECT_EQ(field("n3", "ballot"), "8");
+    for (const auto* node : {"n1", "n2", "n3"}) {
+        EXPECT_EQ(field(node, "chosenIndex"), "0");
+    }
+    EXPECT_EQ(child<panels::topology::Topology>().layout().clients.size(), 2U);
+}
+
+TEST_F(ManualStepping, BuildsTheLostCommitOfFigure8)
+{
+    beginStepping("raft nodes=5 preVote=false checkQuorum=false maxBatch=1 window=1 "
+                  "mistake=commitOldTermByCounting");
+    fireElection("n1");
+    deliver("n1", "n5");
+    exchange("n1", "n2");
+    exchange("n1", "n3");
+    deliver("n1", "n2");
+    actOnNode("n1", "Crash");
+
+    fireElection("n5");
+    exchange("n5", "n3");
+    exchange("n5", "n4");
+    ASSERT_EQ(field("n5", "role"), "leader");
+    actOnNode("n5", "Crash");
+
+    actOnNode("n1", "Restart");
+    fireElection("n1");
+    fireElection("n1"); // n3 has voted in term 2
+    exchange("n1", "n2");
+    exchange("n1", "n3");
+    exchange("n1", "n2");
+    exchange("n1", "n3"); // n3 lacks the first entry
+    exchange("n1", "n3");
+    ASSERT_EQ(field("n1", "commitIndex"), "1");
+    actOnNode("n1", "Crash");
+
+    actOnNode("n5", "Restart");
+    fireElection("n5");
+    fireElection("n5");
+    exchange("n5", "n3");
+    deliver("n5", "n4");
+    selectRow(", n4 → n5$");
+    EXPECT_THAT(previewText(), HasSubstr("This would violate “leader completeness”"));
+    EXPECT_THAT(violatedInvariants(), testing::IsEmpty());
+    deliver("n4", "n5");
+    EXPECT_THAT(violatedInvariants(), testing::ElementsAre("leader completeness"));
+}
+
+TEST_F(ManualStepping, BuildsABlockedTwoPhaseCommit)
+{
+    beginStepping("two_phase_commit clients=4");
+    take("^transact .write a 1", "Send");
+    deliverUntil([this] { return field("p1", "phase") == "inDoubt"; });
+    actOnNode("tm1", "Crash");
+    for (int round = 0; round < 3; ++round) {
+        take("^inquiry timer, p1", "Fire");
+        while (!stepper().deliverableLines().empty() && !HasFatalFailure()) {
+            clickButton(window(), "Deliver all");
+        }
+    }
+    EXPECT_EQ(field("p1", "phase"), "inDoubt");
+    EXPECT_EQ(field("p2", "phase"), "inDoubt");
+    EXPECT_THAT(field("p1", "locks"), HasSubstr("a"));
+}
+
+TEST_F(ManualStepping, BuildsACompensatedSaga)
+{
+    beginStepping("saga clients=4");
+    take("price=9000", "Send");
+    deliverUntil([this] { return field("flights", "data.seats") == "49"; });
+    deliverUntil([this] { return bool(lastEventOf(trace::Kind::Reply)); });
+    EXPECT_EQ(field("flights", "data.seats"), "50");
+    EXPECT_THAT(
+        describe::toText((*run().trace())[lastEventOf(trace::Kind::Reply)].payload->describe()),
+        HasSubstr("compensated"));
+}
+
+TEST_F(ManualStepping, BuildsAStaleRead)
+{
+    beginStepping("replication strategy=quorum nodes=3 r=1 w=1 clients=4");
+    const auto isAnswered = [this] { return rowMatching("^put x 1, c1") != nullptr; };
+    take("^put x 1, c1", "n1");
+    deliver("c1", "n1");
+    deliver("n1", "c1");
+    ASSERT_TRUE(isAnswered());
+    take("^get x, c1", "n3");
+    deliver("c1", "n3");
+    deliver("n3", "c1");
+    EXPECT_TRUE(testing_support::waitUntil([this] {
+        return run().linearizability() && run().linearizability()->verdict.isViolated();
+    }));
+}
+
+TEST_F(ManualStepping, KeysElectALeaderAndUndoTakesBackOneChoice)
+{
+    beginStepping("raft nodes=3 preVote=false");
+    auto* list = &child<panels::stepping::SteppingView>();
+    for (int press = 0; press < 5; ++press) { // faster than the lists arrive
+        QTest::keyClick(list, Qt::Key_Return);
+    }
+    ASSERT_TRUE(testing_support::waitUntil([this] {
+        const auto text = run().session().toScenarioText();
+        return text
+            && QString::fromStdString(*text).count(QRegularExpression("pick (#|n. election)")) == 5;
+    }));
+    settle();
+    EXPECT_THAT(field("n1", "role") + field("n2", "role") + field("n3", "role"),
+                HasSubstr("leader"));
+
+    const auto before = listedChoices();
+    QTest::keyClick(list, Qt::Key_H);
+    settle();
+    EXPECT_THAT(listedChoices(), HasSubstr("held"));
+    QTest::keyClick(list, Qt::Key_D);
+    settle();
+    for (int undo = 0; undo < 2; ++undo) {
+        window().actions()["undo"]->trigger();
+        settle();
+    }
+    EXPECT_EQ(listedChoices(), before);
+}
+
+TEST_F(ManualStepping, HeartbeatsShareOneRow)
+{
+    beginStepping("raft nodes=5 preVote=false");
+    fireElection("n1");
+    deliverUntil([this] { return field("n1", "commitIndex") == "1"; });
+    while (!stepper().deliverableLines().empty() && !HasFatalFailure()) {
+        clickButton(window(), "Deliver all");
+    }
+    take("^heartbeat timer, n1", "Fire");
+    EXPECT_EQ(rowMatching("^heartbeat, n1 → n2"), nullptr);
+    selectRow("^4 routine messages");
+    clickButton(window(), "Show");
+    EXPECT_NE(rowMatching("^heartbeat, n1 → n2"), nullptr);
+}
+
+TEST_F(ManualStepping, APendingEventIsChosenOnTheTimeline)
+{
+    beginStepping("raft nodes=3 preVote=false");
+    auto& canvas = child<panels::timeline::Canvas>();
+    const auto clickMarkOn = [&](const char* node) {
+        const auto point = pointOnTimeline([&](const render::HitTarget& target) {
+            return target.kind == render::HitTarget::Kind::Choice && target.node == idOf(node)
+                && (target.event || run().state()->flights.empty());
+        });
+        QTest::mouseClick(&canvas, Qt::LeftButton, {}, point - QPoint(12, -8));
+        settle();
+    };
+    clickMarkOn("n3");
+    EXPECT_EQ(field("n3", "role"), "candidate");
+    clickMarkOn("n2");
+    EXPECT_EQ(field("n2", "votedFor"), "n3");
+}
+
+TEST_F(ManualStepping, AnArrowInThePastBeginsABranch)
+{
+    beginStepping("raft nodes=3 preVote=false");
+    fireElection("n1");
+    exchange("n1", "n3");
+    ASSERT_EQ(field("n1", "role"), "leader");
+    const auto vote = (*run().trace())[lastEventOf(trace::Kind::Deliver)].cause;
+    const auto point = pointOnTimeline([vote](const render::HitTarget& target) {
+        return target.kind == render::HitTarget::Kind::Message && target.event == vote;
+    });
+    QTimer::singleShot(0, &window(), [this] {
+        clickInMenu(*qobject_cast<QMenu*>(QApplication::activePopupWidget()), "Drop");
+    });
+    auto& canvas = child<panels::timeline::Canvas>();
+    QContextMenuEvent click(QContextMenuEvent::Mouse, point, canvas.mapToGlobal(point));
+    QCoreApplication::sendEvent(&canvas, &click);
+    settle();
+    EXPECT_EQ(run().snapshot().branches.size(), 2U);
+    EXPECT_EQ(field("n1", "role"), "candidate");
+    EXPECT_EQ((*run().trace())[lastEventOf(trace::Kind::Drop)].cause, vote);
+}
+
+} // namespace
+} // namespace lightcone::window

@@ -111,6 +111,8 @@ private:
             switchNames(staging.roles, names, line.shown, roleNamesOf(m_about), "a role");
         } else if (first == "nodes") {
             switchNodes(line);
+        } else if (first == "as-seen-by") {
+            switchSeenBy(line);
         } else {
             for (const auto& word : line.arguments) {
                 staging.parts[knownName(word, partNames(), "a part of a picture")] = line.shown;
@@ -253,6 +255,26 @@ private:
         }
     }
 
+    void switchSeenBy(const VisibilityLine& line)
+    {
+        const auto& words = line.arguments;
+        const std::size_t expected = line.shown ? 2 : 1;
+        if (words.size() > expected) {
+            throw failAt(words[expected].position(),
+                         "expected the end of the line, found '"
+                             + words[expected].text.substr(0, 40) + "'");
+        }
+        if (!line.shown) {
+            staging.seenBy.clear();
+            return;
+        }
+        if (words.size() < expected || words[1].text.ends_with('*')) {
+            throw failAt(words.back().position(),
+                         "expected the name of one node after 'show as-seen-by'");
+        }
+        staging.seenBy = nodesNamed(words[1]).empty() ? "" : words[1].text;
+    }
+
     void renameNodes(const RenameLine& line)
     {
         const auto stem = line.name.text.substr(0, line.name.text.find('*'));
@@ -331,7 +353,7 @@ private:
 
     static KnownNames partNames()
     {
-        KnownNames names{"messages", "labels", "fields", "roles", "nodes"};
+        KnownNames names{"messages", "labels", "fields", "roles", "nodes", "as-seen-by"};
         for (const auto& part : render::stageParts()) {
             names.emplace_back(part.name);
         }

@@ -300,5 +300,27 @@ TEST(StageLines, NameTheirMistakes)
     }
 }
 
+TEST(StageLines, ShowTheClusterAsSeenByOneNodeUntilTheyHideIt)
+{
+    StagedStory story(stagedStory("rename node n* \"server {}\"\nshow as-seen-by n2",
+                                  "show as-seen-by c1", "hide as-seen-by"));
+    const auto seenBy = [](StagedStory& staged, std::size_t text) {
+        return staged.director.stagingAt(staged.texts.at(text))->seenBy;
+    };
+    EXPECT_EQ(seenBy(story, 0), "n2") << "the original name";
+    EXPECT_EQ(seenBy(story, 1), "c1");
+    EXPECT_EQ(seenBy(story, 2), "");
+    StagedStory reset(stagedStory("show as-seen-by n1", "stage everything", "show as-seen-by n7"));
+    EXPECT_EQ(seenBy(reset, 1), "");
+    EXPECT_EQ(seenBy(reset, 2), "") << "a control may have removed the node";
+
+    EXPECT_THAT(stageError("show as-seen-by"), HasSubstr("6: expected the name of one node"));
+    EXPECT_THAT(stageError("show as-seen-by n*"), HasSubstr("17: expected the name of one node"));
+    EXPECT_THAT(stageError("show as-seen-by leader"), HasSubstr("unknown node 'leader'"));
+    EXPECT_THAT(stageError("show as-seen-by n1 n2"), HasSubstr("end of the line, found 'n2'"));
+    EXPECT_THAT(stageError("hide as-seen-by n1"), HasSubstr("end of the line, found 'n1'"));
+    EXPECT_THAT(stageError("show as-seen-bx n1"), HasSubstr("as-seen-by"));
+}
+
 } // namespace
 } // namespace lightcone::scenario::parser

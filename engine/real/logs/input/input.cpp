@@ -352,6 +352,9 @@ Result<InputFile> makeInput(std::string name, std::string bytes, std::uint64_t r
         input.remarks.push_back(
             fmt::format("{} is cut or damaged; it is read up to there.", input.name));
     }
+    if (auto remark = remarkOnExport(input); !remark.empty()) {
+        input.remarks.push_back(std::move(remark));
+    }
     return input;
 }
 

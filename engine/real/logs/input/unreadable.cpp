@@ -4,6 +4,7 @@
 #include "engine/trace/formats/blocks.h"
 
 #include <array>
+#include <fmt/format.h>
 
 namespace lightcone::real::logs {
 namespace {
@@ -21,6 +22,9 @@ constexpr std::string_view emptyTitle = "an empty file";
 constexpr std::string_view jsonTitle = "a JSON document";
 constexpr std::string_view namelessTitle = "a Jepsen history without processes";
 constexpr std::string_view unpackAdvice = "unpack it first";
+/// For the formats that Lightcone exports, but cannot read.
+constexpr std::string_view reopenAdvice =
+    "to open an exported run again, export its trace (.lightcone) or its events as JSON";
 constexpr std::array fileMagics{
     FileMagic{0, "PK\3\4", {"a zip archive", unpackAdvice}},
     FileMagic{257, "ustar\0"sv, {"a tar archive", unpackAdvice}},
@@ -36,9 +40,9 @@ constexpr std::array fileMagics{
     FileMagic{0, "\x0a\x0d\x0d\x0a\x1c", {"a packet capture"}},
     FileMagic{0, "SQLite format 3\0"sv, {"an SQLite database"}},
     FileMagic{0, "\x7f\x45LF", {"an executable"}},
-    FileMagic{0, "\x89PNG", {"an image"}},
+    FileMagic{0, "\x89PNG", {"an image", reopenAdvice}},
     FileMagic{0, "\xff\xd8\xff", {"an image"}},
-    FileMagic{0, "%PDF-", {"a PDF document"}},
+    FileMagic{0, "%PDF-", {"a PDF document", reopenAdvice}},
 };
 
 /// JSON that is spread over lines, or is one list.
@@ -53,6 +57,18 @@ bool isJsonDocument(std::string_view head)
     const auto second = text.find_first_not_of(" \t", 1);
     return (text.starts_with('{') || text.starts_with('['))
         && (second == std::string_view::npos || (text.starts_with('[') && text[second] == '{'));
+}
+
+/// Mermaid allows settings and comments before the kind of the diagram, and a fence around it.
+bool isSequenceDiagram(std::string_view head)
+{
+    LineIterator lines(head);
+    for (TextLine line; lines.next(line);) {
+        if (!line.text.starts_with("%%") && line.text != "```mermaid") {
+            return line.text == "sequenceDiagram";
+        }
+    }
+    return false;
 }
 
 } // namespace
@@ -88,10 +104,20 @@ UnsupportedFormat unreadableFormatOf(const InputFile& input)
         return {"output of the model checker TLC", onlyStates};
     }
     if (start.starts_with('{') && has("\"traceEvents\"")) {
-        return {"a trace in Chrome's format", "open it in Perfetto"};
+        return {"a file for Perfetto in Chrome's format", reopenAdvice};
     }
-    if (start.starts_with("<?xml") || start.starts_with("<svg") || start.starts_with("<html")
-        || start.starts_with("<!DOCTYPE") || start.starts_with("<!doctype")) {
+    if (isSequenceDiagram(head)) {
+        return {"a Mermaid diagram", reopenAdvice};
+    }
+    if (start.starts_with("<svg") || (start.starts_with("<?xml") && has("<svg"))) {
+        return {"an image", reopenAdvice};
+    }
+    if (start.starts_with("<html") || start.starts_with("<!DOCTYPE html")
+        || start.starts_with("<!doctype html")) {
+        return {"a web page", reopenAdvice};
+    }
+    if (start.starts_with("<?xml") || start.starts_with("<!DOCTYPE")
+        || start.starts_with("<!doctype")) {
         return {"a web page or an XML document"};
     }
     if (start.substr(0, 3).find("{:") != head.npos && has(":type :invoke") && !has(":process")) {
@@ -101,6 +127,15 @@ UnsupportedFormat unreadableFormatOf(const InputFile& input)
         return {jsonTitle, "'jq -c .[]' converts an array to one object per line"};
     }
     return {};
+}
+
+std::string remarkOnExport(const InputFile& input)
+{
+    if (!input.head().starts_with("event,nanoseconds,kind,node,peer,cause,")) {
+        return {};
+    }
+    return fmt::format("{} is a CSV export, and is read only as plain text: {}.", input.name,
+                       reopenAdvice);
 }
 
 bool mayBeHistory(const InputFile& input)

@@ -1,10 +1,13 @@
 #include "engine/real/logs/input/json_line.h"
 #include "engine/real/logs/input/lines.h"
 #include "engine/real/logs/input/pattern.h"
+#include "engine/session/runner/recording.h"
+#include "engine/trace/formats/format.h"
 #include "tests/engine/real/logs/text_run.h"
 
 #include <filesystem>
 #include <fstream>
+#include <sstream>
 #include <zlib.h>
 
 namespace lightcone::real::logs {
@@ -101,6 +104,35 @@ TEST(ImportInput, WhatCannotBeReadIsNamed)
     EXPECT_THAT(refusal("@!@!@STARTMSG 2262:0 @!@!@\nTLC2 Version 2\n"), HasSubstr("TLC"));
     EXPECT_THAT(refusal("[\n  {\"a\": 1}\n]\n"), HasSubstr("a JSON document"));
     EXPECT_THAT(refusal("<?xml version=\"1.0\"?>\n<a/>\n"), HasSubstr("XML"));
+}
+
+TEST(ImportInput, AnExportThatCannotBeOpenedNamesThoseThatCan)
+{
+    const auto advice = HasSubstr("export its trace (.lightcone) or its events as JSON");
+    const auto scenario = scenario::parser::parseScenario("cluster raft\nrun 500ms\n").value();
+    const auto run = session::recordScenario(preparePlan(scenario).value()).value();
+    for (const auto& format : trace::formats::formats()) {
+        SCOPED_TRACE(format.name);
+        std::ostringstream out;
+        ASSERT_TRUE(format.write({run.trace.get()}, out));
+        const auto imported = importRuns(logFiles({"file", out.str()}));
+        if (format.name == "json" || format.name == "shiviz") {
+            EXPECT_THAT(imported.value().front().report.remarks,
+                        testing::Not(testing::Contains(advice)));
+        } else if (format.name == "csv") {
+            EXPECT_THAT(imported.value().front().report.remarks, testing::Contains(advice));
+        } else {
+            ASSERT_FALSE(imported);
+            EXPECT_THAT(imported.error().text(), advice);
+            EXPECT_THAT(imported.error().text(), testing::Not(HasSubstr("this is a trace")));
+        }
+    }
+    for (const auto* bytes :
+         {"%%{init: {}}%%\nsequenceDiagram\n    participant p0 as c1\n", "<svg width=\"1\"/>\n",
+          "<?xml version=\"1.0\"?>\n<svg/>\n", "<!DOCTYPE html>\n<html lang=\"en\">\n",
+          "\x89PNG\r\n\x1a\n", "%PDF-1.4\n"}) {
+        EXPECT_THAT(importRuns(logFiles({"file", bytes})).error().text(), advice) << bytes;
+    }
 }
 
 TEST(ImportInput, AFolderGivesItsFilesInOrderWithinLimits)

@@ -163,6 +163,44 @@ TEST_F(TakingAlong, ExportWritesTheRecordedRun)
     EXPECT_NE(recording.states, nullptr);
 }
 
+TEST_F(TakingAlong, ExportListsAFewKindsFirstAndTheOthersOnDemand)
+{
+    const common::theme::Theme theme;
+    auto& dialog = ask();
+    dialog.addOffers(dialogs::exports::ExportOfferFactory(theme, run())
+                         .webPageOffers(QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources"), {}));
+    const auto listed = [&list = *dialog.findChild<QListWidget*>()] {
+        QStringList titles;
+        for (int row = 0; row < list.count(); ++row) {
+            if (!list.isRowHidden(row)) {
+                titles << list.item(row)->text();
+            }
+        }
+        return titles;
+    };
+    EXPECT_THAT(listed(),
+                testing::ElementsAre("All episodes", "Trace (.lightcone)", "Timeline",
+                                     testing::AnyOf("Playable page", "Web page"), "Events"));
+    dialog.selectOffer("Events");
+    EXPECT_EQ(dialog.findChild<QComboBox*>()->currentText(), "json");
+    auto& more = *dialog.findChild<QToolButton*>("moreOffers");
+    more.click();
+    EXPECT_THAT(listed(), testing::IsSupersetOf({"FOR TEACHING", "Slides", "Report", "Events"}));
+    EXPECT_FALSE(more.isVisible());
+    delete &dialog; // its offers refer to the theme
+}
+
+TEST_F(TakingAlong, ThePaletteFindsTheExportOfTheTrace)
+{
+    CommandModel model(window().commands());
+    model.setFilterText("export trace");
+    ASSERT_GT(model.rowCount(), 0);
+    model.at(0).run();
+    const auto* dialog = window().findChild<dialogs::exports::ExportDialog*>();
+    ASSERT_NE(dialog, nullptr);
+    EXPECT_EQ(dialog->findChild<QListWidget*>()->currentItem()->text(), "Trace (.lightcone)");
+}
+
 TEST_F(TakingAlong, TheNoticeOfASaveEndsWithTheNextChange)
 {
     const auto& notice = *window().findChild<NoticeBar*>()->findChild<QLabel*>();

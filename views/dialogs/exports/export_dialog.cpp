@@ -16,11 +16,18 @@
 #include <QListWidget>
 #include <QMessageBox>
 #include <QPointer>
+#include <QToolButton>
 #include <QVBoxLayout>
 
 namespace lightcone::dialogs::exports {
 
 using common::theme::Space;
+
+namespace {
+
+constexpr int offerHeight = 28;
+
+} // namespace
 
 ExportDialog::ExportDialog(const common::theme::Theme& theme, common::run::RunView& run,
                            std::vector<ExportOffer> offers,
@@ -30,6 +37,7 @@ ExportDialog::ExportDialog(const common::theme::Theme& theme, common::run::RunVi
     , m_run(run)
     , m_visible(visible)
     , m_offerList(new QListWidget(this))
+    , m_moreOffers(new QToolButton(this))
     , m_text(new QLabel(this))
     , m_preview(new ExportPreview(
           theme, run, [this] { return makeJob(); }, this))
@@ -47,6 +55,9 @@ ExportDialog::ExportDialog(const common::theme::Theme& theme, common::run::RunVi
     m_offerList->setAccessibleName(tr("What to export"));
     m_offerList->setFixedWidth(220);
     m_offerList->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_moreOffers->setObjectName(QStringLiteral("moreOffers"));
+    m_moreOffers->setProperty("link", true);
+    connect(m_moreOffers, &QToolButton::clicked, this, [this] { showAllOffers(true); });
     m_text->setWordWrap(true);
     m_error->setWordWrap(true);
     m_error->setTextFormat(Qt::PlainText);
@@ -63,7 +74,11 @@ ExportDialog::ExportDialog(const common::theme::Theme& theme, common::run::RunVi
     right->addWidget(m_error);
     right->addWidget(m_progress);
     auto* both = new QHBoxLayout;
-    both->addWidget(m_offerList);
+    auto* left = new QVBoxLayout;
+    left->addWidget(m_offerList, 1);
+    left->addWidget(m_moreOffers, 0, Qt::AlignLeft);
+    left->addStretch();
+    both->addLayout(left);
     both->addLayout(right, 1);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(Space::wide, Space::wide, Space::wide, Space::wide);
@@ -163,14 +178,38 @@ void ExportDialog::addOffers(std::vector<ExportOffer> offers)
         }
         auto* item = new QListWidgetItem(m_offers[i].title, m_offerList);
         item->setData(Qt::UserRole, static_cast<uint>(i));
-        item->setSizeHint({0, 28});
+        item->setSizeHint({0, offerHeight});
     }
+    showAllOffers(m_showsAllOffers);
     selectOffer(title);
+}
+
+void ExportDialog::showAllOffers(bool all)
+{
+    const auto listed = std::ranges::count(m_offers, true, &ExportOffer::isCommon);
+    const auto others = std::ssize(m_offers) - listed;
+    m_showsAllOffers = all;
+    for (int row = 0; row < m_offerList->count(); ++row) {
+        const auto index = m_offerList->item(row)->data(Qt::UserRole); // a heading has none
+        m_offerList->setRowHidden(row,
+                                  !all && !(index.isValid() && m_offers[index.toUInt()].isCommon));
+    }
+    // The short list ends above the button.
+    m_offerList->setMaximumHeight(all ? QWIDGETSIZE_MAX
+                                      : static_cast<int>(listed) * offerHeight + Space::medium);
+    if (all && m_moreOffers->hasFocus()) {
+        m_offerList->setFocus();
+    }
+    m_moreOffers->setText(tr("▸ More exports (%1)").arg(others));
+    m_moreOffers->setVisible(!all && others > 0);
 }
 
 void ExportDialog::selectOffer(const QString& title)
 {
     for (auto* item : m_offerList->findItems(title, Qt::MatchExactly)) {
+        if (item->isHidden()) {
+            showAllOffers(true);
+        }
         m_offerList->setCurrentItem(item, QItemSelectionModel::ClearAndSelect);
     }
 }

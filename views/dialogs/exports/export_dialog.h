@@ -17,13 +17,14 @@
 
 class QFormLayout;
 class QListWidget;
+class QToolButton;
 
 namespace lightcone::dialogs::exports {
 
 class ExportPreview;
 
-/// Lists the available exports by category, shows a preview of the selected one, and writes it to a
-/// file or copies it to the clipboard.
+/// Lists the common exports, and on demand all exports by category. Shows a preview of the selected
+/// export, and writes it to a file or copies it to the clipboard.
 class ExportDialog final : public QDialog
 {
     Q_OBJECT
@@ -36,7 +37,7 @@ public:
 
     /// Appends offers to their categories, and selects the first suggested one.
     void addOffers(std::vector<ExportOffer> offers);
-    /// Selects the offer with the given title.
+    /// Selects the offer with the given title. An uncommon offer brings all offers into the list.
     void selectOffer(const QString& title);
 
     /// Sets the suggested file name, without its extension.
@@ -55,6 +56,7 @@ private:
 
     void buildForm();
     QWidget* makeButtons();
+    void showAllOffers(bool all);
     void showOffer();
     void showFormat();
     void browse();
@@ -77,6 +79,8 @@ private:
     std::size_t m_chosen = 0;
     std::optional<std::pair<Instant, Instant>> m_visible;
     QListWidget* m_offerList;
+    QToolButton* m_moreOffers;
+    bool m_showsAllOffers = false;
     QLabel* m_text;
     ExportPreview* m_preview;
     QFormLayout* m_form;

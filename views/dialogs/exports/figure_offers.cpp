@@ -115,7 +115,7 @@ std::optional<ExportOffer> ExportOfferFactory::selectionOffer() const
             : m_run.selection().episode() ? tr("The selected episode")
                                           : tr("The selected incident"),
         tr("A summary and the messages, with long waits shortened and repeats collapsed."));
-    offer.isSuggested = true;
+    offer.isCommon = offer.isSuggested = true;
     offer.prepare = [*this, find, run = RunCapture(m_run)](const ExportOptions& choice) {
         return figureJob(m_theme, run, choice.format, find);
     };
@@ -127,7 +127,7 @@ ExportOffer ExportOfferFactory::allEpisodesOffer() const
     auto offer = figureOffer(
         tr("All episodes"),
         tr("One diagram per episode. To export only one, select an episode or a request first."));
-    offer.takesRange = true;
+    offer.isCommon = offer.takesRange = true;
     offer.prepare = [*this](const ExportOptions& choice) {
         RunCapture kept(m_run);
         kept.now = choice.last < kept.last ? m_run.timeOf(choice.last) : kept.now;

@@ -8,6 +8,7 @@
 #include "views/common/run/event_formatter.h"
 #include "views/common/theme/text.h"
 
+#include <algorithm>
 #include <sstream>
 
 namespace lightcone::dialogs::exports {
@@ -115,7 +116,7 @@ ExportOffer ExportOfferFactory::viewOffer(const ExportableView& shown) const
 {
     ExportOffer offer{ExportCategory::Picture, shown.title, tr("As shown in the window."),
                       pictureFormats()};
-    offer.takesRange = offer.takesFilter = shown.timeline.has_value();
+    offer.isCommon = offer.takesRange = offer.takesFilter = shown.timeline.has_value();
     offer.canBeCopied = true;
     offer.prepare = [*this, shown,
                      its = std::weak_ptr(m_run.trace())](const ExportOptions& choice) -> ExportJob {
@@ -147,11 +148,14 @@ ExportOffer ExportOfferFactory::eventsOffer() const
     ExportOffer offer{
         ExportCategory::Data, tr("Events"),
         tr("Each event, for scripts (json), spreadsheets (csv), Perfetto (chrome), ShiViz "
-           "or Mermaid.")};
+           "or Mermaid. Lightcone can open the JSON file again.")};
     for (const auto& format : trace::formats::formats()) {
         offer.formats.push_back({q(std::string(format.name)), q(std::string(format.extension))});
     }
-    offer.takesRange = offer.takesFilter = true;
+    // The first format is the default.
+    std::ranges::stable_partition(offer.formats,
+                                  [](const FileFormat& each) { return each.title == "json"; });
+    offer.isCommon = offer.takesRange = offer.takesFilter = true;
     offer.prepare = [*this](const ExportOptions& choice) -> ExportJob {
         return [choice, trace = m_run.trace(), states = m_run.states()](const Progress& progress) {
             return exportEvents(trace, states.get(), choice, progress);
@@ -160,12 +164,18 @@ ExportOffer ExportOfferFactory::eventsOffer() const
     return offer;
 }
 
+QString ExportOfferFactory::traceTitle()
+{
+    return tr("Trace (.lightcone)");
+}
+
 ExportOffer ExportOfferFactory::recordingOffer(Write write) const
 {
     ExportOffer offer{ExportCategory::Ticket,
-                      tr("Trace (.lightcone)"),
+                      traceTitle(),
                       tr("All events and states of this branch, in a file that Lightcone opens."),
                       {{"Lightcone", "lightcone"}}};
+    offer.isCommon = true;
     offer.prepare = [*this](const ExportOptions&) {
         const auto size = tr("Nodes: %1 · Events: %2")
                               .arg(m_run.trace()->about().members.size())

@@ -43,6 +43,7 @@ struct ExportOffer
     bool takesSolutions = false;
     bool canBeCopied = false;
     bool isSuggested = false; ///< true if the dialog selects the offer when it is added
+    bool isCommon = false; ///< true if the dialog lists the offer before the user asks for more
 
     /// Captures the window's data, and returns the job that does the rest of the work. An empty job
     /// means that the data is not ready, and the caller should retry soon.
@@ -86,6 +87,8 @@ public:
     [[nodiscard]] ExportOffer viewOffer(const ExportableView& shown) const;
     [[nodiscard]] ExportOffer eventsOffer() const;
     [[nodiscard]] ExportOffer recordingOffer(Write write) const;
+    /// Returns the title of recordingOffer().
+    static QString traceTitle();
 
     /// Returns the offer for a chart. `grab` brings the chart into view and returns its image,
     /// which is null until the run has been measured.

@@ -145,6 +145,7 @@ std::vector<ExportOffer> ExportOfferFactory::webPageOffers(const QString& resour
         offer.takesRange = !offer.canBeCopied && what != WebExportKind::Playable;
         offer.takesSolutions = hasSolutions && what <= WebExportKind::Page;
         offer.isSuggested = what == (plays ? WebExportKind::Playable : WebExportKind::Page);
+        offer.isCommon = offer.isSuggested;
         offer.prepare = [prepare, what](const ExportOptions& choice) {
             return prepare(what, choice);
         };

@@ -29,11 +29,16 @@ ExportCommands::ExportCommands(const WindowContext& shared, ActionRegistry& acti
     actions.add("export", tr("&Export…"),
                 // Text fields use Ctrl+E to go to the end.
                 {Qt::CTRL | Qt::SHIFT | Qt::Key_E, Qt::CTRL | Qt::Key_E}, [this] { askExport(); });
+    actions.add("exportTrace", tr("Export trace…"), {}, [this] {
+        askExport().selectOffer(dialogs::exports::ExportOfferFactory::traceTitle());
+    });
 }
 
 void ExportCommands::refresh()
 {
-    m_actions["export"]->setEnabled(m_shared.run.isOpen() && m_shared.run.trace());
+    for (const auto* id : {"export", "exportTrace"}) {
+        m_actions[id]->setEnabled(m_shared.run.isOpen() && m_shared.run.trace());
+    }
 }
 
 QString ExportCommands::allChartsTitle()

@@ -99,7 +99,7 @@ FileCommands::FileCommands(const WindowContext& shared, ActionRegistry& actions,
                 [this] { reload(); });
     actions.add("saveScenario", tr("&Save session"), {QKeySequence::Save}, [this] { save(); });
     actions.add("saveScenarioAs", tr("Save session &as…"), {}, [this] { saveSession(true); });
-    actions.add("saveRun", tr("Save recor&ded trace…"), {Qt::CTRL | Qt::SHIFT | Qt::Key_S},
+    actions.add("saveRun", tr("Save &trace…"), {Qt::CTRL | Qt::SHIFT | Qt::Key_S},
                 [this] { saveBranch(session::Branch(m_shared.run.snapshot().branch())); });
 }
 

@@ -8,6 +8,7 @@
 #include <cmath>
 #include <fmt/format.h>
 #include <set>
+#include <utility>
 
 // The board of logs: a row for each node and a column for each index.
 namespace lightcone::render {
@@ -58,9 +59,11 @@ public:
             drawRow(row);
             drawProgress(row);
         }
-        if (!m_context.isQuestionOpen() && m_context.staging.shows("conclusions")
-            && !frameReplaced() && !m_context.options.request) {
-            frameNewest();
+        if (!m_context.isQuestionOpen() && m_context.staging.shows("conclusions")) {
+            const bool isContradicted = frameContradicted();
+            if (!frameReplaced() && !isContradicted && !m_context.options.request) {
+                frameNewest();
+            }
         }
         drawKey();
     }
@@ -70,6 +73,33 @@ private:
     {
         const bool follows = m_leader != nullptr && m_leader != &log && !log.hasHoles;
         return follows ? firstReplaced(log, *m_leader) : 0;
+    }
+
+    /// Returns why a committed entry cannot stay, or an empty text if nothing contradicts it. A
+    /// crashed node counts too, because it may have responded to a client.
+    [[nodiscard]] std::string contradictionOf(const LogRow& log, std::uint64_t index) const
+    {
+        const auto* entry = log.at(index);
+        if (entry == nullptr || !log.isCommitted(index) || !m_showsCommitted
+            || !m_context.staging.shows("violations")) {
+            return {};
+        }
+        const auto name = m_context.about.nameOf(log.node->id);
+        if (const auto first = replacedFrom(log);
+            first != 0 && first <= index && m_leader->known && m_leader->epoch >= log.epoch) {
+            return fmt::format("{} committed entry {}, but the leader lacks it", name, index);
+        }
+        // A slot's value can be chosen under several ballots, but a log's entry has one epoch.
+        const auto names = m_context.about.names();
+        const auto rival = std::ranges::find_if(m_logs, [&](const LogRow& other) {
+            const auto* theirs = other.isCommitted(index) ? other.at(index) : nullptr;
+            return theirs != nullptr
+                && (log.hasHoles ? entryText(*theirs, names) != entryText(*entry, names)
+                                 : entryEpoch(*theirs) != entryEpoch(*entry));
+        });
+        return rival == m_logs.end() ? std::string()
+                                     : fmt::format("{} and {} disagree on entry {}", name,
+                                                   m_context.about.nameOf(rival->node->id), index);
     }
 
     [[nodiscard]] ColorRole colorOfEpoch(std::uint64_t epoch) const
@@ -403,7 +433,32 @@ private:
         }
     }
 
-    /// Returns whether there are such entries.
+    /// Marks the committed entries that another log contradicts. Only these entries get a red
+    /// frame: a correct run also replaces entries, but never committed ones. Returns whether there
+    /// are any.
+    bool frameContradicted()
+    {
+        for (const auto& column : m_columns) {
+            for (std::size_t row = 0; row < m_logs.size() && !column.folded; ++row) {
+                const auto text = contradictionOf(m_logs[row], column.first);
+                if (text.empty()) {
+                    continue;
+                }
+                const Rect cell{column.x, m_rows.y(row), column.width, m_rows.height};
+                m_context.drawFrame(cell.grown(-0.5), ColorRole::Bad);
+                m_context.drawing.add(
+                    IconItem{IconKind::Violation, {cell.x, cell.y - 1}, 13, ColorRole::Bad});
+                m_contradicted.emplace(row, column.first);
+                if (m_contradicted.size() == 1) {
+                    m_context.drawCaption(m_context.vocabulary.translate(text), ColorRole::Bad,
+                                          cell.centre().x);
+                }
+            }
+        }
+        return !m_contradicted.empty();
+    }
+
+    /// Frames the other entries that the leader will replace. Returns whether there are any.
     bool frameReplaced()
     {
         if (!m_context.path("slots").empty()) {
@@ -411,19 +466,23 @@ private:
         }
         std::optional<double> middle;
         for (std::size_t row = 0; row < m_logs.size(); ++row) {
-            const auto* first = columnOf(replacedFrom(m_logs[row]));
+            auto from = replacedFrom(m_logs[row]);
+            while (m_contradicted.contains({row, from})) {
+                ++from;
+            }
+            const auto* first = from <= m_logs[row].last() ? columnOf(from) : nullptr;
             const auto* last = columnOf(m_logs[row].last());
             if (first != nullptr && last != nullptr && m_logs[row].node->life == trace::Life::Up) {
                 const Rect cells{first->x, m_rows.y(row), last->x + last->width - first->x,
                                  m_rows.height};
-                m_context.drawFrame(cells.grown(-0.5), ColorRole::Bad);
+                m_context.drawFrame(cells.grown(-0.5), ColorRole::Cursor);
                 middle = cells.centre().x;
             }
         }
         if (middle) {
             m_context.drawCaption(
                 m_context.vocabulary.translate("differs from the leader: will be replaced"),
-                ColorRole::Bad, *middle);
+                ColorRole::Cursor, *middle);
         }
         return middle.has_value();
     }
@@ -441,17 +500,17 @@ private:
             });
             for (std::size_t row = 0; row < m_logs.size() && knower != m_logs.end(); ++row) {
                 const auto* own = column.folded ? nullptr : m_logs[row].at(index);
-                if (own != nullptr
+                if (own != nullptr && !m_contradicted.contains({row, index})
                     && entryText(*own, names) != entryText(*knower->at(index), names)) {
                     const Rect cell{column.x, m_rows.y(row), column.width, m_rows.height};
-                    m_context.drawFrame(cell.grown(-0.5), ColorRole::Bad);
+                    m_context.drawFrame(cell.grown(-0.5), ColorRole::Cursor);
                     middle = cell.centre().x;
                 }
             }
         }
         if (middle) {
             m_context.drawCaption(m_context.vocabulary.translate("differs from what was chosen"),
-                                  ColorRole::Bad, *middle);
+                                  ColorRole::Cursor, *middle);
         }
         return middle.has_value();
     }
@@ -545,6 +604,7 @@ private:
     const LogRow* m_leader = nullptr;
     std::uint64_t m_last = 0; ///< the highest index of any log
     std::vector<LogColumn> m_columns{};
+    std::set<std::pair<std::size_t, std::uint64_t>> m_contradicted{}; ///< by row and index
     bool m_showsEpochs = m_context.showsField("epoch", Facet::Epoch);
     bool m_showsCommitted = m_context.showsField("committed", Facet::Committed);
     bool m_withTexts = true;

@@ -102,12 +102,19 @@ private:
     using StepState = StepExecution::State;
     using Style = CellStyle::Variant;
 
+    /// Returns true if the step's compensation or withdrawal has begun, and can take effect.
+    static bool isBeingUndone(const SagaStep& step)
+    {
+        return step.compensation.state != StepState::Ahead
+            && step.compensation.state != StepState::TooLate;
+    }
+
     /// The step that was last undone, or else the last that has begun.
     [[nodiscard]] std::size_t busiestStep() const
     {
         std::size_t busiest = 0;
         for (std::size_t i = 0; i < m_chain.steps.size(); ++i) {
-            if (m_chain.steps[i].compensation.state != StepState::Ahead) {
+            if (isBeingUndone(m_chain.steps[i])) {
                 return i;
             }
             busiest = m_chain.steps[i].action.state != StepState::Ahead ? i : busiest;
@@ -139,9 +146,7 @@ private:
             })) {
             return {"needs an operator", ColorRole::Bad};
         }
-        return any([](const SagaStep& step) { return step.compensation.state != StepState::Ahead; })
-            ? StepRemark{"compensating", ColorRole::Cursor}
-            : StepRemark{};
+        return any(isBeingUndone) ? StepRemark{"compensating", ColorRole::Cursor} : StepRemark{};
     }
 
     void drawTitle()
@@ -283,10 +288,13 @@ private:
         const bool divides =
             step.pivot && index + 1 < m_chain.steps.size() && m_context.staging.shows("pivot");
         const auto text = m_context.vocabulary.translate(
-            is == StepState::Withdrawn
-                ? "tombstone"
-                : "undo " + dataDisplayName(step.name, m_context.vocabulary));
-        if (is != StepState::Ahead) {
+            is == StepState::Withdrawn ? "tombstone"
+                                       : (step.pivot ? "withdraw " : "undo ")
+                    + dataDisplayName(step.name, m_context.vocabulary));
+        if (is == StepState::TooLate) {
+            cell(index, true, {Style::Solid, text, ColorRole::Muted, {}, true});
+            remark(index, m_back, {"too late", ColorRole::Muted});
+        } else if (is != StepState::Ahead) {
             cell(index, true,
                  {is == StepState::Asked ? Style::Dashed : Style::Solid, text,
                   is == StepState::Parked ? ColorRole::Bad : ColorRole::Cursor});
@@ -329,10 +337,10 @@ private:
         const auto& next = steps[index + 1];
         arrow({right, rect.centre().y}, {right + stepGap - 2, rect.centre().y},
               next.action.state == StepState::Ahead ? ColorRole::Faint : ColorRole::Good);
-        if (steps[index].compensation.state == StepState::Ahead) {
+        if (!isBeingUndone(steps[index])) {
             return;
         }
-        if (next.compensation.state != StepState::Ahead) {
+        if (isBeingUndone(next)) {
             arrow({right + stepGap - 2, low}, {right, low}, ColorRole::Cursor);
         } else if (next.action.state == StepState::Refused) {
             arrow({right + stepGap + 4, m_forward + m_height + 2}, {right, low}, ColorRole::Cursor);

@@ -273,6 +273,20 @@ private:
         if (marks.empty()) {
             conclude(chain);
         }
+        std::ranges::for_each(chain.steps, settleWithdrawal);
+    }
+
+    /// A pivot has no compensation, so its service writes nothing for a request to withdraw a step
+    /// that is over. The step's own outcome settles the request.
+    static void settleWithdrawal(SagaStep& step)
+    {
+        auto& withdrawal = step.compensation;
+        if (!step.pivot || withdrawal.state != StepState::Asked) {
+            return;
+        }
+        withdrawal.state = step.action.state == StepState::Done ? StepState::TooLate
+            : step.action.state == StepState::Refused           ? StepState::Ahead
+                                                                : StepState::Asked;
     }
 
     /// What the chain's leader knows fills the gaps in what the services say. `tries` are its

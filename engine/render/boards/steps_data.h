@@ -9,7 +9,16 @@ namespace lightcone::render {
 /// The progress of a step's action, or of its compensation.
 struct StepExecution
 {
-    enum class State : std::uint8_t { Ahead, Asked, Done, Refused, Withdrawn, Parked, Unknown };
+    enum class State : std::uint8_t {
+        Ahead,
+        Asked,
+        Done,
+        Refused,
+        Withdrawn,
+        Parked,
+        Unknown,
+        TooLate, ///< the withdrawal of a pivot that had already run
+    };
     State state = State::Ahead;
     EventId event{};
     WriteStatus writeStatus = WriteStatus::Unknown;

@@ -1,9 +1,11 @@
 #include "engine/render/drawing/blend.h"
 #include "engine/render/drawing/label.h"
+#include "engine/render/drawing/meaning.h"
 #include "engine/trace/formats/lightcone_file.h"
 #include "engine/trace/hash.h"
 #include "tests/engine/lessons/stops.h"
 
+#include <set>
 #include <sstream>
 
 namespace lightcone::render {
@@ -66,6 +68,68 @@ TEST(LogsBoard, CountsTheCopiesInFigure8)
     EXPECT_EQ(logRowOf(board, 3), "1 no-op 2 x=1");
     EXPECT_EQ(logRowOf(board, 5), "1 no-op 3 x=2");
     EXPECT_THAT(allTexts(board.drawing), Contains("x=1 is in 3 of 5 logs"));
+}
+
+/// Returns the cells inside the frames of this colour, as "NODE TIP".
+std::set<std::string> framedEntries(const Board& board, ColorRole color)
+{
+    std::set<std::string> framed;
+    for (const auto& outer : board.drawing.items) {
+        const auto* frame = std::get_if<RectItem>(&outer.shape);
+        if (frame == nullptr || outer.hitTarget.kind == HitTarget::Kind::Cell
+            || frame->stroke.color != color) {
+            continue;
+        }
+        for (const auto& inner : board.drawing.items) {
+            const auto* cell = std::get_if<RectItem>(&inner.shape);
+            if (cell != nullptr && inner.hitTarget.kind == HitTarget::Kind::Cell
+                && frame->rect.contains(cell->rect.centre())) {
+                const auto& source = board.cells.at(inner.hitTarget.count);
+                framed.insert(fmt::format("n{} {}", source.node.value, source.tip));
+            }
+        }
+    }
+    return framed;
+}
+
+TEST(LogsBoard, MarksOnlyTheWronglyCommittedEntryOfFigure8InRed)
+{
+    const auto boardOfTerm5 = [](const std::string& mistake) {
+        const auto run = session::performScenario("raft/figure_8", mistake);
+        EventId id(1);
+        while (roleOf(run.trace->about(), *run.states->at(id).node(NodeId(5)), {}).tone
+               != describe::Tone::Strong) {
+            ++id.value;
+        }
+        return drawBoard(run.trace->about(), run.states->at(id), run.trace.get(),
+                         {.width = 470, .height = 324}, SvgMeasure());
+    };
+    const auto replaced = ElementsAre("n2 entry 2: x=1", "n2 entry 3: no-op", "n3 entry 2: x=1");
+    const auto* const lost = "n1 committed entry 2, but the leader lacks it";
+    const auto correct = boardOfTerm5({});
+    EXPECT_THAT(framedEntries(correct, ColorRole::Bad), IsEmpty());
+    EXPECT_THAT(framedEntries(correct, ColorRole::Cursor), replaced);
+    EXPECT_THAT(allTexts(correct.drawing), Not(Contains(lost)));
+    const auto buggy = boardOfTerm5("commitOldTermByCounting");
+    EXPECT_THAT(framedEntries(buggy, ColorRole::Bad), ElementsAre("n1 entry 2: x=1"));
+    EXPECT_THAT(framedEntries(buggy, ColorRole::Cursor), replaced);
+    EXPECT_THAT(allTexts(buggy.drawing), Contains(lost));
+    EXPECT_THAT(diagnosticsOf(buggy.drawing, SvgMeasure()), IsEmpty());
+}
+
+/// The invariants are the oracle: they hold in all of these runs.
+TEST(LogsBoard, MarksNothingInRedWhileTheInvariantsHold)
+{
+    for (const auto* lesson : {"raft/figure_7", "raft/figure_8", "raft/a_minority_partition",
+                               "paxos/open_slots", "replication/the_primary_dies_sync"}) {
+        const auto run = session::performScenario(lesson);
+        for (EventId id(1); id.value <= run.trace->size(); ++id.value) {
+            const auto board = drawBoard(run.trace->about(), run.states->at(id), run.trace.get(),
+                                         {.width = 470, .height = 324}, SvgMeasure());
+            ASSERT_THAT(framedEntries(board, ColorRole::Bad), IsEmpty())
+                << lesson << " #" << id.value;
+        }
+    }
 }
 
 TEST(LogsBoard, ACellLeadsToTheStepThatWroteIt)

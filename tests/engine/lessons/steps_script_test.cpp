@@ -64,6 +64,26 @@ TEST_P(BoardOfSteps, ShowsThePivotAndOnlyTheNumbersOfTheNewestSaga)
     EXPECT_THAT(played.texts(), Not(Contains("saga 1 · trip")));
 }
 
+TEST(BoardOfAWithdrawnPivot, ShowsWhetherTheWithdrawalCameTooLate)
+{
+    const auto played = [](const char* arguments, const char* rest) {
+        return tripWith(
+            "", fmt::format("pause cards\nrequest start trip {}\nrun 600ms\n{}", arguments, rest));
+    };
+    EXPECT_THAT(played("", "").cellsOf("cards"), Contains("(withdraw pay)"));
+
+    const auto late = played("", "resume cards\nrun 500ms");
+    EXPECT_THAT(late.cellsOf("cards"), ElementsAre("pay", "-withdraw pay", "balance 500→380"));
+    EXPECT_THAT(late.texts(), IsSupersetOf({"completed", "too late"}));
+    EXPECT_THAT(late.texts(), Not(Contains("pending")));
+    EXPECT_THAT(played("", "pause mail\nresume cards\nrun 50ms").texts(),
+                testing::AllOf(Contains("too late"), Not(Contains("compensating"))));
+
+    const auto declined = played("{price=1000}", "resume cards\nrun 500ms");
+    EXPECT_THAT(declined.texts(), IsSupersetOf({"compensated", "declined"}));
+    EXPECT_THAT(declined.texts(), Not(Contains("pending")));
+}
+
 TEST_P(BoardOfSteps, ShowsTwoSagasAtOnceAndCountsMore)
 {
     const auto two =

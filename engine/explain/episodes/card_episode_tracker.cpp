@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <set>
+#include <utility>
 
 namespace lightcone::explain::episodes {
 namespace {
@@ -474,13 +475,16 @@ void CardEpisodeTracker::tick(Instant now, Duration timeout)
 }
 
 /// A role shows one owner of locks. A row of the same name with `each` finds all that are like it.
-void CardEpisodeTracker::sampleLocks(const Key& key, OpenEpisode& running, EventId id,
+/// Every owner passes through that state, so another owner counts only once it has stayed there as
+/// long as an episode must last.
+void CardEpisodeTracker::sampleLocks(const Key& key, OpenEpisode& running, EventId id, Instant at,
                                      const trace::MemberFields& fields) const
 {
     const auto& about = m_cluster->about();
     const auto& card = *m_rows[std::get<0>(key)].card;
     const auto node = std::get<1>(key);
-    std::set<std::uint64_t> owners;
+    std::set<std::uint64_t> owners{running.subject.number};
+    const auto earlier = std::exchange(running.ownersSince, {});
     bool listsOwners = false;
     for (const auto& row : about.card.pictures.episodes) {
         if (row.name != card.name || fieldPathOf(row, "each").empty()) {
@@ -491,12 +495,17 @@ void CardEpisodeTracker::sampleLocks(const Key& key, OpenEpisode& running, Event
         const auto& pairs = render::elementsOf(map.exists() ? &map : nullptr);
         for (std::size_t i = 0; i + 1 < pairs.size(); i += 2) {
             if (ValueFormatter(about, &pairs[i + 1], node).holds(fieldPathOf(row, "state"))) {
-                owners.insert(render::numberIn(&pairs[i]).value_or(0));
+                const auto owner = render::numberIn(&pairs[i]).value_or(0);
+                const auto known = earlier.find(owner);
+                const auto since = known != earlier.end() ? known->second : at;
+                running.ownersSince.emplace(owner, since);
+                if (at - since > m_timeout) {
+                    owners.insert(owner);
+                }
             }
         }
     }
-    auto keys = keysLockedBy(listsOwners ? owners : std::set{running.subject.number},
-                             fields.field(node, fieldPathOf(card, "locks")), about);
+    auto keys = keysLockedBy(owners, fields.field(node, fieldPathOf(card, "locks")), about);
     if (keys.size() > running.episode.keys.size()) {
         running.episode.keys = std::move(keys);
         running.episode.sample = listsOwners ? id : EventId{};
@@ -506,8 +515,8 @@ void CardEpisodeTracker::sampleLocks(const Key& key, OpenEpisode& running, Event
 void CardEpisodeTracker::sample(EventId id, Instant at, const trace::MemberFields& fields)
 {
     for (auto& [key, running] : m_openEpisodes) {
-        if (running.isReported && !fieldPathOf(*m_rows[std::get<0>(key)].card, "locks").empty()) {
-            sampleLocks(key, running, id, fields);
+        if (!fieldPathOf(*m_rows[std::get<0>(key)].card, "locks").empty()) {
+            sampleLocks(key, running, id, at, fields);
         }
     }
     for (std::size_t i = 0; i < m_rows.size(); ++i) {

@@ -66,6 +66,8 @@ private:
         NodeId awaited{};
         node::Subject subject{};
         bool isReported = true; ///< true once the episode has lasted long enough to be listed
+        /// The owners of locks that are in the episode's state, and when each was first sampled.
+        std::map<std::uint64_t, Instant> ownersSince{};
     };
 
     /// Identifies an open episode by its row, its node, and either the peer that the node's state
@@ -84,7 +86,7 @@ private:
     void attributeCause(OpenEpisode&, NodeId, Instant now) const;
     [[nodiscard]] bool isDeadlocked(const CompiledRow&, EventId, const trace::Event&,
                                     const trace::StateSource*);
-    void sampleLocks(const Key&, OpenEpisode&, EventId, const trace::MemberFields&) const;
+    void sampleLocks(const Key&, OpenEpisode&, EventId, Instant, const trace::MemberFields&) const;
     void sampleRow(std::size_t row, NodeId, EventId, Instant, const trace::MemberFields&);
     void endEpisode(const Key&, EventId, Instant);
 

@@ -233,5 +233,47 @@ TEST(Episodes, ACardWithoutRowsGetsTheGeneralKinds)
                                               "restart", "catchUp"));
 }
 
+/// After the restart, new transactions pass through doubt while the blocked one is still there.
+TEST(Episodes, ANodeInDoubtListsOnlyTheLocksThatStay)
+{
+    const ExplainedRun run(
+        "cluster two_phase_commit seed=1 sync=5ms clientTimeout=1s clientPatience=2s cpuTime=10us "
+        "nodeBandwidth=80MB/s clients=62\n"
+        "load loop=open rate=30/s arrivals=even keys=300 "
+        "mix=\"{transact [write a 1, write b 1]}:1\"\n"
+        "at 3.35s crash tm1 for 2.35s\nat 3.95s cut tm1 p1\nat 6.572112311s heal tm1 p1\n"
+        "at 8s stop\n");
+    const Instant at(5175ms);
+    const auto state = run.recording.states->at(eventAt(run.trace(), at));
+    int bands = 0;
+    for (const auto& band : run.story.nodeStates) {
+        if (band.from > at || band.to < at) {
+            continue;
+        }
+        std::vector<std::string> locked;
+        for (const auto& lock : state.node(band.nodes.at(0))->state.find("locks")->children()) {
+            locked.push_back(lock.find("key")->asText());
+        }
+        EXPECT_EQ(locked.size(), 1U);
+        EXPECT_EQ(band.keys, locked);
+        ++bands;
+    }
+    EXPECT_EQ(bands, 2);
+}
+
+TEST(Episodes, ANodeThatIsElectedWithoutTheMissingEntriesHasNotCaughtUp)
+{
+    const ExplainedRun run(
+        "cluster raft nodes=5 seed=2 preVote=false checkQuorum=false maxBatch=1 window=1 "
+        "latency=3ms mistake=commitOldTermByCounting "
+        "logs=\"n1: 1 2:x=1; n2: 1 2:x=1; n3: 1; n4: 1; n5: 1 3:x=2\"\n"
+        "run 5ms\ncrash n5\nrequest campaign to n1\nuntil n1.role == leader\ncut n1 -> n4\n"
+        "until size(n3.log) == 2\ncut n1 -> n3\nuntil n1.commitIndex == 2\nrun 20ms\ncrash n1\n"
+        "restart n5\nrun 5ms\nrequest campaign to n5\nrun 15ms\nrequest campaign to n5\n"
+        "until n5.store.x == 2\nrun 100ms\n");
+    EXPECT_THAT(textOf(run), HasSubstr("leader completeness"));
+    EXPECT_THAT(textOf(run), Not(HasSubstr("n5 caught up")));
+}
+
 } // namespace
 } // namespace lightcone::explain::episodes

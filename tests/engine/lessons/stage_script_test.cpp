@@ -137,5 +137,48 @@ TEST(StagedLessons, DrawTheirPoints)
     }
 }
 
+TEST(StagedLessons, TheCapLessonShowsWhatItsTextsSay)
+{
+    using testing::Contains;
+    StagedLesson lesson("raft/cap", false);
+    const auto textSaying = [&](std::string_view part) -> const lessons::ScheduledText& {
+        return lesson.texts.at(static_cast<std::size_t>(
+            std::ranges::find_if(
+                lesson.texts, [&](const auto& each) { return each.text.find(part) != part.npos; })
+            - lesson.texts.begin()));
+    };
+    const auto drawnAt = [&](std::string_view part) {
+        const auto& text = textSaying(part);
+        return allTexts(lesson.picturesAt(text.at, laptop, &text).front());
+    };
+    EXPECT_THAT(drawnAt("all three have x=3"),
+                testing::AllOf(Contains("x = 3").Times(3), Contains("done").Times(1)));
+    EXPECT_THAT(drawnAt("In fact"), Contains("x = 3").Times(3));
+    EXPECT_THAT(drawnAt("done at last"),
+                testing::AllOf(Contains("x = 2").Times(5), Contains("done").Times(1),
+                               Contains("read before the write of c1")));
+    EXPECT_THAT(drawnAt("Both clients read"),
+                testing::AllOf(Contains("value 2").Times(2), testing::Not(Contains("value 3"))));
+
+    const auto& seen = textSaying("could have told n1");
+    for (const auto& text : lesson.texts) {
+        EXPECT_EQ(lesson.director.stagingAt(text.at)->seenBy, &text == &seen ? "n1" : "");
+    }
+    // Walks backwards along the messages, to the newest step of each node that has reached n1.
+    const auto& trace = *lesson.recording.trace;
+    std::map<NodeId, EventId> reached{{NodeId(1), seen.at}};
+    for (auto id = seen.at; id; --id.value) {
+        const auto& event = trace[id];
+        if (event.kind == trace::Kind::Deliver && id <= reached[event.node]) {
+            auto& sender = reached[trace[event.cause].node];
+            sender = std::max(sender, event.cause);
+        }
+    }
+    for (const auto node : {NodeId(3), NodeId(4), NodeId(5)}) {
+        const auto state = lesson.recording.states->at(reached.at(node));
+        EXPECT_EQ(state.node(node)->state.findPath("store.x")->asText(), "1");
+    }
+}
+
 } // namespace
 } // namespace lightcone::render

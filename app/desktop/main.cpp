@@ -58,7 +58,7 @@ void listProtocols(window::Services& services)
     for (const auto* protocol :
          desktop::inCourseOrder(session::loadLibraryWithModules(folder.toStdString()))) {
         services.protocols.push_back(
-            pages::start::protocolOfCard(protocol->card(), node::valuesText));
+            pages::start::protocolOfCard(protocol->card(), node::valuesText, folder));
     }
 }
 

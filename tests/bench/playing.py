@@ -35,7 +35,7 @@ def measure(programs: Path, cluster: str | None, seconds: float) -> None:
     with running(programs / "lightcone", "--language", "en", *files) as window:
         call("xdotool", "search", "--sync", "--onlyvisible", "--name", "Lightcone")
         time.sleep(2)
-        for key in ["F5"] if cluster else ["ctrl+n", "Return"]:
+        for key in ["F5"] if cluster else ["ctrl+n", "alt+l", "Return"]:
             press(key)
         shown = share(window.pid, seconds)
         call("xdotool", "windowunmap", newest_window())

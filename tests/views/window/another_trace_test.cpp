@@ -93,8 +93,8 @@ private:
 TEST_F(AnotherTrace, AForkLeavesNoEventsInAWatchedRowOrAFilter)
 {
     auto& start = dialogAfter<pages::start::NewRunDialog>(Qt::CTRL | Qt::Key_N);
-    QTest::keySequence(&start, Qt::ALT | Qt::Key_C);
-    ASSERT_TRUE(waitUntil([&] { return start.findChild<QCheckBox*>()->isChecked(); }));
+    QTest::keySequence(&start, Qt::ALT | Qt::Key_L);
+    ASSERT_TRUE(waitUntil([&] { return start.hasTraffic(); }));
     QTest::keyClick(&start, Qt::Key_Return);
     ASSERT_TRUE(waitUntil([&] { return run().eventCount() > 0; }));
     auto& until = dialogAfter<dialogs::general::RunUntilDialog>(Qt::Key_F6);

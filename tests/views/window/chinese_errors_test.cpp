@@ -62,8 +62,11 @@ TEST_F(ChineseErrorsInTheWindow, HaveTheirLocationTranslated)
 
 TEST_F(ChineseErrorsInTheWindow, NewRunShowsTheRangeAtTheField)
 {
-    pages::start::NewRunDialog dialog(
-        {{"raft", "Raft", {{"nodes", "", "5", "", {}, true}, {"heartbeat", "", "50ms", ""}}, {}}});
+    pages::start::NewRunDialog dialog({{"raft",
+                                        "Raft",
+                                        {{"nodes", "", "5", ""}, {"heartbeat", "", "50ms", ""}},
+                                        {},
+                                        {{"nodes"}}}});
     dialog.setAttribute(Qt::WA_DeleteOnClose, false);
     const QSignalSpy expected(&dialog, &pages::start::NewRunDialog::runRequested);
     const auto runWith = [&](int row, const char* value) {

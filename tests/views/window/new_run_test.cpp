@@ -1,13 +1,21 @@
-// The dialog "New run" with traffic, for every protocol.
+// The dialog "New run", under load and for single messages, for every protocol.
 
+#include "engine/describe/text.h"
 #include "engine/node/catalog.h"
+#include "engine/node/parameters.h"
+#include "engine/render/drawing/label.h"
 #include "engine/session/saving/session_metadata.h"
 #include "tests/views/real_run.h"
 #include "tests/views/window/opened.h"
+#include "views/common/run/protocol_translations.h"
 #include "views/panels/timeline/canvas.h"
 
+#include <QDir>
+#include <QFile>
 #include <QLabel>
 #include <QSlider>
+#include <QTest>
+#include <QToolButton>
 
 #include <gmock/gmock.h>
 
@@ -21,8 +29,8 @@ protected:
     {
         services.openText = [](const std::string& text) { return session::openScenario(text); };
         for (const auto* protocol : node::catalog()) {
-            const auto id = QString::fromStdString(protocol->card().id);
-            services.protocols.push_back({id, id, {}, {}});
+            services.protocols.push_back(pages::start::protocolOfCard(
+                protocol->card(), node::valuesText, LIGHTCONE_SOURCE_DIR "/resources/scenarios"));
         }
     }
 
@@ -46,7 +54,7 @@ protected:
         auto* dialog = window.findChildren<pages::start::NewRunDialog*>().back();
         dialog->selectProtocol(protocol);
         dialog->seed().setValue(7);
-        dialog->findChild<QCheckBox*>()->setChecked(true);
+        dialog->findChild<QRadioButton*>("underLoad")->click();
         emit dialog->runRequested(dialog->scenario());
         EXPECT_TRUE(testing_support::waitUntil([&] { return bool(tenthReply()); }));
         EXPECT_TRUE(run.snapshot().running) << "it keeps playing";
@@ -113,6 +121,182 @@ TEST_F(NewRunWithTraffic, AScenarioWithOtherLinesStillPausesAtItsEnd)
         window.startPage().startScenario("cluster raft nodes=3\nrun 10ms\nload rate=20/s\n"));
     EXPECT_TRUE(testing_support::waitUntil(
         [&] { return run.snapshot().status.kind == session::Status::Kind::Over; }));
+}
+
+class NewRunForMessages : public NewRunWithTraffic
+{
+protected:
+    pages::start::NewRunDialog& ask(const QString& protocol)
+    {
+        window.actions()["newRun"]->trigger();
+        auto& dialog = *window.findChildren<pages::start::NewRunDialog*>().back();
+        dialog.selectProtocol(protocol);
+        return dialog;
+    }
+
+    static void choose(QDialog& dialog, const QString& setting, const QString& label)
+    {
+        auto& list = *dialog.findChild<QComboBox*>("main." + setting);
+        const int index = list.findText(label, Qt::MatchContains | Qt::MatchCaseSensitive);
+        ASSERT_GE(index, 0) << label.toStdString();
+        list.setCurrentIndex(index);
+        emit list.activated(index);
+    }
+
+    static void pressRun(QDialog& dialog)
+    {
+        for (auto* button : dialog.findChildren<QPushButton*>()) {
+            if (button->text() == "&Run") {
+                button->click();
+            }
+        }
+    }
+
+    /// Returns true once the nodes have exchanged a message that is no heartbeat.
+    [[nodiscard]] bool hasMessageToWatch() const
+    {
+        for (EventId id(1); run.hasEvent(id); ++id.value) {
+            const auto& event = (*run.trace())[id];
+            if (event.kind == trace::Kind::Deliver && !isClient(event.node) && !isClient(event.peer)
+                && render::voiceOf(*run.trace(), event.cause) != node::Voice::Routine) {
+                return true;
+            }
+        }
+        return false;
+    }
+};
+
+TEST_F(NewRunForMessages, IsTheDefaultAndShowsMessagesAtTheLessonsPace)
+{
+    using common::run::PlaybackController;
+    const auto& canvas = *window.findChild<panels::timeline::Canvas*>();
+    window.findChild<panels::timeline::Canvas*>()->showOverview();
+    for (const auto* protocol : {"raft", "two_phase_commit"}) {
+        SCOPED_TRACE(protocol);
+        transport.setPace(PlaybackController::realPace + 1);
+        pressRun(ask(protocol));
+        ASSERT_TRUE(testing_support::waitUntil([&] { return hasMessageToWatch(); }));
+        EXPECT_EQ(run.trace()->about().card.id, protocol);
+        EXPECT_EQ(run.snapshot().pace, session::lessonPace);
+        EXPECT_TRUE(transport.isPlaying());
+        EXPECT_FALSE(canvas.showsOverview());
+        EXPECT_EQ(run.trace()->about().clients.size(), 4U);
+        EXPECT_THAT(run.trace()->about().scenario, testing::Not(testing::HasSubstr("load")));
+    }
+}
+
+TEST_F(NewRunForMessages, EveryTextbookChoiceRunsAndSendsMessages)
+{
+    int choices = 0;
+    for (const auto& protocol : services.protocols) {
+        for (const auto& field : protocol.mainFields) {
+            for (const auto& option : field.options) {
+                SCOPED_TRACE((protocol.id + ": " + option.label).toStdString());
+                settings.setNewRun({});
+                auto& dialog = ask(protocol.id);
+                if (option.label.contains("geography")) {
+                    dialog.findChild<QComboBox*>("regions")->setCurrentText("Three continents");
+                }
+                choose(dialog, field.setting, option.label);
+                pressRun(dialog);
+                ASSERT_FALSE(dialog.isVisible());
+                transport.setPace(common::run::PlaybackController::realPace + 1);
+                ASSERT_TRUE(testing_support::waitUntil([&] { return hasMessageToWatch(); }));
+                for (const auto& [name, value] : option.values) {
+                    EXPECT_EQ(
+                        describe::toText(*run.trace()->about().parameters.find(name.toStdString())),
+                        value.toStdString());
+                }
+                ++choices;
+            }
+        }
+    }
+    EXPECT_GE(choices, 32);
+}
+
+TEST_F(NewRunForMessages, AChoiceWritesOnlyItsSettingsAndFollowsTheTable)
+{
+    auto& dialog = ask("raft");
+    choose(dialog, "preVote", "Raft paper");
+    EXPECT_EQ(
+        dialog.scenario(),
+        "cluster raft seed=1 preVote=false checkQuorum=false maxBatch=1 window=1 clients=4\n");
+    const auto& more = *dialog.findChild<QToolButton*>("moreSettings");
+    EXPECT_FALSE(more.text().contains("changed"));
+    auto& table = dialog.settingsTable();
+    table.item(table.findItems("window", Qt::MatchExactly).front()->row(), 1)->setText("2");
+    EXPECT_EQ(dialog.findChild<QComboBox*>("main.preVote")->currentIndex(), -1);
+    EXPECT_TRUE(more.text().contains("4 changed"));
+    choose(dialog, "preVote", "With pre-vote");
+    EXPECT_EQ(dialog.scenario(), "cluster raft seed=1 clients=4\n");
+
+    dialog.selectProtocol("replication");
+    choose(dialog, "strategy", "asynchronous");
+    EXPECT_EQ(dialog.scenario(),
+              "cluster replication seed=1 acknowledge=async clients=4\nat 20ms request put x 1\n");
+    choose(dialog, "strategy", "Chain");
+    dialog.findChild<QCheckBox*>("firstRequest")->click();
+    EXPECT_EQ(dialog.scenario(), "cluster replication seed=1 strategy=chain clients=4\n");
+
+    dialog.selectProtocol("load_balancer");
+    QTest::keyClicks(dialog.findChild<QLineEdit*>("main.weights"), "5 1 1");
+    pressRun(dialog);
+    EXPECT_TRUE(dialog.findChild<QLineEdit*>("main.weights")->property("wrong").toBool());
+    QTest::keyClicks(dialog.findChild<QLineEdit*>("main.weights"), " 1");
+    EXPECT_TRUE(dialog.scenario().contains(R"(weights="5 1 1 1")"));
+
+    dialog.selectProtocol("saga");
+    EXPECT_FALSE(dialog.scenario().contains("script="));
+    dialog.findChild<QRadioButton*>("underLoad")->click();
+    EXPECT_TRUE(dialog.scenario().contains("seats=1000000"));
+}
+
+TEST_F(NewRunForMessages, ManualSteppingBeginsWithoutARequest)
+{
+    auto& dialog = ask("paxos");
+    choose(dialog, "mode", "Single-value");
+    EXPECT_TRUE(dialog.scenario().endsWith("request propose blue\n"));
+    dialog.findChild<QCheckBox*>("manualStepping")->click();
+    pressRun(dialog);
+    ASSERT_TRUE(testing_support::waitUntil(
+        [&] { return run.snapshot().status.kind == session::Status::Kind::Manual; }));
+    EXPECT_TRUE(transport.isManual());
+    EXPECT_THAT(run.trace()->about().scenario, testing::Not(testing::HasSubstr("request")));
+}
+
+TEST_F(NewRunForMessages, TheMainFormIsChinese)
+{
+    const QLocale before;
+    QLocale::setDefault(QLocale("zh_CN"));
+    common::run::ProtocolTranslations::setFolder(LIGHTCONE_SOURCE_DIR "/resources/scenarios");
+    for (auto protocol : services.protocols) {
+        const auto english = protocol.mainFields;
+        prepareMainFields(protocol);
+        for (std::size_t i = 0; i < english.size(); ++i) {
+            EXPECT_NE(protocol.mainFields[i].label, english[i].label);
+            for (std::size_t k = 0; k < english[i].options.size(); ++k) {
+                EXPECT_NE(protocol.mainFields[i].options[k].label, english[i].options[k].label);
+            }
+        }
+    }
+    common::run::ProtocolTranslations::setFolder({});
+    QLocale::setDefault(before);
+}
+
+TEST_F(NewRunForMessages, AProtocolWithoutAValidFormGetsOneFromItsCard)
+{
+    ASSERT_TRUE(QDir(folder.path()).mkdir("saga"));
+    for (const auto* text : {"", "{", R"({"fields": [{"setting": "colour"}]})"}) {
+        QFile file(folder.filePath("saga/new_run.json"));
+        ASSERT_TRUE(file.open(QIODevice::WriteOnly) && file.write(text) >= 0 && file.flush());
+        pages::start::NewRunDialog dialog({pages::start::protocolOfCard(
+            node::findProtocol("saga")->card(), node::valuesText, folder.path())});
+        dialog.setAttribute(Qt::WA_DeleteOnClose, false);
+        choose(dialog, "mode", "choreographed");
+        EXPECT_THAT(dialog.scenario().toStdString(),
+                    testing::AllOf(testing::HasSubstr("mode=choreographed"),
+                                   testing::HasSubstr("request start trip")));
+    }
 }
 
 } // namespace

@@ -648,6 +648,8 @@ private:
             start->selectProtocol(anyOf(std::array{"raft", "paxos", "load_balancer", "saga"}));
             start->findChild<QComboBox*>("regions")->setCurrentIndex(
                 static_cast<int>(m_dice.below(4)));
+            start->findChild<QRadioButton*>(m_dice.chance(0.7) ? "underLoad" : "singleMessages")
+                ->click();
             emit start->runRequested(start->scenario());
         }
     }

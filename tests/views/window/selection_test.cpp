@@ -430,7 +430,8 @@ TEST_F(CalmWindow, NewRunShowsAFewSettingsInWordsAndNoneOfEarlierReleases)
 {
     std::vector<pages::start::ProtocolInfo> protocols;
     for (const auto* each : node::catalog()) {
-        protocols.push_back(pages::start::protocolOfCard(each->card(), node::valuesText));
+        protocols.push_back(pages::start::protocolOfCard(
+            each->card(), node::valuesText, LIGHTCONE_SOURCE_DIR "/resources/scenarios"));
     }
     ASSERT_GE(protocols.size(), 7U);
     pages::start::NewRunDialog dialog(protocols);
@@ -444,7 +445,8 @@ TEST_F(CalmWindow, NewRunShowsAFewSettingsInWordsAndNoneOfEarlierReleases)
             return each->isVisible()
                 && (each->inherits("QLineEdit") || each->inherits("QComboBox"));
         });
-        EXPECT_THAT(fields, testing::AnyOf(5, 6));
+        // The balancer also has its weights and its strategy.
+        EXPECT_THAT(fields - (protocol.id == "load_balancer" ? 2 : 0), testing::AnyOf(5, 6));
         for (const auto* old : {"dropsDeaf", "countsOnce", "release"}) {
             EXPECT_TRUE(dialog.settingsTable().findItems(old, Qt::MatchExactly).isEmpty()) << old;
         }
@@ -452,7 +454,7 @@ TEST_F(CalmWindow, NewRunShowsAFewSettingsInWordsAndNoneOfEarlierReleases)
     dialog.selectProtocol("two_phase_commit");
     auto& variant = *dialog.findChild<QComboBox*>("main.variant");
     QTest::keyClick(&variant, Qt::Key_Down);
-    EXPECT_EQ(variant.currentText(), "presumed commit");
+    EXPECT_EQ(variant.currentText(), "Presumed commit");
     QTest::keyClicks(dialog.findChild<QLineEdit*>("main.participants"), "\b4");
     EXPECT_TRUE(dialog.scenario().contains("variant=presumedCommit participants=4"));
 

@@ -1,20 +1,100 @@
 // The few settings that "New run" shows before the others are unfolded.
 
 #include "engine/describe/text.h"
+#include "engine/modules/modules.h"
+#include "engine/node/card.h"
 #include "views/common/run/protocol_translations.h"
 #include "views/common/theme/text.h"
 #include "views/pages/start/new_run_dialog.h"
 
+#include <QFile>
 #include <QFormLayout>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
 #include <QRegularExpression>
 #include <QToolButton>
 
 #include <algorithm>
+#include <set>
+#include <utility>
 
 namespace lightcone::pages::start {
 
+namespace {
+
+constexpr QLatin1String emptySettingText("\"\"");
+
+const ProtocolSetting* findProtocolSetting(const ProtocolInfo& protocol, const QString& name)
+{
+    const auto found = std::ranges::find(protocol.settings, name, &ProtocolSetting::name);
+    return found != protocol.settings.end() ? &*found : nullptr;
+}
+
+/// Returns the names of all settings that the field can change.
+std::set<QString> settingsOfField(const MainField& field)
+{
+    std::set<QString> names{field.setting};
+    for (const auto& option : field.options) {
+        for (const auto& [name, value] : option.values) {
+            names.insert(name);
+        }
+    }
+    return names;
+}
+
+Result<MainField> readMainField(const QJsonObject& object, const ProtocolInfo& protocol)
+{
+    MainField field{object["setting"].toString(), object["label"].toString()};
+    for (const auto& each : object["options"].toArray()) {
+        const auto entry = each.toObject();
+        auto& option = field.options.emplace_back(MainOption{entry["label"].toString()});
+        const auto values = entry["values"].toObject();
+        for (const auto& name : values.keys()) {
+            option.values[name] = values[name].toVariant().toString();
+        }
+        if (entry.contains("firstRequest")) {
+            option.firstRequest = entry["firstRequest"].toString();
+        }
+    }
+    for (const auto& name : settingsOfField(field)) {
+        if (findProtocolSetting(protocol, name) == nullptr) {
+            return fail("expected a parameter of the protocol, found '" + name.toStdString() + "'");
+        }
+    }
+    return field;
+}
+
+/// Replaces the protocol's main form with that of the file. An invalid file changes nothing.
+Result<void> readMainForm(const QByteArray& json, ProtocolInfo& protocol)
+{
+    QJsonParseError error;
+    const auto form = QJsonDocument::fromJson(json, &error).object();
+    if (error.error != QJsonParseError::NoError) {
+        return fail(QStringLiteral("expected JSON: %1 at byte %2")
+                        .arg(error.errorString())
+                        .arg(error.offset)
+                        .toStdString());
+    }
+    std::vector<MainField> fields;
+    for (const auto& each : form["fields"].toArray()) {
+        auto field = readMainField(each.toObject(), protocol);
+        if (!field) {
+            return field.error();
+        }
+        fields.push_back(std::move(*field));
+    }
+    protocol.mainFields = std::move(fields);
+    protocol.firstRequest = form["firstRequest"].toString(protocol.firstRequest);
+    protocol.onlyUnderLoad = form["onlyUnderLoad"].toVariant().toStringList();
+    return {};
+}
+
+} // namespace
+
 ProtocolInfo protocolOfCard(const node::Card& card,
-                            std::string (*valuesText)(const node::ParameterCard&))
+                            std::string (*valuesText)(const node::ParameterCard&),
+                            const QString& scenarios)
 {
     constexpr std::size_t leadingParameters = 4; // a card lists the essential ones first
     ProtocolInfo made{q(card.id), q(card.title), {}, {}};
@@ -31,78 +111,174 @@ ProtocolInfo protocolOfCard(const node::Card& card,
         for (const auto& each : shape.enumerators) {
             setting.choices << q(each.name);
         }
-        setting.isMain = made.settings.size() < leadingParameters
-            && std::ranges::count(made.settings, true, &ProtocolSetting::isMain) < 2
+        if (made.settings.size() < leadingParameters && made.mainFields.size() < 2
             && std::ranges::any_of(card.variables, [&](const node::VariableCard& each) {
-                             return each.name == parameter.name && each.when.empty();
-                         });
+                   return each.name == parameter.name && each.when.empty();
+               })) {
+            made.mainFields.push_back({setting.name});
+        }
         made.settings.push_back(std::move(setting));
     }
     for (const auto& mistake : card.mistakes) {
         made.injectedBugs.push_back({q(mistake.name), q(mistake.text)});
     }
+    made.firstRequest = card.requests.empty() ? QString() : q(card.requests.front().sample);
+    const auto own = modules::lessonFolderOf(card.id);
+    QFile file((own.empty() ? scenarios + u'/' + made.id : q(own.string())) + "/new_run.json");
+    if (file.open(QIODevice::ReadOnly)) {
+        if (const auto read = readMainForm(file.readAll(), made); !read) {
+            qWarning("%s: %s", qUtf8Printable(file.fileName()), read.error().message.c_str());
+        }
+    }
     return made;
+}
+
+void prepareMainFields(ProtocolInfo& protocol)
+{
+    // The prefix keeps a label apart from the same word in a node's state.
+    const auto translated = [id = protocol.id.toStdString()](const QString& label) {
+        const auto key = QStringLiteral("choice/") + label;
+        const auto text = common::run::ProtocolTranslations::text(id, key.toStdString());
+        return text == key ? label : text;
+    };
+    for (auto& field : protocol.mainFields) {
+        const auto& setting = *findProtocolSetting(protocol, field.setting);
+        field.label = field.label.isEmpty()
+            ? setting.meaning.section(QRegularExpression("[:,.：，。]"), 0, 0)
+            : translated(field.label);
+        for (auto& option : field.options) {
+            option.label = translated(option.label);
+        }
+        for (const auto& choice : field.options.empty() ? setting.choices : QStringList()) {
+            auto label = translated(choice);
+            label.replace(QRegularExpression("(?<=[a-z])(?=[A-Z])"), QStringLiteral(" "));
+            field.options.push_back({label.toLower(), {{setting.name, choice}}});
+        }
+    }
+}
+
+int NewRunDialog::rowOf(const QString& setting) const
+{
+    const auto& protocol = currentProtocol();
+    const auto* found = findProtocolSetting(protocol, setting);
+    return found != nullptr ? static_cast<int>(found - protocol.settings.data()) : -1;
+}
+
+QString NewRunDialog::valueUnder(const MainOption& option, const QString& setting) const
+{
+    const auto named = option.values.find(setting);
+    return named != option.values.end() ? named->second
+                                        : findProtocolSetting(currentProtocol(), setting)->value;
+}
+
+const MainOption* NewRunDialog::currentOption(const MainField& field) const
+{
+    const auto names = settingsOfField(field);
+    const auto found = std::ranges::find_if(field.options, [&](const MainOption& option) {
+        return std::ranges::all_of(names, [&](const QString& name) {
+            return m_settings->item(rowOf(name), 1)->text().trimmed() == valueUnder(option, name);
+        });
+    });
+    return found != field.options.end() ? &*found : nullptr;
+}
+
+QString NewRunDialog::firstRequest() const
+{
+    for (const auto& field : currentProtocol().mainFields) {
+        if (const auto* option = currentOption(field); option != nullptr && option->firstRequest) {
+            return *option->firstRequest;
+        }
+    }
+    return currentProtocol().firstRequest;
+}
+
+/// The scenario gets only the values that the run would not have anyway.
+void NewRunDialog::chooseOption(const MainField& field, const MainOption& option)
+{
+    clearErrors();
+    const auto names = settingsOfField(field);
+    for (const auto& name : names) {
+        m_typed.remove(rowOf(name));
+    }
+    proposeDefaults();
+    for (const auto& name : names) {
+        m_settings->item(rowOf(name), 1)->setText(valueUnder(option, name));
+    }
 }
 
 /// The table holds the values. These fields are a second view of some of its rows.
 void NewRunDialog::makeMainFields(const ProtocolInfo& protocol)
 {
-    for (const auto& [row, field] : std::exchange(m_mainFields, {})) {
-        m_form->removeRow(field);
+    for (auto* widget : std::exchange(m_mainFields, {})) {
+        m_form->removeRow(widget);
     }
     QWidget* previous = m_protocol;
-    for (int row = 0; row < m_settings->rowCount(); ++row) {
-        const auto& setting = protocol.settings[static_cast<std::size_t>(row)];
-        if (!setting.isMain) {
-            continue;
-        }
-        const auto set = [this, row](const QString& value) {
-            m_settings->item(row, 1)->setText(value);
-        };
-        QWidget* field = nullptr;
-        if (setting.choices.isEmpty()) {
+    for (const auto& field : protocol.mainFields) {
+        const int row = rowOf(field.setting);
+        QWidget* widget = nullptr;
+        if (field.options.empty()) {
             auto* line = new QLineEdit(this);
-            connect(line, &QLineEdit::textEdited, this, set);
-            field = line;
+            connect(line, &QLineEdit::textEdited, this, [this, row](const QString& value) {
+                m_settings->item(row, 1)->setText(value);
+            });
+            if (findProtocolSetting(protocol, field.setting)->value == emptySettingText) {
+                line->setPlaceholderText(m_settings->item(row, 2)->text());
+            }
+            widget = line;
         } else {
             auto* list = new QComboBox(this);
-            for (const auto& choice : setting.choices) {
-                // The prefix keeps a value apart from the same word in a node's state.
-                auto label = common::run::ProtocolTranslations::text(
-                                 protocol.id.toStdString(), "choice/" + choice.toStdString())
-                                 .section(u'/', -1);
-                label.replace(QRegularExpression("(?<=[a-z])(?=[A-Z])"), QStringLiteral(" "));
-                list->addItem(label.toLower(), choice);
+            list->setPlaceholderText(tr("Custom, see More settings"));
+            for (const auto& option : field.options) {
+                QStringList values;
+                for (const auto& name : settingsOfField(field)) {
+                    values << name + u'=' + valueUnder(option, name);
+                }
+                list->addItem(option.label);
+                list->setItemData(list->count() - 1, plainTooltip(values.join(u' ')),
+                                  Qt::ToolTipRole);
             }
-            connect(list, &QComboBox::activated, this,
-                    [list, set] { set(list->currentData().toString()); });
-            field = list;
+            connect(list, &QComboBox::activated, this, [this, &field](int index) {
+                chooseOption(field, field.options.at(static_cast<std::size_t>(index)));
+            });
+            widget = list;
         }
-        field->setObjectName(QStringLiteral("main.") + setting.name);
-        field->setToolTip(m_settings->item(row, 2)->toolTip());
-        m_mainFields[row] = field;
-        const auto firstClause = setting.meaning.section(QRegularExpression("[:,.：，。]"), 0, 0);
-        m_form->insertRow(static_cast<int>(m_mainFields.size()), escapeMnemonics(firstClause),
-                          field);
-        setTabOrder(std::exchange(previous, field), field);
+        widget->setObjectName(QStringLiteral("main.") + field.setting);
+        if (settingsOfField(field).size() == 1) {
+            widget->setToolTip(m_settings->item(row, 2)->toolTip());
+        }
+        m_mainFields.push_back(widget);
+        m_form->insertRow(static_cast<int>(m_mainFields.size()), escapeMnemonics(field.label),
+                          widget);
+        setTabOrder(std::exchange(previous, widget), widget);
     }
 }
 
 void NewRunDialog::refreshMainFields()
 {
     // Settings are remembered, so a folded one must not change the run unnoticed.
-    auto changed = m_typed.size() + (m_seed->value() != 1 ? 1 : 0);
+    auto folded = m_typed;
+    for (std::size_t i = 0; i < m_mainFields.size(); ++i) {
+        const auto& field = currentProtocol().mainFields[i];
+        const auto* option = currentOption(field);
+        if (auto* list = qobject_cast<QComboBox*>(m_mainFields[i])) {
+            list->setCurrentIndex(
+                option != nullptr ? static_cast<int>(option - field.options.data()) : -1);
+        } else {
+            auto* line = static_cast<QLineEdit*>(m_mainFields[i]);
+            if (const auto value = m_settings->item(rowOf(field.setting), 1)->text();
+                line->text() != value) {
+                line->setText(value == emptySettingText ? QString() : value);
+            }
+        }
+        if (option != nullptr || field.options.empty()) {
+            for (const auto& name : settingsOfField(field)) {
+                folded.remove(rowOf(name));
+            }
+        }
+    }
+    auto changed = folded.size() + (m_seed->value() != 1 ? 1 : 0);
     for (const auto* field : {m_latency, m_timeout, m_clientDeadline}) {
         changed += field->text().isEmpty() ? 0 : 1;
-    }
-    for (const auto& [row, field] : m_mainFields) {
-        changed -= m_typed.contains(row) ? 1 : 0;
-        const auto value = m_settings->item(row, 1)->text();
-        if (auto* list = qobject_cast<QComboBox*>(field)) {
-            list->setCurrentIndex(list->findData(value));
-        } else if (auto* line = static_cast<QLineEdit*>(field); line->text() != value) {
-            line->setText(value);
-        }
     }
     m_unfold->setText(!m_folded->isHidden() ? tr("▾ Fewer settings")
                           : changed > 0     ? tr("▸ More settings (%1 changed)").arg(changed)

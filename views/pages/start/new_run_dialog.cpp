@@ -9,6 +9,7 @@
 
 #include <QDialogButtonBox>
 #include <QFormLayout>
+#include <QGridLayout>
 #include <QHeaderView>
 #include <QPainter>
 #include <QStyledItemDelegate>
@@ -24,6 +25,12 @@ namespace lightcone::pages::start {
 using common::theme::Space;
 
 namespace {
+
+/// Enough clients for concurrent requests, such as those of duelling proposers.
+constexpr int clientsForSingleMessages = 4;
+
+/// The nodes get this long to start, and to exchange their first leases and maps.
+constexpr QLatin1String timeOfFirstRequest("20ms");
 
 /// A value with blanks is one word of the scenario only in quotes.
 QString asWord(const QString& value)
@@ -53,12 +60,17 @@ void translate(ProtocolInfo& protocol)
     for (auto& mistake : protocol.injectedBugs) {
         say(mistake.meaning);
     }
+    prepareMainFields(protocol);
 }
 
-scenario::parser::NewRunDefaults proposalOf(const QString& cluster)
+scenario::parser::NewRunDefaults proposalOf(const QString& cluster, const QStringList& omitted)
 {
     const auto parsed = scenario::parser::parseScenario(cluster.toStdString());
-    return parsed ? newRunDefaultsFor(parsed->cluster) : scenario::parser::NewRunDefaults{};
+    auto proposal =
+        parsed ? newRunDefaultsFor(parsed->cluster) : scenario::parser::NewRunDefaults{};
+    std::erase_if(proposal.parameters,
+                  [&](const auto& setting) { return omitted.contains(q(setting.key)); });
+    return proposal;
 }
 
 QString valueIn(const std::vector<scenario::parser::Setting>& settings, const QString& name,
@@ -117,7 +129,10 @@ NewRunDialog::NewRunDialog(std::vector<ProtocolInfo> protocols, QWidget* parent)
     , m_seed(new QSpinBox(this))
     , m_latency(new QLineEdit(this))
     , m_injectedBug(new QComboBox(this))
-    , m_traffic(new QCheckBox(tr("&Clients keep sending requests"), this))
+    , m_singleMessages(new QRadioButton(tr("&Watch single messages"), this))
+    , m_sendsRequest(new QCheckBox(this))
+    , m_manual(new QCheckBox(tr("Begin with ma&nual stepping"), this))
+    , m_traffic(new QRadioButton(tr("Run under &load"), this))
     , m_rate(new QSpinBox(this))
     , m_settings(new QTableWidget(this))
     , m_needs(new QLabel(this))
@@ -203,10 +218,7 @@ QLayout* NewRunDialog::makeForm()
     form->addRow(tr("&Protocol"), m_protocol);
     form->addRow(tr("Re&gions"), m_regions);
     form->addRow(tr("&Injected bug"), m_injectedBug);
-    form->addRow(tr("Traffic"), makeTraffic());
-    m_workloadLabel->setProperty("kind", "small");
-    m_workloadLabel->setTextFormat(Qt::PlainText);
-    form->addRow(QString(), m_workloadLabel);
+    form->addRow(tr("How to start"), makeStartOptions());
     return form;
 }
 
@@ -233,9 +245,9 @@ void NewRunDialog::makeAdvancedFields()
     m_clientDeadline->setObjectName(QStringLiteral("clientPatience"));
     form->addRow(tr("Req&uest deadline"), m_clientDeadline);
     QWidget* previous = m_protocol;
-    for (auto* next : std::initializer_list<QWidget*>{m_regions, m_injectedBug, m_traffic, m_rate,
-                                                      m_unfold, m_seed, m_latency, m_timeout,
-                                                      m_clientDeadline, m_settings}) {
+    for (auto* next : std::initializer_list<QWidget*>{
+             m_regions, m_injectedBug, m_singleMessages, m_sendsRequest, m_manual, m_traffic,
+             m_rate, m_unfold, m_seed, m_latency, m_timeout, m_clientDeadline, m_settings}) {
         setTabOrder(std::exchange(previous, next), next);
     }
 }
@@ -256,23 +268,43 @@ void NewRunDialog::makeSettings()
     m_settings->setItemDelegateForColumn(1, new ChoiceDelegate(this));
 }
 
-QLayout* NewRunDialog::makeTraffic()
+QLayout* NewRunDialog::makeStartOptions()
 {
+    m_singleMessages->setObjectName(QStringLiteral("singleMessages"));
+    m_singleMessages->setToolTip(tr("The run plays slowly, and you send the requests."));
+    m_singleMessages->setChecked(true);
+    m_sendsRequest->setObjectName(QStringLiteral("firstRequest"));
+    m_sendsRequest->setChecked(true);
+    m_manual->setObjectName(QStringLiteral("manualStepping"));
+    m_manual->setToolTip(
+        tr("You choose each message, timer and request, from the first event on."));
+    m_traffic->setObjectName(QStringLiteral("underLoad"));
     m_traffic->setToolTip(tr("The run gets as many clients as this rate needs."));
     m_rate->setObjectName(QStringLiteral("rate"));
     m_rate->setRange(1, 1000);
     m_rate->setSuffix(tr(" per second"));
     m_rate->setAccessibleName(tr("Requests per second"));
-    m_rate->setEnabled(false);
-    connect(m_traffic, &QCheckBox::toggled, m_rate, &QWidget::setEnabled);
-    connect(m_traffic, &QCheckBox::toggled, this, &NewRunDialog::proposeDefaults);
+    m_workloadLabel->setProperty("kind", "small");
+    m_workloadLabel->setTextFormat(Qt::PlainText);
+    connect(m_traffic, &QRadioButton::toggled, this, &NewRunDialog::proposeDefaults);
+    connect(m_manual, &QCheckBox::toggled, this, &NewRunDialog::proposeDefaults);
     connect(m_rate, &QSpinBox::valueChanged, this, [this] { m_hasOwnRate = true; });
-    auto* row = new QHBoxLayout;
-    row->setSpacing(Space::medium);
-    row->addWidget(m_traffic);
-    row->addWidget(m_rate);
-    row->addStretch(1);
-    return row;
+    auto* load = new QHBoxLayout;
+    load->setSpacing(Space::medium);
+    load->addWidget(m_traffic);
+    load->addWidget(m_rate);
+    load->addStretch(1);
+    // The details of each way stand below its text.
+    auto* grid = new QGridLayout;
+    grid->setHorizontalSpacing(0);
+    grid->setColumnMinimumWidth(0, 24);
+    grid->setColumnStretch(1, 1);
+    grid->addWidget(m_singleMessages, 0, 0, 1, 2);
+    grid->addWidget(m_sendsRequest, 1, 1);
+    grid->addWidget(m_manual, 2, 1);
+    grid->addLayout(load, 3, 0, 1, 2);
+    grid->addWidget(m_workloadLabel, 4, 1);
+    return grid;
 }
 
 void NewRunDialog::selectProtocol(const QString& protocol)
@@ -295,11 +327,10 @@ void NewRunDialog::showProtocol()
     m_injectedBug->clear();
     m_injectedBug->addItem(tr("None"), QString());
     m_settings->setRowCount(0);
-    const auto index = m_protocol->currentIndex();
-    if (index < 0) {
+    if (m_protocols.empty()) {
         return;
     }
-    const auto& protocol = m_protocols[static_cast<std::size_t>(index)];
+    const auto& protocol = currentProtocol();
     for (const auto& mistake : protocol.injectedBugs) {
         m_injectedBug->addItem(tr("%1: %2").arg(mistake.name, mistake.meaning), mistake.name);
         m_injectedBug->setItemData(m_injectedBug->count() - 1, plainTooltip(mistake.meaning),
@@ -362,7 +393,7 @@ void NewRunDialog::loadClusterLine(const QString& cluster)
 void NewRunDialog::restoreSettings(const NewRunSettings& remembered)
 {
     m_earlier = remembered.clusters;
-    m_traffic->setChecked(remembered.rate > 0 || m_earlier.isEmpty());
+    (remembered.rate > 0 ? m_traffic : m_singleMessages)->setChecked(true);
     if (!m_earlier.isEmpty()) {
         selectProtocol(protocolOf(m_earlier.front()));
     }
@@ -392,9 +423,10 @@ void NewRunDialog::proposeDefaults()
     const auto added = own ? settingsForBug(own->cluster, scenario::parser::BugSettings::Helpful)
                            : std::vector<scenario::parser::Setting>();
     m_added = q(toText(added));
-    const auto proposal = proposalOf(clusterLine() + u' ' + m_added);
+    const auto& protocol = currentProtocol();
+    const auto proposal = proposalOf(clusterLine() + u' ' + m_added,
+                                     hasTraffic() ? QStringList() : protocol.onlyUnderLoad);
     const QSignalBlocker quiet(m_settings);
-    const auto& protocol = m_protocols[static_cast<std::size_t>(m_protocol->currentIndex())];
     for (int row = 0; row < m_settings->rowCount(); ++row) {
         const auto& setting = protocol.settings[static_cast<std::size_t>(row)];
         if (!m_typed.contains(row)) {
@@ -407,7 +439,12 @@ void NewRunDialog::proposeDefaults()
     }
     m_workloadLabel->setText(
         common::run::ProtocolTranslations::text(protocol.id.toStdString(), proposal.description));
-    m_workloadLabel->setEnabled(m_traffic->isChecked());
+    m_workloadLabel->setEnabled(hasTraffic());
+    m_rate->setEnabled(hasTraffic());
+    m_manual->setEnabled(!hasTraffic());
+    m_sendsRequest->setEnabled(!hasTraffic() && !startsManually());
+    m_sendsRequest->setText(tr("S&end a first request: %1").arg(escapeMnemonics(firstRequest())));
+    m_sendsRequest->setVisible(!firstRequest().isEmpty());
     const auto usual = scenario::parser::Plan().settings;
     for (const auto& [field, time] : {std::pair(m_timeout, usual.clientTimeout),
                                       std::pair(m_clientDeadline, usual.clientPatience)}) {
@@ -431,7 +468,9 @@ void NewRunDialog::proposeDefaults()
 
 QString NewRunDialog::scenario() const
 {
-    const auto proposal = proposalOf(clusterLine() + u' ' + m_added);
+    const auto proposal =
+        proposalOf(clusterLine() + u' ' + m_added,
+                   hasTraffic() ? QStringList() : currentProtocol().onlyUnderLoad);
     const auto rate = static_cast<std::uint32_t>(m_rate->value());
     QStringList words{clusterLine(false), q(toText(proposal.parameters)), m_added};
     QStringList lines;
@@ -442,6 +481,11 @@ QString NewRunDialog::scenario() const
         words << q(toText(proposal.simulationSettings))
               << QStringLiteral("clients=%1").arg(proposal.clientsFor(rate));
         lines << q(proposal.loadLine(rate));
+    } else {
+        words << QStringLiteral("clients=%1").arg(clientsForSingleMessages);
+        if (m_sendsRequest->isChecked() && !startsManually() && !firstRequest().isEmpty()) {
+            lines << QStringLiteral("at %1 request %2").arg(timeOfFirstRequest, firstRequest());
+        }
     }
     words.removeAll(QString());
     lines.prepend(words.join(u' '));
@@ -451,6 +495,18 @@ QString NewRunDialog::scenario() const
 bool NewRunDialog::hasTraffic() const
 {
     return m_traffic->isChecked();
+}
+
+bool NewRunDialog::startsManually() const
+{
+    return !hasTraffic() && m_manual->isChecked();
+}
+
+const ProtocolInfo& NewRunDialog::currentProtocol() const
+{
+    static const ProtocolInfo none;
+    const auto index = m_protocol->currentIndex();
+    return index < 0 ? none : m_protocols[static_cast<std::size_t>(index)];
 }
 
 QStringList NewRunDialog::typedSettings() const
@@ -474,11 +530,10 @@ QStringList NewRunDialog::typedSettings() const
 
 QString NewRunDialog::clusterLine(bool withRegions) const
 {
-    const auto index = m_protocol->currentIndex();
-    if (index < 0) {
+    if (m_protocols.empty()) {
         return {};
     }
-    const auto& protocol = m_protocols[static_cast<std::size_t>(index)];
+    const auto& protocol = currentProtocol();
     QStringList words{QStringLiteral("cluster"), protocol.id,
                       QStringLiteral("seed=%1").arg(m_seed->value())};
     const auto add = [&words](const QString& name, const QString& value) {

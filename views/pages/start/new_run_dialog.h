@@ -8,12 +8,14 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QRadioButton>
 #include <QSet>
 #include <QSpinBox>
 #include <QStringList>
 #include <QTableWidget>
 
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -35,7 +37,23 @@ struct ProtocolSetting
     QString value; ///< the default
     QString allowed; ///< "1 to 50"; empty if any value is allowed
     QStringList choices{}; ///< all allowed values, if there are few
-    bool isMain = false; ///< true if shown while the other settings are collapsed
+};
+
+/// One entry of a list in the main form, such as "Single-value Paxos".
+struct MainOption
+{
+    QString label;
+    /// The values by setting. A setting that only another entry of the list names has its default.
+    std::map<QString, QString> values{};
+    std::optional<QString> firstRequest{}; ///< overrides ProtocolInfo::firstRequest
+};
+
+/// A field of the main form, which is shown while the other settings are collapsed.
+struct MainField
+{
+    QString setting; ///< the setting whose errors the field shows
+    QString label{}; ///< empty for the beginning of the setting's meaning
+    std::vector<MainOption> options{}; ///< empty if the field edits the setting itself
 };
 
 /// A bug that can be injected into a protocol with `mistake=`.
@@ -52,17 +70,27 @@ struct ProtocolInfo
     QString title;
     std::vector<ProtocolSetting> settings;
     std::vector<InjectedBug> injectedBugs;
+    std::vector<MainField> mainFields{};
+    /// The request with which a run for single messages begins. Empty if the nodes send messages
+    /// worth watching by themselves, as in an election.
+    QString firstRequest{};
+    QStringList onlyUnderLoad{}; ///< the settings whose proposed values only suit a run under load
 };
 
-/// Converts a card. Omits the settings that only restore the behaviour of earlier releases.
+/// Converts a card. Omits the settings that only restore the behaviour of earlier releases. The
+/// main form comes from `scenarios`/PROTOCOL/new_run.json, or else from the card.
 ProtocolInfo protocolOfCard(const node::Card& card,
-                            std::string (*valuesText)(const node::ParameterCard&));
+                            std::string (*valuesText)(const node::ParameterCard&),
+                            const QString& scenarios);
+
+/// Translates the labels of the main form, and gives each setting with choices its list.
+void prepareMainFields(ProtocolInfo&);
 
 /// The user's choices for earlier runs.
 struct NewRunSettings
 {
     QStringList clusters{}; ///< the newest cluster line of each protocol, most recent first
-    int rate = 0; ///< the request rate of the traffic; 0 for no traffic
+    int rate = 0; ///< the request rate of the traffic; 0 for watching single messages
 };
 
 /// Asks for a cluster, and describes it as a scenario.
@@ -75,9 +103,11 @@ public:
 
     /// Returns the scenario. Its cluster line, such as "cluster raft seed=7 nodes=3", has the typed
     /// settings, those that the injected bug needs, and those that the card proposes. Lines for the
-    /// regions and the traffic follow.
+    /// regions and for the load or the first request follow.
     [[nodiscard]] QString scenario() const;
+    /// Returns true for a run under load, and false for a run in which to watch single messages.
     [[nodiscard]] bool hasTraffic() const;
+    [[nodiscard]] bool startsManually() const;
 
     void selectProtocol(const QString& protocol);
     void showAllSettings(bool all);
@@ -98,7 +128,16 @@ private:
     void makeAdvancedFields();
     void makeMainFields(const ProtocolInfo& protocol);
     void refreshMainFields();
-    QLayout* makeTraffic();
+    void chooseOption(const MainField&, const MainOption&);
+    /// Returns the value that a setting has under an entry of a list.
+    [[nodiscard]] QString valueUnder(const MainOption&, const QString& setting) const;
+    /// Returns the entry that has the current values, or nullptr if none has them.
+    [[nodiscard]] const MainOption* currentOption(const MainField&) const;
+    [[nodiscard]] QString firstRequest() const;
+    /// Returns the setting's row in the table, or -1 if the protocol has no such setting.
+    [[nodiscard]] int rowOf(const QString& setting) const;
+    [[nodiscard]] const ProtocolInfo& currentProtocol() const;
+    QLayout* makeStartOptions();
     void makeSettings();
     void showProtocol();
     void loadClusterLine(const QString& cluster);
@@ -118,7 +157,10 @@ private:
     QSpinBox* m_seed;
     QLineEdit* m_latency;
     QComboBox* m_injectedBug;
-    QCheckBox* m_traffic;
+    QRadioButton* m_singleMessages;
+    QCheckBox* m_sendsRequest;
+    QCheckBox* m_manual;
+    QRadioButton* m_traffic;
     QSpinBox* m_rate;
     QTableWidget* m_settings;
     QLabel* m_needs;
@@ -129,7 +171,7 @@ private:
     QLineEdit* m_clientDeadline;
     QLabel* m_workloadLabel; ///< describes the clients' workload
     QFormLayout* m_form = nullptr;
-    std::map<int, QWidget*> m_mainFields; ///< by their row in m_settings
+    std::vector<QWidget*> m_mainFields; ///< in the order of ProtocolInfo::mainFields
     QToolButton* m_unfold = nullptr;
     QWidget* m_folded = nullptr;
     QWidget* m_wrongField = nullptr;

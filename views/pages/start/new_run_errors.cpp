@@ -45,11 +45,8 @@ bool NewRunDialog::showError(const QString& name, const QString& message)
     for (auto* each : {m_latency, m_timeout, m_clientDeadline}) {
         field = each->objectName() == name ? each : field;
     }
-    int row = 0;
-    while (row < m_settings->rowCount() && m_settings->item(row, 0)->text() != name) {
-        ++row;
-    }
-    if (field == nullptr && row == m_settings->rowCount()) {
+    const int row = rowOf(name);
+    if (field == nullptr && row < 0) {
         return false;
     }
     if (m_folded->isHidden() && (field == nullptr || m_folded->isAncestorOf(field))) {

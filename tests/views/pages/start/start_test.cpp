@@ -192,7 +192,7 @@ TEST(NewRunDialog, RemembersTheSettingsOfEachProtocol)
     dialog.setAttribute(Qt::WA_DeleteOnClose, false);
     dialog.restoreSettings(
         {{"cluster paxos seed=3 nodes=7", "cluster raft seed=9 latency=\"exp 3ms\" nodes=3"}, 0});
-    EXPECT_EQ(dialog.scenario(), "cluster paxos seed=3 nodes=7 preVote=true\n");
+    EXPECT_EQ(dialog.scenario(), "cluster paxos seed=3 nodes=7 preVote=true clients=4\n");
     dialog.selectProtocol(QStringLiteral("raft"));
     dialog.settingsTable().item(0, 1)->setText(QStringLiteral("4"));
     EXPECT_EQ(dialog.savedSettings().clusters,
@@ -203,7 +203,7 @@ TEST(NewRunDialog, RemembersTheSettingsOfEachProtocol)
             button->click();
         }
     }
-    EXPECT_EQ(dialog.scenario(), "cluster raft seed=1\n");
+    EXPECT_EQ(dialog.scenario(), "cluster raft seed=1 clients=4\n");
 }
 
 TEST(NewRunDialog, WritesWhatTheCardProposesButDoesNotRememberIt)
@@ -211,6 +211,8 @@ TEST(NewRunDialog, WritesWhatTheCardProposesButDoesNotRememberIt)
     NewRunDialog dialog({{"partitioning", "Partitioning", {{"retry", "", "60ms", ""}}, {}}});
     dialog.setAttribute(Qt::WA_DeleteOnClose, false);
     dialog.restoreSettings({});
+    EXPECT_FALSE(dialog.hasTraffic());
+    dialog.findChild<QRadioButton*>("underLoad")->click();
     dialog.findChild<QComboBox*>("regions")->setCurrentText("Three continents");
     dialog.findChild<QLineEdit*>("clientPatience")->setText("2s");
     EXPECT_EQ(dialog.settingsTable().item(0, 1)->text(), "400ms");
@@ -248,7 +250,8 @@ TEST(NewRunDialog, HasListsForChoicesAndRunsWhatIsBeingTyped)
     QSignalSpy expected(&dialog, &NewRunDialog::runRequested);
     QTest::keyClick(table.findChild<QLineEdit*>(), Qt::Key_R, Qt::AltModifier);
     ASSERT_TRUE(expected.wait(120'000));
-    EXPECT_EQ(expected.front().front().toString(), "cluster raft seed=1 nodes=7 preVote=false\n");
+    EXPECT_EQ(expected.front().front().toString(),
+              "cluster raft seed=1 nodes=7 preVote=false clients=4\n");
 }
 
 TEST(NewRunDialog, WritesWhatDiffersFromTheDefaults)
@@ -260,22 +263,23 @@ TEST(NewRunDialog, WritesWhatDiffersFromTheDefaults)
           {{"forgetsVote", "Votes are not written."}}},
          {"paxos", "Paxos", {}, {}}});
     dialog.setAttribute(Qt::WA_DeleteOnClose, false);
-    EXPECT_EQ(dialog.scenario(), "cluster raft seed=1\n");
+    EXPECT_EQ(dialog.scenario(), "cluster raft seed=1 clients=4\n");
     dialog.seed().setValue(7);
     dialog.latency().setText(QStringLiteral("exp 3ms"));
     dialog.bugComboBox().setCurrentIndex(1);
     dialog.settingsTable().item(0, 1)->setText(QStringLiteral("4"));
     EXPECT_EQ(dialog.scenario(),
               "cluster raft seed=7 latency=\"exp 3ms\" mistake=forgetsVote nodes=4 preVote=false "
-              "checkQuorum=false\n");
+              "checkQuorum=false clients=4\n");
     EXPECT_EQ(dialog.settingsTable().item(1, 1)->text(), "false");
     EXPECT_EQ(dialog.findChild<QLabel*>("needs")->text(),
               "Added to trigger this bug: preVote=false checkQuorum=false");
     dialog.settingsTable().item(1, 1)->setText(QStringLiteral("true"));
-    EXPECT_TRUE(dialog.scenario().endsWith("nodes=4 preVote=true checkQuorum=false\n"))
+    EXPECT_TRUE(dialog.scenario().endsWith("nodes=4 preVote=true checkQuorum=false clients=4\n"))
         << "what the person has typed wins";
     dialog.selectProtocol(QStringLiteral("paxos"));
-    EXPECT_EQ(dialog.scenario(), "cluster paxos seed=7 latency=\"exp 3ms\" preVote=true\n");
+    EXPECT_EQ(dialog.scenario(),
+              "cluster paxos seed=7 latency=\"exp 3ms\" preVote=true clients=4\n");
 }
 
 } // namespace

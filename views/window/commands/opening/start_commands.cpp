@@ -12,6 +12,7 @@
 #include <QEvent>
 #include <QMenuBar>
 
+#include <algorithm>
 #include <utility>
 #include <vector>
 
@@ -81,6 +82,9 @@ StartCommands::StartCommands(const WindowContext& shared, ActionRegistry& action
             [this](const QString& id) { m_shared.settings.followedPath = id; });
     connect(m_page, &pages::start::StartPage::leaveRequested, this, &StartCommands::leave);
     connect(&files, &FileCommands::aboutToReplaceRun, this, &StartCommands::hide);
+    connect(&shared.run, &common::run::RunView::opened, this,
+            [this] { m_playsPastLastLine = false; });
+    connect(&shared.run, &common::run::RunView::changed, this, &StartCommands::playPastLastLine);
     connect(&files, &FileCommands::recentChanged, this, [this] {
         if (m_shown) {
             refresh();
@@ -157,16 +161,48 @@ bool StartCommands::eventFilter(QObject* watched, QEvent* event)
     return QObject::eventFilter(watched, event);
 }
 
-bool StartCommands::startScenario(const QString& scenario)
+bool StartCommands::openScenario(const QString& scenario)
 {
     const auto open = [this, text = scenario.toStdString()](const Progress&) {
         return m_shared.services.openText(text);
     };
-    if (!m_files.replaceRun({{}, tr("Starting the run…"), tr("The run cannot start"), open})) {
+    return m_files.replaceRun({{}, tr("Starting the run…"), tr("The run cannot start"), open});
+}
+
+bool StartCommands::startScenario(const QString& scenario)
+{
+    if (!openScenario(scenario)) {
         return false;
     }
     m_shared.playback.play();
     return true;
+}
+
+/// What a fault costs shows over seconds, in which single messages cannot be followed.
+void StartCommands::playUnderLoad()
+{
+    m_shared.playback.proposePace(common::run::PlaybackController::realPace);
+    m_shared.playback.play();
+    m_window.findChild<panels::timeline::Timeline*>()->showOverview();
+}
+
+/// A speed that the user has chosen for an earlier run stays only if it is slow enough.
+void StartCommands::playSingleMessages()
+{
+    auto& playback = m_shared.playback;
+    playback.setPace(std::min(playback.pace(), common::run::PlaybackController::defaultPace));
+    m_playsPastLastLine = true;
+    playback.play();
+}
+
+/// A run pauses once after the last line of its scenario. In a run for single messages, that line
+/// only sends the first request, whose messages are still to come.
+void StartCommands::playPastLastLine()
+{
+    if (m_playsPastLastLine && m_shared.run.snapshot().status.kind == session::Status::Kind::Over) {
+        m_playsPastLastLine = false;
+        m_shared.playback.play();
+    }
 }
 
 void StartCommands::askNewRun()
@@ -178,17 +214,18 @@ void StartCommands::askNewRun()
     }
     connect(dialog, &pages::start::NewRunDialog::runRequested, this,
             [this, dialog](const QString& scenario) {
-                if (startScenario(scenario)) {
-                    // What a fault costs shows over seconds, in which single messages cannot be
-                    // followed.
-                    if (dialog->hasTraffic()) {
-                        m_shared.playback.proposePace(common::run::PlaybackController::realPace);
-                        m_shared.playback.play();
-                        m_window.findChild<panels::timeline::Timeline*>()->showOverview();
-                    }
-                    m_shared.settings.setNewRun(dialog->savedSettings());
-                    dialog->accept();
+                if (!openScenario(scenario)) {
+                    return;
                 }
+                if (dialog->hasTraffic()) {
+                    playUnderLoad();
+                } else if (dialog->startsManually()) {
+                    m_shared.playback.setManual(true);
+                } else {
+                    playSingleMessages();
+                }
+                m_shared.settings.setNewRun(dialog->savedSettings());
+                dialog->accept();
             });
     dialog->show();
 }

@@ -45,6 +45,11 @@ protected:
 private:
     void updatePageGeometry();
     void askNewRun();
+    /// Like startScenario(), but does not play the run.
+    bool openScenario(const QString& scenario);
+    void playUnderLoad();
+    void playSingleMessages();
+    void playPastLastLine();
 
     WindowContext m_shared;
     ActionRegistry& m_actions;
@@ -53,6 +58,7 @@ private:
     pages::start::StartPage* m_page = nullptr;
     LessonPaths m_paths;
     bool m_shown = false;
+    bool m_playsPastLastLine = false; ///< see playPastLastLine()
 };
 
 } // namespace lightcone::window

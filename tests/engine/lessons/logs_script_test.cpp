@@ -123,9 +123,13 @@ TEST(LogsBoard, MarksNothingInRedWhileTheInvariantsHold)
     for (const auto* lesson : {"raft/figure_7", "raft/figure_8", "raft/a_minority_partition",
                                "paxos/open_slots", "replication/the_primary_dies_sync"}) {
         const auto run = session::performScenario(lesson);
+        const auto boards = boardsOf(run.trace->about());
+        const auto logs = std::ranges::find(boards, "logs", &node::BoardCard::kind);
+        ASSERT_NE(logs, boards.end()) << lesson;
         for (EventId id(1); id.value <= run.trace->size(); ++id.value) {
             const auto board = drawBoard(run.trace->about(), run.states->at(id), run.trace.get(),
-                                         {.width = 470, .height = 324}, SvgMeasure());
+                                         {.width = 470, .height = 324}, SvgMeasure(),
+                                         static_cast<std::size_t>(logs - boards.begin()));
             ASSERT_THAT(framedEntries(board, ColorRole::Bad), IsEmpty())
                 << lesson << " #" << id.value;
         }

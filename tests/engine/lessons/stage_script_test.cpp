@@ -103,6 +103,7 @@ TEST(StagedLessons, DrawTheirPoints)
              {"raft/a_follower_catches_up", "cable back", "n3 has 2 of 14 entries", ColorRole::Bad},
              {"raft/a_minority_partition", "both have x=2", "x=2 is not committed", ColorRole::Bad},
              {"raft/cap", "c1 still waits", "x = 3", ColorRole::Calm},
+             {"raft/cap", "done at last", "read before the write of c1", ColorRole::Good},
              {"raft/pre_vote", "has run out", "1 of 5 would vote", ColorRole::Calm},
              {"two_phase_commit/a_commit", "All votes are yes", "decision: commit",
               ColorRole::Good},

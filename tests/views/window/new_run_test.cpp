@@ -177,7 +177,7 @@ TEST_F(NewRunForMessages, IsTheDefaultAndShowsMessagesAtTheLessonsPace)
         pressRun(ask(protocol));
         ASSERT_TRUE(testing_support::waitUntil([&] { return hasMessageToWatch(); }));
         EXPECT_EQ(run.trace()->about().card.id, protocol);
-        EXPECT_EQ(run.snapshot().pace, session::lessonPace);
+        EXPECT_EQ(transport.pace(), PlaybackController::defaultPace);
         EXPECT_TRUE(transport.isPlaying());
         EXPECT_FALSE(canvas.showsOverview());
         EXPECT_EQ(run.trace()->about().clients.size(), 4U);

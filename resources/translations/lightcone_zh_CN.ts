@@ -974,6 +974,10 @@
         <source>Cancelled; nothing was written.</source>
         <translation>已取消，没有写入任何内容。</translation>
     </message>
+    <message>
+        <source>▸ More exports (%1)</source>
+        <translation>▸ 更多导出（%1）</translation>
+    </message>
 </context>
 <context>
     <name>lightcone::dialogs::exports::ExportOfferFactory</name>
@@ -1024,10 +1028,6 @@
     <message>
         <source>Events</source>
         <translation>事件</translation>
-    </message>
-    <message>
-        <source>Each event, for scripts (json), spreadsheets (csv), Perfetto (chrome), ShiViz or Mermaid.</source>
-        <translation>每个事件，供脚本（json）、电子表格（csv）、Perfetto（chrome）、ShiViz 或 Mermaid 使用。</translation>
     </message>
     <message>
         <source>Trace (.lightcone)</source>
@@ -1100,6 +1100,10 @@
     <message>
         <source>The nodes, their board and the messages before the cursor, in 16:9.</source>
         <translation>节点、数据板以及光标之前的消息，比例为 16:9。</translation>
+    </message>
+    <message>
+        <source>Each event, for scripts (json), spreadsheets (csv), Perfetto (chrome), ShiViz or Mermaid. Lightcone can open the JSON file again.</source>
+        <translation>每个事件，供脚本（json）、电子表格（csv）、Perfetto（chrome）、ShiViz 或 Mermaid 使用。Lightcone 可以再次打开 JSON 文件。</translation>
     </message>
 </context>
 <context>
@@ -1323,13 +1327,13 @@
         <source>Run until this value changes…</source>
         <translation>运行到此值改变为止…</translation>
     </message>
+    <message>
+        <source>Why this value?</source>
+        <translation>为什么是这个值？</translation>
+    </message>
 </context>
 <context>
     <name>lightcone::panels::inspector::PendingEventModel</name>
-    <message>
-        <source>held by a message rule</source>
-        <translation>被消息规则扣留</translation>
-    </message>
     <message>
         <source>will be lost: the link is cut</source>
         <translation>将会丢失：链路已切断</translation>
@@ -1361,6 +1365,10 @@
     <message>
         <source>When</source>
         <translation>何时</translation>
+    </message>
+    <message>
+        <source>held</source>
+        <translation>被扣留</translation>
     </message>
 </context>
 <context>
@@ -1428,10 +1436,6 @@
     <message>
         <source>No message is in flight and no timer is set.</source>
         <translation>没有传输中的消息，也没有已设置的定时器。</translation>
-    </message>
-    <message>
-        <source>Manual stepping: select a row and press Enter to make it the next event.</source>
-        <translation>手动单步：选中一行并按回车键，使其成为下一个事件。</translation>
     </message>
     <message>
         <source>Press Enter to make the selected row the next event.</source>
@@ -1567,6 +1571,10 @@
     <message>
         <source>event %1</source>
         <translation>事件 %1</translation>
+    </message>
+    <message>
+        <source>%1 · entry %2</source>
+        <translation>%1 · 条目 %2</translation>
     </message>
 </context>
 <context>
@@ -1811,6 +1819,14 @@
     <message>
         <source>Play</source>
         <translation>播放</translation>
+    </message>
+    <message>
+        <source>Send a request</source>
+        <translation>发送请求</translation>
+    </message>
+    <message>
+        <source>Sends “%1” from a free client. The arrow has other requests</source>
+        <translation>由空闲的客户端发送“%1”。点击箭头可选择其他请求</translation>
     </message>
 </context>
 <context>
@@ -3366,10 +3382,6 @@
         <translation>&lt;b&gt;%1 – %2&lt;/b&gt;&lt;br&gt;单击可切断或恢复链路；按住 Shift 单击只作用于一个方向</translation>
     </message>
     <message>
-        <source>held by a message rule</source>
-        <translation>被消息规则扣留</translation>
-    </message>
-    <message>
         <source>arrives %1</source>
         <translation>到达于 %1</translation>
     </message>
@@ -3406,6 +3418,14 @@
     <message>
         <source>Loading…</source>
         <translation>正在加载…</translation>
+    </message>
+    <message>
+        <source>As seen by %1</source>
+        <translation>从 %1 看</translation>
+    </message>
+    <message>
+        <source>held</source>
+        <translation>被扣留</translation>
     </message>
 </context>
 <context>
@@ -4478,6 +4498,34 @@
         <source>Keyboard shortcuts</source>
         <translation>键盘快捷键</translation>
     </message>
+    <message>
+        <source>During manual stepping</source>
+        <translation>手动单步时</translation>
+    </message>
+    <message>
+        <source>Take the selected choice</source>
+        <translation>执行所选的一步</translation>
+    </message>
+    <message>
+        <source>Select another choice</source>
+        <translation>选择另一步</translation>
+    </message>
+    <message>
+        <source>Drop, duplicate, delay or hold the message</source>
+        <translation>丢弃、复制、延迟或扣留消息</translation>
+    </message>
+    <message>
+        <source>Deliver all messages in flight</source>
+        <translation>投递所有传输中的消息</translation>
+    </message>
+    <message>
+        <source>Send a request</source>
+        <translation>发送请求</translation>
+    </message>
+    <message>
+        <source>Show or hide disk syncs</source>
+        <translation>显示或隐藏磁盘同步</translation>
+    </message>
 </context>
 <context>
     <name>lightcone::dialogs::general::LinkDialog</name>
@@ -5135,10 +5183,6 @@
         <translation>会话另存为(&amp;A)…</translation>
     </message>
     <message>
-        <source>Save recor&amp;ded trace…</source>
-        <translation>保存跟踪记录(&amp;D)…</translation>
-    </message>
-    <message>
         <source>Open</source>
         <translation>打开</translation>
     </message>
@@ -5261,6 +5305,10 @@
     <message>
         <source>Discard</source>
         <translation>放弃</translation>
+    </message>
+    <message>
+        <source>Save &amp;trace…</source>
+        <translation>保存跟踪记录(&amp;T)…</translation>
     </message>
 </context>
 <context>
@@ -5492,6 +5540,10 @@
     <message>
         <source>This chart was closed.</source>
         <translation>此图表已关闭。</translation>
+    </message>
+    <message>
+        <source>Export trace…</source>
+        <translation>导出跟踪记录…</translation>
     </message>
 </context>
 <context>
@@ -6044,10 +6096,6 @@
         <translation>▸ 更多设置</translation>
     </message>
     <message>
-        <source>&amp;Clients keep sending requests</source>
-        <translation>客户端持续发送请求(&amp;C)</translation>
-    </message>
-    <message>
         <source>New run</source>
         <translation>新建运行</translation>
     </message>
@@ -6142,6 +6190,38 @@
     <message>
         <source>Added to trigger this bug: %1</source>
         <translation>为触发此缺陷而加入：%1</translation>
+    </message>
+    <message>
+        <source>Custom, see More settings</source>
+        <translation>自定义，见“更多设置”</translation>
+    </message>
+    <message>
+        <source>&amp;Watch single messages</source>
+        <translation>观察单条消息(&amp;W)</translation>
+    </message>
+    <message>
+        <source>Begin with ma&amp;nual stepping</source>
+        <translation>以手动单步开始(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Run under &amp;load</source>
+        <translation>在负载下运行(&amp;L)</translation>
+    </message>
+    <message>
+        <source>How to start</source>
+        <translation>开始方式</translation>
+    </message>
+    <message>
+        <source>The run plays slowly, and you send the requests.</source>
+        <translation>运行缓慢播放，请求由你发送。</translation>
+    </message>
+    <message>
+        <source>You choose each message, timer and request, from the first event on.</source>
+        <translation>从第一个事件起，每条消息、每个定时器和每个请求都由你选择。</translation>
+    </message>
+    <message>
+        <source>S&amp;end a first request: %1</source>
+        <translation>发送第一个请求(&amp;E)：%1</translation>
     </message>
 </context>
 <context>
@@ -7664,6 +7744,10 @@
         <source>A run keeps at most 10,000 notes of 4,000 bytes each:</source>
         <translation>一次运行最多保留 10,000 条批注，每条最多 4,000 字节：</translation>
     </message>
+    <message>
+        <source>As seen by %1</source>
+        <translation>从 %1 看</translation>
+    </message>
 </context>
 <context>
     <name>lightcone::window::ModuleWatch</name>
@@ -7724,6 +7808,10 @@
     <message>
         <source>Click to go to the event that wrote this value</source>
         <translation>单击可转到写入此值的事件</translation>
+    </message>
+    <message>
+        <source>Click to see why it has this value</source>
+        <translation>点击查看它为什么是这个值</translation>
     </message>
 </context>
 <context>
@@ -8004,6 +8092,417 @@
     <message>
         <source>and %1 more</source>
         <translation>另有 %1 项</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::common::run::ActMenus</name>
+    <message>
+        <source>%1, on a new branch</source>
+        <translation>%1，在新分支上</translation>
+    </message>
+    <message>
+        <source>Delay…</source>
+        <translation>延迟…</translation>
+    </message>
+    <message>
+        <source>Delay the message</source>
+        <translation>延迟这条消息</translation>
+    </message>
+    <message>
+        <source>Delay, such as 20ms or 1.5s:</source>
+        <translation>延迟时长，例如 20ms 或 1.5s：</translation>
+    </message>
+    <message>
+        <source>To any node</source>
+        <translation>发给任一节点</translation>
+    </message>
+    <message>
+        <source>To %1</source>
+        <translation>发给 %1</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::common::run::ChoiceList</name>
+    <message>
+        <source>start</source>
+        <translation>启动</translation>
+    </message>
+    <message>
+        <source>disk sync</source>
+        <translation>磁盘同步</translation>
+    </message>
+    <message>
+        <source>%1 timer</source>
+        <translation>%1定时器</translation>
+    </message>
+    <message>
+        <source>client timer</source>
+        <translation>客户端计时器</translation>
+    </message>
+    <message>
+        <source>next request of the load</source>
+        <translation>负载的下一个请求</translation>
+    </message>
+    <message>
+        <source>held</source>
+        <translation>被扣留</translation>
+    </message>
+    <message>
+        <source>link cut</source>
+        <translation>链路已切断</translation>
+    </message>
+    <message>
+        <source>%1 is down</source>
+        <translation>%1 未运行</translation>
+    </message>
+    <message>
+        <source>%1 is paused</source>
+        <translation>%1 被暂停</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n messages that would be lost</source>
+        <translation>
+            <numerusform>%n 条将丢失的消息</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n routine messages</source>
+        <translation>
+            <numerusform>%n 条例行消息</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::panels::causes::PerspectiveLabel</name>
+    <message>
+        <source>There is no other node.</source>
+        <translation>没有其他节点。</translation>
+    </message>
+    <message>
+        <source>No message could have told %1 anything about the last %3 of %2.</source>
+        <translation>没有任何消息能把 %2 最近 %3 的情况告诉 %1。</translation>
+    </message>
+    <message>
+        <source>No message could have told %1 anything about %2 yet.</source>
+        <translation>还没有任何消息能把 %2 的情况告诉 %1。</translation>
+    </message>
+    <message>
+        <source>by now: %1</source>
+        <translation>现在：%1</translation>
+    </message>
+    <message>
+        <source>%1 ago</source>
+        <translation>%1 前</translation>
+    </message>
+    <message>
+        <source>no news</source>
+        <translation>尚无消息</translation>
+    </message>
+    <message>
+        <source>AS SEEN BY %1</source>
+        <translation>从 %1 看</translation>
+    </message>
+    <message>
+        <source>Show true states</source>
+        <translation>显示真实状态</translation>
+    </message>
+    <message>
+        <source>Some causes in this trace are guessed, so the ages may be wrong.</source>
+        <translation>这份跟踪记录中的部分因果关系是推测的，所以时间可能不准。</translation>
+    </message>
+    <message>
+        <source>This trace may lack events, so newer news may have arrived.</source>
+        <translation>这份跟踪记录可能缺少事件，所以可能已有更新的消息到达。</translation>
+    </message>
+    <message>
+        <source>Each node shows the latest state that a chain of messages could have carried to %1. Timeouts, leases and closed connections inform %1 too.</source>
+        <translation>每个节点显示的是消息链最多能带给 %1 的最新状态。超时、租约和连接关闭也会给 %1 带来信息。</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::panels::causes::ValueHistoryLabel</name>
+    <message>
+        <source>in a snapshot</source>
+        <translation>已在快照中</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>changed</source>
+        <translation>已改变</translation>
+    </message>
+    <message>
+        <source>%1 is committed</source>
+        <translation>%1 已提交</translation>
+    </message>
+    <message>
+        <source>%1 is no longer known to be committed</source>
+        <translation>不再知道 %1 已提交</translation>
+    </message>
+    <message>
+        <source>on “%1” from %2</source>
+        <translation>收到 %2 的“%1”时</translation>
+    </message>
+    <message numerus="yes">
+        <source>… %n more steps …</source>
+        <translation>
+            <numerusform>… 另有 %n 步 …</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>TRIGGERED BY</source>
+        <translation>触发自</translation>
+    </message>
+    <message>
+        <source>Rule: %1</source>
+        <translation>规则：%1</translation>
+    </message>
+    <message>
+        <source>Some of these links are guessed.</source>
+        <translation>其中部分环节是推测的。</translation>
+    </message>
+    <message>
+        <source>The trace does not show what came before.</source>
+        <translation>跟踪记录没有显示更早的环节。</translation>
+    </message>
+    <message>
+        <source>This is the trigger. Other events may have been needed too.</source>
+        <translation>这是触发链。其他事件也可能是必要的。</translation>
+    </message>
+    <message>
+        <source>Searching, %1 %</source>
+        <translation>正在搜索，%1 %</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Search for earlier changes</source>
+        <translation>搜索更早的变化</translation>
+    </message>
+    <message>
+        <source>The trace shows no change of this value.</source>
+        <translation>跟踪记录中这个值没有变化。</translation>
+    </message>
+    <message>
+        <source>The trace shows no earlier change.</source>
+        <translation>跟踪记录中没有更早的变化。</translation>
+    </message>
+    <message>
+        <source>WHY THIS VALUE?</source>
+        <translation>为什么是这个值？</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::panels::stepping::ChoiceDetails</name>
+    <message>
+        <source>Lose</source>
+        <translation>任其丢失</translation>
+    </message>
+    <message>
+        <source>Deliver</source>
+        <translation>送达</translation>
+    </message>
+    <message>
+        <source>Start</source>
+        <translation>开始</translation>
+    </message>
+    <message>
+        <source>Finish</source>
+        <translation>完成</translation>
+    </message>
+    <message>
+        <source>Send</source>
+        <translation>发送</translation>
+    </message>
+    <message>
+        <source>Fire</source>
+        <translation>触发</translation>
+    </message>
+    <message>
+        <source>Drop</source>
+        <translation>丢弃</translation>
+    </message>
+    <message>
+        <source>Loses the message (D)</source>
+        <translation>丢弃这条消息 (D)</translation>
+    </message>
+    <message>
+        <source>Duplicate</source>
+        <translation>复制一份</translation>
+    </message>
+    <message>
+        <source>Adds a copy of the message (U)</source>
+        <translation>复制这条消息 (U)</translation>
+    </message>
+    <message>
+        <source>Delay</source>
+        <translation>延迟</translation>
+    </message>
+    <message>
+        <source>Makes the message due later (L: by 100 ms)</source>
+        <translation>推迟这条消息（L：推迟 100 ms）</translation>
+    </message>
+    <message>
+        <source>Hold</source>
+        <translation>扣留</translation>
+    </message>
+    <message>
+        <source>Keeps the message in flight until you deliver it, also during playback (H)</source>
+        <translation>让这条消息停留在传输中，直到你投递它；播放时也是如此 (H)</translation>
+    </message>
+    <message>
+        <source>Send to…</source>
+        <translation>发给…</translation>
+    </message>
+    <message>
+        <source>Sends the request to %1</source>
+        <translation>把请求发给 %1</translation>
+    </message>
+    <message>
+        <source>Makes this the next step (Enter)</source>
+        <translation>让它成为下一步 (Enter)</translation>
+    </message>
+    <message numerus="yes">
+        <source>and %n more</source>
+        <translation>
+            <numerusform>另有 %n 项</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Then: %1</source>
+        <translation>结果：%1</translation>
+    </message>
+    <message>
+        <source>This would violate “%1”.</source>
+        <translation>这会违反“%1”。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n further steps follow.</source>
+        <translation>
+            <numerusform>随后还有 %n 步。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Changes: %1</source>
+        <translation>改变：%1</translation>
+    </message>
+    <message>
+        <source>Sends: %1</source>
+        <translation>发送：%1</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::panels::stepping::ChoiceRow</name>
+    <message>
+        <source>violation</source>
+        <translation>违反不变式</translation>
+    </message>
+    <message>
+        <source>This step would violate an invariant</source>
+        <translation>这一步会违反不变式</translation>
+    </message>
+    <message>
+        <source>Hide</source>
+        <translation>收起</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>展开</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::panels::stepping::SteppingView</name>
+    <message>
+        <source>Deliver all</source>
+        <translation>全部投递</translation>
+    </message>
+    <message>
+        <source>Delivers all messages that are in flight now (A)</source>
+        <translation>投递当前所有传输中的消息 (A)</translation>
+    </message>
+    <message>
+        <source>Other requests</source>
+        <translation>其他请求</translation>
+    </message>
+    <message>
+        <source>All requests and receivers (R)</source>
+        <translation>所有请求和接收节点 (R)</translation>
+    </message>
+    <message>
+        <source>Show disk syncs</source>
+        <translation>显示磁盘同步</translation>
+    </message>
+    <message>
+        <source>Next steps</source>
+        <translation>下一步</translation>
+    </message>
+    <message>
+        <source>No message is in flight and no timer is set.</source>
+        <translation>没有传输中的消息，也没有已设置的定时器。</translation>
+    </message>
+    <message>
+        <source>LAST STEP</source>
+        <translation>最后一步</translation>
+    </message>
+    <message>
+        <source>Makes each disk sync a step of its own, for example to crash a node before its write is durable (S)</source>
+        <translation>让每次磁盘同步单独成为一步，例如在写入持久化之前让节点崩溃 (S)</translation>
+    </message>
+    <message>
+        <source>WHAT HAPPENS NEXT?</source>
+        <translation>接下来发生什么？</translation>
+    </message>
+    <message>
+        <source>INSTEAD, ON A NEW BRANCH</source>
+        <translation>改为发生（新分支）</translation>
+    </message>
+    <message>
+        <source>Nothing has happened yet</source>
+        <translation>还没有发生任何事</translation>
+    </message>
+    <message>
+        <source>Rule: %1</source>
+        <translation>规则：%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Show %n more</source>
+        <translation>
+            <numerusform>再显示 %n 项</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::window::CausesPanel</name>
+    <message>
+        <source>Causes</source>
+        <translation>因果</translation>
+    </message>
+    <message>
+        <source>As seen by the selected node</source>
+        <translation>从所选节点看</translation>
+    </message>
+    <message>
+        <source>This view needs a run with messages and states.</source>
+        <translation>这个视图需要包含消息和状态的运行。</translation>
+    </message>
+    <message>
+        <source>Select a node first.</source>
+        <translation>请先选择一个节点。</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::window::SteppingPanel</name>
+    <message>
+        <source>Next</source>
+        <translation>下一步</translation>
     </message>
 </context>
 </TS>

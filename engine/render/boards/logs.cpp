@@ -308,7 +308,9 @@ private:
                 : index - start < entries.size() ? describe::toText(entries[index - start])
                                                  : std::string();
         };
-        return {log.node->id, read, {}, std::move(tip)};
+        CellSource source{log.node->id, read, {}, std::move(tip)};
+        source.logIndex = index;
+        return source;
     }
 
     /// One block over all columns that the snapshot covers. Returns its right edge.

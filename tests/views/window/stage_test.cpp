@@ -264,7 +264,7 @@ TEST_F(FreeStage, ListsStandBesideTheTimeline)
     EXPECT_TRUE(shows(PanelId::Timeline) && !shows(PanelId::Events));
 
     window().actions()["byHand"]->trigger();
-    EXPECT_TRUE(shows(PanelId::Timeline) && shows(PanelId::InFlight));
+    EXPECT_TRUE(shows(PanelId::Timeline) && shows(PanelId::Stepping));
 }
 
 TEST_F(FreeStage, ASelectionShowsItsDetailsUntilItIsClearedOrActedOn)

@@ -167,6 +167,9 @@ def stepping() -> None:
         press("ctrl+h")
         press(*["Return"] * 7, wait=0.5)
         shoot("stepping")
+
+
+def seen_by() -> None:
     with window(scenario(DEPOSED_LEADER)):
         play_to_the_end()
         click(FIRST_NODE)
@@ -371,8 +374,8 @@ OVERVIEW = (1012, 396)
 BOARD = "960x680+1586+186"
 
 SCENES: list[Callable[[], None]] = [
-    lessons, stepping, tour, own_run, checks, programs, real_nodes, started_etcd, watched_etcd,
-    haproxy, postgres, experiment, boards, film,
+    lessons, stepping, seen_by, tour, own_run, checks, programs, real_nodes, started_etcd,
+    watched_etcd, haproxy, postgres, experiment, boards, film,
 ]
 
 

@@ -120,7 +120,7 @@ void drawStateAges(Drawing& drawing, const Perspective& seen, const TopologyLayo
     for (const auto& [node, instant] : seen.asOf) {
         drawPlate(node,
                   instant ? fillPlaceholders(words.translate("as of {} ago"),
-                                             {trace::durationText(options.now - *instant)})
+                                             {trace::durationText(seen.state.now - *instant)})
                           : words.translate("no news yet"),
                   false);
     }

@@ -15,7 +15,7 @@ std::string firstContactsIn(const std::string& cluster)
     const auto scenario =
         scenario::parser::parseScenario("cluster " + cluster + " clients=4\nload\nrun 1s\n");
     TracedSimulation simulation(preparePlan(scenario.value()).value());
-    while (simulation.run().now() < Time(std::chrono::milliseconds(500)) && simulation.advance()) { }
+    while (simulation.run().last() < EventId(2000) && simulation.advance()) { }
 
     const auto trace = simulation.trace();
     std::map<NodeId, std::string> contacts;

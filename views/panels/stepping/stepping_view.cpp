@@ -232,7 +232,7 @@ void SteppingView::refreshLastStep()
     if (!step.rule.isEmpty()) {
         const auto rule = m_lastStep->fontMetrics().elidedText(
             tr("Rule: %1").arg(step.ruleText), Qt::ElideRight, m_lastStep->width() - 4);
-        html += QStringLiteral("<a href=\"rule\" style=\"text-decoration:none;color:%1\">%2</a>")
+        html += QStringLiteral("<div><a href=\"rule\" style=\"text-decoration:none;color:%1\">%2</a></div>")
                     .arg(m_theme.colorOf(render::ColorRole::Calm).name(), rule.toHtmlEscaped());
     }
     m_lastStep->setText(html);

@@ -86,6 +86,7 @@ def cli(*words: object) -> None:
 def window(*files: object) -> Iterator[None]:
     look = ["--theme", "light", "--language", "en", "--size", "1280x800"]
     Path("lightcone/lightcone.ini").unlink(missing_ok=True)
+    shutil.rmtree("lightcone/unsaved", ignore_errors=True)
     with running(PROGRAMS / "lightcone", *look, *files):
         call("xdotool", "search", "--sync", "--onlyvisible", "--name", "Lightcone")
         time.sleep(3)

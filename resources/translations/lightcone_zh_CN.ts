@@ -8478,6 +8478,10 @@
             <numerusform>再显示 %n 项</numerusform>
         </translation>
     </message>
+    <message>
+        <source>This violates “%1”.</source>
+        <translation>这违反了“%1”。</translation>
+    </message>
 </context>
 <context>
     <name>lightcone::window::CausesPanel</name>

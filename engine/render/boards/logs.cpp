@@ -483,7 +483,7 @@ private:
         }
         if (middle) {
             m_context.drawCaption(
-                m_context.vocabulary.translate("differs from the leader: will be replaced"),
+                m_context.vocabulary.translate("differs from the leader: may be replaced"),
                 ColorRole::Cursor, *middle);
         }
         return middle.has_value();

@@ -50,6 +50,7 @@
 {"deadlock: they wait in a circle", "deadlock: circular wait"},
 {"decided by hand", "manual decision"},
 {"diamond: its cause is a guess", "diamond: cause is a guess"},
+{"differs from the leader: will be replaced", "differs from the leader: may be replaced"},
 {"forgotten half done", "abandoned midway"},
 {"given up", "timed out"},
 {"gives up", "times out"},

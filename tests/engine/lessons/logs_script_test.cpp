@@ -54,7 +54,7 @@ TEST(LogsBoard, IsFigure7AtTheFirstText)
     EXPECT_EQ(logRowOf(board, 5), "1 1 1 4 4 5 5 6 6 6 7 7");
     EXPECT_EQ(logRowOf(board, 7), "1 1 1 2 2 2 3 3 3 3 3");
     EXPECT_THAT(allTexts(board.drawing), Not(Contains("not on disk")));
-    const auto* const warning = "differs from the leader: will be replaced";
+    const auto* const warning = "differs from the leader: may be replaced";
     EXPECT_THAT(allTexts(stops.board(stops.saying("n1 leads term 8")).drawing),
                 testing::IsSupersetOf({warning, "next index", "not on disk"}));
     EXPECT_THAT(allTexts(stops.board(stops.saying("What becomes of them")).drawing),

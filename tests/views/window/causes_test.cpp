@@ -102,18 +102,20 @@ TEST_F(CausalQuestions, ALogEntryListsItsChanges)
 {
     openAtEnd(ledByN1, std::chrono::milliseconds(200));
     auto& board = child<panels::topology::BoardView>();
-    for (const auto& item : board.board().drawing.items) {
-        const auto* cell = std::get_if<render::RectItem>(&item.shape);
-        if (cell != nullptr && item.hitTarget.kind == render::HitTarget::Kind::Cell) {
-            const auto& source = board.board().cells.at(item.hitTarget.count);
-            if (source.node == idOf("n2") && source.logIndex == 2) {
-                const auto centre = cell->rect.centre();
-                QTest::mouseClick(&board, Qt::LeftButton, {},
-                                  QPointF(centre.x, centre.y).toPoint());
-                break;
+    QPointF centre;
+    ASSERT_TRUE(testing_support::waitUntil([&] {
+        for (const auto& item : board.board().drawing.items) {
+            const auto* cell = std::get_if<render::RectItem>(&item.shape);
+            if (cell != nullptr && item.hitTarget.kind == render::HitTarget::Kind::Cell) {
+                const auto& source = board.board().cells.at(item.hitTarget.count);
+                if (source.node == idOf("n2") && source.logIndex == 2) {
+                    centre = {cell->rect.centre().x, cell->rect.centre().y};
+                }
             }
         }
-    }
+        return !centre.isNull();
+    }));
+    QTest::mouseClick(&board, Qt::LeftButton, {}, centre.toPoint());
     waitForSearch();
     EXPECT_THAT(textOf<panels::causes::ValueHistoryLabel>(),
                 testing::AllOf(HasSubstr("x=4 is committed"), HasSubstr("none → x=4")));

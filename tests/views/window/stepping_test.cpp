@@ -75,6 +75,12 @@ protected:
         }
         return id;
     }
+
+    [[nodiscard]] std::string lastResponse() const
+    {
+        const auto reply = lastEventOf(trace::Kind::Reply);
+        return reply ? describe::toText((*run().trace())[reply].payload->describe()) : "";
+    }
 };
 
 TEST_F(ManualStepping, BuildsDuellingProposers)
@@ -139,6 +145,8 @@ TEST_F(ManualStepping, BuildsTheLostCommitOfFigure8)
     EXPECT_THAT(violatedInvariants(), testing::IsEmpty());
     deliver("n4", "n5");
     EXPECT_THAT(violatedInvariants(), testing::ElementsAre("leader completeness"));
+    EXPECT_THAT(window().findChild<QLabel*>(QStringLiteral("lastStep"))->text().toStdString(),
+                HasSubstr("This violates “leader completeness”"));
 }
 
 TEST_F(ManualStepping, BuildsABlockedTwoPhaseCommit)
@@ -165,25 +173,20 @@ TEST_F(ManualStepping, BuildsACompensatedSaga)
     deliverUntil([this] { return field("flights", "data.seats") == "49"; });
     deliverUntil([this] { return bool(lastEventOf(trace::Kind::Reply)); });
     EXPECT_EQ(field("flights", "data.seats"), "50");
-    EXPECT_THAT(
-        describe::toText((*run().trace())[lastEventOf(trace::Kind::Reply)].payload->describe()),
-        HasSubstr("compensated"));
+    EXPECT_THAT(lastResponse(), HasSubstr("compensated"));
 }
 
 TEST_F(ManualStepping, BuildsAStaleRead)
 {
     beginStepping("replication strategy=quorum nodes=3 r=1 w=1 clients=4");
-    const auto isAnswered = [this] { return rowMatching("^put x 1, c1") != nullptr; };
     take("^put x 1, c1", "n1");
     deliver("c1", "n1");
     deliver("n1", "c1");
-    ASSERT_TRUE(isAnswered());
+    ASSERT_THAT(lastResponse(), HasSubstr("outcome done"));
     take("^get x, c1", "n3");
     deliver("c1", "n3");
     deliver("n3", "c1");
-    EXPECT_TRUE(testing_support::waitUntil([this] {
-        return run().linearizability() && run().linearizability()->verdict.isViolated();
-    }));
+    EXPECT_THAT(lastResponse(), HasSubstr("outcome notFound"));
 }
 
 TEST_F(ManualStepping, KeysElectALeaderAndUndoTakesBackOneChoice)

@@ -13,6 +13,7 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QRegularExpression>
+#include <QScreen>
 #include <QToolButton>
 
 #include <algorithm>
@@ -292,6 +293,11 @@ void NewRunDialog::showAllSettings(bool all)
     refreshMainFields();
     layout()->activate();
     resize(width(), all ? unfoldedHeight : minimumSizeHint().height());
+    // The dialog grows downwards, and its buttons must stay on the screen.
+    const auto room = screen()->availableGeometry();
+    if (const int excess = frameGeometry().bottom() - room.bottom(); isVisible() && excess > 0) {
+        move(x(), std::max(room.top(), y() - excess));
+    }
 }
 
 } // namespace lightcone::pages::start

@@ -34,7 +34,7 @@ inline QString paragraphOf(const QString& html, int marginTop = 6)
 inline QString twoEndsOf(const QString& left, const QString& right, int marginTop = 4)
 {
     return QStringLiteral("<table width=\"100%\" cellspacing=\"0\" style=\"margin-top:%1px\"><tr>"
-                          "<td width=\"100%\">%2</td><td align=\"right\" "
+                          "<td>%2</td><td width=\"1\" align=\"right\" "
                           "style=\"white-space:pre;padding-left:8px\">%3</td></tr></table>")
         .arg(QString::number(marginTop), left, right);
 }

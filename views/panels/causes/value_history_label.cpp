@@ -116,7 +116,8 @@ QString ValueHistoryLabel::triggerOf(EventId event) const
     }
     return step.kind == trace::Kind::Deliver
         ? tr("on “%1” from %2")
-              .arg(EventFormatter::messageLabel(trace, event), q(trace.about().nameOf(step.peer)))
+              .arg(EventFormatter::messageLabel(trace, step.cause ? step.cause : event),
+                   q(trace.about().nameOf(step.peer)))
         : EventFormatter::causeText(trace, event);
 }
 

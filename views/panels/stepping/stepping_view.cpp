@@ -1,5 +1,6 @@
 #include "views/panels/stepping/stepping_view.h"
 
+#include "views/common/run/event_formatter.h"
 #include "views/common/run/stepping/act_menus.h"
 #include "views/common/run/stepping/manual_stepper.h"
 #include "views/panels/stepping/choice_details.h"
@@ -36,6 +37,23 @@ QToolButton* makeStepLink(const QString& text, const QString& hint, QWidget* par
     button->setProperty("link", true);
     button->setFocusPolicy(Qt::TabFocus);
     return button;
+}
+
+/// Returns the name of an invariant that the step has violated, or an empty string.
+QString violationAfter(const common::run::RunView& run, EventId step)
+{
+    if (!run.hasEvent(step)) {
+        return {};
+    }
+    const auto& trace = *run.trace();
+    const auto& invariants = trace.about().card.invariants;
+    for (EventId id(step.value + 1); run.hasEvent(id) && !trace::isStep(trace[id]); ++id.value) {
+        if (trace[id].kind == trace::Kind::Violation && trace[id].tag < invariants.size()) {
+            return common::run::EventFormatter::protocolText(trace.about(),
+                                                             invariants[trace[id].tag].name);
+        }
+    }
+    return {};
 }
 
 } // namespace
@@ -229,10 +247,15 @@ void SteppingView::refreshLastStep()
             .arg(QString::number(m_theme.font(render::Typeface::Ui, FontSize::large).pointSizeF()),
                  (title.size() > maxTitleLength ? title.left(maxTitleLength) + u'…' : title)
                      .toHtmlEscaped());
-    if (!step.rule.isEmpty()) {
+    if (const auto violation = violationAfter(m_run, step.event); !violation.isEmpty()) {
+        html += QStringLiteral("<div style=\"font-weight:600;color:%1\">%2</div>")
+                    .arg(m_theme.colorOf(render::ColorRole::Bad).name(),
+                         tr("This violates “%1”.").arg(violation).toHtmlEscaped());
+    } else if (!step.rule.isEmpty()) {
         const auto rule = m_lastStep->fontMetrics().elidedText(
             tr("Rule: %1").arg(step.ruleText), Qt::ElideRight, m_lastStep->width() - 4);
-        html += QStringLiteral("<div><a href=\"rule\" style=\"text-decoration:none;color:%1\">%2</a></div>")
+        html += QStringLiteral(
+                    "<div><a href=\"rule\" style=\"text-decoration:none;color:%1\">%2</a></div>")
                     .arg(m_theme.colorOf(render::ColorRole::Calm).name(), rule.toHtmlEscaped());
     }
     m_lastStep->setText(html);

@@ -28,8 +28,9 @@ CausesPanel::CausesPanel(PanelSet& panels, ClusterPanel& cluster)
     auto* rows = new QVBoxLayout(content);
     rows->setContentsMargins(Space::wide, Space::medium, Space::wide, Space::medium);
     rows->setSpacing(Space::section);
-    rows->addWidget(m_history);
+    // The perspective is short, and a long history must not hide the way out of it.
     rows->addWidget(new panels::causes::PerspectiveLabel(m_shared.theme, m_shared.run, content));
+    rows->addWidget(m_history);
     rows->addStretch(1);
     view->setWidget(content);
     view->setWidgetResizable(true);

@@ -174,7 +174,7 @@ def seen_by() -> None:
     with window(scenario(DEPOSED_LEADER)):
         play_to_the_end()
         click(FIRST_NODE)
-        press("ctrl+shift+j", wait=2)
+        press("ctrl+shift+u", wait=2)
         shoot("seen-by")
 
 

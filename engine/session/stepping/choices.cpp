@@ -26,7 +26,7 @@ const SimulationView* simulationAt(const BranchPoint& point)
 
 std::vector<Choice> messagesIn(const trace::Trace& trace, const trace::ClusterState& state)
 {
-    using Obstacle = Choice::Obstacle;
+    using Blocker = Choice::Blocker;
     std::set<std::pair<NodeId, NodeId>> cuts;
     for (const auto& link : state.links) {
         if (link.cut) {
@@ -38,18 +38,18 @@ std::vector<Choice> messagesIn(const trace::Trace& trace, const trace::ClusterSt
         const auto* receiver = state.node(flight.to);
         const auto life =
             receiver != nullptr && !isClient(flight.to) ? receiver->life : trace::Life::Up;
-        const auto obstacle = life == trace::Life::Paused ? Obstacle::Paused
-            : flight.held                                 ? Obstacle::Held
-            : cuts.contains({flight.from, flight.to})     ? Obstacle::LinkCut
-            : life != trace::Life::Up                     ? Obstacle::ReceiverDown
-                                                          : Obstacle::None;
+        const auto blocker = life == trace::Life::Paused ? Blocker::Paused
+            : flight.held                                ? Blocker::Held
+            : cuts.contains({flight.from, flight.to})    ? Blocker::LinkCut
+            : life != trace::Life::Up                    ? Blocker::ReceiverDown
+                                                         : Blocker::None;
         messages.push_back({.kind = Choice::Kind::Message,
                             .node = flight.to,
                             .due = flight.due,
                             .line = "pick #" + std::to_string(flight.message.value),
                             .message = flight.message,
                             .from = flight.from,
-                            .obstacle = obstacle,
+                            .blocker = blocker,
                             .isRoutine = flight.message.value <= trace.size()
                                 && render::voiceOf(trace, flight.message) == node::Voice::Routine});
     }
@@ -68,7 +68,7 @@ void addHiddenEvents(const ScenarioRunner& run, std::vector<Choice>& choices)
                  .node = event.node,
                  .due = event.due,
                  .line = toLine(action, run.plan().about.names(), {}),
-                 .obstacle = event.waits ? Choice::Obstacle::Paused : Choice::Obstacle::None});
+                 .blocker = event.waits ? Choice::Blocker::Paused : Choice::Blocker::None});
         };
         if (event.kind == Kind::Sync) {
             add(Choice::Kind::Sync, sim::FinishSync{event.node, due});
@@ -101,8 +101,8 @@ std::vector<Choice> choicesIn(const trace::Trace& trace, const trace::ClusterSta
                  .line = "pick " + trace.about().nameOf(node.id) + " " + timer.name + about,
                  .name = timer.name,
                  .about = timer.about,
-                 .obstacle = node.life == trace::Life::Paused ? Choice::Obstacle::Paused
-                                                              : Choice::Obstacle::None});
+                 .blocker = node.life == trace::Life::Paused ? Choice::Blocker::Paused
+                                                             : Choice::Blocker::None});
         }
     }
     std::ranges::stable_sort(choices, {}, &Choice::due);

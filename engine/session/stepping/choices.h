@@ -24,7 +24,7 @@ struct Choice
         Request, ///< a new request of a free client
     };
     /// Why the event would not simply happen.
-    enum class Obstacle : std::uint8_t { None, Held, LinkCut, ReceiverDown, Paused };
+    enum class Blocker : std::uint8_t { None, Held, LinkCut, ReceiverDown, Paused };
 
     Kind kind = Kind::Message;
     NodeId node{}; ///< where the event happens
@@ -34,12 +34,12 @@ struct Choice
     NodeId from{}; ///< for a Message
     std::string name{}; ///< the name of a Timer, or the words of a Request
     std::uint64_t about = 0; ///< for a Timer: what it is about
-    Obstacle obstacle = Obstacle::None;
+    Blocker blocker = Blocker::None;
     bool isRoutine = false; ///< true for a heartbeat or its response
 
     [[nodiscard]] bool isLost() const
     {
-        return obstacle == Obstacle::LinkCut || obstacle == Obstacle::ReceiverDown;
+        return blocker == Blocker::LinkCut || blocker == Blocker::ReceiverDown;
     }
 };
 

@@ -346,7 +346,7 @@ TEST_F(CalmWindow, ALessonHasTheToolsThatItUses)
     EXPECT_TRUE(the<QPushButton>("sendRequest").isVisible());
     EXPECT_TRUE(window().stage().panel(PanelId::InFlight).offered);
     open("cluster raft\nrequest put x 1\nrun 1m\n");
-    EXPECT_FALSE(showsControl("Send") || showsControl("In flight"));
+    EXPECT_FALSE(showsControl("In flight") || the<QPushButton>("sendRequest").isVisible());
 }
 
 TEST_F(CalmWindow, BannersMoveNoPicture)

@@ -86,10 +86,10 @@ std::string PendingEventModel::executeNowLine(int row) const
 
 QString PendingEventModel::whenText(const session::Choice& next) const
 {
-    if (next.obstacle == session::Choice::Obstacle::Held) {
+    if (next.blocker == session::Choice::Blocker::Held) {
         return tr("held");
     }
-    if (next.obstacle == session::Choice::Obstacle::LinkCut) {
+    if (next.blocker == session::Choice::Blocker::LinkCut) {
         return tr("will be lost: the link is cut");
     }
     return next.due > m_now ? tr("in %1").arg(EventFormatter::durationText(next.due - m_now))
@@ -139,7 +139,7 @@ QVariant PendingEventModel::data(const QModelIndex& index, int role) const
     case Qt::ForegroundRole:
         if (index.column() == When) {
             return m_theme.colorOf(next.isLost() ? ColorRole::Bad
-                                       : next.obstacle == session::Choice::Obstacle::Held
+                                       : next.blocker == session::Choice::Blocker::Held
                                        ? ColorRole::Cursor
                                        : ColorRole::Muted);
         }

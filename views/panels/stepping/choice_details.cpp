@@ -101,7 +101,7 @@ void ChoiceDetails::addMessageCommands(std::vector<Command>& commands,
         {tr("Hold"),
          tr("Keeps the message in flight until you deliver it, also during playback (H)"),
          applying(Verb::HoldMessage),
-         m_run.abilities().simulate && choice.obstacle != session::Choice::Obstacle::Held});
+         m_run.abilities().simulate && choice.blocker != session::Choice::Blocker::Held});
 }
 
 /// Each receiver has a button if their names fit into the row. Otherwise a menu lists them.

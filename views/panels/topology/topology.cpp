@@ -17,18 +17,10 @@
 #include "views/panels/topology/node_action_bar.h"
 
 #include <QContextMenuEvent>
-#include <QGestureEvent>
-#include <QHelpEvent>
-#include <QKeyEvent>
-#include <QMouseEvent>
-#include <QNativeGestureEvent>
 #include <QPaintEvent>
 #include <QPainter>
-#include <QPinchGesture>
 #include <QScreen>
 #include <QToolButton>
-#include <QToolTip>
-#include <QWheelEvent>
 
 #include <algorithm>
 #include <cmath>
@@ -38,17 +30,6 @@ namespace lightcone::panels::topology {
 
 using common::run::EventFormatter;
 using render::HitTarget;
-
-namespace {
-
-constexpr double zoomStep = 1.25; ///< for a key, and for a notch of the wheel
-
-QPointF toQt(render::Point point)
-{
-    return {point.x, point.y};
-}
-
-} // namespace
 
 Topology::Topology(const common::theme::Theme& theme, common::theme::Cursor& cursor,
                    common::run::RunView& run, QWidget* parent)
@@ -341,275 +322,6 @@ void Topology::toggleLink(NodeId from, NodeId to, bool oneWay)
     act((cut ? "heal " : "cut ") + name(from) + " " + name(to));
 }
 
-void Topology::mousePressEvent(QMouseEvent* event)
-{
-    if (event->button() == Qt::MiddleButton && m_zoom.factor > 1) {
-        m_drag = DragMode::Picture;
-        m_pressed = event->position();
-        setCursor(Qt::ClosedHandCursor);
-        return;
-    }
-    if (event->button() != Qt::LeftButton || m_drawing->items.empty()) {
-        return;
-    }
-    m_pressed = event->position();
-    m_modifiers = event->modifiers();
-    const auto subject = subjectAt(m_pressed);
-    if (subject.kind == HitTarget::Kind::Node && !m_partitionButton->isChecked()) {
-        m_drag = DragMode::OnCard;
-        m_dragged = subject.node;
-        if (const auto* rect = m_layout->find(subject.node)) {
-            m_grip = m_pressed - toQt(rect->centre());
-        }
-    } else {
-        m_drag = DragMode::OnBackground;
-    }
-}
-
-void Topology::mouseMoveEvent(QMouseEvent* event)
-{
-    const auto at = event->position();
-    if (m_drag == DragMode::Picture) {
-        const auto by = at - std::exchange(m_pressed, at);
-        setZoom(m_zoom.moved({by.x(), by.y()}, m_area.width, m_area.height));
-        return;
-    }
-    const bool far = (at - m_pressed).manhattanLength() > 6;
-    if (m_drag == DragMode::OnCard && far) {
-        m_drag = DragMode::Card;
-        setCursor(Qt::ClosedHandCursor);
-    } else if (m_drag == DragMode::OnBackground && far && offersFaults()) {
-        m_drag = DragMode::Line;
-        setCursor(Qt::CrossCursor);
-    }
-    if (m_drag == DragMode::Card) {
-        const auto centre = unzoomedPoint(at - m_grip);
-        m_positions[m_dragged] = {std::clamp(centre.x() / std::max(1.0, m_area.width), 0.0, 1.0),
-                                  std::clamp(centre.y() / std::max(1.0, m_area.height), 0.0, 1.0)};
-        refresh();
-        return;
-    }
-    if (m_drag == DragMode::Line) {
-        m_lineEnd = at;
-        update();
-        return;
-    }
-    const auto subject = subjectAt(at);
-    const bool draws = subject.kind == HitTarget::Kind::None || m_partitionButton->isChecked();
-    const bool isIdle =
-        m_drawing->items.empty() || (!offersFaults() && subject.kind != HitTarget::Kind::Node);
-    setCursor(isIdle ? Qt::ArrowCursor : draws ? Qt::CrossCursor : Qt::PointingHandCursor);
-    if (!(subject == *m_hovered)) {
-        *m_hovered = subject;
-        refresh();
-    }
-}
-
-void Topology::mouseReleaseEvent(QMouseEvent* event)
-{
-    if (event->button() == Qt::MiddleButton && m_drag == DragMode::Picture) {
-        m_drag = DragMode::None;
-        setCursor(Qt::ArrowCursor);
-        return;
-    }
-    if (event->button() != Qt::LeftButton) {
-        return;
-    }
-    const auto drag = std::exchange(m_drag, DragMode::None);
-    setCursor(Qt::ArrowCursor);
-    switch (drag) {
-    case DragMode::OnCard:
-        m_cursor.setNode(m_dragged);
-        break;
-    case DragMode::Card:
-        emit placementChanged();
-        break;
-    case DragMode::Line:
-        partitionAlong(m_pressed, event->position());
-        break;
-    case DragMode::OnBackground: {
-        const auto subject = subjectAt(m_pressed);
-        if (m_partitionButton->isChecked()) {
-            m_partitionButton->setChecked(false);
-        } else if (subject.kind == HitTarget::Kind::Region) {
-            openRegionMenu(subject, event->globalPosition().toPoint());
-        } else if (subject.kind == HitTarget::Kind::Wall) {
-            act("heal");
-        } else if (subject.kind == HitTarget::Kind::Link) {
-            toggleLink(subject.node, subject.peer, m_modifiers & Qt::ShiftModifier);
-        } else if (subject.kind == HitTarget::Kind::Flight
-                   || subject.kind == HitTarget::Kind::Message) {
-            m_cursor.setMessage(subject.event);
-            m_run.stepper().selectMessage(subject.event);
-        } else if (subject.kind == HitTarget::Kind::None) {
-            m_cursor.setNode({});
-        }
-        break;
-    }
-    case DragMode::Picture:
-    case DragMode::None:
-        break;
-    }
-    update();
-}
-
-void Topology::mouseDoubleClickEvent(QMouseEvent* event)
-{
-    const auto kind = subjectAt(event->position()).kind;
-    if (event->button() == Qt::LeftButton && kind == HitTarget::Kind::Flight) {
-        m_run.stepper().chooseSelected();
-    } else if (event->button() == Qt::LeftButton && kind == HitTarget::Kind::None) {
-        if (m_zoom.factor > 1) {
-            setZoom({});
-        } else {
-            resetPlacement();
-        }
-    }
-    m_drag = DragMode::None;
-}
-
-void Topology::wheelEvent(QWheelEvent* event)
-{
-    if (m_drawing->items.empty()) {
-        return;
-    }
-    // Two fingers on a touchpad move a picture that is larger than its view; a wheel has no phase.
-    const auto by = event->pixelDelta();
-    const bool touchpad = event->phase() != Qt::NoScrollPhase && !by.isNull();
-    if (touchpad && m_zoom.factor > 1 && !(event->modifiers() & Qt::ControlModifier)) {
-        const QPointF moved = by;
-        setZoom(m_zoom.moved({moved.x(), moved.y()}, m_area.width, m_area.height));
-    } else {
-        const double notches = event->angleDelta().y() / 120.0;
-        zoomAround(event->position(), std::pow(zoomStep, std::clamp(notches, -4.0, 4.0)));
-    }
-    event->accept();
-}
-
-bool Topology::event(QEvent* event)
-{
-    if (event->type() == QEvent::NativeGesture) {
-        const auto* gesture = static_cast<QNativeGestureEvent*>(event);
-        if (gesture->gestureType() == Qt::ZoomNativeGesture) {
-            zoomAround(gesture->position(), 1 + gesture->value());
-            return true;
-        }
-    }
-    if (event->type() == QEvent::Gesture) {
-        const auto* gesture = static_cast<QGestureEvent*>(event)->gesture(Qt::PinchGesture);
-        if (const auto* pinch = static_cast<const QPinchGesture*>(gesture)) {
-            zoomAround(mapFromGlobal(pinch->centerPoint()), pinch->scaleFactor());
-            return true;
-        }
-    }
-    if (event->type() == QEvent::ToolTip && m_drag == DragMode::None) {
-        const auto* help = static_cast<QHelpEvent*>(event);
-        const auto text = tooltipOf(subjectAt(help->pos()));
-        if (text.isEmpty()) {
-            QToolTip::hideText();
-        } else {
-            QToolTip::showText(help->globalPos(), text, this);
-        }
-        return true;
-    }
-    if (event->type() == QEvent::Leave && m_hovered->kind != HitTarget::Kind::None) {
-        *m_hovered = {};
-        refresh();
-    }
-    return QWidget::event(event);
-}
-
-bool Topology::focusNextPrevChild(bool next)
-{
-    // The board and the buttons on the picture pass their Tab on to this function.
-    const auto* focused = window()->focusWidget();
-    if (m_layout->nodes.empty() || (focused != this && isAncestorOf(focused))) {
-        return QWidget::focusNextPrevChild(next);
-    }
-    std::vector<NodeId> nodes;
-    for (const auto& [node, rect] : m_layout->nodes) {
-        nodes.push_back(node);
-    }
-    const auto now = std::ranges::find(nodes, m_cursor.node());
-    const auto place = now == nodes.end() ? (next ? -1 : static_cast<int>(nodes.size()))
-                                          : static_cast<int>(now - nodes.begin());
-    const int requested = place + (next ? 1 : -1);
-    // Past the last or before the first node, the focus moves to the next view. The selection
-    // stays, because that view shows it.
-    if (requested < 0 || requested >= static_cast<int>(nodes.size())) {
-        return QWidget::focusNextPrevChild(next);
-    }
-    m_cursor.setNode(nodes[static_cast<std::size_t>(requested)]);
-    return true;
-}
-
-void Topology::keyPressEvent(QKeyEvent* event)
-{
-    const auto node = m_cursor.node();
-    const bool known = node && m_layout->find(node) != nullptr;
-    if (event->modifiers() & Qt::ControlModifier) {
-        const QPointF middle = toQt(m_area.centre());
-        switch (event->key()) {
-        case Qt::Key_0:
-            return setZoom({});
-        case Qt::Key_Plus:
-        case Qt::Key_Equal:
-            return zoomAround(middle, zoomStep);
-        case Qt::Key_Minus:
-            return zoomAround(middle, 1 / zoomStep);
-        default:
-            return QWidget::keyPressEvent(event);
-        }
-    }
-    switch (event->key()) {
-    case Qt::Key_Return:
-    case Qt::Key_Enter:
-    case Qt::Key_Menu:
-        // During manual stepping, Enter takes a choice.
-        if (known && (offersFaults() || m_run.perspective().isAvailable())
-            && (event->key() == Qt::Key_Menu || !m_run.stepper().isActive())) {
-            const auto* rect = m_layout->find(node);
-            openMenu(nodeMenu(node),
-                     mapToGlobal(QPoint(static_cast<int>(rect->x + 12),
-                                        static_cast<int>(rect->y + rect->height))));
-            return;
-        }
-        break;
-    case Qt::Key_Delete:
-    case Qt::Key_Backspace:
-        if (known && !isClient(node)) {
-            const auto line = "crash " + name(node);
-            if (const auto reason = m_run.whyCannotAct(line, m_cursor.event())) {
-                QToolTip::showText(mapToGlobal(rect().center()),
-                                   EventFormatter::protocolText(m_run.trace()->about(), *reason),
-                                   this);
-            } else {
-                act(line);
-            }
-            return;
-        }
-        break;
-    case Qt::Key_Question:
-        showLegend(true);
-        return;
-    case Qt::Key_Escape:
-        if (m_drag != DragMode::None || m_partitionButton->isChecked()) {
-            m_drag = DragMode::None;
-            m_partitionButton->setChecked(false);
-            update();
-            return;
-        }
-        if ((node || m_cursor.message()) && !(isClient(node) && m_run.selection().request())) {
-            m_cursor.setNode({});
-            return;
-        }
-        break;
-    default:
-        break;
-    }
-    QWidget::keyPressEvent(event);
-}
-
 void Topology::showPreview(trace::TracePtr trace, session::StatePtr state)
 {
     // A lesson's stage and gauges belong to its own run.
@@ -676,7 +388,8 @@ void Topology::zoomAround(QPointF at, double by)
 
 QPointF Topology::unzoomedPoint(QPointF seen) const
 {
-    return toQt(m_zoom.toPicture({seen.x(), seen.y()}, m_area.width, m_area.height));
+    const auto point = m_zoom.toPicture({seen.x(), seen.y()}, m_area.width, m_area.height);
+    return {point.x, point.y};
 }
 
 void Topology::showLegend(bool shown)

@@ -134,13 +134,6 @@ void TimelineCommands::addCommandsOfTarget(QMenu& menu, const render::HitTarget&
         common::run::ActMenus::addMessageCommands(menu, run, target.event);
         menu.addSeparator();
     }
-    if (target.kind == Kind::Lane && target.node != render::clientsLane
-        && run.perspective().isAvailable()) {
-        menu.addAction(
-            tr("As seen by %1").arg(escapeMnemonics(q(run.trace()->about().nameOf(target.node)))),
-            this, [&run, node = target.node] { run.perspective().setObserver(node); });
-        menu.addSeparator();
-    }
 }
 
 void TimelineCommands::fillContextMenu(QMenu& menu, QPoint at)
@@ -160,6 +153,12 @@ void TimelineCommands::fillContextMenu(QMenu& menu, QPoint at)
     }
     if (auto* strip = m_canvas.window()->findChild<FaultStripPane*>()) {
         strip->addLaneCommands(menu, at);
+    }
+    if (auto& seen = m_shared.run.perspective();
+        subject.kind == Kind::Lane && subject.node != render::clientsLane && seen.isAvailable()) {
+        menu.addAction(
+            tr("As seen by %1").arg(escapeMnemonics(q(trace->about().nameOf(subject.node)))), this,
+            [&seen, node = subject.node] { seen.setObserver(node); });
     }
     if (subject.kind == Kind::Annotation) {
         menu.addAction(tr("Edit text…"), this,

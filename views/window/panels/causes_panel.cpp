@@ -44,9 +44,8 @@ CausesPanel::CausesPanel(PanelSet& panels, ClusterPanel& cluster)
     setCommand({.kind = PanelCommand::Kind::Navigate,
                 .id = "seenBy",
                 .text = tr("As seen by the selected node"),
-                .keys = {Qt::CTRL | Qt::SHIFT | Qt::Key_J},
-                .run = [this] { toggleObserver(); },
-                .isInViewMenu = true});
+                .keys = {Qt::CTRL | Qt::SHIFT | Qt::Key_U},
+                .run = [this] { toggleObserver(); }});
 }
 
 bool CausesPanel::hasQuestion() const

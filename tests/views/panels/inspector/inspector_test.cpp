@@ -120,7 +120,7 @@ TEST_F(Watched, FlightsListMessagesAndTimersSoonestFirst)
     EXPECT_EQ(model.messageCount(), 2);
     EXPECT_EQ(model.at(0).line, "pick #6");
     EXPECT_EQ(model.executeNowLine(2), "fire n2 election");
-    EXPECT_EQ(model.at(1).obstacle, session::Choice::Obstacle::LinkCut);
+    EXPECT_EQ(model.at(1).blocker, session::Choice::Blocker::LinkCut);
     look(10, NodeId(1));
     EXPECT_EQ(model.messageCount(), 1);
 }

@@ -1,4 +1,5 @@
 #include "tests/views/real_run.h"
+#include "views/common/run/causes/value_history_model.h"
 #include "views/panels/topology/board_view.h"
 #include "views/panels/topology/topology.h"
 
@@ -46,13 +47,14 @@ protected:
     Topology view{theme, run.cursor(), run};
 };
 
-TEST_F(ShownBoard, AClickOnACellGoesToTheEventThatWroteIt)
+TEST_F(ShownBoard, AClickOnACellFindsTheEventThatWroteIt)
 {
     const auto cell = cellOf(NodeId(2));
     ASSERT_TRUE(cell);
     QTest::mouseClick(view.findChild<BoardView*>(), Qt::LeftButton, {}, cell.value_or(QPoint()));
-    ASSERT_TRUE(waitUntil([&] { return run.cursor().event().value < run.eventCount(); }));
-    const auto wrote = run.cursor().event();
+    const auto& history = run.valueHistory().history();
+    ASSERT_TRUE(waitUntil([&] { return !history.changes.empty() && !history.isSearching; }));
+    const auto wrote = history.changes.back().change.event;
     EXPECT_EQ((*run.trace())[wrote].node, NodeId(2));
     look(wrote);
     EXPECT_TRUE(cellOf(NodeId(2)));

@@ -22,7 +22,7 @@ enum class ChoiceSection : std::uint8_t {
 ChoiceSection sectionOf(const session::Choice& choice)
 {
     using Kind = session::Choice::Kind;
-    if (choice.obstacle != session::Choice::Obstacle::None) {
+    if (choice.blocker != session::Choice::Blocker::None) {
         return choice.isLost() ? ChoiceSection::Lost : ChoiceSection::Waiting;
     }
     switch (choice.kind) {
@@ -59,17 +59,17 @@ QString ChoiceList::labelOf(const session::Choice& choice, const render::Vocabul
     }
 }
 
-QString ChoiceList::remarkOf(session::Choice::Obstacle obstacle, const QString& node)
+QString ChoiceList::remarkOf(session::Choice::Blocker blocker, const QString& node)
 {
-    using Obstacle = session::Choice::Obstacle;
-    switch (obstacle) {
-    case Obstacle::Held:
+    using Blocker = session::Choice::Blocker;
+    switch (blocker) {
+    case Blocker::Held:
         return tr("held");
-    case Obstacle::LinkCut:
+    case Blocker::LinkCut:
         return tr("link cut");
-    case Obstacle::ReceiverDown:
+    case Blocker::ReceiverDown:
         return tr("%1 is down").arg(node);
-    case Obstacle::Paused:
+    case Blocker::Paused:
         return tr("%1 is paused").arg(node);
     default:
         return {};
@@ -86,7 +86,7 @@ ChoiceEntry ChoiceList::entryOf(session::Choice choice, const trace::Trace& trac
     ChoiceEntry entry{.lines = {choice.line},
                       .label = labelOf(choice, vocabulary),
                       .route = name(choice.node),
-                      .remark = remarkOf(choice.obstacle, name(choice.node)),
+                      .remark = remarkOf(choice.blocker, name(choice.node)),
                       .color = isRequest ? render::ColorRole::Text : render::ColorRole::Cursor};
     if (choice.message) {
         entry.route = QStringLiteral("%1 → %2").arg(name(choice.from), name(choice.node));
@@ -144,7 +144,7 @@ std::vector<render::PendingMark> ChoiceList::marksOf(const std::vector<ChoiceEnt
         if (entry.isGroup) {
             continue;
         }
-        const auto label = entry.choice.obstacle == session::Choice::Obstacle::Held
+        const auto label = entry.choice.blocker == session::Choice::Blocker::Held
             ? entry.remark + QStringLiteral(" · ") + entry.label
             : entry.label;
         marks.push_back({.index = i,

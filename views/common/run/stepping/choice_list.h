@@ -27,7 +27,7 @@ struct ChoiceEntry
 
     [[nodiscard]] bool isPossible() const
     {
-        return choice.obstacle != session::Choice::Obstacle::Paused;
+        return choice.blocker != session::Choice::Blocker::Paused;
     }
     [[nodiscard]] bool isSingleMessage() const { return choice.message && !isGroup; }
 };
@@ -51,7 +51,7 @@ public:
 private:
     static ChoiceEntry entryOf(session::Choice, const trace::Trace&, const render::Vocabulary&);
     static QString labelOf(const session::Choice&, const render::Vocabulary&);
-    static QString remarkOf(session::Choice::Obstacle, const QString& node);
+    static QString remarkOf(session::Choice::Blocker, const QString& node);
 };
 
 } // namespace lightcone::common::run

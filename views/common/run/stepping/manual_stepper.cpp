@@ -252,7 +252,7 @@ std::vector<std::string> ManualStepper::deliverableLines() const
 {
     std::vector<const session::Choice*> messages;
     for (const auto& entry : entries()) {
-        if (entry.isSingleMessage() && entry.choice.obstacle == session::Choice::Obstacle::None) {
+        if (entry.isSingleMessage() && entry.choice.blocker == session::Choice::Blocker::None) {
             messages.push_back(&entry.choice);
         }
     }

@@ -72,7 +72,8 @@ render::TimelineOptions DiagramContent::timelineOptions() const
     if (const auto* change = m_run.valueHistory().selectedChange()) {
         options.highlight = {.messages = change->chain.messages};
     }
-    options.states = m_run.states();
+    // A lesson's diagram shows what its exported pages show, until the student steps manually.
+    options.states = !m_mode.isLesson() || m_run.stepper().isActive() ? m_run.states() : nullptr;
     options.perspective = m_run.perspective().current();
     options.lesson = m_mode.isLesson();
     options.steps = m_mode.showsSteps();

@@ -22,6 +22,7 @@ class CausalQuestions : public SteppingWindow
 protected:
     void openAtEnd(const std::string& scenario, Duration length)
     {
+        window().setWindowState(Qt::WindowNoState);
         window().resize(1280, 800);
         files().open(write(QStringLiteral("run.scenario"), scenario));
         ASSERT_TRUE(testing_support::waitUntil([this] { return run().trace() != nullptr; }));

@@ -22,6 +22,7 @@ protected:
     /// Opens a scenario that has only a cluster line, and clicks *Manual stepping*.
     void beginStepping(const std::string& cluster)
     {
+        window().setWindowState(Qt::WindowNoState);
         window().resize(1280, 800);
         files().open(write(QStringLiteral("run.scenario"), "cluster " + cluster + "\n"));
         ASSERT_TRUE(testing_support::waitUntil([this] { return run().trace() != nullptr; }));

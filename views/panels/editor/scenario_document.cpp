@@ -89,6 +89,7 @@ void ScenarioDocument::followRun()
 {
     cancel();
     m_readAt.reset();
+    m_readWork.reset();
     m_runText.reset();
     m_keepsOldBranch = false;
     m_isReloading = false;
@@ -115,6 +116,7 @@ void ScenarioDocument::handleBranchChange()
         m_baseWork = workOfBranch();
         m_keepsOldBranch = false;
         m_readAt = m_run.snapshot().commands;
+        m_readWork.reset();
         m_amends = !std::exchange(m_isReloading, false);
         if (!m_amends) {
             m_reloadedWork = m_baseWork;
@@ -136,13 +138,17 @@ void ScenarioDocument::handleBranchChange()
     }
 }
 
-/// Only a command can change the text of a branch.
+/// Only a command can change the text of a branch. A command that only plays must not rewrite
+/// the text, or a line that has just failed would become a comment and lose its mark.
 void ScenarioDocument::handleRunChange()
 {
     const auto commands = m_run.snapshot().commands;
     if (!hasUnappliedEdits()) {
         if (m_isShown && std::exchange(m_readAt, commands) != commands) {
-            readRunText();
+            const auto work = workOfBranch();
+            if (std::exchange(m_readWork, work) != work || !isEditable()) {
+                readRunText();
+            }
         }
         if (m_isShown && m_state == State::Current && m_runText) {
             readRunDiagnostics(false);

@@ -115,6 +115,7 @@ private:
     bool m_amends = false; ///< true if the next edit continues the last Undo step
     /// The value of the counter Snapshot::commands when the run was last compared with the text.
     std::optional<std::uint64_t> m_readAt;
+    std::optional<std::string> m_readWork; ///< workOfBranch() when the text was last read
     std::uint64_t m_generation = 0;
     bool m_isShown = false;
     QTimer m_pause;

@@ -207,8 +207,10 @@ void ReplicaTracker::trackPosition(NodeId node, Replica& replica, std::uint64_t 
         if (m_cluster->isLeader(node) && !m_cluster->hasFacet(Facet::Votes)) {
             makeLag(*episode);
             closeEpisode(episode, at);
-        } else if (m_cluster->isLeader(node) && m_reportsDivergence && position < replica.target) {
+        } else if (m_cluster->isLeader(node) && node == m_cluster->leader && m_reportsDivergence
+                   && position < replica.target) {
             // An elected leader fetches no entries: it has had them all along, or replaces them.
+            // A deposed leader that has not yet heard of its successor does catch up.
             episode.reset();
         } else if (position >= replica.target) {
             episode->evidence.push_back(id);

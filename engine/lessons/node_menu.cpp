@@ -4,6 +4,7 @@
 #include "engine/render/drawing/staging.h"
 #include "engine/render/topology/offers.h"
 #include "engine/render/topology/split.h"
+#include "engine/trace/capabilities.h"
 #include "engine/trace/node_conditions.h"
 
 #include <algorithm>
@@ -63,8 +64,11 @@ std::vector<MenuGroup> nodeMenuOf(const trace::RunInfo& about, const trace::Clus
         return menuActions(menu, target, faults::actions::Frontend::Window,
                            vocabulary.phrases.get());
     };
-    const auto client = vocabulary.staging ? NodeId() : render::freeClientOf(about, state);
-    const auto from = client && client != clientId(1) ? " from " + about.nameOf(client) : "";
+    // A load takes the first free client, so the last one is the least likely to hang in a request.
+    const auto from =
+        about.clients.size() > 1 && !vocabulary.staging && trace::capabilitiesOf(about).seesStart
+        ? " from " + about.clients.back()
+        : "";
     // The protocol's own requests speak of roles, so a lesson that hides those has none.
     MenuGroup protocol{Kind::Protocol};
     if (known != nullptr && render::stagingOf(vocabulary).roles.all) {

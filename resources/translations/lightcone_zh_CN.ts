@@ -8137,7 +8137,7 @@
     </message>
     <message>
         <source>client timer</source>
-        <translation>客户端计时器</translation>
+        <translation>客户端定时器</translation>
     </message>
     <message>
         <source>next request of the load</source>

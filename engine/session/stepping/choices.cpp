@@ -121,12 +121,12 @@ std::vector<Choice> choicesAt(const BranchPoint& point)
     const auto& about = point.trace->about();
     const auto client = render::freeClientOf(about, state);
     if (client || !run) {
-        for (auto& sample : render::mainRequestSamplesOf(about)) {
+        for (const auto& sample : render::mainRequestSamplesOf(about)) {
             choices.push_back({.kind = Choice::Kind::Request,
                                .node = client,
                                .due = state.now,
                                .line = render::requestLineOf(about, state, sample),
-                               .name = std::move(sample)});
+                               .name = sample});
         }
     }
     return choices;

@@ -153,8 +153,8 @@ ExportOffer ExportOfferFactory::eventsOffer() const
         offer.formats.push_back({q(std::string(format.name)), q(std::string(format.extension))});
     }
     // The first format is the default.
-    std::ranges::stable_partition(offer.formats,
-                                  [](const FileFormat& each) { return each.title == "json"; });
+    std::stable_partition(offer.formats.begin(), offer.formats.end(),
+                          [](const FileFormat& each) { return each.title == "json"; });
     offer.isCommon = offer.takesRange = offer.takesFilter = true;
     offer.prepare = [*this](const ExportOptions& choice) -> ExportJob {
         return [choice, trace = m_run.trace(), states = m_run.states()](const Progress& progress) {

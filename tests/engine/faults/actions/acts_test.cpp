@@ -44,6 +44,7 @@ const SampleLine sampleLines[]{
     {"drop #7", Verb::DropMessage},
     {"duplicate #7", Verb::DuplicateMessage},
     {"delay #7 5ms", Verb::DelayMessage},
+    {"hold #7", Verb::HoldMessage},
     {"pick #7", Verb::Pick},
     {"pick n1 disk", Verb::Pick, "n1"},
     {"fire n1 election about=2", Verb::FireTimer, "n1"},

@@ -23,7 +23,7 @@ class SteppedRun
 {
 public:
     SteppedRun(const std::string& scenario, Stepping stepping)
-        : m_session(std::move(openScenario(scenario).value()))
+        : m_session(openScenario(scenario).value())
     {
         m_session->play({Pace::Kind::Manual});
         m_session->setStepping(stepping);

@@ -256,7 +256,7 @@ void Simulation::reportUtilisation(trace::EventSink* sink)
     const auto report = [&](BusyTime& busy, Resource resource, NodeId node, NodeId peer) {
         const auto percent =
             static_cast<std::uint32_t>(busy.takeBusyTime(end) / ((end - from) / 100));
-        if (marks != nullptr && percent >= trace::busyPercent) {
+        if (marks != nullptr && percent > 0) {
             trace::markUtilisation(*marks, {resource, node, peer, from, percent});
         }
     };

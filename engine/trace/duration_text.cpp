@@ -57,7 +57,13 @@ std::string durationText(Duration duration, Duration resolution)
 
 std::string secondsText(Duration time, int decimals)
 {
-    return fmt::format("{:.{}f} s", std::chrono::duration<double>(time).count(), decimals);
+    // Most halves have no exact binary value, so they are rounded before the conversion.
+    double unit = 1e9;
+    for (int i = 0; i < decimals; ++i) {
+        unit /= 10;
+    }
+    const auto units = std::round(static_cast<double>(time.count()) / unit);
+    return fmt::format("{:.{}f} s", units * unit / 1e9, decimals);
 }
 
 std::string millisecondsText(Duration time)

@@ -1,7 +1,11 @@
 #include "engine/trace/queues.h"
 
+#include "engine/trace/utilisation.h"
+
 #include <algorithm>
 #include <array>
+#include <map>
+#include <tuple>
 
 namespace lightcone::trace {
 namespace {
@@ -28,6 +32,22 @@ void forEachQueueMark(const MarkLog& marks, EventId event, std::string_view subj
 std::uint64_t storedNanoseconds(Duration time)
 {
     return static_cast<std::uint64_t>(time.count());
+}
+
+/// Returns the reports of the period that ends at `end`.
+std::vector<Utilisation> reportsUpTo(const Trace& trace, Instant end)
+{
+    const EventId first(eventAt(trace, end - Duration(1)).value + 1);
+    std::vector<Utilisation> all;
+    forEachQueueMark(trace.marks(), first, utilisationSubject,
+                     [&](Resource resource, Instant from, const MarkLog::Entry& mark) {
+                         const auto& ends = trace.marks().peersOf(mark);
+                         if (ends.size() == 2 && from < end && mark.other <= 100) {
+                             all.push_back({resource, ends[0], ends[1], from,
+                                            static_cast<std::uint32_t>(mark.other)});
+                         }
+                     });
+    return all;
 }
 
 } // namespace
@@ -88,18 +108,41 @@ std::vector<Utilisation> utilisationAt(const Trace& trace, EventId event)
     if (!event || event.value > trace.size() || trace[event].at <= Instant{}) {
         return {};
     }
-    const auto end = startOfPeriod(trace[event].at);
-    const EventId first(eventAt(trace, end - Duration(1)).value + 1);
-    std::vector<Utilisation> all;
-    forEachQueueMark(trace.marks(), first, utilisationSubject,
-                     [&](Resource resource, Instant from, const MarkLog::Entry& mark) {
-                         const auto& ends = trace.marks().peersOf(mark);
-                         if (ends.size() == 2 && from < end && mark.other <= 100) {
-                             all.push_back({resource, ends[0], ends[1], from,
-                                            static_cast<std::uint32_t>(mark.other)});
-                         }
-                     });
+    auto all = reportsUpTo(trace, startOfPeriod(trace[event].at));
+    std::erase_if(all, [](const Utilisation& each) { return each.percent < busyPercent; });
     std::ranges::stable_sort(all, std::ranges::greater{}, &Utilisation::percent);
+    return all;
+}
+
+std::vector<UtilisationTotal> utilisationBetween(const Trace& trace, Instant from, Instant to)
+{
+    if (trace.size() == 0 || trace.marks().size() == 0) {
+        return {};
+    }
+    const auto last = startOfPeriod(trace[EventId(trace.size())].at);
+    from = startOfPeriod(std::max(from, Instant{}));
+    to = to < last ? startOfPeriod(to + utilisationPeriod - Duration(1)) : last;
+    std::map<std::tuple<Resource, NodeId, NodeId>, UtilisationTotal> totals;
+    // A report also covers the periods before it that had no event.
+    for (auto end = from; end < to;) {
+        const EventId report(eventAt(trace, end + utilisationPeriod - Duration(1)).value + 1);
+        end = std::max(startOfPeriod(trace[report].at), end + utilisationPeriod);
+        for (const auto& each : reportsUpTo(trace, end)) {
+            auto& total = totals
+                              .try_emplace({each.resource, each.node, each.peer},
+                                           UtilisationTotal{each.resource, each.node, each.peer})
+                              .first->second;
+            const auto length = std::min(end, to) - std::max(each.from, from);
+            total.mean += each.percent * static_cast<double>(length.count())
+                / static_cast<double>((to - from).count());
+            total.peak = std::max(total.peak, each.percent);
+        }
+    }
+    std::vector<UtilisationTotal> all;
+    for (const auto& each : totals) {
+        all.push_back(each.second);
+    }
+    std::ranges::stable_sort(all, std::ranges::greater{}, &UtilisationTotal::mean);
     return all;
 }
 

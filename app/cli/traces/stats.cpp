@@ -10,10 +10,12 @@
 #include "engine/describe/shape_of.h"
 #include "engine/language/plural.h"
 #include "engine/trace/duration_text.h"
+#include "engine/trace/utilisation.h"
 
 #include <boost/json/value_from.hpp>
 
 #include <algorithm>
+#include <array>
 #include <fmt/format.h>
 #include <iostream>
 
@@ -108,6 +110,48 @@ void printNodes(const RunTotals& totals, const trace::RunInfo& about)
     }
 }
 
+/// Of many links, only the busiest are printed.
+void printUtilisation(std::span<const trace::UtilisationTotal> all, const trace::RunInfo& about)
+{
+    constexpr std::size_t maxLinks = 10;
+    if (!all.empty()) {
+        std::cout << fmt::format("\n  {:<28}{:>10}{:>20}\n", "utilisation", "mean",
+                                 "busiest " + trace::durationText(trace::utilisationPeriod));
+    }
+    std::size_t links = 0;
+    for (const auto& each : all) {
+        const auto node = about.nameOf(each.node);
+        if (each.resource != trace::Resource::Link || ++links <= maxLinks) {
+            std::cout << fmt::format("  {:<28}{:>8.0f} %{:>18} %\n",
+                                     each.resource == trace::Resource::Cpu ? "CPU of " + node
+                                         : each.resource == trace::Resource::Uplink
+                                         ? "uplink of " + node
+                                         : "link " + node + " -> " + about.nameOf(each.peer),
+                                     each.mean, each.peak);
+        }
+    }
+    if (links > maxLinks) {
+        std::cout << fmt::format("  {} (--json)\n",
+                                 language::counted(links - maxLinks, "more link"));
+    }
+}
+
+boost::json::array utilisationJson(std::span<const trace::UtilisationTotal> all,
+                                   const trace::RunInfo& about)
+{
+    constexpr std::array names{"", "cpu", "uplink", "link"};
+    boost::json::array json;
+    for (const auto& each : all) {
+        json.push_back(boost::json::object{
+            {"resource", names.at(static_cast<std::size_t>(each.resource))},
+            {"node", about.nameOf(each.node)},
+            {"peer", each.peer ? boost::json::value(about.nameOf(each.peer)) : nullptr},
+            {"meanPercent", each.mean},
+            {"maxPercent", each.peak}});
+    }
+    return json;
+}
+
 /// Numbers that the protocol's state contains.
 void printLevels(const RunTotals& totals, const trace::RunInfo& about)
 {
@@ -126,7 +170,8 @@ void printLevels(const RunTotals& totals, const trace::RunInfo& about)
 }
 
 void print(const std::string& file, const session::Recording& recording, const RunTotals& totals,
-           const std::optional<analysis::metrics::TimeWindow>& range)
+           const std::optional<analysis::metrics::TimeWindow>& range,
+           std::span<const trace::UtilisationTotal> utilisation)
 {
     const auto& about = recording.trace->about();
     std::cout << fmt::format("{}: {}, {}, {}, {} in {}\n", file, about.card.id,
@@ -140,6 +185,7 @@ void print(const std::string& file, const session::Recording& recording, const R
     printOperations(totals);
     printMessages(totals);
     printNodes(totals, about);
+    printUtilisation(utilisation, about);
     printLevels(totals, about);
 }
 
@@ -308,8 +354,11 @@ int stats(const Arguments& arguments)
             analysis::metrics::stateMetricsOf(*trace, *recording.states, last, after);
     }
     const auto file = given.list("file").front();
+    const auto utilisation =
+        trace::utilisationBetween(*trace, range ? range->from : Instant{}, range ? range->to : end);
     if (given.has("json")) {
         auto json = toJson(file, recording, totals);
+        json["utilisation"] = utilisationJson(utilisation, trace->about());
         if (range) {
             json["from"] = countOf(range->from);
             json["to"] = countOf(range->to);
@@ -318,7 +367,7 @@ int stats(const Arguments& arguments)
     } else if (given.has("percentiles")) {
         printPercentiles(totals.latency);
     } else {
-        print(file, recording, totals, range);
+        print(file, recording, totals, range, utilisation);
     }
     return report.finish(exitStatusOf(recording));
 }

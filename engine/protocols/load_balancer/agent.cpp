@@ -117,6 +117,7 @@ bool Agent::shedIfOverloaded(RequestId id, Out& out)
         return false;
     }
     out.applies("limitsRequests", m_openLimit);
+    out.infers(id, "limit");
     ++m_failed;
     out.refuse(id, "overloaded");
     return true;

@@ -25,6 +25,7 @@ void describeEpisodes(node::Pictures& pictures)
         {"slow", "an operator had slowed {node} down"},
         {"drained", "an operator had drained a backend"},
         {"weights", "an operator had changed the weights"},
+        {"limit", "{node} had reached its concurrency limit"},
     };
     pictures.episodes = {
         {"slowBackend",

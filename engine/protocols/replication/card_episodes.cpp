@@ -38,6 +38,7 @@ void describeEpisodes(node::Pictures& pictures)
         {"keepers",
          "{node} received no response from {peers} in time",
          {"Fetch", "Fetched", "StoreVersions", "Stored"}},
+        {"caughtUp", "{peers} had caught up"},
     };
     pictures.episodes = {
         {"divergence"},

@@ -119,8 +119,10 @@ void Membership::heartbeat(const Moment& moment, Out& out)
     Primary(m_node).admitCaughtUpNodes(moment, out);
     Shipper(m_node).shipToAll(moment, out);
     // A node that receives nothing cannot know its exact lag. The lag is at least the time since
-    // m_freshAsOf.
-    const auto unheard = moment.now - m_freshAsOf;
+    // m_freshAsOf. That time stands still further down a chain, so the newest shipment counts
+    // there.
+    const auto unheard =
+        moment.now - (isChain() ? std::max(m_freshAsOf, m_node.m_feederEcho) : m_freshAsOf);
     if (front() == self()) {
         m_lagEntries = 0;
         m_lagTime = {};

@@ -138,6 +138,8 @@ void Monitor::onMessage(const Moment& moment, NodeId from, const Admit& admit, O
         && moment.now - report->second.heardAt < parameters().suspectAfter) {
         out.applies("admits", admit.node, next.epoch);
         next.members.push_back(admit.node);
+        out.ends(subject::lease(admit.node));
+        out.infers(subject::lease(admit.node), "caughtUp");
     } else {
         if (!isBarred(admit.node)) {
             markSilent(admit.node, out);
@@ -499,8 +501,8 @@ void Monitor::markGone(const Moment& moment, Out& out) const
     }
 }
 
-/// Marks the reason for the next view: the reason why each leaving or returning node lost its
-/// lease.
+/// Marks the reason for the next view: the reason why each leaving node lost its lease, or why a
+/// returning node gets one.
 void Monitor::markDecision(const View& next, Out& out) const
 {
     if (!out.isMarking()) {

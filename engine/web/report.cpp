@@ -5,7 +5,7 @@
 #include "engine/explain/episodes/figure/provenance.h"
 #include "engine/explain/episodes/focus.h"
 #include "engine/explain/episodes/overview.h"
-#include "engine/explain/incidents/incident_text.h"
+#include "engine/explain/incidents/figure/outline_figures.h"
 #include "engine/language/pairs.h"
 #include "engine/render/drawing/label.h"
 #include "engine/render/drawing/svg.h"
@@ -53,23 +53,26 @@ public:
     Result<std::string> body(const explain::episodes::EpisodeLog& episodeLog, Instant from,
                              const Progress& progress)
     {
-        const auto pictures = picturesOf(episodeLog.episodes, progress);
+        const explain::incidents::OutlineFigures figures(
+            m_figures, session::RunPrefix::from(m_run.recording), progress);
+        const auto entries = figures.entriesFrom(m_source.first);
+        std::vector<Episode> episodes;
+        for (const auto& entry : entries) {
+            if (const auto* episode = std::get_if<Episode>(&entry)) {
+                episodes.push_back(*episode);
+            }
+        }
+        const auto pictures = picturesOf(episodes, progress);
         if (!pictures) {
             return pictures.error();
         }
         auto out = "<body class=\"report\">\n" + element("h1", title())
             + element("p", origin(), R"( class="place")") + overviewOf(episodeLog, from);
-        const auto outline = explain::incidents::outlineOf(m_figures.finder(), episodeLog);
-        for (const auto& entry : outline.entries) {
+        auto picture = pictures->begin();
+        for (const auto& entry : entries) {
             const auto* incident = std::get_if<explain::incidents::Incident>(&entry);
-            if (incident == nullptr) {
-                const auto& episode = std::get<Episode>(entry);
-                const auto index =
-                    std::ranges::find(episodeLog.episodes, episode) - episodeLog.episodes.begin();
-                out += sectionOf(episode, pictures->at(static_cast<std::size_t>(index)));
-            } else if (incident->range.to >= from) {
-                out += sectionOf(*incident, episodeLog, *pictures, progress);
-            }
+            out += incident != nullptr ? sectionOf(*incident, figures.figureFor(entry))
+                                       : sectionOf(std::get<Episode>(entry), *picture++);
         }
         if (progress.cancelled()) {
             return fail("cancelled");
@@ -124,6 +127,11 @@ private:
         if (!figure.hasMessages()) {
             return toSvg(scene.timeline({0, 0, reportWidth, 260}), m_palette, m_own("Timeline"));
         }
+        return diagramOf(figure);
+    }
+
+    [[nodiscard]] std::string diagramOf(const explain::episodes::Figure& figure) const
+    {
         std::string out;
         for (const auto& band :
              explain::episodes::drawWrappedDiagram(figure.diagram, reportWidth, m_measure)) {
@@ -265,60 +273,58 @@ private:
         return out + evidenceOf(episode) + pictures + "</section>\n";
     }
 
-    static std::string tableOf(const explain::incidents::CostTableText& table)
+    static std::string tableOf(const std::vector<std::vector<std::string>>& table)
     {
         std::string rows;
-        const auto add = [&](const std::string& label, const std::vector<std::string>& cells,
-                             const char* tag) {
-            rows += "<tr><th>" + escaped(label) + "</th>";
-            for (const auto& cell : cells) {
-                rows += element(tag, cell);
+        for (const auto& row : table) {
+            rows += "<tr>";
+            for (const auto& cell : row) {
+                rows += element(&row == table.data() || &cell == row.data() ? "th" : "td", cell);
             }
             rows += "</tr>\n";
-        };
-        add({}, table.columns, "th");
-        for (const auto& row : table.rows) {
-            add(row.label, row.cells, "td");
         }
-        return element("p", table.conclusion, R"( class="conclusion")")
-            + (table.rows.empty() ? "" : "<table>" + rows + "</table>\n")
-            + element("p", table.seeds, R"( class="place")");
+        return rows.empty() ? rows : "<table>" + rows + "</table>\n";
     }
 
-    /// Its episodes add only their evidence and their pictures.
-    [[nodiscard]] std::string sectionOf(const explain::incidents::Incident& incident,
-                                        const explain::episodes::EpisodeLog& episodeLog,
-                                        const std::vector<std::string>& pictures,
-                                        const Progress& progress) const
+    /// Lines with a time form a list, and the others are paragraphs.
+    static std::string linesOf(const std::vector<explain::episodes::Figure::Line>& lines)
     {
-        const auto text = textOf(incident, m_about, m_vocabulary);
-        auto out = "<section>\n<h2>" + escaped(text.headline)
+        std::string out;
+        bool isInList = false;
+        for (const auto& line : lines) {
+            if (isInList == line.time.empty()) {
+                isInList = !isInList;
+                out += isInList ? "<ol>\n" : "</ol>\n";
+            }
+            out += isInList
+                ? "<li><time>" + escaped(line.time) + "</time>" + escaped(line.text) + "</li>\n"
+                : element("p", line.text);
+        }
+        return isInList ? out + "</ol>\n" : out;
+    }
+
+    /// Its episodes add only their evidence.
+    [[nodiscard]] std::string sectionOf(const explain::incidents::Incident& incident,
+                                        const explain::episodes::Figure& figure) const
+    {
+        const auto& card = figure.card.value();
+        Episode whole;
+        for (const auto index : incident.episodes) {
+            const auto& episode = m_figures.episodeLog().episodes[index];
+            whole.evidence.insert(whole.evidence.end(), episode.evidence.begin(),
+                                  episode.evidence.end());
+            whole.consequences.insert(whole.consequences.end(), episode.consequences.begin(),
+                                      episode.consequences.end());
+        }
+        return "<section>\n<h2>" + escaped(figure.title)
             + element("time",
                       timeOfDayAt(incident.begins)
                           + explain::episodes::instantText(incident.begins, m_about))
-            + "</h2>\n" + element("p", fmt::to_string(fmt::join(text.summary, " "))) + "<ol>\n";
-        for (const auto& line : text.lines) {
-            out += "<li><time>" + escaped(line.time) + "</time>" + escaped(line.text)
-                + element("small", fmt::to_string(fmt::join(line.details, " "))) + "</li>\n";
-        }
-        out += "</ol>\n" + element("p", text.typical);
-        if (hasCostTable(incident)) {
-            const auto run = session::RunPrefix::from(m_run.recording);
-            out += tableOf(textOf(incident,
-                                  costTableOf(run, incident, {.cancelled = progress.cancelled}),
-                                  m_about, m_vocabulary));
-        }
-        for (const auto index : incident.episodes) {
-            const auto& episode = episodeLog.episodes[index];
-            if (episode.kind != explain::episodes::EpisodeKind::Outage) {
-                out += "<h3>"
-                    + escaped(
-                           explain::episodes::formatEpisode(episode, m_about, m_vocabulary).title)
-                    + element("time", timeOf(episode)) + "</h3>\n";
-            }
-            out += evidenceOf(episode) + pictures[index];
-        }
-        return out + "</section>\n";
+            + "</h2>\n" + linesOf(figure.lines) + linesOf(card.causes) + tableOf(card.table)
+            + element("p", card.conclusion, R"( class="conclusion")")
+            + toSvg(card.drawStrip(reportWidth, m_measure), m_palette, m_own("Overview"))
+            + element("p", card.requestTitle, R"( class="conclusion")") + diagramOf(figure)
+            + evidenceOf(whole) + "</section>\n";
     }
 
     [[nodiscard]] std::string checksOf(EventId last) const

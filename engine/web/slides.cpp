@@ -4,6 +4,7 @@
 #include "engine/explain/episodes/figure/figure.h"
 #include "engine/explain/episodes/focus.h"
 #include "engine/explain/episodes/overview.h"
+#include "engine/explain/incidents/figure/outline_figures.h"
 #include "engine/render/drawing/fitting.h"
 #include "engine/render/drawing/gauges.h"
 #include "engine/render/timeline/overview.h"
@@ -124,7 +125,7 @@ void addPictures(Drawing& slide, const Storyboard& storyboard, const Scene& scen
     slide.addDrawing(std::move(both), {left + slideMargin, slideMargin});
 }
 
-/// The slides of a run without texts: its overview, each episode, and how it ends.
+/// The slides of a run without texts: its overview, each incident or episode, and how it ends.
 class EpisodeSlides
 {
 public:
@@ -141,7 +142,9 @@ public:
     Result<std::vector<Drawing>> make()
     {
         const auto& story = m_figures.episodeLog();
-        const auto all = m_figures.episodesFrom(EventId(m_run.from.value + 1));
+        const explain::incidents::OutlineFigures figures(
+            m_figures, session::RunPrefix::from(m_run.recording), m_progress);
+        const auto all = figures.entriesFrom(EventId(m_run.from.value + 1));
         const auto begun = m_run.steps.front().at;
         // Scenes come in the order of their events, which need not be that of the episodes.
         std::vector<std::pair<EventId, std::size_t>> order{{m_run.steps.back().at, all.size()}};
@@ -163,7 +166,7 @@ public:
             m_run, moments, m_measure, m_progress, [&](std::size_t i, const Scene& scene) {
                 const auto place = order[i].second;
                 topics[place + 1] =
-                    topicOf(place < all.size() ? m_figures.figureFor(all[place]) : end, scene);
+                    topicOf(place < all.size() ? figures.figureFor(all[place]) : end, scene);
             });
         if (!drawn) {
             return drawn.error();
@@ -200,8 +203,13 @@ private:
     };
 
     /// The slide of a fault shows the nodes before it is mended.
-    [[nodiscard]] EventId shownAt(const explain::episodes::Episode& episode) const
+    [[nodiscard]] EventId shownAt(const explain::incidents::RunOutline::Entry& entry) const
     {
+        if (const auto* incident = std::get_if<explain::incidents::Incident>(&entry)) {
+            return eventAt(m_run.trace(),
+                           incident->worstFrom + (incident->worstTo - incident->worstFrom) / 2);
+        }
+        const auto& episode = std::get<explain::episodes::Episode>(entry);
         const auto focus = explain::episodes::focusOf(episode, m_run.trace()).event;
         const bool isRepaired = episode.kind == explain::episodes::EpisodeKind::Fault
             && !episode.open && episode.to > episode.from;
@@ -226,8 +234,8 @@ private:
     {
         constexpr double minStage = 280;
         Topic topic{{{figure.title, 24, ColorRole::Text, Typeface::UiBold}}};
-        for (const auto& line : figure.lines) {
-            topic.texts.push_back({line.text, 19});
+        for (const auto& line : figure.plainLines()) {
+            topic.texts.push_back({line, figure.card ? 15.0 : 19.0});
         }
         topic.texts.push_back({figure.legend, 13, ColorRole::Muted});
         if (!figure.hasMessages()) {

@@ -28,7 +28,8 @@ const std::vector<std::vector<std::string_view>> engineLayers{
     {"scenario/interpreter"},
     {"session"},
     {"explain/episodes", "lessons", "real/support/hosting"},
-    {"explain/incidents", "explain/compare"},
+    {"explain/incidents"},
+    {"explain/compare"},
     {"search/find", "search/experiment", "real/cluster", "real/programs", "real/systems",
      "real/logs", "web"},
 };

@@ -1,7 +1,10 @@
 #include "app/cli/nodes/episode_feed.h"
 
 #include "app/cli/traces/episode_output.h"
+#include "app/cli/traces/incident_output.h"
+#include "engine/describe/printable.h"
 #include "engine/explain/episodes/episode_text.h"
+#include "engine/explain/incidents/incident_text.h"
 #include "engine/trace/capabilities.h"
 #include "engine/trace/time_of_day.h"
 
@@ -35,6 +38,7 @@ bool EpisodeFeed::isSettled(Duration since) const
 }
 
 void EpisodeFeed::printUpdates(const explain::episodes::EpisodeLog& episodeLog,
+                               const explain::incidents::RunOutline& outline,
                                const trace::Trace& trace, Duration clock, bool isLast)
 {
     m_clock = clock;
@@ -58,8 +62,17 @@ void EpisodeFeed::printUpdates(const explain::episodes::EpisodeLog& episodeLog,
         auto& reported =
             kept.try_emplace(key, m_printedLines[m_printedLines.contains(key) ? key : alias])
                 .first->second;
-        printEpisode(episode, trace, key, reported);
+        if (const auto shown = m_asJson ? episode : outline.withoutReportedImpact(episode)) {
+            printEpisode(*shown, trace, key, reported);
+        }
         kept.try_emplace(alias, reported);
+    }
+    for (const auto& entry : outline.entries) {
+        const auto* incident = std::get_if<explain::incidents::Incident>(&entry);
+        if (incident != nullptr && incident->worst != explain::incidents::WorstImpact::None) {
+            const auto key = feedTime(trace, incident->begins) + " incident";
+            printIncident(*incident, trace, kept[key] = m_printedLines[key]);
+        }
     }
     m_printedLines = std::move(kept);
     printCurrentState(episodeLog, trace);
@@ -105,6 +118,36 @@ void EpisodeFeed::printEpisode(const explain::episodes::Episode& episode, const 
     for (const auto& line : lines) {
         m_out << fmt::format("{:13}{}\n", "", line);
     }
+}
+
+void EpisodeFeed::printIncident(const explain::incidents::Incident& incident,
+                                const trace::Trace& trace, PrintedLines& printedLines)
+{
+    using explain::incidents::WorstImpact;
+    auto text = textOf(incident, trace.about(), {},
+                       [&](Instant at) { return shortFeedTime(feedTime(trace, at)); });
+    text.lines.clear(); // the feed has printed them as episodes
+    text.more.clear();
+    auto body = fmt::format("{}\n", describe::printableLine(titleOf(text)));
+    for (const auto& line : plainLinesOf(text, nullptr, trace.about(), false)) {
+        body += fmt::format("{:13}{}\n", "", describe::printableLine(line));
+    }
+    const auto known = printedLines.waiting.find(body);
+    const auto since = known != printedLines.waiting.end() ? known->second : m_clock;
+    printedLines.waiting = {{body, since}};
+    const bool isUrgent =
+        (incident.worst == WorstImpact::LostWrites || incident.worst == WorstImpact::Violation)
+        && printedLines.printed.insert(text.headline).second;
+    if (!(isUrgent || isSettled(since)) || !printedLines.printed.insert(body).second) {
+        return;
+    }
+    m_newest.clear();
+    const auto time = feedTime(trace, incident.begins);
+    m_out << (m_asJson
+                  ? boost::json::serialize(boost::json::object{
+                        {"time", time}, {"incident", incidentJson(incident, {}, trace.about())}})
+                      + '\n'
+                  : fmt::format("{:>9}  {}", shortFeedTime(time), body));
 }
 
 void EpisodeFeed::printCurrentState(const explain::episodes::EpisodeLog& episodeLog,

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/explain/episodes/episode.h"
+#include "engine/explain/incidents/incident.h"
 #include "engine/trace/trace.h"
 
 #include <map>
@@ -12,7 +12,8 @@
 namespace lightcone::cli {
 
 /// Prints an episode log while it grows. A new episode's title is printed at once. Its lines follow
-/// when they have stopped changing, and no line is printed twice.
+/// when they have stopped changing, and no line is printed twice. The impact on clients is printed
+/// with its incident, whenever that has stopped changing.
 class EpisodeFeed
 {
 public:
@@ -24,8 +25,8 @@ public:
 
     /// Prints what is new. `clock` is any clock that advances in real time. With `isLast`, also
     /// prints the lines that have not settled yet.
-    void printUpdates(const explain::episodes::EpisodeLog&, const trace::Trace&, Duration clock,
-                      bool isLast);
+    void printUpdates(const explain::episodes::EpisodeLog&, const explain::incidents::RunOutline&,
+                      const trace::Trace&, Duration clock, bool isLast);
 
 private:
     struct PrintedLines
@@ -36,6 +37,7 @@ private:
 
     void printEpisode(const explain::episodes::Episode&, const trace::Trace&,
                       const std::string& key, PrintedLines&);
+    void printIncident(const explain::incidents::Incident&, const trace::Trace&, PrintedLines&);
     void printCurrentState(const explain::episodes::EpisodeLog&, const trace::Trace&);
     [[nodiscard]] bool isSettled(Duration since) const;
 

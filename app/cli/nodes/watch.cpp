@@ -148,8 +148,10 @@ Result<void> printEpisodes(session::Session& watched, Duration lasts, const Opti
         if (!snapshot.branches.empty() && snapshot.branch().events > 0
             && (!followsLogs || !snapshot.branch().trace->about().members.empty())) {
             while (!reader.read(snapshot.branch())) { }
-            feed.printUpdates(reader.episodeLog(), *snapshot.branch().trace, Clock::now() - begun,
-                              isLast);
+            const auto episodeLog = reader.episodeLog();
+            feed.printUpdates(episodeLog,
+                              explain::incidents::outlineOf(reader.finder(), episodeLog),
+                              *snapshot.branch().trace, Clock::now() - begun, isLast);
         }
         if (stopped || (hasEnded && !snapshot.problem.empty())) {
             return fail(stopped ? snapshot.status.detail : snapshot.problem);

@@ -7,6 +7,7 @@
 #include "app/cli/open_run.h"
 #include "app/cli/run_options.h"
 #include "app/cli/traces/episode_output.h"
+#include "app/cli/traces/incident_output.h"
 #include "engine/analysis/requests/failure_label.h"
 #include "engine/describe/naming.h"
 #include "engine/describe/shape_of.h"
@@ -179,11 +180,17 @@ void printOwnEpisodes(const RunComparison& comparison)
         std::cout << "\n  no episode differs\n";
     }
     for (std::size_t side = 0; side < 2; ++side) {
-        if (!only.at(side).empty()) {
-            std::cout << fmt::format("\n  only in the {} run:\n", sideNames.at(side));
-        }
+        const auto& about = comparison.aligned.runs.at(side).trace().about();
+        std::string text;
         for (const auto& episode : only.at(side)) {
-            std::cout << episodeText(episode, comparison.aligned.runs.at(side).trace().about());
+            const auto shown = comparison.sides.at(side).outline.withoutReportedImpact(episode);
+            text += shown ? episodeText(*shown, about) : "";
+        }
+        for (const auto* incident : comparison.ownIncidents(side)) {
+            text += incidentText(*incident, {}, about, false);
+        }
+        if (!text.empty()) {
+            std::cout << fmt::format("\n  only in the {} run:\n", sideNames.at(side)) << text;
         }
     }
 }

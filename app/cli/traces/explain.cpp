@@ -178,7 +178,7 @@ void keepWhatTouches(ExplainedRange range, explain::episodes::EpisodeLog& episod
     std::erase_if(outline.entries, [&](const explain::incidents::RunOutline::Entry& entry) {
         const auto* incident = std::get_if<explain::incidents::Incident>(&entry);
         return incident != nullptr
-            ? range.misses(incident->range.from, incident->range.to, incident->open)
+            ? range.misses(incident->range.from, incident->coversUntil, incident->open)
             : isOutside(std::get<explain::episodes::Episode>(entry));
     });
 }

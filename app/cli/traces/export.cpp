@@ -10,6 +10,7 @@
 #include "engine/explain/episodes/episode_finder.h"
 #include "engine/explain/episodes/figure/provenance.h"
 #include "engine/explain/episodes/overview.h"
+#include "engine/explain/incidents/figure/outline_figures.h"
 #include "engine/language/plural.h"
 #include "engine/render/drawing/svg.h"
 #include "engine/render/timeline/timeline_svg.h"
@@ -193,7 +194,8 @@ void writeFigure(std::ostream& out, const session::Recording& recording, const O
         recording.trace, recording.states, EventId(recording.trace->size()),
         recording.run ? recording.run->now() : Instant{}, words);
     const auto figures = required(
-        run.figuresByName(requestNameOf(given, recording), given.find("episode").value_or("")));
+        explain::incidents::OutlineFigures(run, session::RunPrefix::from(recording))
+            .figuresByName(requestNameOf(given, recording), given.find("episode").value_or("")));
     const auto imprint =
         explain::episodes::provenanceOf(about, about.scenario, versionWithCommit(), words);
     if (given.find("to") == "svg") {
@@ -360,7 +362,8 @@ int exportTrace(const Arguments& arguments)
     given.add()("request", options::value<std::string>(),
                 "svg or mermaid of one request, with repeats folded: c2#4, or slowest")(
         "episode", options::value<std::string>(),
-        "the same for an episode that explain lists: its number from 1, its time such as 2s, or "
+        "the same for an incident or episode that explain lists: its number from 1, its time such "
+        "as 2s, or "
         "all");
     addLogOptions(given);
     addScenarioOptions(given);

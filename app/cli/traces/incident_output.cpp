@@ -48,18 +48,46 @@ boost::json::object tableJson(const explain::incidents::Incident& incident,
                                 {"figures", impactJson(table.seeds.front()[i])},
                                 {"otherSeeds", std::move(others)}});
     }
+    boost::json::array controls;
+    for (std::size_t i = 0; i < table.controls.size(); ++i) {
+        boost::json::array seeds;
+        for (const auto& seed : table.controlSeeds) {
+            seeds.emplace_back(impactJson(seed[i]));
+        }
+        controls.emplace_back(
+            boost::json::object{{"without", eventsOfSuspects(incident, table.controls[i])},
+                                {"seeds", std::move(seeds)}});
+    }
     boost::json::value conclusion;
     if (!table.seeds.empty()) {
         const auto found = conclusionOf(incident, table);
         conclusion = {{"kind", toText(found.kind)},
                       {"column", toText(found.column)},
                       {"needed", eventsOfSuspects(incident, found.needed)},
+                      {"partners", eventsOfSuspects(incident, found.partners)},
                       {"agreeing", found.agreeing}};
     }
     return {{"state", toText(table.state)},
             {"text", text.conclusion},
             {"conclusion", std::move(conclusion)},
-            {"rows", std::move(rows)}};
+            {"rows", std::move(rows)},
+            {"controls", std::move(controls)}};
+}
+
+boost::json::array causeSharesJson(const std::vector<explain::incidents::CauseShare>& shares,
+                                   const char* amount, const trace::RunInfo& about)
+{
+    boost::json::array all;
+    for (const auto& each : shares) {
+        all.emplace_back(boost::json::object{{"text", textOf(each, about, {})},
+                                             {amount, each.amount},
+                                             {"example",
+                                              each.examples.empty()
+                                                  ? boost::json::value()
+                                                  : boost::json::value(analysis::requests::nameOf(
+                                                      each.examples.front().id, about))}});
+    }
+    return all;
 }
 
 } // namespace
@@ -72,8 +100,8 @@ std::string incidentText(const explain::incidents::Incident& incident,
     const auto tableWords =
         table ? textOf(incident, *table, about, {}) : explain::incidents::CostTableText{};
     auto text = fmt::format("{:>9}  {}\n", explain::episodes::instantText(incident.begins, about),
-                            describe::printableLine(words.headline));
-    for (const auto& line : plainLinesOf(words, table ? &tableWords : nullptr, isUnfolded)) {
+                            describe::printableLine(titleOf(words)));
+    for (const auto& line : plainLinesOf(words, table ? &tableWords : nullptr, about, isUnfolded)) {
         text += line.empty() ? "\n" : fmt::format("{:11}{}\n", "", describe::printableLine(line));
     }
     return text;
@@ -98,25 +126,32 @@ boost::json::object incidentJson(const explain::incidents::Incident& incident,
     for (const auto index : incident.episodes) {
         episodes.emplace_back(index + 1);
     }
-    const auto& typical = incident.typical;
-    return {{"headline", text.headline},
-            {"summary", boost::json::value_from(text.summary)},
-            {"from", incident.range.from.time_since_epoch().count()},
-            {"to", incident.range.to.time_since_epoch().count()},
-            {"open", incident.open},
-            {"event", eventNumberJson(incident.event)},
-            {"figures", impactJson(incident.impact)},
-            {"slowAfter", incident.range.slowAfter.count()},
-            {"usualLatency", incident.baselineLatency.count()},
-            {"medianLatency", incident.median.count()},
-            {"lines", std::move(lines)},
-            {"typical",
-             typical ? boost::json::value{{"operation",
-                                           analysis::requests::nameOf(typical->request.id, about)},
-                                          {"text", text.typical}}
-                     : nullptr},
-            {"episodes", std::move(episodes)},
-            {"table", table ? boost::json::value(tableJson(incident, *table, about)) : nullptr}};
+    const auto* typical = incident.mainCause();
+    return {
+        {"headline", text.headline},
+        {"summary", boost::json::value_from(text.summary)},
+        {"from", incident.range.from.time_since_epoch().count()},
+        {"to", incident.range.to.time_since_epoch().count()},
+        {"worstFrom", incident.worstFrom.time_since_epoch().count()},
+        {"worstTo", incident.worstTo.time_since_epoch().count()},
+        {"open", incident.open},
+        {"event", eventNumberJson(incident.event)},
+        {"figures", impactJson(incident.impact)},
+        {"slowAfter", incident.range.slowAfter.count()},
+        {"usualLatency", incident.baselineLatency.count()},
+        {"medianLatency", incident.median.count()},
+        {"lines", std::move(lines)},
+        {"longestWait", incident.breakdown.longestWait.count()},
+        {"waits", causeSharesJson(incident.breakdown.waits, "nanoseconds", about)},
+        {"failures", causeSharesJson(incident.breakdown.failures, "count", about)},
+        {"typical",
+         typical != nullptr
+             ? boost::json::value{{"operation",
+                                   analysis::requests::nameOf(typical->examples.front().id, about)},
+                                  {"text", textOf(*typical, about, {})}}
+             : nullptr},
+        {"episodes", std::move(episodes)},
+        {"table", table ? boost::json::value(tableJson(incident, *table, about)) : nullptr}};
 }
 
 } // namespace lightcone::cli

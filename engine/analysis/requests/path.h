@@ -36,6 +36,7 @@ struct PathSegment
     /// For Queue and Work, the CPU of `node`. For Travel, the resource that the message waited for
     /// before it left.
     trace::Resource resource = trace::Resource::None;
+    bool isBehindWork = false; ///< true for a Queue in front of the node's own work
 
     [[nodiscard]] Duration length() const { return to - from; }
     [[nodiscard]] DelayShare share() const { return {cause, length(), length(), to}; }

@@ -218,11 +218,18 @@ void PathBuilder::attributeWaitBehind(PartialPath& partial, const NodeSubject& t
     if (!isVisiting(other)) {
         attributeTime(theirs, other, closing);
     }
+    own.isBehindWork = own.kind == PathSegment::Kind::Queue
+        && std::ranges::any_of(theirs.segments, [](const PathSegment& segment) {
+                           return segment.kind == PathSegment::Kind::Work
+                               && segment.resource == trace::Resource::None;
+                       });
     for (const auto& segment : theirs.segments) {
         if (hasRootCauses(segment.cause)) {
             partial.add(segment.to, own);
-            partial.add(segment.from,
-                        {own.kind, own.node, {}, own.event, prependWait(wait, segment.cause)});
+            auto hindered = own;
+            hindered.cause = prependWait(wait, segment.cause);
+            hindered.isBehindWork = own.isBehindWork && segment.kind == PathSegment::Kind::Work;
+            partial.add(segment.from, std::move(hindered));
         }
     }
     partial.add(partial.earliest, std::move(own));

@@ -103,6 +103,10 @@ void RequestAnalysis::handleEnd(const Request& request)
             harm.failure = whyUnreplicated(m_requests.all()[replacedBy->write], request.responder,
                                            request.ended);
         }
+        m_bottlenecks.emplace(
+            request.number,
+            std::make_shared<const RequestBottlenecks>(requests::bottlenecksOf(
+                path, harm.failure, request.outcome == Outcome::Unknown, *m_trace, m_conditions)));
         if (m_backlog.isOn) {
             addOwnShares(m_backlog.ended, path);
         }
@@ -150,10 +154,12 @@ Duration RequestAnalysis::slowThreshold() const
                 std::max(margin, 4 * std::clamp<Duration>(latency, {}, std::chrono::hours(24)));
         }
     }
-    if (usual > Duration::zero()) {
-        return usual + std::max(usual, margin);
-    }
-    return m_conditions.empty() ? 10 * m_requests.outageDetector().outageThreshold() : 2 * margin;
+    using namespace std::chrono_literals;
+    const auto limit = usual > Duration::zero() ? usual + std::max(usual, margin)
+        : m_conditions.empty()                  ? 10 * m_requests.outageDetector().outageThreshold()
+                                                : 2 * margin;
+    const Duration unit = limit < 1s ? 1ms : limit < 10s ? 100ms : 1s;
+    return (limit + unit - 1ns) / unit * unit;
 }
 
 PathBuilder RequestAnalysis::makePathBuilder() const
@@ -256,6 +262,16 @@ RequestImpact RequestAnalysis::impactOf(const Request& request, Instant now) con
     }
     const auto found = m_impacts.find(request.number);
     return found != m_impacts.end() ? found->second : RequestImpact{};
+}
+
+std::shared_ptr<const RequestBottlenecks> RequestAnalysis::bottlenecksOf(const Request& request,
+                                                                         Instant now) const
+{
+    if (const auto found = m_bottlenecks.find(request.number); found != m_bottlenecks.end()) {
+        return found->second;
+    }
+    return std::make_shared<const RequestBottlenecks>(
+        requests::bottlenecksOf(pathOf(request, now), {}, false, *m_trace, m_conditions));
 }
 
 CausePtr RequestAnalysis::causeAfter(NodeId node, node::Subject subject, EventId event,

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/analysis/requests/bottleneck.h"
 #include "engine/analysis/requests/path_builder.h"
 #include "engine/analysis/requests/stale_reads.h"
 
@@ -64,12 +65,16 @@ public:
     /// if unknown. README.md has the full definition.
     [[nodiscard]] Duration baselineLatency() const;
 
-    /// Returns the latency above which a request counts as slow.
+    /// Returns the latency above which a request counts as slow, rounded up to the precision in
+    /// which it is displayed.
     [[nodiscard]] Duration slowThreshold() const;
 
     /// Returns the request's critical path. `now` matters only for a pending request.
     [[nodiscard]] CriticalPath pathOf(const Request&, Instant now) const;
     [[nodiscard]] RequestImpact impactOf(const Request&, Instant now) const;
+    /// Returns the bottlenecks on the request's critical path; never nullptr.
+    [[nodiscard]] std::shared_ptr<const RequestBottlenecks> bottlenecksOf(const Request&,
+                                                                          Instant now) const;
 
     /// Returns the cause of the subject's wait, failure or belief on the node, right after the
     /// given event.
@@ -126,6 +131,8 @@ private:
     // Keyed by Request::number.
     std::map<std::uint32_t, CausePtr> m_queueCauses;
     std::map<std::uint32_t, RequestImpact> m_impacts; ///< only ended requests with an impact
+    /// Only ended requests that were slow, stale or unsuccessful.
+    std::map<std::uint32_t, std::shared_ptr<const RequestBottlenecks>> m_bottlenecks;
 };
 
 } // namespace lightcone::analysis::requests

@@ -21,7 +21,7 @@ std::uint64_t electionsFrom(const std::vector<episodes::Episode>& all, Instant f
     return count;
 }
 
-episodes::EpisodeLog episodeLogOfSide(const session::RunPrefix& run, const Progress& progress)
+RunComparison::RunSummary episodesOfSide(const session::RunPrefix& run, const Progress& progress)
 {
     constexpr std::uint64_t eventsAtOnce = 100'000;
     episodes::EpisodeFinder finder(run.recording.trace, run.recording.states);
@@ -29,7 +29,9 @@ episodes::EpisodeLog episodeLogOfSide(const session::RunPrefix& run, const Progr
         read = std::min(run.last(), EventId(read.value + eventsAtOnce));
         finder.grow(read);
     }
-    return finder.episodeLog(run.end);
+    RunComparison::RunSummary side{finder.episodeLog(run.end)};
+    side.outline = incidents::outlineOf(finder, side.episodeLog);
+    return side;
 }
 
 RunComparison::RunSummary sideOf(const AlignedRuns& aligned, std::size_t which,
@@ -37,8 +39,8 @@ RunComparison::RunSummary sideOf(const AlignedRuns& aligned, std::size_t which,
 {
     const auto& run = aligned.runs.at(which);
     const auto from = aligned.overlap ? aligned.from : run.begin();
-    RunComparison::RunSummary side{episodeLogOfSide(run, progress),
-                                   analysis::checkers::checksOf(run.trace())};
+    auto side = episodesOfSide(run, progress);
+    side.checks = analysis::checkers::checksOf(run.trace());
     side.totals = analysis::metrics::totalsBetween(
         run.recording.trace, aligned.lastEventBeforeRange(which), from, run.end, timeout);
     if (!progress.cancelled()) {
@@ -50,6 +52,24 @@ RunComparison::RunSummary sideOf(const AlignedRuns& aligned, std::size_t which,
 }
 
 } // namespace
+
+std::vector<const incidents::Incident*> RunComparison::ownIncidents(std::size_t side) const
+{
+    std::vector<const incidents::Incident*> own;
+    for (const auto& entry : sides.at(side).outline.entries) {
+        const auto* incident = std::get_if<incidents::Incident>(&entry);
+        const auto isSame = [&](const incidents::RunOutline::Entry& each) {
+            const auto* other = std::get_if<incidents::Incident>(&each);
+            return other != nullptr && other->range == incident->range
+                && other->impact == incident->impact;
+        };
+        if (incident != nullptr && incident->worst != incidents::WorstImpact::None
+            && std::ranges::none_of(sides.at(1 - side).outline.entries, isSame)) {
+            own.push_back(incident);
+        }
+    }
+    return own;
+}
 
 Result<RunComparison> compareRuns(AlignedRuns aligned, const ComparisonOptions& options,
                                   const Progress& progress)

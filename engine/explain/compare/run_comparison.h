@@ -5,6 +5,7 @@
 #include "engine/analysis/metrics/divergence.h"
 #include "engine/explain/compare/aligned_runs.h"
 #include "engine/explain/compare/episode_pairs.h"
+#include "engine/explain/incidents/incident.h"
 
 #include <array>
 #include <cstdint>
@@ -20,6 +21,7 @@ struct RunComparison
     {
         episodes::EpisodeLog episodeLog{}; ///< covers the whole run
         std::vector<analysis::checkers::Check> checks{}; ///< the verdicts at the end of the run
+        incidents::RunOutline outline{}; ///< covers the whole run
 
         // These members count from AlignedRuns::from on.
         analysis::metrics::RunTotals totals{}; ///< without `stateMetrics`; see measureStates()
@@ -31,6 +33,9 @@ struct RunComparison
     EpisodePairs episodes{};
     std::vector<analysis::metrics::Divergence> divergences{};
     std::optional<EventId> firstDifference{}; ///< set only if both runs use the same protocol
+
+    /// Returns the incidents of one side that have an impact, unless the other side has the same.
+    [[nodiscard]] std::vector<const incidents::Incident*> ownIncidents(std::size_t side) const;
 };
 
 struct ComparisonOptions

@@ -216,7 +216,7 @@ struct Episode
     /// true if the episode merges dissimilar parts: `amount` is a maximum, `keys` is incomplete, or
     /// some of the campaigns ended earlier.
     bool isAggregate = false;
-    bool isFullyHealed = false; ///< true if no link remains cut after this heal
+    bool isFullyHealed = false; ///< true for a heal of the whole network
     bool isKilled = false; ///< true for a crash that also closed the node's connections
     bool isWon = false; ///< true if the first leader was elected
     /// True if the cluster status shows the episode's title while it is open.
@@ -277,6 +277,14 @@ struct ClusterStatus
     friend bool operator==(const ClusterStatus&, const ClusterStatus&) = default;
 };
 
+/// How many of the keys that clients have used so far were last served by one node.
+struct KeyShare
+{
+    std::uint64_t served = 0;
+    std::uint64_t requested = 0;
+    friend bool operator==(const KeyShare&, const KeyShare&) = default;
+};
+
 struct EpisodeLog
 {
     EventId last{}; ///< the latest event that was read
@@ -288,10 +296,9 @@ struct EpisodeLog
     /// The raw episodes from which `episodes` is built: sorted by time, and neither nested nor
     /// shortened.
     std::vector<Episode> findings{};
-    /// If nodes own keys: the number of keys that each node has served. Empty if there are too many
-    /// keys to count.
-    std::map<NodeId, std::uint64_t> keysServed{};
-    std::uint64_t keysRequested = 0;
+    /// If nodes own keys: the keys of a node when it crashed, was paused or was isolated, by the
+    /// fault's Episode::event. A fault has no entry if there were too many keys to count.
+    std::map<EventId, KeyShare> keysAtFaults{};
 
     // For the overview.
     std::vector<Episode> nodeStates{}; ///< the latest state episodes of single nodes, not folded

@@ -490,7 +490,11 @@ Episode FaultTracker::withFinalDetails(Episode episode) const
             episode.groups = std::move(sides);
         }
     } else if (episode.type == EpisodeType::Heal && m_cluster->cutLinkCount() == 0) {
-        episode.isFullyHealed = true;
+        const auto act = episode.act
+            ? faults::actions::parseActEvent(m_cluster->trace()[episode.act])
+            : std::nullopt;
+        const auto* heal = act ? std::get_if<faults::actions::LinkAction>(&*act) : nullptr;
+        episode.isFullyHealed = !act || episode.isOfNemesis || (heal != nullptr && !heal->from);
     }
     // The trace does not say when a rule with a limit is used up.
     const bool isLimited = episode.type == EpisodeType::Rule

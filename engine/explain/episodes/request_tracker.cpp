@@ -102,12 +102,20 @@ void RequestTracker::recordKeyOwner(const Request& request)
     while (id > request.begin && !m_owners.contains(trace[id].node)) {
         id = trace[id].cause;
     }
-    addNode(m_keys[*key], id > request.begin ? trace[id].node : NodeId{});
+    auto& owner = m_keys[*key];
+    owner = id > request.begin ? trace[id].node : owner;
 }
 
 void RequestTracker::handleFaultOrRecovery(const Episode& change)
 {
     m_failedAt.reset();
+    if (change.is(EpisodeType::Crash, EpisodeType::Pause, EpisodeType::Partition)
+        && change.nodes.size() == 1 && m_owners.contains(change.nodes.front())
+        && m_keys.size() <= maxKeys) {
+        const auto served = std::ranges::count(m_keys, change.nodes.front(),
+                                               [](const auto& each) { return each.second; });
+        m_keysAtFaults[change.event] = {static_cast<std::uint64_t>(served), m_keys.size()};
+    }
     if (change.kind == EpisodeKind::Fault) {
         m_untestedFault = change.event;
         // A line that was long before the fault is not its doing.
@@ -443,12 +451,7 @@ void RequestTracker::updateEpisodeLog(Instant now, EpisodeLog& episodeLog) const
 {
     episodeLog.slow = m_slow;
     episodeLog.stale = m_stale;
-    if (m_keys.size() <= maxKeys) {
-        episodeLog.keysRequested = m_keys.size();
-        for (const auto& [key, owners] : m_keys) {
-            std::ranges::for_each(owners, [&](NodeId owner) { ++episodeLog.keysServed[owner]; });
-        }
-    }
+    episodeLog.keysAtFaults = m_keysAtFaults;
     auto& present = episodeLog.status;
     using Service = ClusterStatus::Availability;
     const auto isRecent = [&](std::optional<Instant> at) {

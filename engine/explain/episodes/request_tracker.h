@@ -62,8 +62,8 @@ private:
     std::optional<Backlog> m_backlog;
     std::vector<Instant> m_slow;
     std::vector<Instant> m_stale;
-    /// For each key, the owners that have responded.
-    std::map<std::string, std::vector<NodeId>> m_keys;
+    std::map<std::string, NodeId> m_keys; ///< the owner that has last responded for each key
+    std::map<EventId, KeyShare> m_keysAtFaults;
     std::optional<Instant> m_servedAt;
     std::optional<Instant> m_failedAt;
     EventId m_untestedFault{}; ///< the latest fault, until a request that began after it succeeds

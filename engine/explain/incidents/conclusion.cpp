@@ -6,41 +6,93 @@ namespace lightcone::explain::incidents {
 
 namespace {
 
-using SeedRows = std::vector<Impact>;
+using SeedRows = std::span<const Impact>;
+using SuspectIndices = std::vector<std::size_t>;
 
-/// How much worse a row is than the one without any suspect.
-std::int64_t excessOf(const SeedRows& rows, std::size_t row, ImpactMetric column)
+bool isWorseThan(const Impact& impact, const Impact& faultFree, ImpactMetric column)
 {
-    const auto difference = rows[row].valueOf(column) - rows.back().valueOf(column);
-    return column == ImpactMetric::Successes ? -difference : difference;
+    if (column == ImpactMetric::Slow) { // a slow request may end after the range
+        return impact.slow + impact.waiting > faultFree.slow + faultFree.waiting;
+    }
+    return column == ImpactMetric::Successes ? impact.valueOf(column) < faultFree.valueOf(column)
+                                             : impact.valueOf(column) > faultFree.valueOf(column);
 }
 
-/// The suspects without which less than a quarter of the excess is left. Nothing without an excess.
-std::optional<std::vector<std::size_t>> neededIn(const SeedRows& rows, const CostTable& table,
-                                                 ImpactMetric column)
+/// Returns the metrics that are worse than without the faults, that of the headline first.
+std::vector<ImpactMetric> worseMetricsIn(const Incident& incident, SeedRows rows)
 {
-    const auto whole = excessOf(rows, 0, column);
-    if (whole <= 0) {
-        return std::nullopt;
-    }
-    std::vector<std::size_t> needed;
+    std::vector<ImpactMetric> metrics;
+    std::ranges::copy_if(allImpactMetrics, std::back_inserter(metrics), [&](ImpactMetric each) {
+        // Under an open load, each missing success is an error or a wait.
+        return (each == ImpactMetric::Successes ? incident.hasClosedLoad
+                                                : rows.front().valueOf(each) > 0)
+            && isWorseThan(rows.front(), rows.back(), each);
+    });
+    const auto headline = incident.worst == WorstImpact::Errors ? ImpactMetric::Errors
+        : incident.worst == WorstImpact::BlockedClients         ? ImpactMetric::Successes
+                                                                : ImpactMetric::LostWrites;
+    std::ranges::stable_sort(metrics, {}, [&](ImpactMetric each) { return each != headline; });
+    return metrics;
+}
+
+/// Returns the suspects whose removal alone restores the metric.
+SuspectIndices neededIn(SeedRows rows, const CostTable& table, ImpactMetric column)
+{
+    SuspectIndices needed;
     for (std::size_t row = 1; row < rows.size(); ++row) {
-        if (table.rows[row].size() == 1 && 4 * excessOf(rows, row, column) < whole) {
+        if (table.rows[row].size() == 1 && !isWorseThan(rows[row], rows.back(), column)) {
             needed.push_back(table.rows[row].front());
         }
     }
     return needed;
 }
 
-/// Chance makes a figure better as often as worse, and also brings harm without any suspect.
-bool isBeyondChance(const CostTable& table, ImpactMetric column)
+SuspectIndices suspectsOtherThan(const SuspectIndices& some, const CostTable& table)
 {
-    const auto others = std::span(table.seeds).subspan(1);
-    const auto noWorse = std::ranges::count_if(
-        others, [&](const SeedRows& rows) { return excessOf(rows, 0, column) <= 0; });
-    const auto isFree = [&](const SeedRows& rows) { return rows.back().valueOf(column) == 0; };
-    return noWorse <= (others.size() == otherSeeds ? 1 : 0)
-        || (column != ImpactMetric::Successes && std::ranges::all_of(table.seeds, isFree));
+    SuspectIndices others;
+    std::ranges::set_difference(table.rows.back(), some, std::back_inserter(others));
+    return others;
+}
+
+/// Returns the number of seeds in which the metric is worse than without faults, although these
+/// suspects are omitted. A row or a control must omit exactly these.
+std::size_t seedsWorseWithout(const SuspectIndices& omitted, const CostTable& table,
+                              ImpactMetric column)
+{
+    const bool isRow = std::ranges::count(table.rows, omitted) > 0;
+    const auto& list = isRow ? table.rows : table.controls;
+    const auto index = static_cast<std::size_t>(std::ranges::find(list, omitted) - list.begin());
+    std::size_t count = 0;
+    for (std::size_t seed = 0; seed < table.seeds.size(); ++seed) {
+        const auto& impact = (isRow ? table.seeds : table.controlSeeds).at(seed).at(index);
+        count += isWorseThan(impact, table.seeds[seed].back(), column) ? 1 : 0;
+    }
+    return count;
+}
+
+/// Returns the partners of the needed faults, which may be none. Returns nullopt if the seeds do
+/// not agree on them.
+std::optional<SuspectIndices> partnersOf(const SuspectIndices& needed, const CostTable& table,
+                                         ImpactMetric column)
+{
+    const auto restores = [&](std::size_t suspect) {
+        return seedsWorseWithout({suspect}, table, column) == 0;
+    };
+    const auto staysWorse = [&](std::size_t suspect) {
+        return seedsWorseWithout({suspect}, table, column) == table.seeds.size();
+    };
+    if (needed.empty() || !std::ranges::all_of(needed, restores)) {
+        return std::nullopt;
+    }
+    const auto others = suspectsOtherThan(needed, table);
+    const auto worseAlone = seedsWorseWithout(others, table, column);
+    if (worseAlone == table.seeds.size()) {
+        return SuspectIndices();
+    }
+    // With two other faults, the row without one has the needed faults and the other one.
+    return worseAlone == 0 && others.size() == 2 && std::ranges::all_of(others, staysWorse)
+        ? std::optional(others)
+        : std::nullopt;
 }
 
 } // namespace
@@ -58,58 +110,52 @@ std::vector<ImpactMetric> columnsOf(const Incident& incident, const CostTable& t
     return columns;
 }
 
-CostConclusion conclusionOf(const Incident& incident, const CostTable& table)
+std::vector<SuspectIndices> controlsFor(const Incident& incident, const CostTable& table,
+                                        SeedRows firstSeed)
 {
-    const auto& own = table.seeds.front();
-    const auto others = std::span(table.seeds).subspan(1);
-    const auto showsHarm = [&](const SeedRows& rows, ImpactMetric column) {
-        // Under an open load, each missing success is an error or a wait.
-        return excessOf(rows, 0, column) > 0
-            && (column != ImpactMetric::Successes || incident.hasClosedLoad);
-    };
-    std::vector<ImpactMetric> harmed;
-    std::ranges::copy_if(allImpactMetrics, std::back_inserter(harmed),
-                         [&](ImpactMetric each) { return showsHarm(own, each); });
-    if (harmed.empty()) {
-        const auto agreeing = std::ranges::count_if(others, [&](const SeedRows& rows) {
-            return std::ranges::none_of(allImpactMetrics,
-                                        [&](ImpactMetric each) { return showsHarm(rows, each); });
-        });
-        return {.agreeing = static_cast<std::size_t>(agreeing)};
-    }
-    CostConclusion conclusion{CostConclusion::Kind::Chance, harmed.front()};
-    std::erase_if(harmed, [&](ImpactMetric each) { return !isBeyondChance(table, each); });
-    if (harmed.empty()) {
-        const auto agreeing = std::ranges::count_if(
-            others, [&](const SeedRows& rows) { return showsHarm(rows, conclusion.column); });
-        conclusion.agreeing = static_cast<std::size_t>(agreeing);
-        return conclusion;
-    }
-    // The headline chooses between outage and errors, unless only the other one needs a suspect.
-    if (harmed.size() > 1 && harmed[0] == ImpactMetric::Outage
-        && harmed[1] == ImpactMetric::Errors) {
-        const auto needsSome = [&](ImpactMetric each) {
-            return !neededIn(own, table, each)->empty();
-        };
-        if (needsSome(harmed[0]) != needsSome(harmed[1]) ? needsSome(harmed[1])
-                                                         : !incident.isOutageDominant) {
-            std::swap(harmed[0], harmed[1]);
+    std::vector<SuspectIndices> controls;
+    for (const auto column : worseMetricsIn(incident, firstSeed)) {
+        const auto needed = neededIn(firstSeed, table, column);
+        auto others = suspectsOtherThan(needed, table);
+        if (!needed.empty() && others.size() > 1 && std::ranges::count(controls, others) == 0) {
+            controls.push_back(std::move(others));
         }
     }
-    const auto column = conclusion.column = harmed.front();
-    const auto needed = neededIn(own, table, column);
-    conclusion.needed = needed.value_or(std::vector<std::size_t>());
-    conclusion.kind = incident.suspects.size() > maxSuspectRows ? CostConclusion::Kind::Together
-        : conclusion.needed.empty()                             ? CostConclusion::Kind::NoneNeeded
-                                                                : CostConclusion::Kind::Needed;
-    conclusion.coversAllImpact = column != ImpactMetric::Successes
-        && 4 * own.back().valueOf(column) < own.front().valueOf(column)
-        && std::ranges::all_of(harmed, [&](ImpactMetric each) {
-                                     return neededIn(own, table, each) == needed;
-                                 });
-    conclusion.agreeing = static_cast<std::size_t>(std::ranges::count_if(
-        others, [&](const SeedRows& rows) { return neededIn(rows, table, column) == needed; }));
-    return conclusion;
+    return controls;
+}
+
+CostConclusion conclusionOf(const Incident& incident, const CostTable& table)
+{
+    using Kind = CostConclusion::Kind;
+    const auto& own = table.seeds.front();
+    const auto others = std::span(table.seeds).subspan(1);
+    const auto agreeing = [&](auto agrees) {
+        return static_cast<std::size_t>(std::ranges::count_if(others, agrees));
+    };
+    auto metrics = worseMetricsIn(incident, own);
+    if (metrics.empty()) {
+        return {.agreeing = agreeing(
+                    [&](SeedRows rows) { return worseMetricsIn(incident, rows).empty(); })};
+    }
+    const auto worst = metrics.front();
+    std::erase_if(metrics, [&](ImpactMetric each) {
+        return seedsWorseWithout({}, table, each) < table.seeds.size();
+    });
+    if (metrics.empty()) {
+        return {Kind::Chance, worst, {}, {}, seedsWorseWithout({}, table, worst) - 1};
+    }
+    if (incident.suspects.size() > maxSuspectRows) {
+        return {Kind::Together, metrics.front(), {}, {}, others.size()};
+    }
+    // A conclusion about a lesser metric would be read as one about the worst.
+    auto needed = neededIn(own, table, metrics.front());
+    if (auto partners = partnersOf(needed, table, metrics.front())) {
+        return {Kind::Needed, metrics.front(), std::move(needed), std::move(*partners),
+                others.size()};
+    }
+    return {Kind::NoneNeeded, metrics.front(), {}, {}, agreeing([&](SeedRows rows) {
+                return neededIn(rows, table, metrics.front()).empty();
+            })};
 }
 
 } // namespace lightcone::explain::incidents

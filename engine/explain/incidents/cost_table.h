@@ -18,6 +18,11 @@ struct CostTable
     std::vector<std::vector<std::size_t>> rows{};
     /// The impact by seed and row. The run's own seed comes first, followed by the seeds 1, 2, …
     std::vector<std::vector<Impact>> seeds{};
+
+    /// Further reruns, each with only the faults that the first seed's rows show to be necessary.
+    /// They tell whether those faults are also sufficient. Indexed like `rows` and `seeds`.
+    std::vector<std::vector<std::size_t>> controls{};
+    std::vector<std::vector<Impact>> controlSeeds{};
     friend bool operator==(const CostTable&, const CostTable&) = default;
 };
 
@@ -26,16 +31,16 @@ struct CostConclusion
 {
     enum class Kind : std::uint8_t {
         NoWorse, ///< the run is no worse than the rerun without any suspected fault
-        Chance, ///< other seeds do not confirm a difference
-        Needed, ///< omitting any one fault of `needed` leaves less than a quarter of the impact
-        NoneNeeded,
+        Chance, ///< no metric is worse in every seed
+        Needed, ///< in every seed, omitting any one fault of `needed` restores the metric
+        NoneNeeded, ///< a metric is worse in every seed, but the reruns single out no faults
         Together, ///< there are too many suspected faults to omit each separately
     };
     Kind kind = Kind::NoWorse;
-    ImpactMetric column = ImpactMetric::Errors; ///< the most severe metric that shows an impact
-    bool coversAllImpact = false; ///< true if the conclusion also holds for the other columns, and
-                                  ///< explains nearly the whole value
+    ImpactMetric column = ImpactMetric::Errors;
     std::vector<std::size_t> needed{}; ///< indices into Incident::suspects
+    /// Set if the needed faults are harmless alone, and harmful with either of these.
+    std::vector<std::size_t> partners{};
     std::size_t agreeing = 0; ///< the number of other seeds that agree
 };
 
@@ -63,6 +68,10 @@ inline bool shareCostTable(const Incident& one, const Incident& other)
 /// the load is a closed loop.
 std::vector<ImpactMetric> columnsOf(const Incident&, const CostTable&);
 
+/// Returns the omitted faults of the control reruns that the first seed's rows call for.
+std::vector<std::vector<std::size_t>> controlsFor(const Incident&, const CostTable&,
+                                                  std::span<const Impact> firstSeed);
+
 /// The table must contain the results of its first seed.
 CostConclusion conclusionOf(const Incident&, const CostTable&);
 
@@ -82,11 +91,10 @@ public:
     [[nodiscard]] const CostTable& table() const { return m_table; }
 
 private:
-    ImpactRange m_range;
-    std::vector<SuspectedFault> m_suspects;
+    Incident m_incident;
     std::optional<session::IntervalReplayer> m_reruns;
     CostTable m_table;
-    std::vector<Impact> m_seed; ///< the rows measured so far for the next seed
+    std::vector<Impact> m_seed; ///< the rows and controls measured so far for the next seed
     std::uint64_t m_eventsLeft = maxRerunEvents;
     std::uint64_t m_eventsOfRow = 0; ///< the original run's events up to the end of the range
 };

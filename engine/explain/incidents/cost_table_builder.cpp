@@ -8,11 +8,10 @@ namespace lightcone::explain::incidents {
 CostTableBuilder::CostTableBuilder(const session::RunPrefix& run,
                                    const Result<session::ResumableRun>& source,
                                    const Incident& incident)
-    : m_range(incident.range)
-    , m_suspects(incident.suspects)
-    , m_eventsOfRow(trace::eventAt(run.trace(), m_range.to).value)
+    : m_incident(incident)
+    , m_eventsOfRow(trace::eventAt(run.trace(), incident.range.to).value)
 {
-    std::vector<std::size_t> all(m_suspects.size());
+    std::vector<std::size_t> all(incident.suspects.size());
     std::iota(all.begin(), all.end(), 0);
     m_table.rows.emplace_back();
     for (std::size_t i = 0; i < all.size() && all.size() > 1 && all.size() <= maxSuspectRows; ++i) {
@@ -23,11 +22,11 @@ CostTableBuilder::CostTableBuilder(const session::RunPrefix& run,
         m_table.state = CostTable::State::TooLong;
         return;
     }
-    auto first = m_suspects.front().acts.front();
-    for (const auto& suspect : m_suspects) {
+    auto first = incident.suspects.front().acts.front();
+    for (const auto& suspect : incident.suspects) {
         first = std::min(first, suspect.acts.front());
     }
-    auto reruns = source ? session::IntervalReplayer::create(run, *source, first, m_range.to)
+    auto reruns = source ? session::IntervalReplayer::create(run, *source, first, incident.range.to)
                          : source.error();
     if (!reruns) {
         m_table.state = CostTable::State::NotRepeatable;
@@ -45,8 +44,10 @@ void CostTableBuilder::step(const Progress& progress)
     }
     session::IntervalReplayer::Variant variant{.seed = m_table.seeds.size(),
                                                .maxEvents = m_eventsLeft};
-    for (const auto suspect : m_table.rows[m_seed.size()]) {
-        std::ranges::copy(m_suspects[suspect].acts, std::back_inserter(variant.omitted));
+    const auto rows = m_table.rows.size();
+    for (const auto suspect : m_seed.size() < rows ? m_table.rows[m_seed.size()]
+                                                   : m_table.controls[m_seed.size() - rows]) {
+        std::ranges::copy(m_incident.suspects[suspect].acts, std::back_inserter(variant.omitted));
     }
     const auto rerun = m_reruns->run(variant, progress);
     if (progress.cancelled()) {
@@ -57,12 +58,18 @@ void CostTableBuilder::step(const Progress& progress)
         return;
     }
     m_eventsLeft -= std::min(m_eventsLeft, rerun->run.last().value);
-    m_seed.push_back(impactOf(rerun->run.trace(), m_range, rerun->run.end));
-    if (m_seed.size() < m_table.rows.size()) {
+    m_seed.push_back(impactOf(rerun->run.trace(), m_incident.range, rerun->run.end));
+    if (m_table.seeds.empty() && m_seed.size() == rows) {
+        m_table.controls = controlsFor(m_incident, m_table, m_seed);
+    }
+    const auto reruns = rows + m_table.controls.size();
+    if (m_seed.size() < reruns) {
         return;
     }
+    m_table.controlSeeds.emplace_back(m_seed.begin() + std::ssize(m_table.rows), m_seed.end());
+    m_seed.resize(rows);
     m_table.seeds.push_back(std::exchange(m_seed, {}));
-    if (m_table.seeds.size() > otherSeeds || m_eventsOfRow * m_table.rows.size() > m_eventsLeft) {
+    if (m_table.seeds.size() > otherSeeds || m_eventsOfRow * reruns > m_eventsLeft) {
         m_table.state = CostTable::State::Done;
     }
 }

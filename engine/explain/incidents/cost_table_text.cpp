@@ -45,15 +45,37 @@ const char* patternOfSuspect(const IncidentEvent& line)
     }
 }
 
-/// Two of one name get their times, and two of one time their numbers.
+/// Returns the name without the node, or nullptr if the name has none.
+const char* shortPatternOfSuspect(const IncidentEvent& line)
+{
+    using episodes::EpisodeType;
+    const auto& fault = line.episode;
+    return fault.is(EpisodeType::Crash, EpisodeType::Stop)
+        ? (fault.isKilled ? "the killed process" : "the crash")
+        : fault.is(EpisodeType::Pause)     ? "the pause"
+        : fault.is(EpisodeType::Partition) ? (fault.groups.size() == 2 ? "the isolation" : nullptr)
+        : fault.is(EpisodeType::Clock)     ? "the clock skew"
+        : fault.is(EpisodeType::Disk)      ? "the disk fault"
+        : fault.is(EpisodeType::Cpu)       ? "the slow CPU"
+                                           : nullptr;
+}
+
+/// If `isBrief`, the only fault of its kind is named without its node. Two of one name get their
+/// times, and two of one time their numbers.
 std::vector<std::string> namesOfSuspects(const Incident& incident, const trace::RunInfo& about,
-                                         const render::Vocabulary& vocabulary)
+                                         const render::Vocabulary& vocabulary, bool isBrief)
 {
     std::vector<std::string> names;
     for (const auto& suspect : incident.suspects) {
         const auto& line = incident.lines[suspect.line];
         const EpisodeFormatter formatter(line.episode, about, vocabulary);
-        const auto name = formatter.formatPattern(patternOfSuspect(line));
+        const auto* brief = shortPatternOfSuspect(line);
+        const auto ofItsKind = std::ranges::count_if(incident.lines, [&](const auto& each) {
+            return each.episode.kind == episodes::EpisodeKind::Fault && !each.isRepetition
+                && each.episode.type == line.episode.type;
+        });
+        const auto name = formatter.formatPattern(
+            isBrief && brief != nullptr && ofItsKind == 1 ? brief : patternOfSuspect(line));
         names.push_back(line.occurrences > 1 ? formatter.formatPattern("{what} and its repetitions",
                                                                        {{"what", name}})
                                              : name);
@@ -75,52 +97,55 @@ std::vector<std::string> namesOfSuspects(const Incident& incident, const trace::
     return names;
 }
 
-/// By Column: its heading, and the harm within a sentence.
+/// By ImpactMetric: the heading of its column, and its name within a sentence.
 constexpr std::array<std::pair<const char*, const char*>, allImpactMetrics.size()> columnLabels{
-    {{"lost writes", "The extra lost writes were caused by {what}"},
-     {"outage", "The extra outage was caused by {what}"},
-     {"errors", "The extra errors were caused by {what}"},
-     {"stale reads", "The extra stale reads were caused by {what}"},
-     {"slow", "The extra slow requests were caused by {what}"},
-     {"waiting", "The extra waiting requests were caused by {what}"},
-     {"successes", "The drop in successes was caused by {what}"}}};
+    {{"lost writes", "lost writes"},
+     {"outage", "outage"},
+     {"errors", "errors"},
+     {"stale reads", "stale reads"},
+     {"slow", "slow requests"},
+     {"waiting", "waiting requests"},
+     {"successes", "drop in successes"}}};
 
-std::string conclusionText(const CostConclusion& conclusion, const Incident& incident,
+/// Returns an empty text unless the reruns single out the same faults in every seed.
+std::string conclusionText(const Incident& incident, const CostTable& table,
                            const std::vector<std::string>& names, const EpisodeFormatter& narrator)
 {
-    using Kind = CostConclusion::Kind;
-    const EpisodeFormatter::Placeholders places{
-        {"what", names.front()}, {"number", render::withThousandsSeparators(names.size())}};
-    if (conclusion.kind == Kind::NoWorse) {
-        return narrator.formatPattern(names.size() == 1 ? "The run is no better without {what}"
-                                                        : "The run is no better without the faults",
-                                      places);
-    }
-    if (conclusion.kind == Kind::Chance) {
-        return narrator.formatPattern("The differences may be due to chance");
-    }
-    if (conclusion.kind == Kind::NoneNeeded) {
-        return narrator.formatPattern("Removing any single fault leaves much of the impact");
+    const auto conclusion = conclusionOf(incident, table);
+    if (conclusion.kind != CostConclusion::Kind::Needed) {
+        return {};
     }
     std::vector<std::string> needed;
     for (const auto index : conclusion.needed) {
         needed.push_back(names[index]);
     }
     const bool areAllFaults =
-        needed.size() == names.size()
+        needed.size() > 1 && needed.size() == names.size()
         && std::ranges::none_of(incident.suspects, [&](const SuspectedFault& each) {
                return incident.lines[each.line].kind == IncidentEvent::Kind::LoadRise;
            });
-    const auto what = conclusion.kind == Kind::Together
-        ? narrator.formatPattern("some of the {number} faults", places)
-        : areAllFaults && needed.size() == 2 ? narrator.formatPattern("both faults")
-        : areAllFaults && needed.size() > 2  ? narrator.formatPattern("all {number} faults", places)
-                                             : narrator.joinAsList(needed);
+    auto what = areAllFaults
+        ? narrator.formatPattern(needed.size() == 2 ? "both faults" : "all {number} faults",
+                                 {{"number", std::to_string(needed.size())}})
+        : narrator.joinAsList(needed);
+    if (!conclusion.partners.empty()) {
+        what = narrator.formatPattern("{what}, together with {one} or {other}",
+                                      {{"what", what},
+                                       {"one", names[conclusion.partners.front()]},
+                                       {"other", names[conclusion.partners.back()]}});
+    } else if (needed.size() > 1) {
+        what = narrator.formatPattern("{what} together", {{"what", what}});
+    }
+    const bool isExtra = conclusion.column != ImpactMetric::Successes
+        && table.seeds.front().back().valueOf(conclusion.column) > 0;
     return narrator.formatPattern(
-        conclusion.coversAllImpact
-            ? "Caused by {what}"
-            : columnLabels.at(static_cast<std::size_t>(conclusion.column)).second,
-        {{"what", what}});
+        isExtra ? "Cause of the extra {metric}, in all {number} seeds: {what}."
+                : "Cause of the {metric}, in all {number} seeds: {what}.",
+        {{"metric",
+          narrator.formatPattern(
+              columnLabels.at(static_cast<std::size_t>(conclusion.column)).second)},
+         {"number", std::to_string(table.seeds.size())},
+         {"what", what}});
 }
 
 } // namespace
@@ -151,7 +176,7 @@ CostTableText textOf(const Incident& incident, const CostTable& table, const tra
                 : "The run cannot be repeated to measure the impact of each fault: {why}.",
             {{"why", vocabulary.translate(table.problem)}})};
     }
-    const auto names = namesOfSuspects(incident, about, vocabulary);
+    const auto names = namesOfSuspects(incident, about, vocabulary, true);
     const auto columns = columnsOf(incident, table);
     CostTableText text;
     for (const auto column : columns) {
@@ -162,10 +187,10 @@ CostTableText textOf(const Incident& incident, const CostTable& table, const tra
         const auto& omitted = table.rows[i];
         auto& row = text.rows.emplace_back();
         row.label =
-            narrator.formatPattern(omitted.empty()           ? "actual run"
+            narrator.formatPattern(omitted.empty()           ? "this run"
                                        : omitted.size() == 1 ? "without {what}"
                                        : omitted.size() == 2 ? "without both"
-                                                             : "without any of them",
+                                                             : "without any",
                                    {{"what", omitted.empty() ? "" : names[omitted.front()]}});
         if (omitted.size() == 1) {
             row.act = incident.suspects[omitted.front()].fault;
@@ -175,23 +200,12 @@ CostTableText textOf(const Incident& incident, const CostTable& table, const tra
                 metricText(table.seeds.front()[i], column, about, vocabulary).second);
         }
     }
-    const auto conclusion = conclusionOf(incident, table);
-    const auto others = table.seeds.size() - 1;
-    const bool isChance = conclusion.kind == CostConclusion::Kind::Chance;
-    const bool isConfirmed =
-        others > 0 && conclusion.agreeing + (others == otherSeeds ? 1 : 0) >= others;
-    text.conclusion = narrator.formatPattern(
-        isChance || isConfirmed ? "{sentence}." : "{sentence}, in this run.",
-        {{"sentence", conclusionText(conclusion, incident, names, narrator)}});
-    text.seeds = narrator.formatPattern(
-        table.state == State::Measuring ? "Trying other seeds…"
-            : others == 0               ? "The run is too long to try other seeds."
-            : isChance    ? "The run is also worse with {number} of {all} other seeds."
-            : others == 1 ? (conclusion.agreeing == 1 ? "One other seed agrees."
-                                                      : "One other seed does not agree.")
-            : conclusion.agreeing == others ? "{all} other seeds agree."
-                                            : "{number} of {all} other seeds agree.",
-        {{"number", std::to_string(conclusion.agreeing)}, {"all", std::to_string(others)}});
+    text.conclusion = table.state == State::Measuring
+        ? narrator.formatPattern("Trying other seeds…")
+        : table.seeds.size() == 1
+        ? narrator.formatPattern("The run is too long to try other seeds.")
+        : conclusionText(incident, table, namesOfSuspects(incident, about, vocabulary, false),
+                         narrator);
     return text;
 }
 

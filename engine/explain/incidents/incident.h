@@ -1,7 +1,7 @@
 #pragma once
 
 #include "engine/explain/episodes/episode_finder.h"
-#include "engine/explain/incidents/impact.h"
+#include "engine/explain/incidents/breakdown.h"
 
 #include <variant>
 
@@ -18,18 +18,20 @@ struct IncidentEvent
         LoadFall,
         Reaction, ///< the cluster's reaction
         State, ///< a node's state at the end of the run
-        Recovered, ///< clients are served as before
+        Recovered, ///< the impact has ended
     };
     Kind kind = Kind::Change;
     Instant at{};
     EventId event{}; ///< the step in which it happened
     episodes::Episode episode{}; ///< for a load change, only `act` and `text` (the rate) are set
     bool hasRepeats = false;
-    std::uint64_t keys = 0; ///< for a fault: the number of keys that its node has served
+    episodes::KeyShare keys{}; ///< for a fault of a node that owns keys
     /// For the first line of a repeated fault: how often the fault occurs, and its period.
     std::size_t occurrences = 1;
     Duration period{};
     bool isRepetition = false; ///< true for the later occurrences of a fault, and their recoveries
+    /// True for a recovery that only marks the end of faults whose lines give their duration.
+    bool isImplied = false;
     friend bool operator==(const IncidentEvent&, const IncidentEvent&) = default;
 };
 
@@ -44,18 +46,17 @@ struct SuspectedFault
     friend bool operator==(const SuspectedFault&, const SuspectedFault&) = default;
 };
 
-struct TypicalRequest
-{
-    analysis::requests::Request request{};
-    Duration latency{};
-    bool isStale = false;
-    bool wasQueued = false; ///< true if the request was queued for most of its latency
-    std::optional<analysis::requests::CauseChain> cause{};
-    bool hasOtherWaits = false; ///< true if the wait in `cause` took at most half of the latency
-    friend bool operator==(const TypicalRequest& one, const TypicalRequest& other)
-    {
-        return one.request.begin == other.request.begin && one.latency == other.latency;
-    }
+/// What the headline of an incident reports. The manual has the order of severity.
+enum class WorstImpact : std::uint8_t {
+    None,
+    LostWrites,
+    Violation,
+    Outage,
+    Errors,
+    StaleReads,
+    BlockedClients,
+    Slow,
+    Waiting,
 };
 
 /// Impact that continued after the last repair.
@@ -70,8 +71,9 @@ struct Incident
 {
     EventId event{}; ///< the first step; identifies the incident while the run grows
     Instant begins{}; ///< an outage can make `range` begin a little earlier
-    ImpactRange range{};
-    bool open = false; ///< true if a fault is still active, or the impact may continue
+    ImpactRange range{}; ///< ends with the impact; without any impact, with the faults
+    Instant coversUntil{}; ///< the end of both the faults and the impact
+    bool open = false; ///< true if `range` may still grow
     bool isSimulated = false;
     /// True for a closed-loop load, which sends fewer requests to a slow cluster.
     bool hasClosedLoad = false;
@@ -80,18 +82,23 @@ struct Incident
     std::vector<analysis::requests::Outage> outages{};
     analysis::metrics::OutcomeCounts before{}; ///< the outcomes before the run's first fault,
                                                ///< unless that fault comes after `begins`
-    bool areFailuresUsual = false; ///< true if the share of failures is no larger than in `before`
-    bool isOutageDominant = false; ///< true if the outage is more severe than the errors
+    /// The failed requests that no fault or load explains, such as declined payments.
+    std::uint64_t routineFailures = 0;
+    WorstImpact worst = WorstImpact::None;
+    Instant worstFrom{}; ///< the first and the last instant of the worst impact
+    Instant worstTo{};
+    Breakdown breakdown{};
     Duration median{}; ///< the median latency of the successful requests
     Duration baselineLatency{}; ///< zero if unknown
-    std::uint64_t keysRequested = 0;
     std::optional<LingeringImpact> aftermath{};
 
     std::vector<IncidentEvent> lines{}; ///< sorted by time; node states come last
-    std::vector<SuspectedFault> suspects{};
-    std::optional<TypicalRequest> typical{};
+    std::vector<SuspectedFault> suspects{}; ///< the faults that begin before `range` ends
     /// The incident's episodes, as indices into EpisodeLog::episodes.
     std::vector<std::size_t> episodes{};
+
+    /// Returns the largest cause of the worst impact that has an example request, or nullptr.
+    [[nodiscard]] const CauseShare* mainCause() const;
     friend bool operator==(const Incident&, const Incident&) = default;
 };
 
@@ -100,6 +107,10 @@ struct RunOutline
 {
     using Entry = std::variant<episodes::Episode, Incident>;
     std::vector<Entry> entries{};
+
+    /// Returns the episode without the impact on clients that an incident reports, so that no
+    /// request is counted in two ways. Returns nullopt if the episode is itself such an impact.
+    [[nodiscard]] std::optional<episodes::Episode> withoutReportedImpact(episodes::Episode) const;
 };
 
 /// Any impact within this time after an incident's end extends the incident.

@@ -1,6 +1,7 @@
 #include "engine/explain/incidents/incident_events.h"
 
 #include "engine/explain/episodes/card_episode_tracker.h"
+#include "engine/explain/incidents/intervals.h"
 #include "engine/faults/actions/stored_act.h"
 #include "engine/faults/actions/verbs.h"
 #include "engine/scenario/parser/workload.h"
@@ -36,7 +37,7 @@ std::optional<IncidentEvent> lineOf(const Episode& finding, const trace::RunInfo
         || isClientImpact(finding)) {
         return std::nullopt;
     }
-    if (isFaultOrRecovery(finding)
+    if (isFaultOrRecovery(finding) || isViolation(finding)
         || finding.is(EpisodeType::StepDown, EpisodeType::Condition, EpisodeType::MissedWrite)) {
         return IncidentEvent{isFaultOrRecovery(finding) ? IncidentEvent::Kind::Change
                                                         : IncidentEvent::Kind::Reaction,
@@ -97,6 +98,25 @@ void markRepetitions(std::vector<IncidentEvent>& lines, const analysis::requests
     }
 }
 
+void markImpliedRecoveries(std::vector<IncidentEvent>& lines)
+{
+    std::set<std::pair<EventId, Instant>> ends;
+    const auto hasEndedAt = [&](Instant at) {
+        return [&ends, at](EventId fault) { return ends.contains({fault, at}); };
+    };
+    for (auto& line : lines) {
+        const auto& episode = line.episode;
+        if (episode.kind == EpisodeKind::Fault && !episode.open) {
+            for (const auto part : episode.follows ? std::vector{episode.follows} : episode.parts) {
+                ends.emplace(part, episode.to);
+            }
+        }
+        line.isImplied = episode.kind == EpisodeKind::Recovery && !episode.faults.empty()
+            && !episode.is(EpisodeType::Removed)
+            && std::ranges::all_of(episode.faults, hasEndedAt(line.at));
+    }
+}
+
 /// All occurrences of a fault are one suspect.
 void addSuspects(Incident& incident, const trace::Trace& trace,
                  const analysis::requests::FaultList& list)
@@ -108,6 +128,9 @@ void addSuspects(Incident& incident, const trace::Trace& trace,
     };
     for (std::size_t i = 0; i < incident.lines.size(); ++i) {
         const auto& line = incident.lines[i];
+        if (line.at > incident.range.to) {
+            continue;
+        }
         const bool isFault = line.kind == IncidentEvent::Kind::Change
             && line.episode.kind == EpisodeKind::Fault && !line.episode.follows;
         auto acts = isFault                              ? line.episode.parts
@@ -161,7 +184,7 @@ bool joins(IncidentEvent& before, const IncidentEvent& line)
     if (line.kind != IncidentEvent::Kind::Change || before.kind != line.kind || before.at != line.at
         || !isRepeatOf(before.episode, episode) || before.episode.values != episode.values
         || !(episode.kind == EpisodeKind::Fault
-                 ? episode.is(EpisodeType::Link)
+                 ? episode.is(EpisodeType::Link) && before.episode.to == episode.to
                  : episode.is(EpisodeType::Restart, EpisodeType::Resume))) {
         return false;
     }
@@ -201,10 +224,11 @@ std::vector<LoadChange> loadChangesOf(const trace::Trace& trace, EventId last)
 }
 
 void addEventsAndSuspects(Incident& incident, const analysis::requests::RequestAnalysis& facts,
-                          const episodes::EpisodeLog& episodeLog, std::span<const LoadChange> loads)
+                          const episodes::EpisodeLog& episodeLog, std::span<const LoadChange> loads,
+                          Instant next)
 {
     const auto isWithin = [&](Instant at) {
-        return at >= incident.begins && at <= incident.range.to;
+        return at >= incident.begins && at <= incident.coversUntil;
     };
     std::set<EventId> changes;
     auto& lines = incident.lines;
@@ -212,7 +236,7 @@ void addEventsAndSuspects(Incident& incident, const analysis::requests::RequestA
         // What follows a recovery can come after the harm has ended.
         const bool belongs = isWithin(finding.from)
             || (!isFaultOrRecovery(finding) && changes.contains(finding.follows)
-                && finding.from <= incident.range.to + settlingTime);
+                && finding.from <= incident.coversUntil + settlingTime && finding.from < next);
         auto line =
             belongs ? lineOf(finding, facts.trace().about(), episodeLog.last) : std::nullopt;
         if (!line) {
@@ -221,9 +245,9 @@ void addEventsAndSuspects(Incident& incident, const analysis::requests::RequestA
         if (isFaultOrRecovery(finding)) {
             changes.insert(finding.parts.begin(), finding.parts.end());
         }
-        if (finding.is(EpisodeType::Crash, EpisodeType::Pause, EpisodeType::Partition)
-            && finding.nodes.size() == 1 && episodeLog.keysServed.contains(finding.nodes.front())) {
-            line->keys = episodeLog.keysServed.at(finding.nodes.front());
+        if (const auto keys = episodeLog.keysAtFaults.find(finding.event);
+            keys != episodeLog.keysAtFaults.end() && finding.kind == EpisodeKind::Fault) {
+            line->keys = keys->second;
         }
         if (lines.empty() || !(joins(lines.back(), *line) || repeatsEarlier(lines, *line))) {
             lines.push_back(std::move(*line));
@@ -239,6 +263,7 @@ void addEventsAndSuspects(Incident& incident, const analysis::requests::RequestA
     });
     const auto list = facts.faultList();
     markRepetitions(lines, *list);
+    markImpliedRecoveries(lines);
     addSuspects(incident, facts.trace(), *list);
 }
 

@@ -15,8 +15,9 @@ struct LoadChange
 
 std::vector<LoadChange> loadChangesOf(const trace::Trace&, EventId last);
 
-/// Fills Incident::lines and Incident::suspects. The incident's range must be set.
+/// Fills Incident::lines and Incident::suspects. The incident's range must be set. `next` is when
+/// the next incident may begin.
 void addEventsAndSuspects(Incident&, const analysis::requests::RequestAnalysis&,
-                          const episodes::EpisodeLog&, std::span<const LoadChange>);
+                          const episodes::EpisodeLog&, std::span<const LoadChange>, Instant next);
 
 } // namespace lightcone::explain::incidents

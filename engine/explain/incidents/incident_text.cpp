@@ -3,12 +3,12 @@
 #include "engine/explain/incidents/incident_text.h"
 
 #include "engine/analysis/requests/failure_label.h"
-#include "engine/analysis/requests/requests.h"
 #include "engine/explain/episodes/formatter/episode_formatter.h"
 #include "engine/explain/incidents/intervals.h"
 #include "engine/trace/capabilities.h"
 
 #include <algorithm>
+#include <set>
 
 namespace lightcone::explain::incidents {
 
@@ -20,9 +20,14 @@ using episodes::Episode;
 using episodes::EpisodeFormatter;
 using episodes::EpisodeType;
 
-/// Each has its own share, so that a new line never displaces one that is shown.
-constexpr std::size_t shownChanges = 4;
-constexpr std::size_t shownReactions = 1;
+using Visibility = IncidentText::Row::Visibility;
+
+constexpr std::size_t shownCauses = 3;
+
+bool isLeaderChange(const IncidentEvent& line)
+{
+    return line.episode.is(EpisodeType::Elected, EpisodeType::Failover, EpisodeType::Rival);
+}
 
 class IncidentFormatter
 {
@@ -38,49 +43,71 @@ public:
     {
     }
 
-    [[nodiscard]] IncidentText write() const
+    [[nodiscard]] IncidentText write(const std::function<std::string(Instant)>& timeText) const
     {
         IncidentText text;
-        auto figures = impactText();
-        const auto usual = errorsAtBaseline();
-        if (figures.empty() && !usual.empty()) {
+        auto sentences = impactText();
+        if (m_incident.worst == WorstImpact::None) {
             text.tone = Tone::Neutral;
-            figures = {formatPattern("Errors were not significantly more frequent than before")};
+            const bool isFaultless = sentences.empty();
+            sentences.insert(
+                sentences.begin(),
+                formatPattern(isFaultless
+                                  ? (m_seesClients ? "No request failed or was slow"
+                                                   : "No request was seen to fail or to be slow")
+                                  : m_incident.before.errors() > 0
+                                  ? "Errors were not significantly more frequent than before"
+                                  : "Only routine failures"));
+            sentences.push_back(isFaultless ? successes() : "");
+            std::erase(sentences, "");
         }
-        figures.insert(figures.end(), usual.begin(), usual.end());
-        if (figures.empty()) {
-            text.tone = Tone::Neutral;
-            figures = {formatPattern(m_seesClients ? "No request failed or was slow"
-                                                   : "No request was seen to fail or to be slow"),
-                       successes()};
-            std::erase(figures, "");
-        }
-        text.headline = figures.front();
-        for (const auto& each : std::span(figures).subspan(1)) {
+        text.headline = sentences.front();
+        for (const auto& each : std::span(sentences).subspan(1)) {
             text.summary.push_back(m_formatter.asSentence(each));
         }
-        std::array<std::size_t, 3> counts{};
+        const auto from = timeText(m_incident.worstFrom);
+        const auto to = timeText(m_incident.worstTo);
+        text.when =
+            from == to ? from : formatPattern("{from} to {to}", {{"from", from}, {"to", to}});
         for (const auto& line : m_incident.lines) {
-            const std::size_t group = line.kind == IncidentEvent::Kind::Reaction ? 1
-                : line.kind == IncidentEvent::Kind::State                        ? 2
-                                                                                 : 0;
             auto& row = text.lines.emplace_back(rowOf(line));
-            row.time = line.kind == IncidentEvent::Kind::State
-                ? ""
-                : episodes::instantText(line.at, m_about);
-            row.isFolded = line.isRepetition
-                || ++counts.at(group) > (group == 0 ? shownChanges : shownReactions);
+            row.time = line.kind == IncidentEvent::Kind::State ? "" : timeText(line.at);
         }
-        const auto folded = std::ranges::count(text.lines, true, &IncidentText::Row::isFolded);
-        text.more = folded > 0
-            ? counted(static_cast<std::uint64_t>(folded), "1 more", "{number} more")
-            : "";
-        text.typical =
-            m_incident.typical ? m_formatter.asSentence(typical(*m_incident.typical)) : "";
+        setVisibility(text.lines, to);
+        const auto folded =
+            std::ranges::count(text.lines, Visibility::Folded, &IncidentText::Row::visibility);
+        text.more = counted(static_cast<std::uint64_t>(folded), "1 more", "{number} more");
+        text.causes = textOf(m_incident.breakdown, m_about, m_vocabulary, shownCauses);
         return text;
     }
 
 private:
+    /// Faults, violations and changes of the leader are always shown. Of the other reactions, the
+    /// first of each kind is shown if it says more than that a node follows the leader again.
+    void setVisibility(std::vector<IncidentText::Row>& rows, const std::string& headlineEnd) const
+    {
+        using Kind = IncidentEvent::Kind;
+        const auto& lines = m_incident.lines;
+        std::set<std::string> shownKinds;
+        for (std::size_t i = 0; i < lines.size(); ++i) {
+            const auto& line = lines[i];
+            const auto& episode = line.episode;
+            const auto later = std::span(lines).subspan(i);
+            const bool isReaction = line.kind == Kind::Reaction || line.kind == Kind::State;
+            const bool isRoutine = line.kind == Kind::Reaction
+                && (episode.is(EpisodeType::CatchUp, EpisodeType::Divergence)
+                    || (episode.is(EpisodeType::StepDown)
+                        && std::ranges::any_of(later, isLeaderChange)));
+            if (line.isImplied || (line.kind == Kind::Recovered && rows[i].time == headlineEnd)) {
+                rows[i].visibility = Visibility::Implied;
+            } else if (line.isRepetition || isRoutine
+                       || (isReaction && !isLeaderChange(line) && !isViolation(episode)
+                           && !shownKinds.insert(episode.name()).second)) {
+                rows[i].visibility = Visibility::Folded;
+            }
+        }
+    }
+
     [[nodiscard]] std::string formatPattern(std::string_view pattern,
                                             const EpisodeFormatter::Placeholders& places = {}) const
     {
@@ -168,51 +195,80 @@ private:
                  {"earlier", render::withThousandsSeparators(before.succeeded + before.errors())}});
     }
 
-    [[nodiscard]] std::vector<std::string> errorsAtBaseline() const
+    [[nodiscard]] std::string violation() const
     {
-        std::vector<std::string> all;
-        for (const auto errors : {&OutcomeCounts::timedOut, &OutcomeCounts::refused}) {
-            if (isAtBaseline(m_incident, errors, m_about)) {
-                all.push_back(errorText(errors));
-            }
-        }
-        return all;
+        const auto found = std::ranges::find_if(
+            m_incident.lines, [](const IncidentEvent& each) { return isViolation(each.episode); });
+        return found == m_incident.lines.end()
+            ? ""
+            : EpisodeFormatter(found->episode, m_about, m_vocabulary)
+                  .formatWithoutCauses(true)
+                  .title;
     }
 
-    /// A sentence for each kind of harm, the gravest first.
+    [[nodiscard]] std::string blockedClients() const
+    {
+        const auto& blocked = m_incident.breakdown.blocked;
+        return !blocked
+            ? ""
+            : formatPattern(
+                blocked->count == 1 ? "{number} of {all} clients waited {time}"
+                                    : "{number} of {all} clients waited {time} or more",
+                {{"number", render::withThousandsSeparators(blocked->count)},
+                 {"all", render::withThousandsSeparators(blocked->of)},
+                 {"time", episodes::durationText(blocked->wait, m_about, m_vocabulary)}});
+    }
+
+    /// A sentence for each kind of impact, the worst first.
     [[nodiscard]] std::vector<std::string> impactText() const
     {
+        using Worst = WorstImpact;
         const auto& impact = m_incident.impact;
         const auto& tally = impact.tally;
-        const auto failures = errorText(&OutcomeCounts::failed);
-        const auto aboveBaseline = [&](std::uint64_t OutcomeCounts::*kind) {
-            return std::pair(tally.*kind,
-                             isAtBaseline(m_incident, kind, m_about) ? "" : errorText(kind));
-        };
-        std::array errors{aboveBaseline(&OutcomeCounts::timedOut),
-                          aboveBaseline(&OutcomeCounts::refused),
-                          std::pair(tally.failed, m_incident.areFailuresUsual ? "" : failures)};
-        std::ranges::stable_sort(errors, std::greater(),
-                                 [](const auto& each) { return each.first; });
-        const bool outageLeads = m_incident.isOutageDominant;
-        std::vector all{m_incident.open ? aftermath() : "",
-                        counted(impact.lostWrites, "An acknowledged write is lost",
-                                "{number} acknowledged writes are lost"),
-                        outageLeads ? outage() : "",
-                        errors[0].second,
-                        errors[1].second,
-                        errors[2].second,
-                        outageLeads ? "" : outage(),
-                        counted(impact.staleReads, "A read returned a stale value",
-                                "{number} reads returned a stale value"),
-                        counted(impact.slow, "A successful request took over {time}",
-                                "{number} successful requests took over {time}"),
-                        counted(impact.waiting, "A request was still waiting",
-                                "{number} requests were still waiting"),
-                        m_incident.areFailuresUsual ? failures : "",
-                        m_incident.open ? "" : aftermath()};
-        std::erase(all, "");
-        return all;
+        std::vector<std::pair<Worst, std::string>> all{
+            {Worst::LostWrites,
+             counted(impact.lostWrites, "An acknowledged write is lost",
+                     "{number} acknowledged writes are lost")},
+            {Worst::Violation, m_incident.worst == Worst::Violation ? violation() : ""},
+            {Worst::Outage, outage()}};
+        std::array kinds{&OutcomeCounts::timedOut, &OutcomeCounts::refused, &OutcomeCounts::failed};
+        std::ranges::stable_sort(kinds, std::greater(), [&](std::uint64_t OutcomeCounts::*kind) {
+            return kind == &OutcomeCounts::failed ? tally.failed - m_incident.routineFailures
+                : isAtBaseline(m_incident, kind, m_about) ? 0
+                                                          : tally.*kind;
+        });
+        for (const auto kind : kinds) {
+            all.emplace_back(Worst::Errors, errorText(kind));
+        }
+        const auto& breakdown = m_incident.breakdown;
+        const bool isLongestKnown = breakdown.blocked && breakdown.blocked->count == 1;
+        all.insert(all.end(),
+                   {{Worst::StaleReads,
+                     counted(impact.staleReads, "A read returned a stale value",
+                             "{number} reads returned a stale value")},
+                    {Worst::BlockedClients, blockedClients()},
+                    {Worst::Slow,
+                     counted(impact.slow, "A successful request took over {time}",
+                             "{number} successful requests took over {time}")},
+                    {Worst::Waiting,
+                     counted(impact.waiting, "A request was still waiting",
+                             "{number} requests were still waiting")},
+                    {Worst::None,
+                     breakdown.longestWait > Duration::zero() && !isLongestKnown
+                         ? timed("Longest wait: {time}", breakdown.longestWait)
+                         : ""},
+                    {Worst::None, aftermath()}});
+        std::vector<std::string> sentences;
+        bool hasHeadline = m_incident.worst == Worst::None;
+        for (auto& [kind, sentence] : all) {
+            if (!sentence.empty()) {
+                const bool isHeadline =
+                    kind == m_incident.worst && !std::exchange(hasHeadline, true);
+                sentences.insert(isHeadline ? sentences.begin() : sentences.end(),
+                                 std::move(sentence));
+            }
+        }
+        return sentences;
     }
 
     [[nodiscard]] std::string successes() const
@@ -233,7 +289,7 @@ private:
     [[nodiscard]] IncidentText::Row rowOf(const IncidentEvent& line) const
     {
         if (line.kind == IncidentEvent::Kind::Recovered) {
-            return {.text = formatPattern("Clients are served as before"), .tone = Tone::Good};
+            return {.text = formatPattern("The impact ended"), .tone = Tone::Good};
         }
         if (line.kind == IncidentEvent::Kind::LoadRise
             || line.kind == IncidentEvent::Kind::LoadFall) {
@@ -247,8 +303,9 @@ private:
         const EpisodeFormatter narrator(episode, m_about, m_vocabulary);
         auto text = narrator.formatWithoutCauses(true);
         IncidentText::Row row{.text = std::move(text.title), .tone = text.tone};
-        if (line.kind == IncidentEvent::Kind::Change) {
+        if (line.kind == IncidentEvent::Kind::Change || isViolation(episode)) {
             row.details = std::move(text.lines);
+            row.text = withDuration(row.text, episode);
         } else if (episode.is(EpisodeType::Divergence)) { // samples of states do not know the exact
                                                           // figures
             row.text = narrator.formatPattern(
@@ -262,11 +319,11 @@ private:
                 {{"what", row.text},
                  {"number", render::withThousandsSeparators(episode.keys.size())}});
         }
-        if (line.keys > 0) {
+        if (line.keys.served > 0) {
             row.details.push_back(narrator.formatPattern(
-                "{node} has responded for {number} of {all} keys.",
-                {{"number", render::withThousandsSeparators(line.keys)},
-                 {"all", render::withThousandsSeparators(m_incident.keysRequested)}}));
+                "{node} was serving {number} of {all} keys.",
+                {{"number", render::withThousandsSeparators(line.keys.served)},
+                 {"all", render::withThousandsSeparators(line.keys.requested)}}));
         }
         if (line.occurrences > 1) {
             row.text = formatPattern(
@@ -281,65 +338,18 @@ private:
         return row;
     }
 
-    /// The nodes that were out of reach in a request's time. That claims no cause.
-    [[nodiscard]] std::string meanwhile(const TypicalRequest& typical) const
+    /// The title of a measured pause or silence has its duration already.
+    [[nodiscard]] std::string withDuration(const std::string& title, const Episode& fault) const
     {
-        std::vector<std::string> all;
-        for (const auto& line : m_incident.lines) {
-            const auto& fault = line.episode;
-            const bool isOne = fault.nodes.size() == 1;
-            const auto* pattern =
-                fault.is(EpisodeType::Crash, EpisodeType::Stop, EpisodeType::DiskFull)
-                ? (isOne ? "{node} was down" : "{node} were down")
-                : fault.is(EpisodeType::Pause)
-                ? (isOne ? "{node} was paused" : "{node} were paused")
-                : fault.is(EpisodeType::Partition)
-                ? (isOne ? "{node} was cut off" : "{node} were cut off")
-                : fault.is(EpisodeType::Silence) ? "{node} did not respond"
-                                                 : nullptr;
-            if (pattern != nullptr && fault.from <= typical.request.submittedAt + typical.latency
-                && fault.to >= typical.request.submittedAt) {
-                all.push_back(
-                    EpisodeFormatter(fault, m_about, m_vocabulary).formatPattern(pattern));
-            }
+        if (fault.kind != episodes::EpisodeKind::Fault || (fault.to == fault.from && !fault.open)
+            || std::ranges::count(fault.values, "measured",
+                                  [](const auto& each) { return each.first; })
+                > 0) {
+            return title;
         }
-        return all.empty() ? "" : m_formatter.joinAsList(all);
-    }
-
-    [[nodiscard]] std::string typical(const TypicalRequest& typical) const
-    {
-        using analysis::requests::Outcome;
-        const auto& request = typical.request;
-        const auto& failures = m_about.card.pictures.failures;
-        const auto outcome = request.outcome;
-        auto text = formatPattern(
-            typical.isStale                     ? "A typical request, {name}, read a stale value"
-                : outcome == Outcome::Succeeded ? "A typical request, {name}, took {time}"
-                : outcome == Outcome::Failed
-                ? "A typical request, {name}, was {failure} after {time}"
-                : outcome == Outcome::Refused
-                ? "A typical request, {name}, was refused after {time}"
-                : outcome == Outcome::Unknown ? "A typical request, {name}, timed out after {time}"
-                                              : "A typical request, {name}, has waited for {time}",
-            {{"name", analysis::requests::nameOf(request.id, m_about)},
-             {"failure",
-              outcome == Outcome::Failed ? m_vocabulary.translate(
-                  analysis::requests::failureLabel(failures.at(request.failure).words))
-                                         : ""},
-             {"time", episodes::durationText(typical.latency, m_about, m_vocabulary)}});
-        auto wait = typical.cause ? m_formatter.waitClause(*typical.cause) : "";
-        if (typical.wasQueued) { // its cause is that of other requests, and may be long past
-            wait = formatPattern("the request waited for a free client");
-        } else if (typical.hasOtherWaits && !wait.empty()) {
-            wait = formatPattern("among other things, {why}", {{"why", wait}});
-        }
-        // For a simulation, the table tells more than the faults of that time.
-        if (const auto faults = wait.empty() || !m_incident.isSimulated ? meanwhile(typical) : "";
-            !faults.empty()) {
-            text = formatPattern("{what}, while {faults}", {{"what", text}, {"faults", faults}});
-        }
-        return wait.empty() ? text
-                            : formatPattern("{what}: {why}", {{"what", text}, {"why", wait}});
+        return EpisodeFormatter(fault, m_about, m_vocabulary)
+            .formatPattern(fault.open ? "{what}, not repaired" : "{what}, for {duration}",
+                           {{"what", title}});
     }
 
     const Incident& m_incident;
@@ -353,9 +363,12 @@ private:
 } // namespace
 
 IncidentText textOf(const Incident& incident, const trace::RunInfo& about,
-                    const render::Vocabulary& vocabulary)
+                    const render::Vocabulary& vocabulary,
+                    const std::function<std::string(Instant)>& timeText)
 {
-    return IncidentFormatter(incident, about, vocabulary).write();
+    return IncidentFormatter(incident, about, vocabulary).write([&](Instant at) {
+        return timeText ? timeText(at) : episodes::instantText(at, about);
+    });
 }
 
 } // namespace lightcone::explain::incidents

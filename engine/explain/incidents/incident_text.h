@@ -3,48 +3,89 @@
 #include "engine/explain/episodes/episode_text.h"
 #include "engine/explain/incidents/cost_table.h"
 
+#include <functional>
+
 namespace lightcone::explain::incidents {
+
+/// The largest causes of waits or of failures.
+struct CauseListText
+{
+    struct Row
+    {
+        std::string value{}; ///< "88 %", or the number of failures
+        std::string text{}; ///< "the disk of n3 was slow"
+        double share = 0; ///< from 0 to 1
+        std::vector<analysis::requests::Request> examples{};
+    };
+    std::string heading{};
+    std::vector<Row> rows{};
+};
 
 /// An incident, formatted in the reader's language.
 struct IncidentText
 {
     struct Row
     {
+        enum class Visibility : std::uint8_t {
+            Shown,
+            Folded, ///< hidden until the user expands the list
+            Implied, ///< never shown, because the headline or another row says the same
+        };
         std::string time{}; ///< empty for a node's state
         std::string text{};
         std::vector<std::string> details{};
         describe::Tone tone = describe::Tone::Neutral;
-        bool isFolded = false; ///< true if the row is hidden until the user expands the list
+        Visibility visibility = Visibility::Shown;
+
+        [[nodiscard]] bool isVisible(bool isUnfolded) const
+        {
+            return visibility == Visibility::Shown
+                || (isUnfolded && visibility == Visibility::Folded);
+        }
     };
-    std::string headline{}; ///< the main impact, such as the length of the outage
+    std::string headline{}; ///< the worst impact, such as the length of the outage
     describe::Tone tone = describe::Tone::Bad;
     std::vector<std::string> summary{}; ///< one sentence for each other metric
+    std::string when{}; ///< the time of the worst impact: "3.0 s to 9.6 s"
     std::vector<Row> lines{}; ///< one row for each of Incident::lines
     std::string more{}; ///< "4 more"; empty if no line is folded
-    std::string typical{};
+    std::vector<CauseListText> causes{}; ///< of the waits, then of the failures; none is empty
 };
 
 struct CostTableText
 {
     struct Row
     {
-        std::string label{}; ///< "without the crash of n3"
+        std::string label{}; ///< "without the crash"
         std::vector<std::string> cells{};
         EventId act{}; ///< set if the row omits only the fault or the load that this act begins
     };
-    std::string conclusion{}; ///< the conclusion, or the reason why there are no rows
+    /// The conclusion, or why there is none yet or there are no rows. Empty if the reruns support
+    /// no conclusion.
+    std::string conclusion{};
     std::vector<std::string> columns{};
     std::vector<Row> rows{};
-    std::string seeds{}; ///< "8 other seeds agree."
 };
 
-IncidentText textOf(const Incident&, const trace::RunInfo&, const render::Vocabulary&);
+/// `timeText` replaces episodes::instantText(), for example by the time of day.
+IncidentText textOf(const Incident&, const trace::RunInfo&, const render::Vocabulary&,
+                    const std::function<std::string(Instant)>& timeText = {});
 CostTableText textOf(const Incident&, const CostTable&, const trace::RunInfo&,
                      const render::Vocabulary&);
 
+/// Returns up to `maxRows` causes of the waits, and as many of the failures.
+std::vector<CauseListText> textOf(const Breakdown&, const trace::RunInfo&,
+                                  const render::Vocabulary&, std::size_t maxRows);
+
+/// Returns a clause such as "the CPU of n3 was overloaded", or for a failure "timed out: …".
+std::string textOf(const CauseShare&, const trace::RunInfo&, const render::Vocabulary&);
+
+/// Returns the headline with its time, as one line.
+std::string titleOf(const IncidentText&);
+
 /// Returns the lines below the headline as plain text for a terminal. `table` may be nullptr.
 std::vector<std::string> plainLinesOf(const IncidentText&, const CostTableText* table,
-                                      bool isUnfolded);
+                                      const trace::RunInfo&, bool isUnfolded);
 
 /// Return the names used in JSON, such as "staleReads", "loadRise", "tooLong" or "noneNeeded".
 std::string_view toText(ImpactMetric);

@@ -6,7 +6,6 @@ namespace lightcone::explain::incidents {
 
 namespace {
 
-using namespace std::chrono_literals;
 using analysis::requests::Outcome;
 using episodes::Episode;
 using episodes::EpisodeType;
@@ -22,15 +21,37 @@ IncidentInterval intervalOfFault(const Episode& fault,
     return {fault.from, to, fault.id(), to, fault.open || rejoins};
 }
 
+/// Returns when the requests had ended that were submitted before the cluster served its first
+/// request. Returns Instant::min() if a fault came before that.
+Instant endOfStartUp(const analysis::requests::RequestAnalysis& facts, Instant firstFault)
+{
+    const auto& requests = facts.requests();
+    const auto first = std::ranges::find(requests.ended(), Outcome::Succeeded,
+                                         [&](auto index) { return requests.all()[index].outcome; });
+    auto end = Instant::min();
+    if (first == requests.ended().end()
+        || !trace::capabilitiesOf(facts.trace().about()).seesStart) {
+        return end;
+    }
+    for (const auto& request : requests.all()) {
+        if (request.submittedAt >= requests.all()[*first].ended) {
+            break;
+        }
+        end = std::max(end, request.ended);
+    }
+    return end < firstFault ? end : Instant::min();
+}
+
 /// Harm begins when it shows. So a request that is under way at a fault does not come before it.
 void addRequests(std::vector<IncidentInterval>& all,
-                 const analysis::requests::RequestAnalysis& facts, Instant now)
+                 const analysis::requests::RequestAnalysis& facts, Instant startedUp, Instant now)
 {
-    const auto slowAfter = slowThresholdOf(facts);
+    const auto slowAfter = facts.slowThreshold();
     for (const auto& request : facts.requests().all()) {
         const auto end = request.isOpen() ? now : request.ended;
         const bool isSlow = request.latency(now) > slowAfter
-            && (request.outcome == Outcome::Succeeded || isAwaited(facts.requests(), request));
+            && (request.outcome == Outcome::Succeeded ? end > startedUp
+                                                      : isAwaited(facts.requests(), request));
         const bool isError = isHarmfulError(facts, request);
         if (isSlow || isError) {
             all.push_back({.from = std::min(end, request.submittedAt + slowAfter),
@@ -47,7 +68,7 @@ bool isRoutine(const analysis::requests::Outage& outage,
                const analysis::requests::RequestAnalysis& facts)
 {
     const auto& requests = facts.requests();
-    const auto slowAfter = slowThresholdOf(facts);
+    const auto slowAfter = facts.slowThreshold();
     bool hasFailures = false;
     for (const auto index : analysis::metrics::endedBetween(requests, outage.from, outage.to)) {
         const auto& request = requests.all()[index];
@@ -73,13 +94,6 @@ void join(IncidentInterval& into, const IncidentInterval& later)
 
 } // namespace
 
-Duration slowThresholdOf(const analysis::requests::RequestAnalysis& facts)
-{
-    const auto limit = std::min<Duration>(facts.slowThreshold(), 24h);
-    const Duration unit = limit < 1s ? 1ms : limit < 10s ? 100ms : 1s;
-    return (limit + unit - 1ns) / unit * unit;
-}
-
 bool isHarmfulError(const analysis::requests::RequestAnalysis& facts,
                     const analysis::requests::Request& request)
 {
@@ -92,21 +106,27 @@ bool isHarmfulError(const analysis::requests::RequestAnalysis& facts,
             && !analysis::requests::refusesRoutinely(trace::capabilitiesOf(facts.trace().about())));
 }
 
-bool isAtBaseline(const Incident& incident, std::uint64_t analysis::metrics::OutcomeCounts::*errors,
-                  const trace::RunInfo& about)
+bool isNoMoreFrequent(std::uint64_t errorsDuring, const analysis::metrics::OutcomeCounts& during,
+                      std::uint64_t errorsBefore, const analysis::metrics::OutcomeCounts& before)
 {
-    const auto& before = incident.before;
-    const auto& during = incident.impact.tally;
-    if (!trace::capabilitiesOf(about).readsLines || before.*errors == 0 || during.*errors == 0) {
+    if (errorsBefore == 0 || errorsDuring == 0) {
         return false;
     }
     // A two-proportion z-test: a rise counts from two standard errors on.
     const auto earlier = static_cast<double>(before.succeeded + before.errors());
     const auto later = static_cast<double>(during.succeeded + during.errors());
     const auto rise =
-        static_cast<double>(during.*errors) / later - static_cast<double>(before.*errors) / earlier;
-    const auto pooled = static_cast<double>(before.*errors + during.*errors) / (earlier + later);
+        static_cast<double>(errorsDuring) / later - static_cast<double>(errorsBefore) / earlier;
+    const auto pooled = static_cast<double>(errorsBefore + errorsDuring) / (earlier + later);
     return rise <= 0 || rise * rise < 4 * pooled * (1 - pooled) * (1 / earlier + 1 / later);
+}
+
+bool isAtBaseline(const Incident& incident, std::uint64_t analysis::metrics::OutcomeCounts::*errors,
+                  const trace::RunInfo& about)
+{
+    const auto& during = incident.impact.tally;
+    return trace::capabilitiesOf(about).readsLines
+        && isNoMoreFrequent(during.*errors, during, incident.before.*errors, incident.before);
 }
 
 std::vector<IncidentInterval> incidentIntervalsOf(const analysis::requests::RequestAnalysis& facts,
@@ -114,15 +134,17 @@ std::vector<IncidentInterval> incidentIntervalsOf(const analysis::requests::Requ
 {
     std::vector<IncidentInterval> all;
     const auto list = facts.faultList();
+    auto firstFault = Instant::max();
     for (const auto& each : episodeLog.findings) {
         if (each.kind == episodes::EpisodeKind::Fault && !each.is(EpisodeType::Earlier)
             && !each.logged) {
+            firstFault = std::min(firstFault, each.from);
             all.push_back(intervalOfFault(each, facts.conditions(), episodeLog.now));
             // A repeated fault is one incident, including the time between its occurrences.
             if (const auto* fault = list->find(each.id())) {
                 all.back().to = std::max(all.back().to, fault->occurrences.back().from);
             }
-        } else if (each.is(EpisodeType::LostWrite)) {
+        } else if (each.is(EpisodeType::LostWrite) || isViolation(each)) {
             all.push_back(
                 {.from = each.from, .to = each.to, .event = each.event, .impactEnds = each.to});
         }
@@ -143,11 +165,11 @@ std::vector<IncidentInterval> incidentIntervalsOf(const analysis::requests::Requ
         all.push_back(
             {.from = at, .to = at, .event = trace::eventAt(facts.trace(), at), .impactEnds = at});
     }
-    addRequests(all, facts, episodeLog.now);
+    addRequests(all, facts, endOfStartUp(facts, firstFault), episodeLog.now);
     std::ranges::stable_sort(all, {}, &IncidentInterval::from);
 
     // The harm of one fault may not have shown yet when the next one comes.
-    const auto slowAfter = slowThresholdOf(facts);
+    const auto slowAfter = std::min<Duration>(facts.slowThreshold(), std::chrono::hours(24));
     std::vector<IncidentInterval> joined;
     for (const auto& each : all) {
         if (!joined.empty()

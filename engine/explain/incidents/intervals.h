@@ -18,11 +18,18 @@ struct IncidentInterval
     std::optional<Instant> impactEnds{};
 };
 
-/// Returns the latency above which a request is slow, rounded up to the displayed precision.
-Duration slowThresholdOf(const analysis::requests::RequestAnalysis&);
+inline bool isViolation(const episodes::Episode& episode)
+{
+    return episode.kind == episodes::EpisodeKind::BrokenCheck && !episode.isSuspect;
+}
 
 /// Returns true if a request ended unsuccessfully, in a way that it could not have without a fault.
 bool isHarmfulError(const analysis::requests::RequestAnalysis&, const analysis::requests::Request&);
+
+/// Returns true if such errors also occurred before, and their share is not significantly larger
+/// during the incident.
+bool isNoMoreFrequent(std::uint64_t errorsDuring, const analysis::metrics::OutcomeCounts& during,
+                      std::uint64_t errorsBefore, const analysis::metrics::OutcomeCounts& before);
 
 /// Returns true if one kind of error also occurred before the first fault, and is not significantly
 /// more frequent in the incident. Only an imported history is judged this way: its clients see

@@ -24,21 +24,23 @@ const Request* middleOf(std::vector<const Request*> all, Instant now)
     return all.empty() ? nullptr : *middle;
 }
 
-/// The time of the legs that end in the same kind of wait as the cause, and for the same nodes.
-Duration timeOfWait(const analysis::requests::CauseChain& cause,
-                    const analysis::requests::CriticalPath& path)
+bool isRequestError(const Request& request)
 {
-    Duration time{};
-    for (const auto& segment : path.segments) {
-        if (segment.cause && !segment.cause->waits.empty() && !cause.waits.empty()) {
-            const auto& own = segment.cause->waits.back();
-            const auto& reported = cause.waits.back();
-            const bool isSame =
-                own.row == reported.row && (own.row != 0 || own.peers == reported.peers);
-            time += isSame ? segment.length() : Duration::zero();
+    return request.outcome != Outcome::Succeeded;
+}
+
+/// The latest instant of which a digest that cannot be rebuilt from the findings has totals.
+Instant endOfFixedDigest(const episodes::EpisodeLog& episodeLog)
+{
+    auto end = Instant::min();
+    for (const auto* list : {&episodeLog.findings, &episodeLog.episodes}) {
+        for (const auto& each : *list) {
+            if (each.is(EpisodeType::Earlier) && (each.dropped || list == &episodeLog.findings)) {
+                end = std::max(end, each.to);
+            }
         }
     }
-    return time;
+    return end;
 }
 
 class IncidentFinder
@@ -59,19 +61,23 @@ public:
         const auto intervals = incidentIntervalsOf(m_facts, m_episodeLog);
         const auto digest =
             std::ranges::find(m_episodeLog.episodes, EpisodeType::Earlier, &Episode::type);
-        auto earliest = Instant::min();
-        for (const auto& interval : intervals) {
+        const auto digested = endOfFixedDigest(m_episodeLog);
+        auto earliest = digested == Instant::min() ? digested : digested + Duration(1);
+        for (std::size_t i = 0; i < intervals.size(); ++i) {
+            const auto& interval = intervals[i];
             const bool isInDigest =
                 digest != m_episodeLog.episodes.end() && interval.to <= digest->to;
             if (!isInDigest && (interval.repaired || hasCostEpisode(interval))) {
-                if (auto incident = incidentOf(interval, earliest, &interval == &intervals.back());
-                    isKnown(incident)) {
+                const auto next = i + 1 < intervals.size() ? intervals[i + 1].from : Instant::max();
+                if (auto incident = incidentOf(interval, earliest, next); isKnown(incident)) {
                     all.push_back(std::move(incident));
                 }
             }
             // The wait for the first leader is no incident, and does not keep a load from being
             // one.
-            earliest = isInDigest || !all.empty() ? interval.to + Duration(1) : earliest;
+            if (isInDigest || !all.empty()) {
+                earliest = std::max(earliest, interval.to + Duration(1));
+            }
         }
         return all;
     }
@@ -97,20 +103,24 @@ private:
                    });
         };
         const auto& impact = incident.impact;
+        if (incident.worst == WorstImpact::LostWrites || incident.worst == WorstImpact::Violation) {
+            return true;
+        }
         return impact != Impact{} && (incident.outages.empty() || isFound(EpisodeType::Outage))
             && (impact.slow + impact.waiting == 0
                 || isFound(EpisodeType::Slow, EpisodeType::Hanging, EpisodeType::Overload,
                            EpisodeType::Backlog));
     }
 
-    /// `earliest` is just after the incident before it.
-    Incident incidentOf(const IncidentInterval& interval, Instant earliest, bool isLast)
+    /// `earliest` is just after the incident before it, and `next` is the start of the next
+    /// interval.
+    Incident incidentOf(const IncidentInterval& interval, Instant earliest, Instant next)
     {
         if (!m_loads) {
             m_loads = loadChangesOf(m_facts.trace(), m_episodeLog.last);
         }
         const auto& about = m_facts.trace().about();
-        Incident incident{.event = interval.event, .begins = interval.from};
+        Incident incident{.event = interval.event, .begins = std::max(interval.from, earliest)};
         const auto later = std::ranges::upper_bound(*m_loads, interval.from, {},
                                                     [](const auto& each) { return each.line.at; });
         if (later != m_loads->begin()) {
@@ -124,16 +134,18 @@ private:
         }
         const auto from = std::min(
             incident.begins, std::max(interval.outageFrom.value_or(incident.begins), earliest));
-        incident.range = {from, interval.to, slowThresholdOf(m_facts)};
-        incident.open =
-            interval.hasOpenFault || (isLast && m_episodeLog.now - interval.to < settlingTime);
+        const bool hasImpact = interval.impactEnds >= incident.begins;
+        incident.range = {from, hasImpact ? *interval.impactEnds : interval.to,
+                          m_facts.slowThreshold()};
+        incident.coversUntil = interval.to;
+        incident.open = (interval.hasOpenFault && !hasImpact)
+            || (next == Instant::max() && m_episodeLog.now - incident.range.to < settlingTime);
         incident.isSimulated = !about.scenario.empty() && m_source.seesEachState
             && m_source.seesCauses && !m_source.hasWorkload
             && node::findProtocol(about.card.id) != nullptr;
         addFigures(incident);
-        addEventsAndSuspects(incident, m_facts, m_episodeLog, *m_loads);
+        addEventsAndSuspects(incident, m_facts, m_episodeLog, *m_loads, next);
         addEnd(incident, interval);
-        incident.typical = typicalOf(incident);
         return incident;
     }
 
@@ -149,54 +161,135 @@ private:
         const auto& range = incident.range;
         auto& impact = incident.impact;
         impact = impactOf(m_facts.trace(), m_requests, m_episodeLog.stale, range, m_episodeLog.now);
-        // Without marks, only states show a loss.
+        // Not every source stores its losses beside the events.
         for (const auto& each : m_episodeLog.findings) {
-            if (!m_facts.hasMarks() && each.is(EpisodeType::LostWrite) && each.from >= range.from
+            if (each.is(EpisodeType::LostWrite) && each.from >= range.from
                 && each.from <= range.to) {
-                impact.lostWrites = std::max(impact.lostWrites, each.amount);
+                impact.lostWrites = std::max({impact.lostWrites, each.amount, std::uint64_t{1}});
             }
         }
-        addRanking(incident);
+        std::ranges::copy_if(
+            m_episodeLog.outages, std::back_inserter(incident.outages),
+            [&](const auto& each) { return each.from < range.to && each.to > range.from; });
+        incident.breakdown = breakdownOf(m_facts, range, impact.tally.outage, m_episodeLog.now);
+        if (!incident.hasClosedLoad) { // the clients of an open load are only a pool
+            incident.breakdown.blocked.reset();
+        }
+        addWorstImpact(incident, unusualErrorsOf(incident));
         const auto* middle = middleOf(
             endedIn(range, [](const Request& each) { return each.outcome == Outcome::Succeeded; }),
             {});
         incident.median = middle != nullptr ? middle->latency() : Duration::zero();
         incident.baselineLatency = m_facts.baselineLatency();
-        incident.keysRequested = m_episodeLog.keysRequested;
     }
 
-    /// An outage leads, unless more requests failed outside of it than it has hit. Failures count
-    /// only beyond their share before any fault.
-    void addRanking(Incident& incident) const
+    /// Sets Incident::before and Incident::routineFailures, and returns the other errors. A failure
+    /// is routine if a node decided it, or if it has no root cause and was as frequent before.
+    std::vector<const Request*> unusualErrorsOf(Incident& incident) const
     {
-        const auto& range = incident.range;
-        const auto& impact = incident.impact;
-        std::uint64_t inOutages = 0;
-        for (const auto& outage : m_episodeLog.outages) {
-            if (outage.from < range.to && outage.to > range.from) {
-                incident.outages.push_back(outage);
-                inOutages += endedIn({outage.from, outage.to}, [](const Request& each) {
-                                 return each.outcome != Outcome::Succeeded;
-                             }).size();
-            }
-        }
+        using analysis::metrics::OutcomeCounts;
+        const auto& tally = incident.impact.tally;
         const auto fault =
             std::ranges::find(m_episodeLog.findings, episodes::EpisodeKind::Fault, &Episode::kind);
-        if ((m_source.readsLines ? impact.tally.errors() : impact.tally.failed) > 0
+        if ((m_source.readsLines ? tally.errors() : tally.failed) > 0
             && fault != m_episodeLog.findings.end() && fault->from <= incident.begins) {
             incident.before = analysis::metrics::countOutcomes(
                 m_requests, {}, fault->from - Duration(1), m_episodeLog.now);
         }
-        const auto usual = incident.before.failed * (impact.tally.succeeded + impact.tally.errors())
-            / std::max<std::uint64_t>(incident.before.succeeded + incident.before.errors(), 1);
-        incident.areFailuresUsual = impact.tally.failed <= usual;
-        auto unusual = impact.tally.errors();
-        for (const auto errors : {&analysis::metrics::OutcomeCounts::refused,
-                                  &analysis::metrics::OutcomeCounts::timedOut}) {
-            unusual -=
-                isAtBaseline(incident, errors, m_facts.trace().about()) ? impact.tally.*errors : 0;
+        auto errors = endedIn(incident.range, isRequestError);
+        const auto hasNoRootCause = [&](const Request* each) {
+            return each->outcome == Outcome::Failed
+                && !analysis::requests::hasRootCauses(m_facts.impactOf(*each, {}).failure);
+        };
+        const bool areConflictsUsual = isNoMoreFrequent(
+            static_cast<std::uint64_t>(std::ranges::count_if(errors, hasNoRootCause)), tally,
+            incident.before.failed, incident.before);
+        incident.routineFailures = std::erase_if(errors, [&](const Request* each) {
+            return hasNoRootCause(each)
+                && (areConflictsUsual || m_facts.bottlenecksOf(*each, {})->failure.isDecision());
+        });
+        for (const auto& kind : {std::pair(Outcome::Refused, &OutcomeCounts::refused),
+                                 std::pair(Outcome::Unknown, &OutcomeCounts::timedOut)}) {
+            if (isAtBaseline(incident, kind.second, m_facts.trace().about())) {
+                std::erase_if(errors,
+                              [&](const Request* each) { return each->outcome == kind.first; });
+            }
         }
-        incident.isOutageDominant = unusual <= usual + 2 * inOutages + impact.slow + impact.waiting;
+        return errors;
+    }
+
+    /// An outage comes before the errors, unless more requests failed outside the outages than
+    /// were slow or failed in them.
+    void addWorstImpact(Incident& incident, const std::vector<const Request*>& errors) const
+    {
+        const auto& range = incident.range;
+        const auto& impact = incident.impact;
+        const auto now = m_episodeLog.now;
+        const auto choose = [&](WorstImpact worst, Instant from, Instant to) {
+            if (incident.worst == WorstImpact::None || incident.worst == worst) {
+                const bool isFirst = std::exchange(incident.worst, worst) != worst;
+                from = std::clamp(from, range.from, range.to);
+                incident.worstFrom = isFirst ? from : std::min(incident.worstFrom, from);
+                incident.worstTo =
+                    std::clamp(isFirst ? to : std::max(incident.worstTo, to), range.from, range.to);
+            }
+        };
+        for (const auto worst : {WorstImpact::LostWrites, WorstImpact::Violation}) {
+            for (const auto& each : m_episodeLog.findings) {
+                if ((worst == WorstImpact::Violation ? isViolation(each)
+                                                     : each.is(EpisodeType::LostWrite))
+                    && each.from >= range.from && each.from <= range.to) {
+                    choose(worst, each.from, each.to);
+                }
+            }
+        }
+        const auto meetsOutage = [&](const Request* each) {
+            const auto next = std::ranges::lower_bound(incident.outages, each->submittedAt, {},
+                                                       &analysis::requests::Outage::to);
+            return next != incident.outages.end()
+                && next->from <= each->submittedAt + each->latency(now);
+        };
+        auto slow = requestsInProgress(m_requests, range);
+        std::erase_if(slow, [&](const Request* each) {
+            return each->latency(now) <= range.slowAfter
+                || !(each->isOpen() || each->outcome == Outcome::Succeeded);
+        });
+        // A request that was already slow when the outage began would be slow without it.
+        const auto isSlowedByOutage = [&](const Request* each) {
+            const auto next = std::ranges::lower_bound(incident.outages, each->submittedAt, {},
+                                                       &analysis::requests::Outage::to);
+            return meetsOutage(each) && next->from <= each->submittedAt + range.slowAfter;
+        };
+        const auto errorsWithin = std::ranges::count_if(errors, meetsOutage);
+        const auto& blocked = incident.breakdown.blocked;
+        if (!blocked
+            && std::ssize(errors) - errorsWithin
+                <= errorsWithin + std::ranges::count_if(slow, isSlowedByOutage)) {
+            for (const auto& outage : incident.outages) {
+                choose(WorstImpact::Outage, outage.from, outage.to);
+            }
+        }
+        if (!errors.empty()) {
+            choose(WorstImpact::Errors, errors.front()->ended, errors.back()->ended);
+        }
+        for (const auto at : m_episodeLog.stale) {
+            if (at >= range.from && at <= range.to) {
+                choose(WorstImpact::StaleReads, at, at);
+            }
+        }
+        for (const auto* each : slow) {
+            const auto latency = each->latency(now);
+            if (blocked ? latency >= blocked->wait : impact.slow + impact.waiting > 0) {
+                choose(blocked               ? WorstImpact::BlockedClients
+                           : impact.slow > 0 ? WorstImpact::Slow
+                                             : WorstImpact::Waiting,
+                       each->submittedAt, each->submittedAt + latency);
+            }
+        }
+        if (incident.worst == WorstImpact::None) {
+            incident.worstFrom = incident.begins;
+            incident.worstTo = range.to;
+        }
     }
 
     void addEnd(Incident& incident, const IncidentInterval& interval) const
@@ -213,28 +306,25 @@ private:
                 || (isLoadHigher && line.kind != IncidentEvent::Kind::LoadFall);
         }
         if (endsWithRepair && !interval.hasOpenFault && !isLoadHigher
-            && interval.to > *interval.repaired + settlingTime) {
+            && incident.range.to > *interval.repaired + settlingTime) {
             const bool hasErrors = interval.lastError > *interval.repaired + settlingTime;
-            const auto errors = endedIn(incident.range, [](const Request& each) {
-                return each.outcome != Outcome::Succeeded;
-            });
+            const auto errors = endedIn(incident.range, isRequestError);
             incident.aftermath = {
                 (hasErrors ? errors.back()->ended : interval.to) - *interval.repaired, hasErrors};
         }
         // Only an answer to a later request shows that, and clients of real nodes wait unseen.
-        const auto later =
-            endedIn({interval.to, interval.to + settlingTime}, [&](const Request& each) {
-                return each.outcome == Outcome::Succeeded && each.submittedAt > interval.to;
-            });
-        if (interval.impactEnds && m_episodeLog.now - interval.to >= settlingTime && !incident.open
+        const auto end = incident.range.to;
+        const auto later = endedIn({end, end + settlingTime}, [&](const Request& each) {
+            return each.outcome == Outcome::Succeeded && each.submittedAt > end;
+        });
+        if (incident.worst > WorstImpact::Violation && m_episodeLog.now - end >= settlingTime
             && m_source.seesStart && !later.empty()) {
             const auto after = std::ranges::find_if(incident.lines, [&](const IncidentEvent& each) {
-                return each.kind == IncidentEvent::Kind::State || each.at > *interval.impactEnds;
+                return each.kind == IncidentEvent::Kind::State || each.at > end;
             });
             const auto index = static_cast<std::size_t>(after - incident.lines.begin());
-            incident.lines.insert(after,
-                                  {IncidentEvent::Kind::Recovered, *interval.impactEnds,
-                                   trace::eventAt(m_facts.trace(), *interval.impactEnds)});
+            incident.lines.insert(
+                after, {IncidentEvent::Kind::Recovered, end, trace::eventAt(m_facts.trace(), end)});
             for (auto& suspect : incident.suspects) {
                 suspect.line += suspect.line >= index ? 1 : 0;
             }
@@ -253,49 +343,6 @@ private:
         return found;
     }
 
-    /// Of the largest group among errors, stale reads and slow requests: the one of median latency.
-    [[nodiscard]] std::optional<TypicalRequest> typicalOf(const Incident& incident) const
-    {
-        const auto& range = incident.range;
-        const auto now = m_episodeLog.now;
-        const auto isSlow = [&](const Request& each) {
-            return (each.isOpen() || each.outcome == Outcome::Succeeded)
-                && each.latency(now) > range.slowAfter;
-        };
-        std::array groups{
-            endedIn(range,
-                    [&](const Request& each) {
-                        return isHarmfulError(m_facts, each)
-                            || (each.outcome == Outcome::Refused && !incident.outages.empty());
-                    }),
-            endedIn(range,
-                    [&](const Request& each) {
-                        return incident.impact.staleReads > 0 && m_facts.impactOf(each, {}).isStale;
-                    }),
-            endedIn(range, isSlow)};
-        for (const auto index : m_requests.running()) {
-            if (range.to == now && isSlow(m_requests.all()[index])) {
-                groups.back().push_back(&m_requests.all()[index]);
-            }
-        }
-        const auto* request = middleOf(
-            std::ranges::max(groups, {}, [](const auto& each) { return each.size(); }), now);
-        if (request == nullptr) {
-            return std::nullopt;
-        }
-        const auto harm = m_facts.impactOf(*request, now);
-        const bool isLate = isSlow(*request) && !harm.isStale;
-        const auto cause = isLate ? harm.delay : harm.failure;
-        return TypicalRequest{
-            *request,
-            request->latency(now),
-            harm.isStale,
-            isLate && 2 * (request->begun - request->submittedAt) > request->latency(now),
-            cause ? std::optional(*cause) : std::nullopt,
-            isLate && cause
-                && 2 * timeOfWait(*cause, m_facts.pathOf(*request, now)) <= request->latency(now)};
-    }
-
     const analysis::requests::RequestAnalysis& m_facts;
     const analysis::requests::RequestTracker& m_requests;
     const episodes::EpisodeLog& m_episodeLog;
@@ -303,26 +350,77 @@ private:
     std::optional<std::vector<LoadChange>> m_loads; ///< read for the first incident
 };
 
-/// A broken check and what a log says keep their own words.
+/// A slow request begins before it is slow, and folded repeats can begin before the incident.
+bool reportsImpactOf(const Incident& incident, const Episode& episode)
+{
+    return isClientImpact(episode) && !episode.logged && !episode.dropped
+        && episode.from <= incident.range.to && episode.to >= incident.range.from;
+}
+
+/// A suspect invariant and what a log says keep their own words.
 bool belongsToIncident(const Incident& incident, const Episode& episode)
 {
     if (episode.logged || episode.isCondition || episode.dropped
-        || episode.kind == episodes::EpisodeKind::Start
-        || episode.kind == episodes::EpisodeKind::BrokenCheck) {
+        || episode.kind == episodes::EpisodeKind::Start || episode.isSuspect) {
         return false;
     }
-    const auto& range = incident.range;
-    const bool beginsWithin = episode.from >= range.from && episode.from <= range.to;
-    if (episode.is(EpisodeType::Earlier)) {
-        return beginsWithin;
+    if (isClientImpact(episode)) {
+        return reportsImpactOf(incident, episode);
     }
-    // A slow request begins before it is slow.
-    return beginsWithin
-        || (episode.kind == episodes::EpisodeKind::Outage && episode.to >= range.from
-            && episode.to <= range.to);
+    return (episode.from >= incident.range.from && episode.from <= incident.coversUntil)
+        || std::ranges::any_of(incident.lines, [&](const IncidentEvent& line) {
+               return line.episode.event == episode.event && isRepeatOf(line.episode, episode);
+           });
+}
+
+/// Returns the digest of a long run with only the findings before `end`.
+Episode digestBefore(const episodes::EpisodeLog& episodeLog, const Episode& whole, Instant end)
+{
+    if (whole.to < end || whole.dropped) {
+        return whole;
+    }
+    Episode digest;
+    for (const auto& each : episodeLog.findings) {
+        const bool isListed = each.kind == episodes::EpisodeKind::Start || each.open
+            || each.kind == episodes::EpisodeKind::BrokenCheck;
+        if (!isListed && (isClientImpact(each) ? each.to : each.from) < end) {
+            addToDigest(digest, each);
+        }
+    }
+    return digest;
 }
 
 } // namespace
+
+const CauseShare* Incident::mainCause() const
+{
+    const bool failuresLead = worst == WorstImpact::Errors || worst == WorstImpact::StaleReads;
+    for (const auto* list : {failuresLead ? &breakdown.failures : &breakdown.waits,
+                             failuresLead ? &breakdown.waits : &breakdown.failures}) {
+        for (const auto& each : *list) {
+            if (!each.examples.empty()) {
+                return &each;
+            }
+        }
+    }
+    return nullptr;
+}
+
+std::optional<Episode> RunOutline::withoutReportedImpact(Episode episode) const
+{
+    const auto isReported = [&](const Episode& part) {
+        return std::ranges::any_of(entries, [&](const Entry& entry) {
+            const auto* incident = std::get_if<Incident>(&entry);
+            return incident != nullptr && reportsImpactOf(*incident, part);
+        });
+    };
+    if (isReported(episode)) {
+        return std::nullopt;
+    }
+    std::erase_if(episode.consequences, isReported);
+    std::erase_if(episode.shared, isReported);
+    return episode;
+}
 
 RunOutline outlineOf(const episodes::EpisodeFinder& finder, const episodes::EpisodeLog& episodeLog)
 {
@@ -338,6 +436,12 @@ RunOutline outlineOf(const episodes::EpisodeFinder& finder, const episodes::Epis
         });
         if (teller != incidents.end()) {
             teller->episodes.push_back(i);
+        } else if (episodeLog.episodes[i].is(EpisodeType::Earlier) && !incidents.empty()) {
+            auto digest =
+                digestBefore(episodeLog, episodeLog.episodes[i], incidents.front().range.from);
+            if (digest.is(EpisodeType::Earlier)) {
+                outline.entries.emplace_back(std::move(digest));
+            }
         } else {
             outline.entries.emplace_back(episodeLog.episodes[i]);
         }

@@ -13,10 +13,6 @@ namespace {
 void addTable(std::vector<std::string>& lines, const CostTableText& table)
 {
     lines.emplace_back();
-    lines.push_back(table.conclusion);
-    if (table.rows.empty()) {
-        return;
-    }
     std::size_t width = 0;
     for (const auto& row : table.rows) {
         width = std::max(width, row.label.size());
@@ -28,24 +24,33 @@ void addTable(std::vector<std::string>& lines, const CostTableText& table)
                                 std::max<std::size_t>(table.columns[i].size(), 7));
         }
     };
-    add("", table.columns);
+    if (!table.rows.empty()) {
+        add("", table.columns);
+    }
     for (const auto& row : table.rows) {
         add(row.label, row.cells);
     }
-    lines.push_back(table.seeds);
+    if (!table.conclusion.empty()) {
+        lines.push_back(table.conclusion);
+    }
 }
 
 } // namespace
 
+std::string titleOf(const IncidentText& text)
+{
+    return text.when.empty() ? text.headline : text.headline + " · " + text.when;
+}
+
 std::vector<std::string> plainLinesOf(const IncidentText& text, const CostTableText* table,
-                                      bool isUnfolded)
+                                      const trace::RunInfo& about, bool isUnfolded)
 {
     std::vector<std::string> lines;
     if (!text.summary.empty()) {
         lines.push_back(fmt::to_string(fmt::join(text.summary, " ")));
     }
     for (const auto& row : text.lines) {
-        if (isUnfolded || !row.isFolded) {
+        if (row.isVisible(isUnfolded)) {
             lines.push_back(fmt::format("{:>7}  {}", row.time, row.text));
             for (const auto& detail : row.details) {
                 lines.push_back(fmt::format("{:11}{}", "", detail));
@@ -55,8 +60,15 @@ std::vector<std::string> plainLinesOf(const IncidentText& text, const CostTableT
     if (!isUnfolded && !text.more.empty()) {
         lines.push_back(fmt::format("{:9}{} (--all)", "", text.more));
     }
-    if (!text.typical.empty()) {
-        lines.push_back(text.typical);
+    for (const auto& list : text.causes) {
+        lines.push_back(list.heading + ":");
+        for (const auto& row : list.rows) {
+            lines.push_back(fmt::format("{:>7}  {}", row.value, row.text));
+            if (!row.examples.empty()) {
+                lines.back() += fmt::format(
+                    " ({})", analysis::requests::nameOf(row.examples.front().id, about));
+            }
+        }
     }
     if (table != nullptr) {
         addTable(lines, *table);

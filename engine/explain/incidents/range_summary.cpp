@@ -2,102 +2,16 @@
 
 #include "engine/analysis/metrics/metrics_collector.h"
 #include "engine/analysis/requests/request_model.h"
-#include "engine/explain/episodes/formatter/episode_formatter.h"
 
 #include <algorithm>
-#include <map>
 
 namespace lightcone::explain::incidents {
 
 namespace {
 
-std::string labelOfSegment(const analysis::requests::PathSegment& segment,
-                           const episodes::EpisodeFormatter& narrator)
-{
-    using Kind = analysis::requests::PathSegment::Kind;
-    if (segment.kind == Kind::ClientQueue) { // its cause is that of other requests
-        return narrator.formatPattern("the request waited for a free client");
-    }
-    const auto who = segment.node ? narrator.joinNodeNames(std::span(&segment.node, 1)) : "";
-    if (segment.kind == Kind::Travel || segment.kind == Kind::Disk) {
-        return narrator.formatPattern(segment.kind == Kind::Disk ? "{who} waited for its disk"
-                                                                 : "messages were in flight",
-                                      {{"who", who}});
-    }
-    if (segment.cause) {
-        auto wait = narrator.waitClause(*segment.cause);
-        if (wait = wait.empty() ? narrator.causeClause(*segment.cause) : wait; !wait.empty()) {
-            return wait;
-        }
-    }
-    return narrator.formatPattern(segment.kind == Kind::Work        ? "{who} processed the request"
-                                      : segment.kind == Kind::Retry ? "{who} waited to retry"
-                                      : segment.kind == Kind::Queue || segment.kind == Kind::Lock
-                                      ? "the request was queued at {who}"
-                                      : "the trace does not show where this time went",
-                                  {{"who", who}});
-}
-
-/// Without what differs between requests that wait for the same thing: clients, and the numbers of
-/// entries and transactions.
-analysis::requests::PathSegment anonymousSegment(analysis::requests::PathSegment segment)
-{
-    const auto hideClient = [](NodeId& node) {
-        node = isClient(node) ? NodeId(firstClient) : node;
-    };
-    hideClient(segment.node);
-    if (segment.cause) {
-        auto cause = *segment.cause;
-        for (auto& wait : cause.waits) {
-            hideClient(wait.node);
-            if (segment.isOfFailedTry && wait.row != 0 && wait.peers.empty()) {
-                wait.node =
-                    NodeId(firstClient); // a client hears "no leader" from each node in turn
-            }
-            wait.subject = wait.other = 0;
-        }
-        segment.cause = std::make_shared<const analysis::requests::CauseChain>(std::move(cause));
-    }
-    return segment;
-}
-
-/// The key of the wait that took the most time within the range, and one of its legs.
-std::pair<std::string, analysis::requests::PathSegment>
-longestWaitIn(const analysis::requests::CriticalPath& path, const ImpactRange& range,
-              const episodes::EpisodeFormatter& narrator)
-{
-    std::pair longest(labelOfSegment({}, narrator), analysis::requests::PathSegment{});
-    std::map<std::string, Duration> times;
-    for (const auto& segment : path.segments) {
-        if (segment.to >= range.from && segment.from <= range.to) {
-            const auto key = labelOfSegment(anonymousSegment(segment), narrator);
-            times[key] += std::min(segment.to, range.to) - std::max(segment.from, range.from);
-            if (times[key] >= times[longest.first]) {
-                longest = {key, segment};
-            }
-        }
-    }
-    return longest;
-}
-
 bool endedInError(const analysis::requests::Request& request)
 {
     return !request.isOpen() && request.outcome != analysis::requests::Outcome::Succeeded;
-}
-
-WaitGroup waitGroupOf(std::vector<const analysis::requests::Request*>& requests, Instant now)
-{
-    std::ranges::stable_sort(requests, std::greater(),
-                             [now](const auto* each) { return each->latency(now); });
-    WaitGroup group{.count = requests.size(),
-                    .median = requests[requests.size() / 2]->latency(now)};
-    for (const auto* request : requests) {
-        group.errors += endedInError(*request) ? 1 : 0;
-        if (group.examples.size() < WaitGroup::maxExamples) {
-            group.examples.push_back(*request);
-        }
-    }
-    return group;
 }
 
 Histogram latencyIn(const trace::Trace& trace, EventId last, const ImpactRange& range)
@@ -111,8 +25,7 @@ Histogram latencyIn(const trace::Trace& trace, EventId last, const ImpactRange& 
 } // namespace
 
 RangeSummary summarizeRange(analysis::requests::RequestAnalysis& facts, EventId last, Instant now,
-                            Instant from, Instant to, const render::Vocabulary& vocabulary,
-                            const Progress& progress)
+                            Instant from, Instant to, const Progress& progress)
 {
     constexpr std::uint64_t slice = 20'000;
     while (facts.size() < last && !progress.cancelled()) {
@@ -120,40 +33,28 @@ RangeSummary summarizeRange(analysis::requests::RequestAnalysis& facts, EventId 
     }
     const ImpactRange range{from, to, facts.slowThreshold()};
     const auto& requests = facts.requests();
-    const episodes::Episode none;
-    const episodes::EpisodeFormatter narrator(none, facts.trace().about(), vocabulary);
-    const auto waitOf = [&](const analysis::requests::Request& request) {
-        return longestWaitIn(facts.pathOf(request, now), range, narrator);
-    };
-
-    std::map<std::string, std::vector<const analysis::requests::Request*>> byWait;
+    const auto all = requestsInProgress(requests, range);
+    std::vector<const analysis::requests::Request*> unaffected;
     std::vector<Instant> stale;
-    for (const auto& request : requests.all()) {
-        if (request.submittedAt - requests.maxAge() > to || progress.cancelled()) {
-            break;
-        }
-        if (request.submittedAt <= to
-            && (request.isOpen() ? isAwaited(requests, request) : request.ended >= from)) {
-            const bool isHarmed = endedInError(request) || request.latency(now) > range.slowAfter;
-            byWait[isHarmed ? waitOf(request).first : ""].push_back(&request);
-            if (!request.isOpen() && facts.impactOf(request, now).isStale) {
-                stale.push_back(request.ended);
-            }
+    for (const auto* request : all) {
+        if (!request->isOpen() && facts.impactOf(*request, now).isStale) {
+            stale.push_back(request->ended);
+        } else if (!endedInError(*request) && request->latency(now) <= range.slowAfter) {
+            unaffected.push_back(request);
         }
     }
     std::ranges::sort(stale);
-    RangeSummary summary{impactOf(facts.trace(), requests, stale, range, now)};
+    RangeSummary summary{
+        impactOf(facts.trace(), requests, stale, range, now), {}, all.size(), unaffected.size()};
+    std::ranges::stable_sort(unaffected, std::greater(),
+                             [now](const auto* each) { return each->latency(now); });
+    for (std::size_t i = 0; i < std::min(unaffected.size(), CauseShare::maxExamples); ++i) {
+        summary.unaffectedExamples.push_back(*unaffected[i]);
+    }
     if (!progress.cancelled()) {
+        summary.breakdown = breakdownOf(facts, range, summary.impact.tally.outage, now);
         summary.latency = latencyIn(facts.trace(), last, range);
     }
-    for (auto& [key, members] : byWait) {
-        auto& group = summary.groups.emplace_back(waitGroupOf(members, now));
-        group.label =
-            key.empty() ? "" : labelOfSegment(waitOf(group.examples.front()).second, narrator);
-    }
-    std::ranges::stable_sort(summary.groups, std::greater(), [](const WaitGroup& each) {
-        return std::pair(!each.label.empty(), each.count);
-    });
     return summary;
 }
 

@@ -4,31 +4,19 @@
 #include "engine/core/histogram.h"
 #include "engine/core/progress.h"
 #include "engine/explain/episodes/episode.h"
-#include "engine/explain/incidents/impact.h"
+#include "engine/explain/incidents/breakdown.h"
 #include "engine/render/drawing/vocabulary.h"
 
 namespace lightcone::explain::incidents {
 
-/// A group of requests whose longest wait within a time range is the same.
-struct WaitGroup
-{
-    static constexpr std::size_t maxExamples = 6;
-
-    std::uint64_t count = 0;
-    std::uint64_t errors = 0;
-    Duration median{}; ///< the median of the requests' total latencies
-    /// Describes the first example's wait; empty for the group of requests that were neither slow
-    /// nor failed.
-    std::string label{};
-    std::vector<analysis::requests::Request> examples{}; ///< sorted by latency, slowest first
-};
-
 struct RangeSummary
 {
     Impact impact{}; ///< counts the requests that ended in the range
-    /// Each request that was in progress in the range belongs to one group. The largest group comes
-    /// first, and the group without a label last.
-    std::vector<WaitGroup> groups{};
+    Breakdown breakdown{};
+    std::uint64_t inProgress = 0; ///< the number of requests that were in progress in the range
+    /// Those that were neither slow nor failed: their number, and the slowest few.
+    std::uint64_t unaffected = 0;
+    std::vector<analysis::requests::Request> unaffectedExamples{};
     /// Of the requests that were completed in the range; see analysis::metrics::RunTotals.
     Histogram latency{};
 };
@@ -36,8 +24,7 @@ struct RangeSummary
 /// Summarises the requests in [from, to]. Extends the analysis to `last`; the run ends at `now`.
 /// The result is incomplete if cancelled.
 RangeSummary summarizeRange(analysis::requests::RequestAnalysis&, EventId last, Instant now,
-                            Instant from, Instant to, const render::Vocabulary&,
-                            const Progress& = {});
+                            Instant from, Instant to, const Progress& = {});
 
 /// The impact on clients over a whole run.
 struct RunImpact

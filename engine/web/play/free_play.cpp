@@ -212,29 +212,33 @@ private:
     {
         const auto& words = m_page.translations.pictures;
         const auto text = textOf(incident, m_about, words);
-        addHeadline(incident.begins, text.headline, text.tone, incident.event, text.summary);
-        for (std::size_t i = 0; i < std::min(text.lines.size(), maxListedEpisodes); ++i) {
-            m_blocks.push_back({"episode step", text.lines[i].time + "  " + text.lines[i].text,
-                                fmt::format("show {}", incident.lines[i].event.value)});
+        addHeadline(incident.begins, titleOf(text), text.tone, incident.event, text.summary);
+        for (std::size_t i = 0; i < text.lines.size(); ++i) {
+            if (text.lines[i].isVisible(false)) {
+                m_blocks.push_back({"episode step", text.lines[i].time + "  " + text.lines[i].text,
+                                    fmt::format("show {}", incident.lines[i].event.value)});
+            }
         }
-        if (text.lines.size() > maxListedEpisodes) {
-            m_blocks.push_back(
-                {"note",
-                 render::fillPlaceholders(
-                     words.more, {std::to_string(text.lines.size() - maxListedEpisodes)})});
+        for (const auto& list : text.causes) {
+            m_blocks.push_back({"note", list.heading});
+            for (const auto& row : list.rows) {
+                m_blocks.push_back(
+                    {"episode step", row.value + "  " + row.text,
+                     row.examples.empty()
+                         ? ""
+                         : fmt::format("show {}", row.examples.front().begin.value)});
+            }
         }
-        m_blocks.push_back({"note", text.typical});
         if (!m_page.costs || &incident != m_page.newestIncident()) {
             return;
         }
         const auto table = textOf(incident, m_page.costs->table(), m_about, words);
-        m_blocks.push_back({"episode", table.conclusion});
         auto cells = table.rows.empty() ? "" : fmt::format("|{}", fmt::join(table.columns, "|"));
         for (const auto& row : table.rows) {
             cells += fmt::format("\n{}|{}", row.label, fmt::join(row.cells, "|"));
         }
         m_blocks.push_back({"costs", std::move(cells)});
-        m_blocks.push_back({"note", table.seeds});
+        m_blocks.push_back({"note", table.conclusion});
     }
 
     void addKeeping()

@@ -90,7 +90,7 @@ TEST_F(ExplainTest, TheFiguresOfAnIncidentAreThoseOfStatsForItsRange)
     const auto brief = cli("explain --no-reruns " + at("two.scenario")).out;
     EXPECT_THAT(brief,
                 testing::AllOf(testing::HasSubstr(" more (--all)"),
-                               testing::Not(testing::HasSubstr("actual run")),
+                               testing::Not(testing::HasSubstr("this run")),
                                testing::Not(testing::HasSubstr("healed"))));
     EXPECT_THAT(cli("explain --no-reruns --all " + at("two.scenario")).out,
                 testing::HasSubstr("healed"));

@@ -65,7 +65,7 @@ TEST(Player, MeasuresAnIncidentWhileTheRunStands)
     }
     EXPECT_THAT(reader.texts("tools"),
                 AllOf(HasSubstr("You crashed n2"), HasSubstr("\nwithout the crash of n1|"),
-                      HasSubstr("other seeds agree.")));
+                      HasSubstr("in all 9 seeds: both faults together.")));
 }
 
 TEST(Player, MovesThePicturesOnTheWayToTheNextText)

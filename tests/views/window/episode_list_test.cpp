@@ -70,8 +70,9 @@ TEST_F(WhatHappened, TellsAFaultWithWhatFollowed)
 {
     perform(crash);
     ASSERT_EQ(list().rows().size(), 2U);
-    EXPECT_THAT(list().rows().back()->text().toStdString(),
-                testing::ContainsRegex("^Outage of.*You crashed n1\n.*took over in term 2"));
+    EXPECT_THAT(
+        list().rows().back()->text().toStdString(),
+        testing::ContainsRegex("^Outage of.*You crashed n1, not repaired\n.*took over in term 2"));
     QString shown;
     for (const auto* label : list().rows().back()->findChildren<QLabel*>()) {
         shown += label->text();
@@ -101,14 +102,14 @@ TEST_F(WhatHappened, MeasuresWhatEachOfTwoFaultsCost)
     const auto both = failuresWith(faults[0] + faults[1]);
     ASSERT_EQ(list().rows().size(), 2U);
     const auto text = list().rows().back()->text().toStdString();
-    for (const auto& [label, errors] : {std::pair("actual run", both),
-                                        {"without the pause of s1", without[0]},
-                                        {"without the crash of r2", without[1]},
+    for (const auto& [label, errors] : {std::pair("this run", both),
+                                        {"without the pause", without[0]},
+                                        {"without the crash", without[1]},
                                         {"without both", 0}}) {
         EXPECT_THAT(
             text, testing::ContainsRegex(fmt::format("\n{}[^\n]*, errors {}[,\n]", label, errors)));
     }
-    EXPECT_THAT(text, testing::HasSubstr("8 other seeds"));
+    EXPECT_THAT(text, testing::HasSubstr("in all 9 seeds"));
     const auto* page = list().rows().back()->parentWidget();
     EXPECT_LE(page->minimumSizeHint().height(), page->heightForWidth(page->width()));
 }
@@ -138,9 +139,10 @@ TEST_F(WhatHappened, EachLineOfAnIncidentLeadsToItsStep)
         follow("incidentLines", QStringLiteral("l%1").arg(i));
         EXPECT_EQ(run().cursor().event(), incident.lines[i].event);
     }
-    follow("typicalRequest", "request");
+    const auto example = incident.mainCause()->examples.at(0).begin;
+    follow("incidentCauses", QStringLiteral("r%1").arg(example.value));
     ASSERT_TRUE(waitUntil([&] { return run().selection().request() != nullptr; }));
-    EXPECT_EQ(run().selection().request()->request.begin, incident.typical.value().request.begin);
+    EXPECT_EQ(run().selection().request()->request.begin, example);
     follow("costTable", QStringLiteral("a%1").arg(incident.suspects.at(0).acts.at(0).value));
     EXPECT_TRUE(
         waitUntil([&] { return window().findChild<pages::compare::ComparePage*>() != nullptr; }));

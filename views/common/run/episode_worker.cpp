@@ -1,5 +1,6 @@
 #include "views/common/run/episode_worker.h"
 
+#include "engine/explain/incidents/figure/outline_figures.h"
 #include "views/common/run/event_formatter.h"
 
 namespace lightcone::common::run {
@@ -37,7 +38,9 @@ std::optional<EpisodeWorker::FigureResult> EpisodeWorker::figureResult() const
     return m_lastJob.question ? m_lastJob.question->answer : std::nullopt;
 }
 
-void EpisodeWorker::buildFigure(FigureQuery& question, const trace::Trace& trace, Instant now)
+void EpisodeWorker::buildFigure(FigureQuery& question,
+                                const explain::incidents::RunOutline& outline,
+                                const trace::Trace& trace, Instant now)
 {
     const auto known = question.answer ? question.answer->request : nullptr;
     if (question.answer && !(known && known->request.isOpen())) {
@@ -52,9 +55,10 @@ void EpisodeWorker::buildFigure(FigureQuery& question, const trace::Trace& trace
                 explain::episodes::figureOf(*reported.request, trace, question.vocabulary));
         }
     } else {
-        reported.figure = std::make_shared<explain::episodes::Figure>(
-            explain::episodes::figureOf(std::get<explain::episodes::Episode>(question.topic),
-                                        m_reader.finder(), trace, now, question.vocabulary));
+        const auto& episode = std::get<explain::episodes::Episode>(question.topic);
+        auto figure = figureOf(episode, m_reader.finder(), trace, now, question.vocabulary);
+        omitReportedImpact(figure, episode, outline, trace.about(), question.vocabulary);
+        reported.figure = std::make_shared<explain::episodes::Figure>(std::move(figure));
     }
     const std::scoped_lock lock(m_mutex);
     question.answer = std::move(reported);
@@ -65,11 +69,11 @@ bool EpisodeWorker::runJob(const EpisodeJob& order)
     const auto& branch = order.branch;
     const bool isDone = m_reader.read(branch);
     auto story = std::make_shared<const explain::episodes::EpisodeLog>(m_reader.episodeLog());
-    if (order.question && story->last.value >= order.question->events) {
-        buildFigure(*order.question, *branch.trace, story->now);
-    }
     auto outline = std::make_shared<const explain::incidents::RunOutline>(
         explain::incidents::outlineOf(m_reader.finder(), *story));
+    if (order.question && story->last.value >= order.question->events) {
+        buildFigure(*order.question, *outline, *branch.trace, story->now);
+    }
     const std::scoped_lock lock(m_mutex);
     m_trace = branch.trace;
     m_results = {std::move(story), std::move(outline)};

@@ -64,7 +64,8 @@ private:
     };
 
     bool runJob(const EpisodeJob& order);
-    void buildFigure(FigureQuery& question, const trace::Trace& trace, Instant now);
+    void buildFigure(FigureQuery& question, const explain::incidents::RunOutline& outline,
+                     const trace::Trace& trace, Instant now);
 
     EpisodeJob m_lastJob; ///< used only by the GUI thread
     explain::episodes::EpisodeLogReader m_reader; ///< used only by the worker's thread

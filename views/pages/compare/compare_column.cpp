@@ -1,6 +1,6 @@
 #include "views/pages/compare/compare_column.h"
 
-#include "engine/explain/episodes/episode_text.h"
+#include "engine/explain/incidents/incident_text.h"
 #include "views/common/run/event_formatter.h"
 #include "views/common/theme/text.h"
 #include "views/pages/compare/compare_formatter.h"
@@ -258,12 +258,28 @@ void CompareColumn::addEpisodes()
     const auto& pairs = m_compared->runs.episodes;
     const std::array ofWhatIf{tr("ONLY IN THE ORIGINAL"), tr("ONLY IN THE WHAT-IF")};
     for (std::size_t side = 0; side < 2; ++side) {
-        if (!pairs.only.at(side).empty()) {
+        std::vector<explain::episodes::Episode> episodes;
+        for (const auto& each : pairs.only.at(side)) {
+            if (auto shown = m_compared->runs.sides.at(side).outline.withoutReportedImpact(each)) {
+                episodes.push_back(std::move(*shown));
+            }
+        }
+        const auto incidents = m_compared->runs.ownIncidents(side);
+        if (!episodes.empty() || !incidents.empty()) {
             addSection(m_compared->whatIf ? ofWhatIf.at(side)
                                           : tr("ONLY IN “%1”").arg(m_compared->names.at(side)));
         }
-        for (const auto& episode : pairs.only.at(side)) {
+        for (const auto& episode : episodes) {
             addEpisode(episode, side, side == 0 ? "onlyFirst" : "onlySecond");
+        }
+        for (const auto* incident : incidents) {
+            const auto text =
+                textOf(*incident, m_compared->run(side).trace().about(), m_vocabularies.at(side));
+            QStringList lines;
+            std::ranges::transform(text.summary, std::back_inserter(lines), q);
+            addEntry(text.tone, q(text.headline), instantText(incident->worstFrom, side),
+                     lines.join(u' '), incident->worstFrom)
+                ->setObjectName("ownIncident");
         }
     }
     if (pairs.only[0].empty() && pairs.only[1].empty()) {
@@ -272,7 +288,8 @@ void CompareColumn::addEpisodes()
     addSkipped();
     bool first = true;
     for (const auto& [one, other] : pairs.both) {
-        if (one.kind == explain::episodes::EpisodeKind::Start) {
+        if (one.kind == explain::episodes::EpisodeKind::Start
+            || !m_compared->runs.sides[0].outline.withoutReportedImpact(one)) {
             continue;
         }
         if (std::exchange(first, false)) {

@@ -54,12 +54,10 @@ void presentEntry(EpisodeRow& row, const explain::incidents::RunOutline::Entry& 
                               timeOfRow(trace, episode->from));
     }
     const auto& incident = std::get<explain::incidents::Incident>(entry);
-    auto text = explain::incidents::textOf(incident, trace.about(), vocabulary);
-    for (std::size_t i = 0; i < text.lines.size(); ++i) {
-        auto& time = text.lines[i].time;
-        time = time.empty() ? time : timeOfRow(trace, incident.lines[i].at).toStdString();
-    }
-    row.setContent(text, timeOfRow(trace, incident.begins));
+    const auto text =
+        explain::incidents::textOf(incident, trace.about(), vocabulary,
+                                   [&](Instant at) { return timeOfRow(trace, at).toStdString(); });
+    row.setContent(text, q(text.when));
 }
 
 } // namespace
@@ -227,16 +225,17 @@ void EpisodeList::addRow()
     });
     connect(row, &EpisodeRow::lineChosen, this,
             [this, place](std::size_t line) { chooseLine(place, line); });
-    connect(row, &EpisodeRow::openRequestClicked, this, [this, place] {
-        const auto* incident = incidentOf(place);
-        const auto* episode = episodeOf(place);
-        if (incident != nullptr && incident->typical) {
-            const auto request = incident->typical->request.begin;
+    connect(row, &EpisodeRow::exampleChosen, this, [this, place](EventId request) {
+        if (incidentOf(place) != nullptr && m_run.hasEvent(request)) {
             selectRow(place);
             m_run.selection().selectRequest({request});
-        } else if (const auto pick = episode != nullptr
-                       ? explain::episodes::exampleRequestOf(*episode, m_run.trace()->about())
-                       : std::nullopt) {
+        }
+    });
+    connect(row, &EpisodeRow::openRequestClicked, this, [this, place] {
+        const auto* episode = episodeOf(place);
+        if (const auto pick = episode != nullptr
+                ? explain::episodes::exampleRequestOf(*episode, m_run.trace()->about())
+                : std::nullopt) {
             m_run.selection().selectRequest(*pick);
         }
     });

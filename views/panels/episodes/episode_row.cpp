@@ -76,7 +76,7 @@ EpisodeRow::EpisodeRow(const common::theme::Theme& theme, QWidget* parent)
     , m_lines(new QLabel(this))
     , m_steps(new QLabel(this))
     , m_costs(new QLabel(this))
-    , m_typical(new QLabel(this))
+    , m_causes(new QLabel(this))
     , m_mitigations(new QPushButton(tr("What would have helped?"), this))
     , m_messages(new QToolButton(this))
     , m_whatIf(new QToolButton(this))
@@ -89,7 +89,7 @@ EpisodeRow::EpisodeRow(const common::theme::Theme& theme, QWidget* parent)
     m_lines->setProperty("kind", "muted");
     m_steps->setObjectName(QStringLiteral("incidentLines"));
     m_costs->setObjectName(QStringLiteral("costTable"));
-    m_typical->setObjectName(QStringLiteral("typicalRequest"));
+    m_causes->setObjectName(QStringLiteral("incidentCauses"));
     m_mitigations->setObjectName(QStringLiteral("remedies"));
     m_mitigations->hide();
     connect(&theme, &common::theme::Theme::changed, this, [this] { // the colours stand in the HTML
@@ -98,7 +98,7 @@ EpisodeRow::EpisodeRow(const common::theme::Theme& theme, QWidget* parent)
     });
     connect(m_mitigations, &QPushButton::clicked, this, &EpisodeRow::mitigationsRequested);
     m_costs->setProperty("kind", "costs");
-    for (auto* label : {m_title, m_lines, m_steps, m_costs, m_typical}) {
+    for (auto* label : {m_title, m_lines, m_steps, m_costs, m_causes}) {
         label->setTextFormat(label == m_title ? Qt::PlainText : Qt::RichText);
         label->setTextInteractionFlags(Qt::NoTextInteraction);
         label->setVisible(label == m_title);
@@ -129,8 +129,8 @@ EpisodeRow::EpisodeRow(const common::theme::Theme& theme, QWidget* parent)
     grid->addWidget(m_time, 0, 1, Qt::AlignTop | Qt::AlignRight);
     grid->addWidget(m_lines, 1, 0, 1, 2);
     grid->addWidget(m_steps, 2, 0, 1, 2);
-    grid->addWidget(m_costs, 3, 0, 1, 2);
-    grid->addWidget(m_typical, 4, 0, 1, 2);
+    grid->addWidget(m_causes, 3, 0, 1, 2);
+    grid->addWidget(m_costs, 4, 0, 1, 2);
     grid->addWidget(m_mitigations, 5, 0, 1, 2, Qt::AlignLeft); // only an episode has the next one
     grid->addWidget(m_request, 5, 0, 1, 2, Qt::AlignLeft);
     grid->addWidget(m_messages, 6, 0, 1, 2, Qt::AlignLeft);
@@ -156,7 +156,7 @@ void EpisodeRow::followLink(const QString& link)
     } else if (link.startsWith(u'a')) {
         emit rerunRequested(EventId(number));
     } else if (link.startsWith(u'r')) {
-        emit openRequestClicked();
+        emit exampleChosen(EventId(number));
     } else {
         m_unfolded = !m_unfolded;
         showSteps();
@@ -166,7 +166,7 @@ void EpisodeRow::followLink(const QString& link)
 void EpisodeRow::setContent(const explain::incidents::IncidentText& text, const QString& time)
 {
     m_text = text;
-    const auto* kind = text.lines.empty()  ? "episodeTitle"
+    const auto* kind = text.when.empty()   ? "episodeTitle"
         : text.tone == describe::Tone::Bad ? "harmTitle"
                                            : "incidentTitle";
     if (m_title->property("kind").toString() != QLatin1String(kind)) {
@@ -178,7 +178,7 @@ void EpisodeRow::setContent(const explain::incidents::IncidentText& text, const 
     m_time->setText(time);
     QStringList sentences;
     for (const auto& each : text.summary) {
-        sentences << (text.lines.empty() ? paragraphOf(htmlOf(each)) : htmlOf(each));
+        sentences << (text.when.empty() ? paragraphOf(htmlOf(each)) : htmlOf(each));
     }
     m_lines->setText(sentences.join(u' '));
     m_lines->setVisible(!sentences.isEmpty());
@@ -201,7 +201,7 @@ void EpisodeRow::showSteps()
     };
     for (std::size_t i = 0; i < m_text.lines.size(); ++i) {
         const auto& line = m_text.lines[i];
-        if (m_unfolded || !line.isFolded) {
+        if (line.isVisible(m_unfolded)) {
             auto html = linkTo(QStringLiteral("l%1").arg(i), htmlOf(line.text), ColorRole::Text);
             for (const auto& detail : line.details) {
                 html += QStringLiteral("<br>") + colored(htmlOf(detail), ColorRole::Muted);
@@ -216,14 +216,46 @@ void EpisodeRow::showSteps()
     }
     m_steps->setText(tableOf(rows));
     m_steps->setVisible(!rows.isEmpty());
-    m_typical->setText(linkTo(QStringLiteral("request"), htmlOf(m_text.typical), ColorRole::Calm));
-    m_typical->setVisible(m_current && !m_text.typical.empty());
-    for (auto* label : {m_steps, m_costs, m_typical}) {
+    showCauses();
+    for (auto* label : {m_steps, m_costs, m_causes}) {
         label->setTextInteractionFlags(
             m_current ? Qt::LinksAccessibleByMouse | Qt::LinksAccessibleByKeyboard
                       : Qt::TextInteractionFlags(Qt::LinksAccessibleByMouse));
     }
     update();
+}
+
+void EpisodeRow::showCauses()
+{
+    constexpr int barWidth = 44;
+    QString rows;
+    for (const auto& list : m_text.causes) {
+        rows += QStringLiteral("<tr><td colspan='3' style='padding-top:4px'>%1</td></tr>")
+                    .arg(headingOf(list.heading));
+        for (const auto& row : list.rows) {
+            const auto label = row.examples.empty()
+                ? htmlOf(row.text)
+                : linkTo(QStringLiteral("r%1").arg(row.examples.front().begin.value),
+                         htmlOf(row.text), ColorRole::Calm);
+            const auto bar =
+                QStringLiteral("<table width='%1' cellspacing='0' bgcolor='%2'><tr><td "
+                               "style='font-size:5px'>&nbsp;</td></tr></table>")
+                    .arg(std::max(2, qRound(barWidth * row.share)))
+                    .arg(m_theme.colorOf(ColorRole::Cursor).name());
+            rows += QStringLiteral("<tr>%1%2%3</tr>")
+                        .arg(cellOf(label, "width='100%'"),
+                             cellOf(bar, "style='padding:6px 4px 0 4px'"),
+                             cellOf(htmlOf(row.value), "align='right' style='white-space:pre'"));
+        }
+    }
+    m_causes->setText(tableOf(rows));
+    m_causes->setVisible(!rows.isEmpty());
+}
+
+QString EpisodeRow::headingOf(const std::string& text) const
+{
+    return QStringLiteral("<small style='color:%1'><b>%2</b></small>")
+        .arg(m_theme.colorOf(ColorRole::Muted).name(), q(text).toUpper().toHtmlEscaped());
 }
 
 void EpisodeRow::setCostTable(const std::optional<explain::incidents::CostTableText>& table)
@@ -240,7 +272,7 @@ void EpisodeRow::setCostTable(const std::optional<explain::incidents::CostTableT
         }
         return QStringLiteral("<tr>%1</tr>").arg(html);
     };
-    auto rows = rowOf({}, table->columns);
+    auto rows = rowOf(headingOf(tr("Reruns").toStdString()), table->columns);
     for (const auto& row : table->rows) {
         const auto label = htmlOf(row.label);
         rows +=
@@ -248,9 +280,9 @@ void EpisodeRow::setCostTable(const std::optional<explain::incidents::CostTableT
                           : label,
                   row.cells);
     }
-    m_costs->setText(QStringLiteral("<b>%1</b>%2<span style='color:%3'>%4</span>")
-                         .arg(htmlOf(table->conclusion), tableOf(rows),
-                              m_theme.colorOf(ColorRole::Muted).name(), htmlOf(table->seeds)));
+    m_costs->setText(
+        tableOf(rows)
+        + (table->conclusion.empty() ? QString() : paragraphOf(htmlOf(table->conclusion))));
 }
 
 void EpisodeRow::setMitigationsOffered(bool offered)
@@ -279,19 +311,25 @@ QString EpisodeRow::text() const
     };
     add(m_text.summary);
     for (const auto& line : m_text.lines) {
-        add({line.text});
-        add(line.details);
+        if (line.isVisible(true)) {
+            add({line.text});
+            add(line.details);
+        }
     }
-    add({m_text.typical});
+    for (const auto& list : m_text.causes) {
+        add({list.heading});
+        for (const auto& row : list.rows) {
+            add({row.value + " " + row.text});
+        }
+    }
     if (m_table) {
-        add({m_table->conclusion});
         for (const auto& row : m_table->rows) {
             auto& line = all.emplace_back(q(row.label));
             for (std::size_t i = 0; i < row.cells.size(); ++i) {
                 line += QStringLiteral(", %1 %2").arg(q(m_table->columns[i]), q(row.cells[i]));
             }
         }
-        add({m_table->seeds});
+        add({m_table->conclusion});
     }
     all.removeAll(QString());
     return all.join(u'\n');

@@ -48,6 +48,7 @@ signals:
     void mitigationsRequested();
     void rerunRequested(lightcone::EventId act);
     void openRequestClicked();
+    void exampleChosen(lightcone::EventId request);
     void copyRequested();
 
 protected:
@@ -56,6 +57,8 @@ protected:
 
 private:
     void showSteps();
+    void showCauses();
+    [[nodiscard]] QString headingOf(const std::string& text) const;
     void followLink(const QString& link);
     [[nodiscard]] QString linkTo(const QString& target, const QString& html,
                                  render::ColorRole) const;
@@ -70,7 +73,7 @@ private:
     QLabel* m_lines;
     QLabel* m_steps;
     QLabel* m_costs;
-    QLabel* m_typical;
+    QLabel* m_causes;
     QPushButton* m_mitigations;
     QToolButton* m_messages;
     QToolButton* m_whatIf;

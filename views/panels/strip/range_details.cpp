@@ -63,10 +63,7 @@ void RangeDetails::refresh()
     m_scroll->setVisible(shows);
     if (shows && isVisible() && range != m_shown->range) {
         *m_shown = {range, std::nullopt};
-        SummaryJob order{m_run.trace(), EventId(m_run.eventCount()), m_run.now(), *range};
-        common::run::EventFormatter::translateVocabulary(order.vocabulary,
-                                                         m_run.trace()->about().card.id);
-        m_worker.submit(std::move(order));
+        m_worker.submit({m_run.trace(), EventId(m_run.eventCount()), m_run.now(), *range});
         // The text of a quick result replaces the old one without a flicker.
         QTimer::singleShot(100, this, [this, range] {
             if (range == m_shown->range && !m_shown->summary) {
@@ -89,7 +86,7 @@ bool RangeDetails::runJob(const SummaryJob& order)
         m_analysis = std::make_shared<analysis::requests::RequestAnalysis>(*order.trace);
     }
     const auto summary = explain::incidents::summarizeRange(
-        *m_analysis, order.last, order.now, order.range.from, order.range.to, order.vocabulary,
+        *m_analysis, order.last, order.now, order.range.from, order.range.to,
         {.cancelled = [this] { return m_worker.isSuperseded(); }});
     if (!m_worker.isSuperseded()) {
         QMetaObject::invokeMethod(
@@ -127,7 +124,7 @@ void RangeDetails::showText()
     };
     auto html = QStringLiteral("<h4>%1</h4><table width='100%'>").arg(tr("Metrics for this range"))
         + durationRow(tr("length"), range->to - range->from);
-    if (summary->groups.empty()) {
+    if (summary->inProgress == 0) {
         m_text->setText(
             html
             + QStringLiteral("</table><p>%1</p>").arg(tr("There are no requests in this range.")));
@@ -140,39 +137,39 @@ void RangeDetails::showText()
             html += row(q(label), value);
         }
     }
+    if (const auto longest = summary->breakdown.longestWait; longest > Duration::zero()) {
+        html += durationRow(tr("longest wait"), longest);
+    }
     if (const auto& latency = summary->latency; !latency.empty()) {
         html += durationRow(tr("median latency"), latency.quantile(0.5))
             + durationRow(tr("p90 latency"), latency.quantile(0.9))
             + durationRow(tr("p99 latency"), latency.quantile(0.99))
             + durationRow(tr("max latency"), latency.most());
     }
-    html += QStringLiteral("</table><h4>%1</h4>")
-                .arg(tr("Requests in this range, by their longest wait"));
-    for (const auto& group : summary->groups) {
-        html += htmlOf(group, vocabulary);
+    html += QStringLiteral("</table>");
+    constexpr std::size_t maxCauses = 8;
+    for (const auto& list : textOf(summary->breakdown, about, vocabulary, maxCauses)) {
+        html += QStringLiteral("<h4>%1</h4>").arg(q(list.heading));
+        for (const auto& cause : list.rows) {
+            html += htmlOf(
+                QStringLiteral("<b>%1</b> %2").arg(q(cause.value), q(cause.text).toHtmlEscaped()),
+                cause.examples);
+        }
+    }
+    if (summary->unaffected > 0) {
+        const auto count = common::run::EventFormatter::countText(summary->unaffected);
+        html += htmlOf(tr("%1 neither slow nor failed").arg(QStringLiteral("<b>%1</b>").arg(count)),
+                       summary->unaffectedExamples);
     }
     m_text->setText(html);
 }
 
-QString RangeDetails::htmlOf(const explain::incidents::WaitGroup& group,
-                             const render::Vocabulary& vocabulary) const
+QString RangeDetails::htmlOf(const QString& heading,
+                             const std::vector<analysis::requests::Request>& examples) const
 {
     const auto& about = m_run.trace()->about();
-    const auto count =
-        QStringLiteral("<b>%1</b>").arg(common::run::EventFormatter::countText(group.count));
-    const auto heading = group.label.empty()
-        ? tr("%1 neither slow nor failed").arg(count)
-        : tr("%1 like this: %2").arg(count, q(group.label).toHtmlEscaped());
-    QStringList details;
-    if (group.errors > 0) {
-        details << tr("%1 unsuccessful").arg(common::run::EventFormatter::countText(group.errors));
-    }
-    if (const auto median = explain::episodes::durationText(group.median, about, vocabulary);
-        !median.empty()) {
-        details << tr("median %1").arg(q(median));
-    }
     QString links;
-    for (const auto& request : group.examples) {
+    for (const auto& request : examples) {
         if (request.begin) { // otherwise it still waits for a client, and has no name
             links += QStringLiteral(
                          "<a href=\"%1\" style='color:%2; text-decoration:none'>%3</a>&nbsp; ")
@@ -181,9 +178,7 @@ QString RangeDetails::htmlOf(const explain::incidents::WaitGroup& group,
                               q(analysis::requests::nameOf(request.id, about)).toHtmlEscaped());
         }
     }
-    return QStringLiteral("<p>%1<br><span style='color:%2'>%3</span><br>%4</p>")
-        .arg(heading, m_theme.colorOf(render::ColorRole::Muted).name(),
-             details.join(QStringLiteral(" · ")), links);
+    return QStringLiteral("<p>%1<br>%2</p>").arg(heading, links);
 }
 
 } // namespace lightcone::panels::strip

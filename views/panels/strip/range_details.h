@@ -33,7 +33,6 @@ private:
         EventId last{};
         Instant now{};
         common::run::TimeRange range{};
-        render::Vocabulary vocabulary{};
     };
     struct ShownSummary
     {
@@ -44,8 +43,9 @@ private:
     void refresh();
     bool runJob(const SummaryJob&);
     void showText();
-    [[nodiscard]] QString htmlOf(const explain::incidents::WaitGroup&,
-                                 const render::Vocabulary&) const;
+    /// Returns a paragraph with links to the examples.
+    [[nodiscard]] QString htmlOf(const QString& heading,
+                                 const std::vector<analysis::requests::Request>& examples) const;
 
     const common::theme::Theme& m_theme;
     common::run::RunView& m_run;

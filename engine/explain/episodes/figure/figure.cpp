@@ -164,6 +164,19 @@ Result<std::vector<Figure>> FigureBuilder::figuresByName(const std::string& requ
         }
         return std::vector{figureOf(*story, *m_trace, m_vocabulary)};
     }
+    const auto indices = episodesByName(episode);
+    if (!indices) {
+        return indices.error();
+    }
+    std::vector<Figure> figures;
+    for (const auto index : *indices) {
+        figures.push_back(figureFor(m_episodeLog.episodes[index]));
+    }
+    return figures;
+}
+
+Result<std::vector<std::size_t>> FigureBuilder::episodesByName(const std::string& episode) const
+{
     const auto& all = m_episodeLog.episodes;
     const auto time = episode.ends_with('s') || episode.ends_with("min") ? parseDuration(episode)
                                                                          : fail("no time");
@@ -173,25 +186,25 @@ Result<std::vector<Figure>> FigureBuilder::figuresByName(const std::string& requ
     };
     const auto beginsThen = [&](const Episode& each) { return isThen(each.from); };
     const auto endsThen = [&](const Episode& each) { return isThen(each.to); };
-    std::vector<Figure> figures;
+    std::vector<std::size_t> found;
     for (std::size_t i = 0; i < all.size(); ++i) {
         if (episode == "all" || episode == std::to_string(i + 1) || beginsThen(all[i])) {
-            figures.push_back(figureFor(all[i]));
+            found.push_back(i);
         }
     }
-    for (auto each = all.begin(); each != all.end() && figures.empty(); ++each) {
-        if (std::ranges::any_of(each->consequences, beginsThen)
-            || std::ranges::any_of(each->consequences, endsThen)) {
-            figures.push_back(figureFor(*each));
+    for (std::size_t i = 0; i < all.size() && found.empty(); ++i) {
+        if (std::ranges::any_of(all[i].consequences, beginsThen)
+            || std::ranges::any_of(all[i].consequences, endsThen)) {
+            found.push_back(i);
         }
     }
-    if (figures.empty()) {
+    if (found.empty()) {
         return fail(all.empty() ? "the run has no episodes"
                                 : fmt::format("the run has no episode '{}': expected a number from "
                                               "1 to {}, a time that explain lists, or all",
                                               episode, all.size()));
     }
-    return figures;
+    return found;
 }
 
 } // namespace lightcone::explain::episodes

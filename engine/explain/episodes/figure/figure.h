@@ -4,12 +4,13 @@
 #include "engine/explain/episodes/episode_finder.h"
 #include "engine/explain/episodes/request/request_explanation.h"
 
+#include <functional>
 #include <span>
 
 namespace lightcone::explain::episodes {
 
-/// A self-contained illustration of a request or an episode, for readers who do not have the run.
-/// Its texts are translated.
+/// A self-contained illustration of a request, an episode or an incident, for readers who do not
+/// have the run. Its texts are translated.
 struct Figure
 {
     struct Line
@@ -20,12 +21,26 @@ struct Figure
         render::ColorRole color = render::ColorRole::Text;
     };
 
+    /// The parts that only the figure of an incident has.
+    struct Card
+    {
+        std::vector<Line> causes{}; ///< beside `lines`; a line without a time is a heading
+        std::vector<std::vector<std::string>> table{}; ///< with the headings as its first row
+        std::string conclusion{};
+        /// Draws the faults and requests over time, in the given width.
+        std::function<render::Drawing(double, const render::TextMeasure&)> drawStrip{};
+        std::string requestTitle{}; ///< introduces the diagram
+    };
+
     std::string title{};
     std::vector<Line> lines{};
     render::SequenceDiagram diagram{};
     std::string legend{}; ///< explains the sequence diagram; may be empty
+    std::optional<Card> card{};
 
     [[nodiscard]] bool hasMessages() const;
+    /// Returns the texts between the title and the diagram, for formats without a layout.
+    [[nodiscard]] std::vector<std::string> plainLines() const;
 };
 
 Figure figureOf(const RequestExplanation&, const trace::Trace&, const render::Vocabulary&);
@@ -44,11 +59,15 @@ public:
 
     [[nodiscard]] const EpisodeLog& episodeLog() const { return m_episodeLog; }
     [[nodiscard]] const EpisodeFinder& finder() const { return m_finder; }
+    [[nodiscard]] const render::Vocabulary& vocabulary() const { return m_vocabulary; }
 
     /// Returns the episodes that did not end before `first`.
     [[nodiscard]] std::vector<Episode> episodesFrom(EventId first) const;
 
     [[nodiscard]] Figure figureFor(const Episode&) const;
+
+    /// Returns indices into EpisodeLog::episodes; see figuresByName().
+    [[nodiscard]] Result<std::vector<std::size_t>> episodesByName(const std::string& episode) const;
 
     /// Returns the figure of a request, named like "c2#4". If `request` is empty, `episode` selects
     /// episodes instead: by position in the list (from 1), by start time, or "all".

@@ -46,6 +46,99 @@ std::ptrdiff_t bestSplitRow(const render::SequenceDiagram& diagram)
     return best;
 }
 
+/// A column of text that grows downwards.
+struct FigureColumn
+{
+    const render::TextMeasure& measure;
+    render::Drawing drawing; ///< has the column's width
+
+    void write(const std::string& text, double size, render::ColorRole color, render::Typeface face,
+               double indent = 0)
+    {
+        // Other people's fonts may be wider.
+        for (auto& line :
+             render::wrapText(measure, text, face, size, 0.94 * drawing.width - indent)) {
+            drawing.height += std::round(1.45 * size);
+            drawing.add(
+                render::TextItem{{indent, drawing.height}, std::move(line), color, size, face});
+        }
+    }
+
+    void writeRightAligned(double right, const std::string& text, render::ColorRole color,
+                           render::Typeface face)
+    {
+        drawing.add(render::TextItem{
+            {right, drawing.height + 20}, text, color, 12.5, face, render::Align::Right});
+    }
+
+    void write(std::span<const Figure::Line> lines)
+    {
+        using render::ColorRole;
+        using render::Typeface;
+        for (const auto& line : lines) {
+            if (line.time.empty()) {
+                write(line.text, 13.5, line.color,
+                      line.color == ColorRole::Text ? Typeface::Ui : Typeface::UiBold);
+            } else {
+                writeRightAligned(60, line.time, line.color, Typeface::UiBold);
+                write(line.text, 13.5, ColorRole::Text, Typeface::Ui, 72);
+            }
+        }
+    }
+
+    void writeTable(const std::vector<std::vector<std::string>>& rows)
+    {
+        using render::ColorRole;
+        using render::Typeface;
+        std::vector<double> widths(rows.empty() ? 0 : rows.front().size());
+        for (const auto& row : rows) {
+            for (std::size_t i = 1; i < row.size(); ++i) {
+                widths[i] = std::max(widths[i], measure.width(row[i], Typeface::Ui, 12.5) + 14);
+            }
+        }
+        const double width = drawing.width;
+        for (const auto& row : rows) {
+            const bool isHeading = &row == rows.data();
+            for (auto i = row.size() - 1; i > 0; --i) {
+                writeRightAligned(drawing.width, row[i],
+                                  isHeading ? ColorRole::Muted : ColorRole::Text, Typeface::Ui);
+                drawing.width -= widths[i];
+            }
+            write(row.front(), 13.5, isHeading ? ColorRole::Muted : ColorRole::Text,
+                  isHeading ? Typeface::UiBold : Typeface::Ui);
+            drawing.width = width;
+        }
+    }
+
+    void append(render::Drawing part, double gap)
+    {
+        const double top = drawing.height + gap;
+        drawing.height = top + part.height;
+        drawing.addDrawing(std::move(part), {0, top});
+    }
+};
+
+/// The lines of an incident stand beside its causes and its table.
+void writeIncidentCard(FigureColumn& page, const Figure& figure)
+{
+    constexpr double gap = 10;
+    const auto& card = *figure.card;
+    const double half = page.drawing.width / 2;
+    FigureColumn left{page.measure, {half, 0, {}}};
+    left.write(figure.lines);
+    FigureColumn right{page.measure, {half, 0, {}}};
+    right.write(card.causes);
+    right.drawing.height += card.causes.empty() ? 0 : gap;
+    right.writeTable(card.table);
+    right.write(card.conclusion, 13.5, render::ColorRole::Text, render::Typeface::UiBold);
+    left.drawing.height = std::max(left.drawing.height, right.drawing.height);
+    left.drawing.addDrawing(std::move(right.drawing), {half, 0});
+    page.append(std::move(left.drawing), 0);
+    page.append(card.drawStrip(page.drawing.width, page.measure), 2 * gap);
+    page.drawing.height += gap;
+    page.write(card.requestTitle, 13.5, render::ColorRole::Text, render::Typeface::UiBold);
+}
+
 } // namespace
 
 std::vector<render::Drawing> drawWrappedDiagram(const render::SequenceDiagram& diagram,
@@ -77,43 +170,45 @@ render::Drawing drawFigures(std::span<const Figure> figures, const DiagramSource
     using render::Typeface;
     constexpr double margin = 18;
     constexpr double room = figureWidth - 2 * margin;
-    render::Drawing all{figureWidth, 0, {}};
-    const auto write = [&](const std::string& text, double size, ColorRole color, Typeface face,
-                           double indent = 0) {
-        // Other people's fonts may be wider.
-        for (auto& line : render::wrapText(measure, text, face, size, 0.94 * room - indent)) {
-            all.height += std::round(1.45 * size);
-            all.add(render::TextItem{
-                {margin + indent, all.height}, std::move(line), color, size, face});
+    FigureColumn page{measure, {room, 0, {}}};
+    for (const auto& figure : figures) {
+        page.drawing.height += page.drawing.items.empty() ? 6 : margin;
+        page.write(figure.title, 18, ColorRole::Text, Typeface::UiBold);
+        page.drawing.height += 4;
+        figure.card ? writeIncidentCard(page, figure) : page.write(figure.lines);
+        for (auto& band : drawWrappedDiagram(figure.diagram, room, measure)) {
+            page.append(std::move(band), margin);
+        }
+        page.write(figure.legend, 11.5, ColorRole::Muted, Typeface::Ui);
+    }
+    page.write(imprint.line, 11.5, ColorRole::Muted, Typeface::Ui);
+    render::Drawing all{figureWidth, page.drawing.height + margin, {}};
+    all.addDrawing(std::move(page.drawing), {margin, 0});
+    return all;
+}
+
+std::vector<std::string> Figure::plainLines() const
+{
+    std::vector<std::string> all;
+    const auto add = [&](const std::vector<Line>& some) {
+        for (const auto& line : some) {
+            all.push_back(line.time.empty() || line.time == " " ? line.text
+                                                                : line.time + " · " + line.text);
         }
     };
-    for (const auto& figure : figures) {
-        all.height += all.items.empty() ? 6 : margin;
-        write(figure.title, 18, ColorRole::Text, Typeface::UiBold);
-        all.height += 4;
-        for (const auto& line : figure.lines) {
-            if (line.time.empty()) {
-                write(line.text, 13.5, line.color,
-                      line.color == ColorRole::Text ? Typeface::Ui : Typeface::UiBold);
-                continue;
-            }
-            all.add(render::TextItem{{margin + 60, all.height + 20},
-                                     line.time,
-                                     line.color,
-                                     12.5,
-                                     Typeface::UiBold,
-                                     render::Align::Right});
-            write(line.text, 13.5, ColorRole::Text, Typeface::Ui, 72);
-        }
-        for (auto& band : drawWrappedDiagram(figure.diagram, room, measure)) {
-            const double top = all.height + margin;
-            all.height = top + band.height;
-            all.addDrawing(std::move(band), {margin, top});
-        }
-        write(figure.legend, 11.5, ColorRole::Muted, Typeface::Ui);
+    add(lines);
+    if (!card) {
+        return all;
     }
-    write(imprint.line, 11.5, ColorRole::Muted, Typeface::Ui);
-    all.height += margin;
+    add(card->causes);
+    for (std::size_t row = 1; row < card->table.size(); ++row) {
+        auto& text = all.emplace_back(card->table[row].front());
+        for (std::size_t i = 1; i < card->table[row].size(); ++i) {
+            text += " · " + card->table.front()[i] + " " + card->table[row][i];
+        }
+    }
+    all.insert(all.end(), {card->conclusion, card->requestTitle});
+    std::erase(all, "");
     return all;
 }
 

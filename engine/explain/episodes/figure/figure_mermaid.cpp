@@ -46,10 +46,8 @@ public:
 
     void add(const Figure& figure)
     {
-        std::vector lines{figure.title};
-        for (const auto& line : figure.lines) {
-            lines.push_back(line.time.empty() ? line.text : line.time + " · " + line.text);
-        }
+        auto lines = figure.plainLines();
+        lines.insert(lines.begin(), figure.title);
         lines.push_back(figure.legend);
         noteAcross(lines);
         auto rows = figure.diagram.rows;

@@ -1,3 +1,4 @@
+#include "engine/core/ascii.h"
 #include "engine/describe/utf8.h"
 #include "engine/explain/episodes/card_episode_tracker.h"
 #include "engine/explain/episodes/episode_collector.h"
@@ -21,6 +22,20 @@ std::string shortened(std::string_view text)
     return std::string(shown) + (shown.size() < text.size() ? "…" : "");
 }
 
+/// Chinese has a space between its own characters and Latin letters or digits.
+void appendSpaced(std::string& text, std::string_view more)
+{
+    const auto isHanLead = [](char byte) {
+        return static_cast<unsigned char>(byte) >= 0xE4 && static_cast<unsigned char>(byte) <= 0xE9;
+    };
+    if (!text.empty() && !more.empty()
+        && ((text.size() >= 3 && isHanLead(text[text.size() - 3]) && ascii::isAlnum(more.front()))
+            || (ascii::isAlnum(text.back()) && isHanLead(more.front())))) {
+        text += ' ';
+    }
+    text += more;
+}
+
 } // namespace
 
 EpisodeFormatter::EpisodeFormatter(const Episode& episode, const trace::RunInfo& about,
@@ -42,11 +57,12 @@ std::string EpisodeFormatter::formatPattern(std::string_view pattern,
         if (close == std::string_view::npos) {
             break;
         }
-        text.append(rest.substr(0, open));
-        text += placeholderValue(rest.substr(open + 1, close - open - 1), places);
+        appendSpaced(text, rest.substr(0, open));
+        appendSpaced(text, placeholderValue(rest.substr(open + 1, close - open - 1), places));
         rest.remove_prefix(close + 1);
     }
-    return text.append(rest);
+    appendSpaced(text, rest);
+    return text;
 }
 
 std::string_view EpisodeFormatter::valueOf(std::string_view name) const

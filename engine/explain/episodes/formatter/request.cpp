@@ -55,7 +55,7 @@ public:
                             linksTo(m_explanation.failure ? m_explanation.failure->faults
                                                           : analysis::requests::FaultIds{})};
             addSequel(text.failure);
-            addRefusal(text.failure);
+            addRefusal(text.failure, why.empty());
         }
         analysis::requests::FaultIds linked;
         for (const auto& group : m_explanation.segmentGroups) {
@@ -199,8 +199,9 @@ private:
         part.links.push_back({dated(what, event), event});
     }
 
-    /// The rule says why the node did not go on trying.
-    void addRefusal(RequestText::Paragraph& part) const
+    /// The rule says why the node did not go on trying. Without another cause, the rule is the
+    /// cause.
+    void addRefusal(RequestText::Paragraph& part, bool isOnlyCause) const
     {
         const auto step = m_explanation.refusal;
         const auto rules =
@@ -210,6 +211,8 @@ private:
                 fillRuleTemplate(rule->row->told, m_trace, step, rule->values, {}, m_vocabulary);
             if (reported.isComplete && !reported.text.empty()) {
                 part.links.push_back({reported.text, step});
+                part.text =
+                    isOnlyCause ? formatPattern("The node refused it by this rule:") : part.text;
             }
         }
     }

@@ -1,3 +1,4 @@
+#include "engine/explain/episodes/formatter/episode_formatter.h"
 #include "engine/language/phrases.h"
 #include "engine/node/catalog.h"
 #include "tests/engine/explain/episodes/explained_run.h"
@@ -46,7 +47,7 @@ TEST(EpisodeWording, EachPatternHasItsChinese)
          {"episodes/formatter/episode_text", "episodes/formatter/effects",
           "episodes/formatter/faults", "episodes/formatter/request", "episodes/formatter/logs",
           "episodes/formatter/symptoms", "episodes/formatter/causes", "episodes/degradations",
-          "incidents/incident_text", "incidents/cost_table_text"}) {
+          "incidents/incident_text", "incidents/cost_table_text", "incidents/breakdown_text"}) {
         const auto source =
             readFile(fmt::format("{}/engine/explain/{}.cpp", LIGHTCONE_SOURCE_DIR, file));
         const auto code = std::regex_replace(std::regex_replace(source, comment, ""), joint, "");
@@ -82,6 +83,16 @@ TEST(EpisodeWording, EachRowOfAShippedCardHasItsChinese)
             }
         }
     }
+}
+
+TEST(EpisodeWording, ChineseHasASpaceBesideAName)
+{
+    const Episode none;
+    const trace::RunInfo about;
+    const auto words = chineseWords("raft");
+    const EpisodeFormatter formatter(none, about, words);
+    EXPECT_EQ(formatter.formatPattern("without {what}", {{"what", "p3 的崩溃"}}), "没有 p3 的崩溃");
+    EXPECT_EQ(formatter.formatPattern("without {what}", {{"what", "崩溃"}}), "没有崩溃");
 }
 
 TEST(EpisodeWording, AStoryInChinese)

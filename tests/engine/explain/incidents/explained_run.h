@@ -40,9 +40,10 @@ struct ReportedRun
         const auto text = textOf(incident, trace().about(), {});
         const auto costs =
             table != nullptr ? textOf(incident, *table, trace().about(), {}) : CostTableText{};
-        return fmt::format(
-            "{}\n{}\n", text.headline,
-            fmt::join(plainLinesOf(text, table != nullptr ? &costs : nullptr, isUnfolded), "\n"));
+        return fmt::format("{}\n{}\n", titleOf(text),
+                           fmt::join(plainLinesOf(text, table != nullptr ? &costs : nullptr,
+                                                  trace().about(), isUnfolded),
+                                     "\n"));
     }
 
     session::Recording recording;

@@ -37,7 +37,7 @@ TEST(GroupedFaults, AKilledProcessIsOneSuspect)
         const auto table = run.tableOf(incident);
         EXPECT_THAT(run.printed(incident, &table),
                     testing::AllOf(HasSubstr("You killed the process of n3"),
-                                   HasSubstr("Caused by the killed process of n3."),
+                                   HasSubstr("in all 9 seeds: the killed process of n3."),
                                    Not(HasSubstr("closed connection"))));
 
         const auto prefix = session::RunPrefix::from(run.recording);
@@ -74,9 +74,9 @@ TEST(GroupedFaults, AFlappingLinkIsOneIncident)
         EXPECT_EQ(incident.suspects.front().acts.size(), 12U);
         const auto table = run.tableOf(incident);
         const auto text = run.printed(incident, &table, false);
-        EXPECT_THAT(text, HasSubstr("You isolated n2 (first of 12, one every 1"));
+        EXPECT_THAT(text, HasSubstr("You isolated n2, for 400 ms (first of 12, one every 1"));
         EXPECT_EQ(text.find("You isolated"), text.rfind("You isolated"));
-        EXPECT_THAT(text, HasSubstr("Caused by the isolation of n2 and its repetitions."));
+        EXPECT_THAT(text, HasSubstr("seeds: the isolation of n2 and its repetitions."));
         texts.insert(text);
     }
     EXPECT_EQ(texts.size(), 1U);
@@ -96,7 +96,8 @@ TEST(GroupedFaults, TheEndOfOneFaultLeavesTheOthersOpen)
                                       + "at 1s isolate n1 for 2s\nat 2s cut n1 n2 for 3s\n"
                                         "at 6s stop\n")),
                 ElementsAre("1-3 You isolated n1", "2-5 You cut the link between n1 and n2",
-                            "3-3 One fault ends: isolate n1", "5-5 You healed all links"));
+                            "3-3 One fault ends: isolate n1",
+                            "5-5 The link between n1 and n2 is healed"));
 }
 
 TEST(GroupedFaults, ARepeatedSettingIsOneDisturbance)

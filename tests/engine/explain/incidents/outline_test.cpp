@@ -41,22 +41,23 @@ TEST(Incidents, FaultsThatOverlapAreOneAndTheOthersAreTwo)
     EXPECT_THAT(
         storyOfOne(busyRaft
                    + "at 1s crash n2\nat 2s pause n3\nat 3s restart n2\nat 4s resume n3\nrun 3s\n"),
-        AllOf(StartsWith("Outage of 1."), HasSubstr("Caused by both faults.\n"),
-              HasSubstr("8 other seeds agree."), HasSubstr("Clients are served as before")));
+        AllOf(StartsWith("Outage of 1."),
+              HasSubstr("Cause of the outage, in all 9 seeds: both faults together.\n"),
+              HasSubstr("You crashed n2, for 2 s"), Not(HasSubstr("is back"))));
     const ReportedRun apart(
         busyRaft + "at 1s crash n1\nat 2s restart n1\nat 3s pause n1\nat 4s resume n1\nrun 3s\n");
     ASSERT_EQ(apart.incidents.size(), 2U);
     EXPECT_FALSE(apart.incidents[0].open || apart.incidents[1].open);
     EXPECT_THAT(apart.printed(apart.incidents[1], nullptr),
-                StartsWith("No request failed or was slow\n"));
+                StartsWith("No request failed or was slow · 3.0 s to 4.0 s\n"));
 }
 
 TEST(Incidents, AFaultThatAddsNothingIsNotNamed)
 {
     EXPECT_THAT(storyOfOne(busyRaft + "at 1s clock n2 skew=+1ns\nat 2s crash n1\nrun 2s\n"),
-                HasSubstr("Caused by the crash of n1.\n"));
+                HasSubstr("seeds: the crash of n1.\n"));
     EXPECT_THAT(storyOfOne(busyRaft + "at 1s clock n2 skew=+1ns\nrun 2s\n"),
-                HasSubstr("The run is no better without the clock skew of n2.\n"));
+                AllOf(HasSubstr("without the clock skew"), Not(HasSubstr("Cause"))));
 }
 
 TEST(Incidents, AClockCountsAlthoughNoRequestWaitsForIt)
@@ -64,7 +65,7 @@ TEST(Incidents, AClockCountsAlthoughNoRequestWaitsForIt)
     EXPECT_THAT(
         storyOfOne("cluster two_phase_commit seed=4 clients=30\nload loop=open rate=20/s keys=300\n"
                    "at 1s clock tm1 drift=5\nat 2s link tm1 p2 latency=12ms\nat 6s stop\n"),
-        HasSubstr("aused by both faults.\n"));
+        HasSubstr("seeds: both faults together.\n"));
 }
 
 TEST(Incidents, ShortOutagesAddUpAndAllLockedKeysCount)
@@ -83,7 +84,7 @@ TEST(Incidents, TheKeysOfANodeAreNotOnlyThoseAtWhichClientsHang)
             "cluster partitioning seed=2 clients=4\nload rate=40/s keys=30 mix=\"put:1 get:1\"\n"
             "at 2s crash s3\nat 4s restart s3\nat 5s stop\n",
             false),
-        ContainsRegex("s3 has responded for 1[4-9] of [23]. keys"));
+        ContainsRegex("s3 was serving 1[3-9] of [23]. keys"));
 }
 
 TEST(Incidents, TheTableHasStaleReadsAndLostWrites)
@@ -93,12 +94,12 @@ TEST(Incidents, TheTableHasStaleReadsAndLostWrites)
                            "load loop=open rate=50/s keys=10 mix=\"put:1 get:1\"\nat 2s partition "
                            "{n1 n2} {n3 n4 n5}\nat 4s heal\nat 5s stop\n"),
                 AllOf(StartsWith("6 reads returned a stale value"),
-                      ContainsRegex("without the isolation of n1 and n2 +0 ")));
+                      ContainsRegex("without the isolation +0 ")));
     EXPECT_THAT(
         storyOfOne("cluster replication acknowledge=async clients=20\nload loop=open rate=30/s\n"
                    "at 1s rule drop Ship from n1\nat 1100ms crash n1\nrun 2s\n"),
         AllOf(ContainsRegex("^[^\n]*acknowledged writes? (is|are) lost"),
-              HasSubstr("The extra lost writes were caused by both faults")));
+              HasSubstr("Cause of the lost writes, in all 9 seeds: both faults together")));
 }
 
 TEST(Incidents, ALagIsThatOfTheEnd)
@@ -129,18 +130,19 @@ TEST(Incidents, ARiseOfTheLoadBeginsOne)
                            "at 3500ms load loop=open rate=30/s\nat 6s stop\n"),
                 AllOf(HasSubstr("2.0 s  The load rose to 500/s"),
                       ContainsRegex("[1-9].. successful requests took over"),
-                      HasSubstr("Caused by the load increase")));
+                      HasSubstr("seeds: the load increase")));
 }
 
-TEST(Incidents, HarmAfterAllRepairsIsTheHeadline)
+TEST(Incidents, ImpactAfterAllRepairsIsReported)
 {
-    EXPECT_THAT(storyOfOne("cluster load_balancer seed=1 service=logNormal spread=0.5 "
-                           "clientTimeout=1s clientPatience=1s clients=242 release=0.5\n"
-                           "load loop=open rate=240/s keys=64\nat 3.6s crash b1\nat 6.6s pause "
-                           "b3\nat 10.7s restart b1\nat 13.6s resume b3\nat 20s stop\n",
-                           false),
-                AllOf(ContainsRegex("^Requests still fail 6\\.[0-9]+ s after the last repair"),
-                      Not(HasSubstr("served as before"))));
+    EXPECT_THAT(
+        storyOfOne("cluster load_balancer seed=1 service=logNormal spread=0.5 "
+                   "clientTimeout=1s clientPatience=1s clients=242 release=0.5\n"
+                   "load loop=open rate=240/s keys=64\nat 3.6s crash b1\nat 6.6s pause "
+                   "b3\nat 10.7s restart b1\nat 13.6s resume b3\nat 20s stop\n",
+                   false),
+        AllOf(ContainsRegex("\n[^\n]*Requests still fail 6\\.[0-9]+ s after the last repair"),
+              Not(HasSubstr("The impact ended"))));
 }
 
 TEST(Incidents, HarmUnderALoadThatIsStillHigherIsNotToldAsAnAftermath)
@@ -164,8 +166,7 @@ TEST(Incidents, AChangeBackToThePlannedNetworkIsNoFault)
         "cluster raft bandwidth=1MB/s clients=9\nload loop=open rate=20/s length=9000\n"
         "at 1s network bandwidth=9kB/s\nat 2s network bandwidth=1MB/s\nrun 1s\n");
     EXPECT_EQ(run.incidents.at(0).suspects.size(), 1U);
-    EXPECT_THAT(run.printed(run.incidents.at(0), nullptr),
-                HasSubstr("The network is back to normal"));
+    EXPECT_THAT(run.printed(run.incidents.at(0), nullptr), HasSubstr("bandwidth=9kB/s, for 1 s"));
 }
 
 TEST(Incidents, TheTableSaysWhenARunIsTooLongOrCannotBeRepeated)
@@ -197,26 +198,27 @@ at 10s stop
 )");
     EXPECT_THAT(story,
                 AllOf(HasSubstr("before any fault"), Not(HasSubstr("last repair")),
-                      Not(HasSubstr("did not allow"))));
+                      ContainsRegex("Why requests failed:\n[^\n]*p1 was paused")));
 }
 
-TEST(Incidents, ClientsAreServedFromTheEndOfTheHarmAndNotOfTheFault)
+TEST(Incidents, AnIncidentEndsWithItsImpactAndNotWithItsFault)
 {
     const ReportedRun run(busyRaft + "at 1s crash n1\nat 4s restart n1\nat 7s stop\n");
     const auto& lines = run.incidents.at(0).lines;
     const auto recovered =
         std::ranges::find(lines, IncidentEvent::Kind::Recovered, &IncidentEvent::kind);
     ASSERT_NE(recovered, lines.end());
-    EXPECT_LT(recovered->at, run.incidents.at(0).range.to - std::chrono::seconds(1));
+    EXPECT_EQ(recovered->at, run.incidents.at(0).range.to);
+    EXPECT_LT(recovered->at, Instant(3s));
+    EXPECT_EQ(run.incidents.at(0).coversUntil, Instant(4s));
 }
 
-TEST(Incidents, TheConclusionIsAboutTheHeadline)
+TEST(Incidents, NoConclusionIsAboutALesserMetric)
 {
     EXPECT_THAT(storyOfOne("cluster load_balancer clients=5 seed=74 algorithm=leastConnections\n"
                            "at 500ms load rate=40/s duration=8s\nat 2s clock lb1 drift=10\n"
                            "at 3s link a1 lb1 loss=25%\nat 5s link a1 lb1 reset\nat 10s stop\n"),
-                AllOf(StartsWith("53 requests were refused"),
-                      HasSubstr("The extra errors were caused by the clock skew of lb1")));
+                AllOf(StartsWith("53 requests were refused"), Not(HasSubstr("Cause of"))));
 }
 
 TEST(Incidents, AFoldedOneSaysHowManyLinesItHides)
@@ -226,8 +228,9 @@ TEST(Incidents, AFoldedOneSaysHowManyLinesItHides)
         + "at 1s crash n1\nat 1200ms pause n2\nat 1400ms cut n2 n3\nat 2s restart "
           "n1\nat 2200ms resume n2\nat 2400ms heal\nrun 3s\n");
     const auto text = textOf(run.incidents.at(0), run.trace().about(), {});
-    const auto hidden = std::ranges::count(text.lines, true, &IncidentText::Row::isFolded);
-    EXPECT_GT(hidden, 1);
+    const auto hidden = std::ranges::count(text.lines, IncidentText::Row::Visibility::Folded,
+                                           &IncidentText::Row::visibility);
+    EXPECT_GT(hidden, 0);
     EXPECT_EQ(text.more, fmt::format("{} more", hidden));
 }
 

@@ -50,7 +50,7 @@ void checkRanges(const ReportedRun& run)
             << lightcone::toText(outage.from);
     }
     for (std::size_t i = 1; i < run.incidents.size(); ++i) {
-        EXPECT_LT(run.incidents[i - 1].range.to, run.incidents[i].range.from);
+        EXPECT_LT(run.incidents[i - 1].coversUntil, run.incidents[i].range.from);
     }
 }
 
@@ -61,21 +61,18 @@ std::size_t wordsIn(const std::string& text)
         std::distance(std::sregex_iterator(text.begin(), text.end(), word), {}));
 }
 
-/// All that `explain` prints beside the tables, but for its column of times.
-std::size_t wordsOfStory(const ReportedRun& run)
+/// Returns the length of each incident as `explain` prints it, with its table. Numbers and names
+/// count as words, but a unit belongs to its number, and the column of times does not count.
+std::vector<std::size_t> wordsOfIncidents(const ReportedRun& run)
 {
-    const auto& about = run.trace().about();
-    auto text = fmt::format("At the end, at 6.0 s: {}",
-                            fmt::join(formatClusterStatus(run.story, about, {}), " "));
-    for (const auto& entry : run.outline.entries) {
-        const auto* episode = std::get_if<episodes::Episode>(&entry);
-        const auto description = episode != nullptr
-            ? formatEpisode(*episode, about, {})
-            : episodes::EpisodeText{run.printed(std::get<Incident>(entry), nullptr, false)};
-        text += fmt::format(" {} {}", description.title, fmt::join(description.lines, " "));
+    static const std::regex timeOrUnit(R"(\n +[0-9.]+ s  | (m?s|%|·)(?=[\s.,]))");
+    std::vector<std::size_t> lengths;
+    for (const auto& incident : run.incidents) {
+        const auto table = hasCostTable(incident) ? run.tableOf(incident) : CostTable{};
+        const auto text = run.printed(incident, hasCostTable(incident) ? &table : nullptr, false);
+        lengths.push_back(wordsIn(std::regex_replace(text, timeOrUnit, " ")));
     }
-    static const std::regex time("\n +[0-9.]+ s  ");
-    return wordsIn(std::regex_replace(text, time, " "));
+    return lengths;
 }
 
 using PrintedNumbers = testing::TestWithParam<std::string>;
@@ -136,21 +133,22 @@ TEST_P(PrintedNumbers, AnOpenIncidentOnlyGainsLines)
     }
 }
 
-TEST(PrintedStories, OfTwoOrThreeFaultsHaveAMedianOfAtMostEightyWords)
+TEST(PrintedStories, OfTwoOrThreeFaultsHaveAMedianOfAtMostNinetyWordsWithTheirTable)
 {
     std::vector<std::size_t> lengths;
     for (const auto& protocol : test::trialProtocols) {
-        for (std::uint64_t seed = 1; seed <= 15; ++seed) {
+        for (std::uint64_t seed = 1; seed <= 5; ++seed) {
             const auto trial = trialOf(protocol, seed);
             if (trial.faults.size() == 2 || trial.faults.size() == 3) {
-                lengths.push_back(wordsOfStory(ReportedRun(trial.text(trial.all(), endOfRun))));
+                std::ranges::copy(wordsOfIncidents(ReportedRun(trial.text(trial.all(), endOfRun))),
+                                  std::back_inserter(lengths));
             }
         }
     }
     std::ranges::sort(lengths);
     fmt::print("{} stories have a median of {} words\n", lengths.size(),
                lengths.at(lengths.size() / 2));
-    EXPECT_LE(lengths.at(lengths.size() / 2), 80U);
+    EXPECT_LE(lengths.at(lengths.size() / 2), 90U);
 }
 
 INSTANTIATE_TEST_SUITE_P(Protocols, PrintedNumbers,

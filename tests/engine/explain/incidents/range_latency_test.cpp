@@ -32,8 +32,7 @@ TEST(RangeLatency, EqualsARecountAndTheTotalsOfStats)
     for (const auto& [begin, end] : {std::pair(0ms, 5000ms), {1200ms, 1500ms}, {2000ms, 3300ms}}) {
         const Instant from(begin);
         const Instant to(end);
-        const auto latency =
-            summarizeRange(facts, run.story.last, run.story.now, from, to, {}).latency;
+        const auto latency = summarizeRange(facts, run.story.last, run.story.now, from, to).latency;
         const auto recount = recountedLatencies(run.trace(), from, to);
         ASSERT_FALSE(recount.empty());
         EXPECT_EQ(latency.count(), recount.size());

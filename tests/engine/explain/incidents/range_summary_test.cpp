@@ -11,7 +11,7 @@ class SummarizedRange : public testing::Test
 protected:
     RangeSummary summaryOf(Duration from, Duration to)
     {
-        return summarizeRange(facts, run.story.last, run.story.now, Instant(from), Instant(to), {});
+        return summarizeRange(facts, run.story.last, run.story.now, Instant(from), Instant(to));
     }
 
     const ReportedRun run{
@@ -20,13 +20,17 @@ protected:
     analysis::requests::RequestAnalysis facts{run.trace()};
 };
 
-TEST_F(SummarizedRange, EachRequestUnderWayIsInOneGroup)
+TEST_F(SummarizedRange, CountsEachRequestInProgress)
 {
     for (const auto& range : {std::pair(0ms, 5000ms), {1200ms, 1500ms}, {1500ms, 3300ms}}) {
-        std::uint64_t grouped = 0;
-        for (const auto& group : summaryOf(range.first, range.second).groups) {
-            grouped += group.count;
-        }
+        const auto summary = summaryOf(range.first, range.second);
+        const auto grouped = summary.inProgress;
+        EXPECT_EQ(summary.unaffected,
+                  std::ranges::count_if(
+                      test::askedIn(run.trace(), run.story.now), [&](const test::Asked& each) {
+                          return each.touches(Instant(range.first), Instant(range.second))
+                              && !each.wentWrong() && each.latency() <= facts.slowThreshold();
+                      }));
         std::uint64_t underWay = 0;
         trace::forEach(run.trace(), EventId(1), run.story.last, [&](EventId, const auto& event) {
             underWay += event.kind == trace::Kind::Request && event.at <= Instant(range.second);
@@ -41,25 +45,26 @@ TEST_F(SummarizedRange, RequestsOfManyClientsShareTheirWait)
 {
     const auto labelsOf = [&](Duration from, Duration to) {
         std::vector<std::string> labels;
-        for (const auto& group : summaryOf(from, to).groups) {
-            labels.push_back(group.label);
+        const auto lists = textOf(summaryOf(from, to).breakdown, run.trace().about(), {}, 2);
+        for (const auto& row : lists.at(0).rows) {
+            labels.push_back(row.text);
         }
         return labels;
     };
-    using testing::HasSubstr;
     EXPECT_THAT(labelsOf(0s, 5s),
-                testing::UnorderedElementsAre(HasSubstr("hotels"), HasSubstr("flights"), ""));
-    EXPECT_THAT(labelsOf(0s, 2s), testing::ElementsAre(HasSubstr("hotels"), ""));
-    EXPECT_GT(summaryOf(0s, 2s).groups.front().count, 1U);
+                testing::UnorderedElementsAre("hotels was paused", "flights was paused"));
+    EXPECT_THAT(labelsOf(0s, 2s),
+                testing::ElementsAre("hotels was paused", "messages were in flight"));
+    EXPECT_GT(summaryOf(0s, 2s).breakdown.waits.front().examples.size(), 1U);
 }
 
 TEST_F(SummarizedRange, FiguresEqualThoseOfIncidents)
 {
     const auto& incident = run.incidents.at(0);
-    EXPECT_EQ(
-        summaryOf(incident.range.from.time_since_epoch(), incident.range.to.time_since_epoch())
-            .impact,
-        incident.impact);
+    const auto summary =
+        summaryOf(incident.range.from.time_since_epoch(), incident.range.to.time_since_epoch());
+    EXPECT_EQ(summary.impact, incident.impact);
+    EXPECT_EQ(summary.breakdown, incident.breakdown);
     const auto cost = runImpactOf(run.trace(), run.story.now, std::nullopt);
     EXPECT_GT(cost.impact.slow, 0U);
     EXPECT_EQ(cost.impact, summaryOf(0s, 5s).impact);

@@ -40,7 +40,8 @@ public:
                 untold.insert(name);
             }
         }
-        EXPECT_EQ(text.headline == "No request failed or was slow", untold.empty());
+        EXPECT_EQ(text.headline == "No request failed or was slow",
+                  untold.empty() && m_incident.worst != WorstImpact::Violation);
         for (const auto& sentence : reported) {
             untold.erase(checkFigure(sentence));
         }
@@ -48,7 +49,8 @@ public:
         for (std::size_t i = 0; i < text.lines.size(); ++i) {
             checkLine(text.lines[i], m_incident.lines[i]);
         }
-        checkTypical(text.typical);
+        checkTimeOfHeadline(text);
+        checkCauses(text);
     }
 
     /// Checks the cost table by rerunning each row from the scenario's text, with the run's own
@@ -84,7 +86,7 @@ public:
                     << columnNames[i];
             }
         }
-        checkConclusion(text, table);
+        checkConclusion(text, table, otherSeed);
     }
 
 private:
@@ -160,6 +162,8 @@ private:
             "([0-9,]+) succeeded, with a median of (.*); the baseline is (.*).");
         static const std::regex aftermath(
             "(Requests still fail|Service).* ([0-9.]+ s) after the last repair.");
+        static const std::regex longest("Longest wait: (.*).");
+        static const std::regex blocked("([0-9]+) of ([0-9]+) clients waited (.*?)( or more)?.");
         SCOPED_TRACE(sentence);
         std::smatch found;
         for (const auto& [name, pattern] : counts) {
@@ -176,6 +180,15 @@ private:
             });
             EXPECT_EQ(found[2].matched ? found[2].str() : "1", std::to_string(gaps));
             return "outage";
+        }
+        if (std::regex_match(sentence, found, longest)) {
+            EXPECT_EQ(found[1],
+                      shown(std::ranges::max(slowRequests(), {}, &test::Asked::latency).latency()));
+            return {};
+        }
+        if (std::regex_match(sentence, found, blocked)) {
+            checkBlockedClients(found);
+            return {};
         }
         std::vector<Duration> latencies;
         Instant lastError{};
@@ -206,7 +219,7 @@ private:
 
     void checkLine(const IncidentText::Row& row, const IncidentEvent& line) const
     {
-        static const std::regex keys(R"((\w+) has responded for (\d+) of (\d+) keys\.)");
+        static const std::regex keys(R"((\w+) was serving (\d+) of (\d+) keys\.)");
         static const std::regex election(R"((\w+) (?:took over in|won|leads in) \w+ (\d+))");
         static const std::regex lag(R"((\w+) is ([0-9,]+) entr(?:y|ies) behind)");
         static const std::regex doubt(
@@ -220,11 +233,11 @@ private:
                       : trace::secondsText(trace[line.event].at.time_since_epoch(), 1));
         std::smatch found;
         for (const auto& detail : row.details) {
-            std::regex_match(detail, found, keys) ? checkKeys(found)
+            std::regex_match(detail, found, keys) ? checkKeys(found, line.event)
                                                   : checkQuotes(detail, row, line);
         }
         if (line.kind != IncidentEvent::Kind::Reaction && line.kind != IncidentEvent::Kind::State) {
-            checkQuotes(row.text, row, line);
+            checkQuotes(checkDuration(row.text, line), row, line);
         } else if (std::regex_match(row.text, found, election)) {
             bool isLane = false;
             for (std::uint64_t i = 0; i < trace.lanes().size(); ++i) {
@@ -299,13 +312,49 @@ private:
         EXPECT_THAT(numbersIn(text), testing::IsSubsetOf(known)) << text;
     }
 
-    void checkKeys(const std::smatch& found) const
+    /// Checks the duration of a fault against the trial's lines. Returns the rest of the text.
+    std::string checkDuration(const std::string& text, const IncidentEvent& line) const
+    {
+        static const std::regex lasting(R"((.*), (?:for ([0-9.]+ m?s)|not repaired))");
+        std::smatch found;
+        if (!std::regex_match(text, found, lasting)) {
+            return text;
+        }
+        // The fault's own repair ends it, unless the repair of another fault comes first.
+        const auto own = std::ranges::find_if(
+            m_trial.faults, [&](const auto& fault) { return fault.contains(line.at); });
+        const bool isOpen = own == m_trial.faults.end() || own->rbegin()->first == line.at
+            || line.episode.is(episodes::EpisodeType::Clock);
+        const auto latest = isOpen ? Instant::max() : own->rbegin()->first;
+        std::set<std::string> lengths;
+        for (const auto& fault : m_trial.faults) {
+            for (const auto& [at, act] : fault) {
+                if (at > line.at && at <= latest) {
+                    lengths.insert(shown(at - line.at));
+                }
+            }
+        }
+        // A protocol's own fault lasts from one response to an operator to another.
+        trace::forEach(m_run.trace(), line.event, m_run.story.last,
+                       [&](EventId, const trace::Event& event) {
+                           if (event.kind == trace::Kind::Reply && event.payload
+                               && event.payload->name() == "Condition") {
+                               lengths.insert(shown(event.at - line.at));
+                           }
+                       });
+        EXPECT_TRUE(found[2].matched ? lengths.contains(found[2]) : isOpen);
+        return found[1];
+    }
+
+    void checkKeys(const std::smatch& found, EventId fault) const
     {
         const auto& trace = m_run.trace();
         std::set<std::string> all;
         std::set<std::string> answered;
-        for (const auto& asked : m_all) {
-            if (asked.end == test::Asked::never || asked.key.empty()) {
+        auto ended = m_all;
+        std::ranges::sort(ended, {}, &test::Asked::end);
+        for (const auto& asked : ended) {
+            if (asked.end > fault.value || asked.key.empty()) {
                 continue;
             }
             all.insert(asked.key);
@@ -317,6 +366,8 @@ private:
             }
             if (id.value > asked.begin && trace.about().nameOf(trace[id].node) == found[1]) {
                 answered.insert(asked.key);
+            } else if (id.value > asked.begin) {
+                answered.erase(asked.key);
             }
         }
         EXPECT_EQ(found[2], std::to_string(answered.size()));
@@ -380,46 +431,161 @@ private:
         EXPECT_TRUE(line.episode.sample >= line.event && trace[line.episode.sample].at <= end);
     }
 
-    void checkTypical(const std::string& sentence) const
+    [[nodiscard]] std::vector<test::Asked> slowRequests() const
     {
-        static const std::regex pattern(
-            R"(A typical request, (\w+)#(\d+), (read a stale value|took|(?:was \w+|timed out) after|has waited for)(?: ([0-9.]+ (?:m|µ)?s))?(.*))");
-        std::smatch found;
-        if (sentence.empty()) {
-            return;
-        }
-        ASSERT_TRUE(std::regex_match(sentence, found, pattern)) << sentence;
-        const auto asked = std::ranges::find_if(m_all, [&](const test::Asked& each) {
-            const auto id = each.begin != test::Asked::never
-                ? m_run.trace()[EventId(each.begin)].request
-                : RequestId{};
-            return id && m_run.trace().about().nameOf(id.client) == found[1]
-                && std::to_string(id.sequence) == found[2];
+        auto all = m_all;
+        std::erase_if(all, [&](const test::Asked& each) {
+            return !each.touches(m_incident.range.from, m_incident.range.to)
+                || each.latency() <= m_slowAfter;
         });
-        ASSERT_NE(asked, m_all.end()) << sentence;
-        const std::map<std::string, std::string> outcomes{{"read a stale value", "succeeded"},
-                                                          {"took", "succeeded"},
-                                                          {"has waited for", "underWay"},
-                                                          {"was refused after", "refused"},
-                                                          {"timed out after", "unknown"}};
-        EXPECT_EQ(asked->outcome, outcomes.contains(found[3]) ? outcomes.at(found[3]) : "failed")
-            << sentence;
-        EXPECT_TRUE(found[4].matched ? found[4] == shown(asked->latency()) : asked->isStale)
-            << sentence;
-        EXPECT_TRUE(asked->touches(m_incident.range.from, m_incident.range.to)
-                    && (asked->wentWrong() || asked->latency() > m_slowAfter))
-            << sentence;
-        EXPECT_FALSE(hasNumber(found[5])) << sentence;
+        return all;
+    }
+
+    void checkBlockedClients(const std::smatch& found) const
+    {
+        std::map<NodeId, Duration> longest;
+        for (const auto& asked : m_all) {
+            if (asked.touches(m_incident.range.from, m_incident.range.to)) {
+                auto& wait = longest[m_run.trace()[EventId(asked.begin)].node];
+                wait = std::max(wait, asked.latency());
+            }
+        }
+        std::vector<Duration> waits;
+        for (const auto& each : longest) {
+            waits.push_back(each.second);
+        }
+        std::ranges::sort(waits, std::greater());
+        EXPECT_EQ(found[2], std::to_string(waits.size()));
+        EXPECT_EQ(found[3], shown(waits.at(std::stoul(found[1]) - 1)));
+    }
+
+    /// Both times must be bounds of what the headline counts.
+    void checkTimeOfHeadline(const IncidentText& text) const
+    {
+        const auto& range = m_incident.range;
+        const auto has = [&](const char* part) {
+            return text.headline.find(part) != text.headline.npos;
+        };
+        std::set<Instant> bounds;
+        for (const auto& outage : test::outagesOf(m_all)) {
+            if (has("Outage") && outage.from < range.to && outage.to > range.from) {
+                bounds.insert({outage.from, outage.to});
+            }
+        }
+        for (const auto& asked : m_all) {
+            const bool hasEndedHere = asked.ended >= range.from && asked.ended <= range.to;
+            const bool isError = has("timed out") || has("refused") || has("aborted")
+                || has("compensated") || has("with a failure");
+            if (hasEndedHere && (has("stale") ? asked.isStale : isError && asked.wentWrong())) {
+                bounds.insert(asked.ended);
+            }
+        }
+        for (const auto& asked : slowRequests()) {
+            if (has("took over") || has("waited") || has("waiting")) {
+                bounds.insert({asked.wanted, asked.ended});
+            }
+        }
+        for (const auto& loss : m_run.trace().losses().upTo(m_run.story.last)) {
+            if (has("lost")) {
+                bounds.insert(m_run.trace()[loss.at].at);
+            }
+        }
+        for (const auto at : {m_incident.worstFrom, m_incident.worstTo}) {
+            EXPECT_TRUE(text.tone != describe::Tone::Bad || has("invariant")
+                        || std::ranges::any_of(bounds, [&](Instant each) {
+                               return std::clamp(each, range.from, range.to) == at;
+                           }));
+        }
+        if (has("Outage")) {
+            EXPECT_EQ(m_incident.worstFrom, std::max(*bounds.begin(), range.from));
+            EXPECT_EQ(m_incident.worstTo, std::min(*bounds.rbegin(), range.to));
+        }
+        const auto tenths = [](Instant at) {
+            const auto count = (at.time_since_epoch().count() + 50'000'000) / 100'000'000;
+            return fmt::format("{}.{} s", count / 10, count % 10);
+        };
+        EXPECT_THAT(text.when,
+                    testing::AllOf(testing::StartsWith(tenths(m_incident.worstFrom)),
+                                   testing::EndsWith(tenths(m_incident.worstTo))));
+    }
+
+    /// The shares must add up to the recounted latencies and errors. A node that is said to have
+    /// been down or paused must have been so before its example request ended.
+    void checkCauses(const IncidentText& text) const
+    {
+        static const std::regex absence(R"((\w+) (had gone down|was paused))");
+        const auto& breakdown = m_incident.breakdown;
+        std::int64_t total = 0;
+        for (const auto& asked : slowRequests()) {
+            total += asked.latency().count();
+        }
+        std::map<std::string, std::int64_t> sums;
+        for (const auto* shares : {&breakdown.waits, &breakdown.failures}) {
+            for (const auto& share : *shares) {
+                constexpr std::array names{"stale reads", "failed", "refused", "unknown", "time"};
+                sums[names.at(static_cast<std::size_t>(share.outcome))] += share.amount;
+            }
+        }
+        EXPECT_EQ(sums["time"], total);
+        for (const auto* name : {"stale reads", "failed", "refused", "unknown"}) {
+            EXPECT_EQ(sums[name], m_figures.at(name)) << name;
+        }
+        for (const auto& list : text.causes) {
+            const bool areWaits = list.heading == "Why requests waited";
+            for (const auto& row : list.rows) {
+                SCOPED_TRACE(row.text);
+                const auto& shares = areWaits ? breakdown.waits : breakdown.failures;
+                const auto share = std::ranges::find(shares, row.text, [&](const auto& each) {
+                    return textOf(each, m_run.trace().about(), {});
+                });
+                ASSERT_NE(share, shares.end());
+                EXPECT_EQ(plain(row.value),
+                          areWaits
+                              ? fmt::format("{} %", (200 * share->amount + total) / (2 * total))
+                              : std::to_string(share->amount));
+                EXPECT_FALSE(hasNumber(row.text));
+                if (row.examples.empty()) {
+                    continue;
+                }
+                const auto asked =
+                    std::ranges::find(m_all, row.examples.front().begin.value, &test::Asked::begin);
+                ASSERT_NE(asked, m_all.end());
+                EXPECT_TRUE(asked->touches(m_incident.range.from, m_incident.range.to));
+                EXPECT_TRUE(areWaits ? asked->latency() > m_slowAfter : asked->wentWrong());
+                if (std::smatch found; std::regex_search(row.text, found, absence)) {
+                    EXPECT_TRUE(
+                        hasHad(found[2] == "was paused" ? trace::Kind::Pause : trace::Kind::Crash,
+                               found[1], asked->ended));
+                }
+            }
+        }
+    }
+
+    [[nodiscard]] bool hasHad(trace::Kind kind, const std::string& node, Instant until) const
+    {
+        const auto& trace = m_run.trace();
+        for (EventId id(1); id.value <= trace.size() && trace[id].at <= until; ++id.value) {
+            if (trace[id].kind == kind && trace.about().nameOf(trace[id].node) == node) {
+                return true;
+            }
+        }
+        return false;
     }
 
     [[nodiscard]] test::Figures rerun(std::size_t row, std::size_t rows, std::uint64_t seed) const
+    {
+        return rerunWithout([&](std::size_t i) { return row == i + 1 || row + 1 == rows; }, seed);
+    }
+
+    template <class IsOmitted>
+    [[nodiscard]] test::Figures rerunWithout(IsOmitted isOmitted, std::uint64_t seed) const
     {
         std::set<Instant> omitted;
         auto begin = Instant::max();
         for (std::size_t i = 0; i < m_incident.suspects.size(); ++i) {
             const auto at = m_run.trace()[m_incident.suspects[i].acts.front()].at;
             begin = std::min(begin, at);
-            if (row == i + 1 || row + 1 == rows) {
+            if (isOmitted(i)) {
                 omitted.insert(at);
             }
         }
@@ -428,62 +594,48 @@ private:
                                m_slowAfter, to);
     }
 
-    /// Expects that the conclusion follows from the table, whose metrics checkTable() has verified.
-    void checkConclusion(const CostTableText& text, const CostTable& table) const
+    /// Expects that the conclusion holds in every seed of the table, whose metrics checkTable() has
+    /// verified. Reruns of the scenario's text show that the named faults are sufficient.
+    void checkConclusion(const CostTableText& text, const CostTable& table,
+                         std::uint64_t otherSeed) const
     {
-        static const std::regex took(
-            R"((?:Caused|The extra (.*?)(?: requests)? (?:was|were) caused|The drop in (successes) was caused) by (.*?)(, in this run)?\.)");
-        static const std::regex seeds(
-            R"((?:The run is also worse with )?(?:(\d) of )?(\d) other seeds(?: agree)?\.)");
-        SCOPED_TRACE(text.conclusion + " " + text.seeds);
+        static const std::regex sentence(
+            R"(Cause of the (?:extra |drop in )?(.*?)(?: requests)?, in all (\d) seeds: (.*)\.)");
+        SCOPED_TRACE(text.conclusion);
         const auto conclusion = conclusionOf(m_incident, table);
-        const auto excess = [&](std::size_t seed, std::size_t row, ImpactMetric column) {
-            const auto& rows = table.seeds[seed];
-            return (rows[row].valueOf(column) - rows.back().valueOf(column))
-                * (column == ImpactMetric::Successes ? -1 : 1);
-        };
+        EXPECT_EQ(text.conclusion.empty(), conclusion.kind != CostConclusion::Kind::Needed);
         std::smatch found;
-        const bool namesSome = std::regex_match(text.conclusion, found, took);
-        const auto named = namesSome ? found[3].str() : "";
-        if (namesSome && (found[1].matched || found[2].matched)) {
-            EXPECT_EQ(found[1].str() + found[2].str(),
-                      columnNames.at(static_cast<std::size_t>(conclusion.column)));
+        if (text.conclusion.empty()) {
+            return;
         }
-        const auto holdsWith = [&](std::size_t seed) {
-            if (text.conclusion.starts_with("The run is no better")) {
-                return std::ranges::all_of(allImpactMetrics, [&](ImpactMetric each) {
-                    return excess(seed, 0, each) <= 0
-                        || (each == ImpactMetric::Successes
-                            && m_trial.opening.find("loop=open") != std::string::npos);
-                });
-            }
-            bool holds = excess(seed, 0, conclusion.column) > 0;
-            for (std::size_t row = 1; row <= m_incident.suspects.size()
-                 && !text.conclusion.ends_with("may be due to chance.");
-                 ++row) {
-                const bool isNamed = named == "both faults" || named.starts_with("all ")
-                    || std::regex_search(named,
-                                         std::regex(
-                                             std::regex_replace(text.rows[row].label.substr(8),
-                                                                std::regex("[().]"), "\\$&")
-                                             + "(,| and|$)"));
-                holds = holds
-                    && isNamed
-                        == (4 * excess(seed, row, conclusion.column)
-                            < excess(seed, 0, conclusion.column));
-            }
-            return holds;
+        ASSERT_TRUE(std::regex_match(text.conclusion, found, sentence));
+        const auto metric = found[1].str();
+        EXPECT_EQ(metric, columnNames.at(static_cast<std::size_t>(conclusion.column)));
+        EXPECT_EQ(found[2], std::to_string(table.seeds.size()));
+        const auto harmOf = [&](const Impact& impact) {
+            return metric == "successes" ? -impact.valueOf(conclusion.column)
+                : metric == "slow"       ? static_cast<std::int64_t>(impact.slow + impact.waiting)
+                                         : impact.valueOf(conclusion.column);
         };
-        EXPECT_TRUE(holdsWith(0));
-        EXPECT_TRUE(!named.starts_with("all ")
-                    || named == fmt::format("all {} faults", m_incident.suspects.size()));
-        std::size_t agreeing = 0;
-        for (std::size_t seed = 1; seed < table.seeds.size(); ++seed) {
-            agreeing += holdsWith(seed) ? 1 : 0;
+        const auto named = found[3].str();
+        for (const auto index : conclusion.needed) {
+            EXPECT_TRUE(named.starts_with("both") || named.starts_with("all ")
+                            ? conclusion.needed.size() == m_incident.suspects.size()
+                            : named.find(text.rows[index + 1].label.substr(8)) != named.npos);
+            for (const auto& rows : table.seeds) {
+                EXPECT_GT(harmOf(rows.front()), harmOf(rows.back()));
+                EXPECT_LE(harmOf(rows[index + 1]), harmOf(rows.back()));
+            }
         }
-        ASSERT_TRUE(std::regex_match(text.seeds, found, seeds));
-        EXPECT_EQ(found[found[1].matched ? 1 : 2], std::to_string(agreeing));
-        EXPECT_EQ(found[2], std::to_string(table.seeds.size() - 1));
+        for (const auto seed : {std::uint64_t{0}, otherSeed}) {
+            const auto alone = rerunWithout(
+                [&](std::size_t i) { return std::ranges::count(conclusion.needed, i) == 0; }, seed);
+            const auto harm = metric == "successes"
+                ? -alone.at(metric)
+                : alone.at(metric) + (metric == "slow" ? alone.at("waiting") : 0);
+            EXPECT_EQ(harm > harmOf(table.seeds.at(seed).back()),
+                      named.find("together with") == named.npos);
+        }
     }
 
     const test::Trial& m_trial;

@@ -1,8 +1,7 @@
 // The offers of requests and episodes.
 
-#include "engine/explain/episodes/figure/figure.h"
 #include "engine/explain/episodes/figure/provenance.h"
-#include "engine/explain/incidents/incident.h"
+#include "engine/explain/incidents/figure/outline_figures.h"
 #include "engine/trace/formats/writers.h"
 #include "views/common/run/event_formatter.h"
 #include "views/common/run/selection.h"
@@ -21,6 +20,7 @@ struct RunCapture
         , states(run.states())
         , last(run.eventCount())
         , now(run.now())
+        , branch(run.snapshot().branch())
         , scenario(scenarioOf(run))
     {
         common::run::EventFormatter::translateVocabulary(vocabulary, trace->about().card.id);
@@ -31,10 +31,21 @@ struct RunCapture
         return {trace, states, last, now, vocabulary, progress};
     }
 
+    /// The builder must outlive the result.
+    [[nodiscard]] explain::incidents::OutlineFigures
+    outlineFigures(const explain::episodes::FigureBuilder& builder, const Progress& progress) const
+    {
+        return {builder,
+                branch.trace == trace ? session::RunPrefix::from(branch)
+                                      : session::RunPrefix{{.trace = trace, .states = states}, now},
+                progress};
+    }
+
     trace::TracePtr trace;
     std::shared_ptr<const trace::StateSource> states;
     EventId last;
     Instant now;
+    session::Branch branch;
     std::string scenario;
     std::string version = QCoreApplication::applicationVersion().toStdString();
     render::Vocabulary vocabulary;
@@ -91,21 +102,20 @@ std::optional<ExportOffer> ExportOfferFactory::selectionOffer() const
         shown != nullptr && (request || m_run.selection().isIsolated())) {
         find = [figure = *shown](const RunCapture&, const Progress&) { return FigureList{figure}; };
     } else if (const auto& selected = m_run.selection().episode()) {
-        find = [episode = *selected](RunCapture run, const Progress& progress) {
-            run.states = nullptr; // they only serve to find episodes, and are slow to read
-            return FigureList{run.read(progress).figureFor(episode)};
+        find = [episode = *selected](const RunCapture& run, const Progress& progress) {
+            const auto builder = run.read(progress);
+            return FigureList{run.outlineFigures(builder, progress).figureFor(episode)};
         };
-    } else if (const auto* incident = m_run.selection().incident();
-               incident != nullptr && !incident->episodes.empty()) {
-        find = [story = m_run.episodeLog(),
-                indices = incident->episodes](RunCapture run, const Progress& progress) {
-            run.states = nullptr;
-            const auto figures = run.read(progress);
-            FigureList all;
-            for (std::size_t i = 0; i < indices.size() && !progress.cancelled(); ++i) {
-                all.push_back(figures.figureFor(story->episodes[indices[i]]));
-            }
-            return all;
+    } else if (const auto* incident = m_run.selection().incident()) {
+        find = [shown = *incident, log = m_run.episodeLog()](RunCapture run,
+                                                             const Progress& progress) {
+            // The incident's values and episode numbers are those of the log that the window shows.
+            run.last = log->last;
+            run.now = log->now;
+            const auto builder = run.read(progress);
+            return progress.cancelled()
+                ? FigureList()
+                : FigureList{run.outlineFigures(builder, progress).figureFor(shown)};
         };
     } else {
         return std::nullopt;
@@ -134,9 +144,10 @@ ExportOffer ExportOfferFactory::allEpisodesOffer() const
         kept.last = choice.last;
         return figureJob(m_theme, kept, choice.format,
                          [first = choice.first](const RunCapture& run, const Progress& progress) {
-                             const auto figures = run.read(progress);
+                             const auto builder = run.read(progress);
+                             const auto figures = run.outlineFigures(builder, progress);
                              FigureList all;
-                             for (const auto& each : figures.episodesFrom(first)) {
+                             for (const auto& each : figures.entriesFrom(first)) {
                                  if (progress.cancelled()) {
                                      break;
                                  }
@@ -153,10 +164,12 @@ ExportOffer ExportOfferFactory::allEpisodesOffer() const
 ExportJob ExportOfferFactory::namedFigureJob(const std::string& request,
                                              const std::string& episode) const
 {
-    return figureJob(m_theme, RunCapture(m_run), {},
-                     [request, episode](const RunCapture& run, const Progress& progress) {
-                         return run.read(progress).figuresByName(request, episode);
-                     });
+    return figureJob(
+        m_theme, RunCapture(m_run), {},
+        [request, episode](const RunCapture& run, const Progress& progress) {
+            const auto builder = run.read(progress);
+            return run.outlineFigures(builder, progress).figuresByName(request, episode);
+        });
 }
 
 } // namespace lightcone::dialogs::exports

@@ -50,6 +50,9 @@ constexpr std::array theVerbs{
         "Runs a scenario with several values of a setting and many seeds, and reports which value "
         "performs best.",
         &runExperiment},
+    Subcommand{simulatingJob, "advise", "advise FILE [--at TIME] [--details] [--json]",
+               "Searches for the settings that would have helped in a simulated incident.",
+               &advise},
     Subcommand{inspectingJob, "explain",
                "explain FILE… [--all] [--no-reruns] [--request NAME] [--json]",
                "Explains what happened in a run, the impact on clients, and the cause.", &explain},

@@ -36,6 +36,7 @@ int printLesson(const Arguments& arguments);
 int sweep(const Arguments& arguments);
 int findRuns(const Arguments& arguments);
 int runExperiment(const Arguments& arguments);
+int advise(const Arguments& arguments);
 int show(const Arguments& arguments);
 int state(const Arguments& arguments);
 int followValue(const Arguments& arguments);

@@ -86,6 +86,10 @@ json::object toJson(const node::Card& card)
         withoutEffect.push_back(json::object{
             {"reply", answer.reply}, {"when", answer.when}, {"heldBy", answer.heldBy}});
     }
+    auto& guarantees = object["guarantees"].emplace_array();
+    for (const auto& guarantee : card.guarantees) {
+        guarantees.push_back(json::object{{"name", guarantee.name}, {"risk", guarantee.risk}});
+    }
     object["sources"] = std::move(sources);
     object["roles"] = std::move(roles);
     object["parameters"] = std::move(parameters);
@@ -139,6 +143,10 @@ void print(const node::Card& card)
     for (const auto& answer : card.withoutEffect) {
         std::cout << "    " << answer.reply << (answer.when.empty() ? "" : " with " + answer.when)
                   << ", enforced by the invariant '" << answer.heldBy << "'\n";
+    }
+    std::cout << (card.guarantees.empty() ? "" : "  guarantees that a setting can weaken\n");
+    for (const auto& guarantee : card.guarantees) {
+        std::cout << "    " << guarantee.name << ": " << guarantee.risk << '\n';
     }
     std::cout << "  invariants\n";
     for (const auto& invariant : card.invariants) {

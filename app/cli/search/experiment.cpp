@@ -35,7 +35,10 @@ void addExperimentOptions(Options& given)
     given.add()("vary", options::value<Arguments>(),
                 "KEY=A,B,C: a setting to vary, at most two; overrides the file's vary lines");
     text("seeds", "number of runs per value (default: 100)");
-    text("measure", fmt::format("{}", fmt::join(measures, ", ")));
+    text("measure",
+         fmt::format("{}; with a bound such as 'p99 < 50ms', a sweep of load reports the highest "
+                     "load that meets it",
+                     fmt::join(measures, ", ")));
     given.add()("seed", options::value<std::uint64_t>(), "the first seed");
     given.add()("set", options::value<Arguments>(), "KEY=VALUE: a setting for all runs");
     text("output,o",
@@ -49,7 +52,8 @@ void addExperimentOptions(Options& given)
     text("shard", "K/N: run only the Kth of N shards of the seeds");
     given.add()("merge", "merge the --json results of all shards, without running anything")(
         "json", "print JSON");
-    given.addUnabbreviated()("list", "list the experiments that come with Lightcone");
+    given.addUnabbreviated()("list", "list the experiments that come with Lightcone")(
+        "details", "also print the statistics and the assumptions");
     given.addPositionalList("experiment");
 }
 
@@ -215,7 +219,7 @@ std::string resultsFormatOf(const Options& given)
     return format;
 }
 
-void printExperimentResults(const ExperimentResults& results)
+void printExperimentResults(const ExperimentResults& results, const Options& given)
 {
     const auto reported = summaryTextOf(results, {});
     const auto print = [](const std::string& line) {
@@ -223,21 +227,25 @@ void printExperimentResults(const ExperimentResults& results)
     };
     const auto& outcome = results.outcome;
     print(outcome.failedRuns > 0 ? reported.checks + "\n" : "");
+    print(outcome.hasVerdict ? reported.result
+                             : fmt::format("{} of {} completed: no conclusion.", outcome.done,
+                                           language::counted(outcome.requested, "run")));
+    std::cout << '\n';
     print(results.experiment.design.title);
-    print(reported.cluster + " · " + measureText(results.experiment, {}) + "\n");
-    printTable(reported.table);
-    print("\n"
-          + (outcome.hasVerdict ? reported.result
-                                : fmt::format("{} of {} completed: no conclusion.", outcome.done,
-                                              language::counted(outcome.requested, "run"))));
+    print(reported.cluster + " · " + measureText(results.experiment, {}));
+    const bool showsDetails = given.has("details");
+    printTable(showsDetails ? reported.table : reported.briefTable);
+    std::cout << '\n';
     std::ranges::for_each(reported.remarks, print);
-    print(reported.method);
-    print(reported.assumptions);
+    print(reported.clients);
+    print(showsDetails ? reported.method : "");
+    print(showsDetails ? reported.assumptions : "");
     print(outcome.failedRuns > 0 ? "" : reported.checks);
     if (outcome.worst) {
         print(fmt::format("The worst run (--scenario-of {}): {}", *outcome.worst,
                           runText(results, *outcome.worst, {})));
     }
+    print(showsDetails ? "" : "--details adds the statistics and the assumptions.");
 }
 
 int exitStatusOfResults(const ExperimentResults& results, const Options& given)
@@ -252,10 +260,12 @@ int exitStatusOfResults(const ExperimentResults& results, const Options& given)
                     .text());
         }
     }
+    const bool hasResult = std::ranges::any_of(
+        outcome.comparisons, [](const auto& each) { return each.best.has_value(); });
     return outcome.failedRuns > 0 || std::ranges::count(outcome.expectationsMet, false) > 0
         ? exitFailed
-        : wasInterrupted() || (outcome.hasVerdict && !outcome.best) ? exitUndecided
-                                                                    : exitSuccess;
+        : wasInterrupted() || (outcome.hasVerdict && !hasResult) ? exitUndecided
+                                                                 : exitSuccess;
 }
 
 /// `--measure p99,throughput` makes one experiment for each.
@@ -270,7 +280,7 @@ int printEachMeasure(const Options& given, const std::string& list)
     for (auto& study : resultses) {
         runExperimentShard(study, given);
         std::cout << (&study == &resultses.front() ? "" : "\n");
-        printExperimentResults(study);
+        printExperimentResults(study, given);
         const int own = exitStatusOfResults(study, given);
         status = status == exitSuccess || own == exitFailed ? own : status;
         if (wasInterrupted()) {
@@ -334,7 +344,7 @@ int runExperiment(const Arguments& arguments)
     if (given.has("json")) {
         std::cout << exportResults(study, "json", {});
     } else if (output || format.empty()) {
-        printExperimentResults(study);
+        printExperimentResults(study, given);
     }
     return exitStatusOfResults(study, given);
 }

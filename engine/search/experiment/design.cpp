@@ -105,6 +105,11 @@ void readMeasure(WordReader& words, ExperimentDesign& design)
     if (!words.atEnd()) {
         chosen.query = words.readUpTo(words.count(), "a query");
     }
+    // "p99<50ms" is one word.
+    if (const auto sign = chosen.name.find_first_of("<>"); sign != std::string::npos && sign > 0) {
+        chosen.query.text = chosen.name.substr(sign) + chosen.query.text;
+        chosen.name.resize(sign);
+    }
 }
 
 /// "nodes=3 preVote=true"

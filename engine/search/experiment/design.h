@@ -27,7 +27,7 @@ struct Variation
 struct MeasureLine
 {
     std::string name{};
-    faults::actions::SourceText query{};
+    faults::actions::SourceText query{}; ///< or a bound, if the measure takes no query
     bool takesMean = false;
     SourcePosition location = noLocation;
 };

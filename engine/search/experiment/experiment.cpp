@@ -9,6 +9,7 @@
 #include <charconv>
 #include <cmath>
 #include <fmt/format.h>
+#include <tuple>
 
 namespace lightcone::search::experiment {
 namespace {
@@ -121,6 +122,28 @@ void makeCases(Experiment& experiment)
     }
 }
 
+/// Reads the words after a measure that takes no query: "< 50ms", or "under 50ms".
+MeasureBound boundIn(const MeasureLine& line, const MeasureCard& card)
+{
+    constexpr std::array<std::pair<std::string_view, std::string_view>, 6> relations{
+        {{"<=", "<="}, {">=", ">="}, {"<", "<"}, {">", ">"}, {"under", "<"}, {"over", ">"}}};
+    for (const auto& [word, relation] : relations) {
+        if (line.query.text.starts_with(word) && relation.starts_with('>') == card.moreIsBetter) {
+            auto value = line.query.text.substr(word.size());
+            std::erase(value, ' ');
+            return {std::string(relation),
+                    orThrowAt(line.location, parseMetricValue(value, card.unit))};
+        }
+    }
+    const bool isTime = card.unit == analysis::metrics::Unit::Time;
+    throw failAt(line.location,
+                 fmt::format("expected nothing after '{}', or a bound such as '{}'", line.name,
+                             card.moreIsBetter                                 ? "> 100/s"
+                                 : isTime                                      ? "< 50ms"
+                                 : card.unit == analysis::metrics::Unit::Share ? "< 1%"
+                                                                               : "< 1"));
+}
+
 void bindMeasure(Experiment& experiment)
 {
     auto& line = experiment.design.measure;
@@ -143,10 +166,12 @@ void bindMeasure(Experiment& experiment)
     experiment.measure =
         rowNamed(measureCards(), &MeasureCard::name, line.name, "a measure", line.location);
     orThrowAt(line.location, checkMeasure(experiment.measure, *experiment.cluster));
-    if ((experiment.measure.needs == MeasureCard::Needs::Query) == line.query.text.empty()) {
-        throw failAt(line.location,
-                     fmt::format("expected {} after '{}'",
-                                 line.query.text.empty() ? "a query" : "nothing", line.name));
+    const bool takesQuery = experiment.measure.needs == MeasureCard::Needs::Query;
+    if (takesQuery && line.query.text.empty()) {
+        throw failAt(line.location, fmt::format("expected a query after '{}'", line.name));
+    }
+    if (!takesQuery && !line.query.text.empty()) {
+        experiment.bound = boundIn(line, experiment.measure);
     }
 }
 
@@ -287,7 +312,8 @@ void planCase(Experiment& experiment, ExperimentCase& which)
         which.whyNot = plan.error();
         return;
     }
-    if (const auto& text = experiment.design.measure.query; !text.text.empty()) {
+    if (experiment.measure.needs == MeasureCard::Needs::Query) {
+        const auto& text = experiment.design.measure.query;
         const auto parsed = scenario::parser::queryWithNames(
             text.text, (*plan)->provisionalNames, (*plan)->about, analysis::query::Scope::Both);
         if (!parsed) {
@@ -369,6 +395,43 @@ Result<Experiment> prepare(ExperimentDesign design)
             why.line != 0 || varied.empty() ? why : failAt(varied.front().location, why.message));
     }
     return experiment;
+}
+
+std::optional<std::size_t> workloadVariationOf(const Experiment& experiment)
+{
+    const auto& both = experiment.variables;
+    if (both.size() != 2 || std::ranges::none_of(both, isCircumstance)) {
+        return std::nullopt;
+    }
+    const auto rank = [&](std::size_t i) {
+        return std::tuple(isCircumstance(both[i]), loadVariationOf(experiment) == i,
+                          both[i].scope == Variable::Scope::Load);
+    };
+    return rank(0) > rank(1) ? 0 : 1;
+}
+
+std::optional<std::size_t> loadVariationOf(const Experiment& experiment)
+{
+    const auto& variations = experiment.design.variations;
+    for (const auto key : loadKeys) {
+        if (const auto found = std::ranges::find(variations, key, &Variation::key);
+            found != variations.end()) {
+            return static_cast<std::size_t>(found - variations.begin());
+        }
+    }
+    return std::nullopt;
+}
+
+std::optional<double> sizeOfValue(const std::string& value)
+{
+    if (const auto time =
+            parseMetricValue(value.substr(0, value.find("..")), analysis::metrics::Unit::Time)) {
+        return *time;
+    }
+    const auto number = parseMetricValue(value,
+                                         value.ends_with("/s") ? analysis::metrics::Unit::PerSecond
+                                                               : analysis::metrics::Unit::Share);
+    return number ? std::optional(*number) : std::nullopt;
 }
 
 std::vector<std::size_t> casesWith(const Experiment& experiment, const std::vector<Setting>& values)

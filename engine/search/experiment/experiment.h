@@ -16,6 +16,13 @@ struct ExperimentCase
     std::optional<double> published{};
 };
 
+/// A limit for the measure, as in `measure p99 < 50ms`.
+struct MeasureBound
+{
+    std::string relation; ///< "<", "<=", ">=" or ">"
+    double value = 0;
+};
+
 /// A validated design that is ready to run. Runs are numbered from 0: first all cases with the
 /// first seed, then all cases with the second seed. So adding seeds only appends runs.
 struct Experiment
@@ -29,6 +36,7 @@ struct Experiment
     bool opensLoad = false; ///< true if a closed-loop load was converted to an open loop
     /// The design's number of clients, if `cluster` was given more.
     std::uint32_t originalClients = 0;
+    std::optional<MeasureBound> bound{};
 
     [[nodiscard]] std::size_t runs() const { return design.seeds * cases.size(); }
     [[nodiscard]] const ExperimentCase& caseOf(std::size_t run) const
@@ -48,6 +56,19 @@ struct Experiment
 /// Validates a design and builds its cases. A case that cannot run causes an error only if no case
 /// can run.
 Result<Experiment> prepare(ExperimentDesign);
+
+/// Of two variations, returns the one that sets the workload or another circumstance. Cases are
+/// compared only if they have the same value of it. Returns nullopt if all cases are compared.
+std::optional<std::size_t> workloadVariationOf(const Experiment&);
+
+/// The variables that set the amount of load.
+constexpr std::array<std::string_view, 2> loadKeys{"load.rate", "clients"};
+
+/// Returns the variation of the first of loadKeys that is varied.
+std::optional<std::size_t> loadVariationOf(const Experiment&);
+
+/// Returns a value as a number by which it can be ordered; nullopt for a value such as a name.
+std::optional<double> sizeOfValue(const std::string&);
 
 /// Returns the indices of the cases that have all the given canonical values.
 std::vector<std::size_t> casesWith(const Experiment&, const std::vector<Setting>&);

@@ -65,7 +65,12 @@ json::object caseJson(const ExperimentResults& results, std::size_t place)
                     {"band", intervalJson(own.band)},
                     {"worstRun", own.worst}});
     }
-    if (const auto& test = own.againstBest; results.outcome.best && results.outcome.best != place) {
+    if (results.experiment.bound) {
+        all["meetsBound"] = own.meetsBound;
+    }
+    if (const auto* group = results.outcome.comparisonOf(place);
+        group != nullptr && group->best && group->best != place) {
+        const auto& test = own.againstBest;
         all["againstBest"] = json::object{{"worse", own.isWorse},
                                           {"pairs", test.pairs},
                                           {"behind", test.wins},
@@ -109,6 +114,17 @@ std::string jsonFile(const ExperimentResults& results)
             json::object{{"text", results.experiment.design.expectations[i].text},
                          {"held", bool(outcome.expectationsMet[i])}});
     }
+    json::array comparisons;
+    for (const auto& each : outcome.comparisons) {
+        comparisons.push_back(
+            json::object{{"cases", json::array(each.cases.begin(), each.cases.end())},
+                         {"top", json::array(each.top.begin(), each.top.end())}});
+    }
+    json::array highestLoads;
+    for (const auto& sweep : outcome.loadSweeps) {
+        const auto highest = outcome.highestLoadIn(sweep);
+        highestLoads.push_back(highest ? json::value(*highest) : json::value());
+    }
     const json::object head{
         {"experiment", textOf(results.experiment.design)},
         {"behaviour", results.experiment.cluster->about.card.behaviour},
@@ -119,7 +135,10 @@ std::string jsonFile(const ExperimentResults& results)
         {"method", reported.method},
         {"assumptions", reported.assumptions},
         {"remarks", json::array(reported.remarks.begin(), reported.remarks.end())},
-        {"winner", outcome.hasWinner && outcome.best ? json::value(*outcome.best) : json::value()},
+        {"winner", outcome.winner() ? json::value(*outcome.winner()) : json::value()},
+        {"comparisons", comparisons},
+        {"highestLoads", highestLoads},
+        {"clients", reported.clients},
         {"expectations", expectations}};
     std::string text = "{\n";
     for (const auto& member : head) {
@@ -184,6 +203,18 @@ std::string element(std::string_view tag, std::string_view text)
     return fmt::format("<{0}>{1}</{0}>\n", tag, escaped);
 }
 
+std::string tableElement(const std::vector<std::vector<std::string>>& rows)
+{
+    std::string table = "<table>\n";
+    for (const auto& row : rows) {
+        table += "<tr>";
+        for (const auto& cell : row) {
+            table += element(&row == rows.data() ? "th" : "td", cell);
+        }
+    }
+    return table + "</table>\n";
+}
+
 std::string reportFile(const ExperimentResults& results, const ExportStyle& look)
 {
     const auto& say = look.translate;
@@ -202,21 +233,17 @@ table { border-collapse: collapse; margin: 1em 0 }
 td, th { text-align: left; padding: .3em .8em; border-bottom: 1px solid silver }
 </style>
 )";
-    page += element("title", title) + element("h1", title) + element("p", reported.cluster)
+    page += element("title", title) + element("h1", title)
+        + (results.outcome.failedRuns > 0 ? element("h2", reported.checks) : "")
+        + element("h2", reported.result) + element("p", reported.cluster)
         + element("p", say(design.summary))
-        + element(results.outcome.failedRuns > 0 ? "h2" : "p", reported.checks)
-        + element("h2", reported.result);
+        + (results.outcome.failedRuns > 0 ? "" : element("p", reported.checks));
     for (const auto& remark : reported.remarks) {
         page += element("p", remark);
     }
-    page += element("p", reported.method) + element("p", reported.assumptions) + "<table>\n";
-    for (const auto& row : reported.table) {
-        page += "<tr>";
-        for (const auto& cell : row) {
-            page += element(&row == reported.table.data() ? "th" : "td", cell);
-        }
-    }
-    page += "</table>\n";
+    page += element("p", reported.clients) + tableElement(reported.briefTable) + "<details>\n"
+        + element("summary", say("Statistics and assumptions")) + tableElement(reported.table)
+        + element("p", reported.method) + element("p", reported.assumptions) + "</details>\n";
     for (const auto kind : {ChartKind::Curve, ChartKind::Distribution}) {
         const auto svg = chartFile(results, kind, look);
         page += svg.substr(svg.find("<svg"));
@@ -295,8 +322,9 @@ std::string exportResults(const ExperimentResults& results, std::string_view for
 {
     if (format == "svg") {
         const auto reported = summaryTextOf(results, look.translate);
-        return chartFile(results, look.chart, look,
-                         {reported.checks, reported.result, reported.assumptions});
+        return chartFile(
+            results, look.chart, look,
+            {reported.checks, reported.result, reported.clients, reported.assumptions});
     }
     return format == "html" ? reportFile(results, look)
         : format == "csv"   ? csvFile(results)

@@ -1,16 +1,13 @@
 #include "engine/search/experiment/mitigations.h"
 
-#include "engine/analysis/requests/request_model.h"
-#include "engine/faults/actions/word_reader.h"
+#include "engine/search/experiment/mitigation_scenarios.h"
+#include "engine/search/experiment/mitigation_values.h"
 #include "engine/search/experiment/statistics.h"
 #include "engine/search/experiment/timed_run.h"
 #include "engine/search/support/thread_pool.h"
-#include "engine/session/editing/run_editor.h"
-#include "engine/session/replay/resumable_run.h"
 #include "engine/trace/index.h"
 
-#include <cmath>
-#include <cstdlib>
+#include <map>
 #include <numeric>
 #include <set>
 
@@ -22,31 +19,23 @@ using explain::incidents::ImpactMetric;
 // These bound the work.
 constexpr std::size_t maxScreened = 16;
 constexpr std::size_t maxFinalists = 5;
+// Settings that weaken a guarantee have their own places, so that they displace no safe setting.
+constexpr std::size_t maxScreenedWeakening = 4;
+constexpr std::size_t maxFinalistsWeakening = 2;
 constexpr std::size_t seedsPerRound = 12;
 constexpr std::size_t maxFreshSeeds = 36;
 constexpr std::uint64_t maxIncidentEvents = 100'000;
 
 constexpr std::size_t firstFreshSeed = screeningSeeds + 1;
 
-bool isInconsistency(ImpactMetric harm)
+/// Returns how much a metric counts in a candidate's score. An error is worse than a slow request,
+/// and a safety problem is worse than both.
+double weightOf(ScoredMetric metric)
 {
-    return harm == ImpactMetric::LostWrites || harm == ImpactMetric::StaleReads;
-}
-
-/// The harm that the incident's text names first.
-ImpactMetric primaryImpactOf(const explain::incidents::Incident& incident)
-{
-    const auto& tally = incident.impact.tally;
-    const bool hasErrors = tally.errors() > (incident.areFailuresUsual ? tally.failed : 0);
-    for (const auto column : explain::incidents::allImpactMetrics) {
-        const bool yields = column == ImpactMetric::Outage
-            ? hasErrors && !incident.isOutageDominant
-            : column == ImpactMetric::Errors && !hasErrors;
-        if (!yields && column != ImpactMetric::Successes && incident.impact.valueOf(column) > 0) {
-            return column;
-        }
-    }
-    return ImpactMetric::Errors;
+    return isSafetyMetric(metric)        ? 16
+        : metric == ScoredMetric::Errors ? 4
+        : metric == ScoredMetric::Outage ? 2
+                                         : 1;
 }
 
 /// Harm that goes on and on is measured only until some time after the last fault or repair.
@@ -67,86 +56,13 @@ explain::incidents::ImpactRange measuredRangeOf(const trace::Trace& events,
     return range;
 }
 
-/// What an operator can choose. The network, the load and the work of a request are given.
-bool isTunable(const Variable& variable)
-{
-    static const std::set<std::string> ofClients{"clientTimeout", "clientBackOff", "clientPatience",
-                                                 "retryRefused"};
-    static const std::set<std::string> ofWork{"service",   "serviceTime", "spread",   "slowShare",
-                                              "slowTimes", "warmUp",      "coldTimes"};
-    return variable.scope == Variable::Scope::Protocol
-        ? variable.isOffered && !ofWork.contains(variable.card.name)
-        : ofClients.contains(variable.card.name);
-}
-
-Result<scenario::parser::PlanPtr> clusterWith(const Variable& variable, const std::string& value,
-                                              const scenario::parser::Plan& cluster)
-{
-    ExperimentDesign design{.cluster = cluster.scenario.cluster};
-    applyValue(variable, value, cluster, design);
-    return clusterOf(design);
-}
-
-/// Of a count or a time; nothing for other values.
-std::optional<std::int64_t> countOrTimeOf(const std::string& value)
-{
-    if (faults::actions::isNumber(value)) {
-        return std::strtoll(value.c_str(), nullptr, 10);
-    }
-    const auto time = parseDuration(value);
-    return time ? std::optional<std::int64_t>(time->count()) : std::nullopt;
-}
-
-/// Whether `one` changes the same setting in the same direction, but by less.
-bool isSmallerChange(const Mitigation& one, const Mitigation& other)
-{
-    const auto own = countOrTimeOf(one.variable.baselineValue);
-    const auto near = countOrTimeOf(one.value);
-    const auto far = countOrTimeOf(other.value);
-    return one.variable.card.name == other.variable.card.name && own && near && far
-        && std::min(*own, *far) < *near && *near < std::max(*own, *far);
-}
-
-std::set<std::string> otherValuesOf(const Variable& variable, const scenario::parser::Plan& cluster)
-{
-    std::set<std::string> values{"none"};
-    if (variable.card.name != "mistake") {
-        const auto proposed = proposedValues(variable, cluster);
-        values = {proposed.begin(), proposed.end()};
-    }
-    if (values.size() > 1 && faults::actions::isNumber(variable.baselineValue)) {
-        values.insert("0"); // it often turns a mechanism off
-        const auto next =
-            std::to_string(std::strtoull(variable.baselineValue.c_str(), nullptr, 10) + 1);
-        if (const auto larger = clusterWith(variable, next, cluster);
-            larger && (*larger)->about.members.size() > cluster.about.members.size()) {
-            values.insert(next); // one more node is the least that can be added
-        }
-    }
-    values.erase(variable.baselineValue);
-    return values;
-}
-
-Instant firstSuccessIn(const trace::Trace& events)
-{
-    const analysis::requests::RequestModel model(events);
-    for (const analysis::requests::Request& request : model.endedAfter(EventId())) {
-        if (request.outcome == analysis::requests::Outcome::Succeeded) {
-            return request.ended;
-        }
-    }
-    return Instant::max();
-}
-
 /// What is kept of one rerun.
 struct ImpactSample
 {
-    explain::incidents::Impact impact{};
-    explain::incidents::Impact
-        overall{}; ///< of the whole run, so that harm cannot hide beside the range
-    std::size_t brokenChecks = 0;
+    RunScores scores{};
+    /// Of the whole run, so that harm cannot hide beside the range.
+    explain::incidents::Impact overall{};
     std::uint64_t events = 0;
-    Instant firstSuccess{};
     friend bool operator==(const ImpactSample&, const ImpactSample&) = default;
 };
 
@@ -155,6 +71,7 @@ struct MitigationCandidate
     Mitigation mitigation{};
     scenario::parser::PlanPtr plan{};
     std::vector<Result<ImpactSample>> samples{}; ///< by seed offset
+    std::vector<RunScores> standardScores{}; ///< under the standard fault that is being tried
 };
 
 class MitigationSearch
@@ -177,21 +94,28 @@ public:
         if (!m_baseline.samples.front()) {
             throw m_baseline.samples.front().error();
         }
+        m_result.hasImpact = std::ranges::any_of(allScoredMetrics, [&](ScoredMetric metric) {
+            return metric != ScoredMetric::P99 && m_baseline.mitigation.scores.valueOf(metric) > 0;
+        });
         grown(result());
-        if (m_baseline.mitigation.impact.valueOf(m_result.impactMetric) > 0) {
+        if (m_result.hasImpact) {
             propose();
         }
-        sampleUpTo(1, 0.4);
+        sampleUpTo(1, 0.25);
+        proposeTenfold();
+        sampleUpTo(1, 0.3);
         noteTried();
         keepGaining(0);
+        m_result.improvingOwnRun = m_candidates.size();
         dropNeedlesslyLarge();
-        keepBest(maxScreened, 2);
-        sampleUpTo(firstFreshSeed, 0.6);
+        keepBest(maxScreened, maxScreenedWeakening, 2);
+        sampleUpTo(firstFreshSeed, 0.45);
         keepGaining(0);
         rejectDrawbacks();
-        keepBest(maxFinalists, 1);
+        keepBest(maxFinalists, maxFinalistsWeakening, 1);
         grown(result());
-        measureCosts(0.7);
+        measureCosts(0.5);
+        runStandardFaults(0.7);
         const auto finalists = m_candidates.size();
         while (!m_candidates.empty() && !m_candidates.front().mitigation.isConfirmed
                && m_result.freshSeeds < maxFreshSeeds) {
@@ -207,13 +131,12 @@ private:
     {
         auto made = m_result;
         made.baseline = m_baseline.mitigation;
-        for (const bool isConfirmed : {true, false}) {
-            for (const auto& trial : m_candidates) {
-                if (trial.mitigation.isConfirmed == isConfirmed) {
-                    made.ranked.push_back(trial.mitigation);
-                }
-            }
+        for (const auto& trial : m_candidates) {
+            made.ranked.push_back(trial.mitigation);
         }
+        std::ranges::stable_sort(made.ranked, std::greater(), [](const Mitigation& each) {
+            return std::pair(each.isSafe(), each.isConfirmed);
+        });
         return made;
     }
 
@@ -222,15 +145,51 @@ private:
         const auto& cluster = *m_run.cluster;
         const ExperimentDesign unchanged{.cluster = cluster.scenario.cluster};
         for (const auto& variable : variablesOf(unchanged, cluster)) {
-            if (!isTunable(variable)) {
+            if (!variable.isOffered || isCircumstance(variable)) {
                 continue;
             }
             for (const auto& value : otherValuesOf(variable, cluster)) {
-                if (const auto plan = clusterWith(variable, value, cluster)) {
-                    m_candidates.push_back({{variable, value}, *plan});
-                }
+                addCandidate(variable, value);
             }
         }
+    }
+
+    void addCandidate(const Variable& variable, const std::string& value)
+    {
+        if (const auto plan = clusterWith(variable, value, *m_run.cluster)) {
+            m_candidates.push_back({{.variable = variable,
+                                     .value = value,
+                                     .weakened = weakenedGuarantees(*m_run.cluster, **plan)},
+                                    *plan});
+        }
+    }
+
+    /// A limit such as `retries` may help only once it outlasts the fault. So a setting that
+    /// matters to this run is also tried with a much larger value, unless that adds nodes.
+    void proposeTenfold()
+    {
+        std::map<std::string, std::optional<Variable>> variables;
+        for (const auto& trial : m_candidates) {
+            const auto& variable = trial.mitigation.variable;
+            if (trial.plan->about.members.size() != m_run.cluster->about.members.size()) {
+                variables[variable.card.name].reset();
+            } else if (changesRun(trial)
+                       && countOrTimeOf(trial.mitigation.value)
+                           > countOrTimeOf(variable.baselineValue)) {
+                variables.try_emplace(variable.card.name, variable);
+            }
+        }
+        for (const auto& [name, variable] : variables) {
+            if (const auto value = variable ? tenfoldValueOf(*variable) : std::nullopt) {
+                addCandidate(*variable, *value);
+            }
+        }
+    }
+
+    [[nodiscard]] bool changesRun(const MitigationCandidate& trial) const
+    {
+        const auto& sample = trial.samples.front();
+        return sample && *sample != *m_baseline.samples.front();
     }
 
     /// Calls `work` for the baseline and each trial, on all threads. The progress rises to `share`.
@@ -270,32 +229,33 @@ private:
                     trial.samples.emplace_back(made.error());
                     continue;
                 }
-                const ImpactSample sample{impactOf(*made->trace, m_result.range, m_run.end),
-                                          impactOf(*made->trace, all, m_run.end),
-                                          made->brokenChecks, made->trace->size(),
-                                          firstSuccessIn(*made->trace)};
+                const ImpactSample sample{
+                    scoresOf(*made->trace, made->brokenChecks, m_result.range, m_run.end),
+                    impactOf(*made->trace, all, m_run.end), made->trace->size()};
                 trial.samples.emplace_back(sample);
                 if (seed == 0) {
                     trial.mitigation.scenario = made->scenario;
-                    trial.mitigation.impact = sample.impact;
+                    trial.mitigation.scores = sample.scores;
                 }
             }
         });
     }
 
-    /// The trials of one setting are still neighbours.
     void noteTried()
     {
-        for (auto trial = m_candidates.begin(); trial != m_candidates.end();) {
-            const auto& variable = trial->mitigation.variable;
+        std::set<std::string> seen;
+        for (const auto& trial : m_candidates) {
+            const auto& variable = trial.mitigation.variable;
+            if (!seen.insert(variable.card.name).second) {
+                continue;
+            }
             bool hasRun = false;
             bool differs = false;
-            for (; trial != m_candidates.end()
-                 && trial->mitigation.variable.card.name == variable.card.name;
-                 ++trial) {
-                const auto& sample = trial->samples.front();
-                hasRun = hasRun || sample.has_value();
-                differs = differs || (sample && *sample != *m_baseline.samples.front());
+            for (const auto& each : m_candidates) {
+                if (each.mitigation.variable.card.name == variable.card.name) {
+                    hasRun = hasRun || each.samples.front().has_value();
+                    differs = differs || changesRun(each);
+                }
             }
             if (hasRun && !differs) {
                 ++m_result.withoutEffect;
@@ -334,33 +294,84 @@ private:
         return std::accumulate(figures.begin(), figures.end(), 0.0);
     }
 
-    /// Harm that is only put off is no gain, and neither is a wait that ends in an error.
-    [[nodiscard]] std::vector<double> gainsOf(const MitigationCandidate& trial,
-                                              std::size_t first) const
+    /// Like savings(), for a metric within the incident's range.
+    [[nodiscard]] std::vector<double> reductions(const MitigationCandidate& trial,
+                                                 std::size_t first, ScoredMetric metric) const
     {
-        const auto harm = m_result.impactMetric;
-        auto gains = savings(trial, first,
-                             [&](const ImpactSample& each) { return each.impact.valueOf(harm); });
-        if (const bool isUnserved = harm == ImpactMetric::Errors || harm == ImpactMetric::Waiting;
-            isUnserved || isInconsistency(harm)) {
-            const auto overall = savings(trial, first, [&](const ImpactSample& each) {
-                return isUnserved ? unservedIn(each) : each.overall.valueOf(harm);
-            });
-            std::ranges::transform(gains, overall, gains.begin(), std::ranges::min);
-        } else if (harm == ImpactMetric::Outage) {
-            // An outage ends with an answer, so it is known only to within the time of a request.
-            const auto usual = static_cast<double>(m_incident.baselineLatency.count());
-            std::ranges::replace_if(
-                gains, [&](double each) { return std::abs(each) < usual; }, 0.0);
+        std::vector<double> all;
+        for (auto seed = first; seed < trial.samples.size(); ++seed) {
+            if (m_baseline.samples[seed] && trial.samples[seed]) {
+                all.push_back(reductionOf(metric, m_baseline.samples[seed]->scores,
+                                          trial.samples[seed]->scores, m_incident.baselineLatency));
+            }
+        }
+        return all;
+    }
+
+    /// Harm that is only put off is no gain, and neither is a wait that ends in an error.
+    [[nodiscard]] std::vector<double> gainsOf(const MitigationCandidate& trial, std::size_t first,
+                                              ScoredMetric metric) const
+    {
+        auto gains = reductions(trial, first, metric);
+        const auto overall = savings(trial, first, [&](const ImpactSample& each) {
+            const auto value = RunScores{each.overall, each.scores.violations}.valueOf(metric);
+            return isSafetyMetric(metric) ? value
+                                          : unservedIn(each)
+                    + (metric == ScoredMetric::Slow ? each.overall.valueOf(ImpactMetric::Slow) : 0);
+        });
+        for (std::size_t i = 0; i < gains.size(); ++i) {
+            if (!isTimeMetric(metric)) {
+                gains[i] = std::min(gains[i], overall[i]);
+            } else if (metric == ScoredMetric::P99 && overall[i] < 0) {
+                gains[i] = std::min(gains[i], 0.0);
+            }
         }
         // A cluster that is still starting has no outage and no leader to lose, but serves nobody.
         const auto earlier = savings(trial, first, [&](const ImpactSample& each) {
-            return (std::max(each.firstSuccess, m_result.range.from) - Instant()).count();
+            return (std::max(each.scores.firstSuccess, m_result.range.from) - Instant()).count();
         });
         for (std::size_t i = 0; i < gains.size(); ++i) {
             gains[i] = earlier[i] < 0 ? std::min(gains[i], 0.0) : gains[i];
         }
         return gains;
+    }
+
+    /// Returns the metric's part of the score: its weight times its relative change, from -1 to 1.
+    /// Errors and slow requests are both relative to the number of affected requests.
+    [[nodiscard]] double weightedGain(const MitigationCandidate& trial, std::size_t first,
+                                      ScoredMetric metric) const
+    {
+        const auto total = [&](const MitigationCandidate& each) {
+            const bool countsRequests =
+                metric == ScoredMetric::Errors || metric == ScoredMetric::Slow;
+            return countsRequests ? totalOf(each, first, ScoredMetric::Errors)
+                    + totalOf(each, first, ScoredMetric::Slow)
+                                  : totalOf(each, first, metric);
+        };
+        const auto gain = sum(gainsOf(trial, first, metric));
+        const auto change = gain > 0 ? gain : std::min(sum(reductions(trial, first, metric)), 0.0);
+        return weightOf(metric) * change / std::max({total(m_baseline), total(trial), 1.0});
+    }
+
+    [[nodiscard]] double totalOf(const MitigationCandidate& trial, std::size_t first,
+                                 ScoredMetric metric) const
+    {
+        double total = 0;
+        for (auto seed = first; seed < trial.samples.size(); ++seed) {
+            if (m_baseline.samples[seed] && trial.samples[seed]) {
+                total += static_cast<double>(trial.samples[seed]->scores.valueOf(metric));
+            }
+        }
+        return total;
+    }
+
+    [[nodiscard]] double scoreOf(const MitigationCandidate& trial, std::size_t first) const
+    {
+        double score = 0;
+        for (const auto metric : allScoredMetrics) {
+            score += weightedGain(trial, first, metric);
+        }
+        return score;
     }
 
     /// A setting that only gives the victim's keys to another node loses when that one is hit.
@@ -378,51 +389,84 @@ private:
     {
         std::vector<Mitigation> sufficient;
         for (const auto& trial : m_candidates) {
-            if (trial.mitigation.impact.valueOf(m_result.impactMetric) == 0
+            if (trial.mitigation.scores.valueOf(trial.mitigation.target) == 0
                 && drawbackOf(trial) == Mitigation::Drawback::None) {
                 sufficient.push_back(trial.mitigation);
             }
         }
         std::erase_if(m_candidates, [&](const MitigationCandidate& trial) {
             return std::ranges::any_of(sufficient, [&](const Mitigation& each) {
-                return isSmallerChange(each, trial.mitigation);
+                return each.target == trial.mitigation.target
+                    && isSmallerChange(each, trial.mitigation);
             });
         });
     }
 
-    /// Keeps the trials that gain in the seeds from `first` on, the best first. One that cannot
-    /// run with a seed of the baseline goes too: that may have been its worst run.
+    /// Returns the metric with the largest gain in the seeds from `first` on. The user's own run
+    /// must gain too, and fresh seeds only test the metric that was chosen before.
+    [[nodiscard]] std::optional<ScoredMetric> targetOf(const MitigationCandidate& trial,
+                                                       std::size_t first) const
+    {
+        std::optional<ScoredMetric> target;
+        for (const auto metric : allScoredMetrics) {
+            const auto gains = gainsOf(trial, first, metric);
+            if (sum(gains) > 0 && !onlyShiftsImpact(gains)
+                && (first == 0 ? gains.front() > 0 : metric == trial.mitigation.target)
+                && (!target
+                    || weightedGain(trial, first, metric) > weightedGain(trial, first, *target))) {
+                target = metric;
+            }
+        }
+        return target;
+    }
+
+    /// Keeps the trials that gain in the seeds from `first` on: safe ones first, and then by score.
+    /// One that cannot run with a seed of the baseline goes too: that may have been its worst run.
     void keepGaining(std::size_t first)
     {
-        std::multimap<std::pair<double, double>, MitigationCandidate, std::greater<>> ranked;
-        const auto seeds = gainsOf(m_baseline, first).size();
+        std::multimap<std::pair<bool, double>, MitigationCandidate, std::greater<>> ranked;
+        const auto seedsOf = [&](const MitigationCandidate& trial) {
+            return reductions(trial, first, ScoredMetric::Errors).size();
+        };
         for (auto& trial : std::exchange(m_candidates, {})) {
-            if (const auto gains = gainsOf(trial, first);
-                gains.size() == seeds && sum(gains) > 0 && !onlyShiftsImpact(gains)) {
-                // Among equals, fewer other requests should suffer.
-                const auto spared = savings(trial, first, [&](const ImpactSample& each) {
-                    return unservedIn(each) + each.overall.valueOf(ImpactMetric::Slow);
-                });
-                ranked.emplace(std::pair(sum(gains), sum(spared)), std::move(trial));
+            const auto target =
+                seedsOf(trial) == seedsOf(m_baseline) ? targetOf(trial, first) : std::nullopt;
+            if (!target) {
+                continue;
             }
+            auto& mitigation = trial.mitigation;
+            mitigation.target = *target;
+            mitigation.worseInRun.clear();
+            std::ranges::copy_if(
+                allScoredMetrics, std::back_inserter(mitigation.worseInRun),
+                [&](ScoredMetric metric) { return reductions(trial, 0, metric).front() < 0; });
+            const std::pair rank(mitigation.isSafe(), scoreOf(trial, first));
+            ranked.emplace(rank, std::move(trial));
         }
         for (auto& each : ranked) {
             m_candidates.push_back(std::move(each.second));
         }
     }
 
-    void keepBest(std::size_t count, int perParameter)
+    /// Of the trials that go, those that lose data are reported, because users may think of them.
+    void keepBest(std::size_t safeCount, std::size_t weakeningCount, int perParameter)
     {
-        std::map<std::string, int> uses;
+        std::map<std::pair<bool, std::string>, int> uses;
         for (auto& trial : std::exchange(m_candidates, {})) {
+            const bool isSafe = trial.mitigation.isSafe();
+            auto& places = isSafe ? safeCount : weakeningCount;
             const auto& keys = trial.mitigation.variable.card.parameters;
-            if (m_candidates.size() < count && std::ranges::all_of(keys, [&](const auto& key) {
-                    return uses[key] < perParameter;
+            if (places > 0 && std::ranges::all_of(keys, [&](const auto& key) {
+                    return uses[{isSafe, key}] < perParameter;
                 })) {
+                --places;
                 for (const auto& key : keys) {
-                    ++uses[key];
+                    ++uses[{isSafe, key}];
                 }
                 m_candidates.push_back(std::move(trial));
+            } else if (drawbackOf(trial) == Mitigation::Drawback::LostWrites) {
+                trial.mitigation.drawback = Mitigation::Drawback::LostWrites;
+                m_result.rejected.push_back(std::move(trial.mitigation));
             }
         }
     }
@@ -432,7 +476,7 @@ private:
         using Drawback = Mitigation::Drawback;
         const auto adds = [&](const auto& figure) { return sum(savings(trial, 0, figure)) < 0; };
         if (adds([](const ImpactSample& each) {
-                return static_cast<std::int64_t>(each.brokenChecks);
+                return static_cast<std::int64_t>(each.scores.violations);
             })) {
             return Drawback::BrokenChecks;
         }
@@ -451,10 +495,11 @@ private:
             savings(trial, 0, [&](const ImpactSample& each) { return unservedIn(each); });
         const auto worse = std::ranges::count_if(served, [](double each) { return each < 0; });
         // Consistency is paid for with availability.
-        return !isInconsistency(m_result.impactMetric) && sum(served) < 0
-                && 2 * worse > std::ssize(served)
-            ? Drawback::Unserved
-            : Drawback::None;
+        if (!isSafetyMetric(trial.mitigation.target) && sum(served) < 0
+            && 2 * worse > std::ssize(served)) {
+            return Drawback::Unserved;
+        }
+        return scoreOf(trial, 0) > 0 ? Drawback::None : Drawback::Outweighed;
     }
 
     void rejectDrawbacks()
@@ -494,6 +539,57 @@ private:
         });
     }
 
+    void runStandardFaults(double share)
+    {
+        if (m_candidates.empty()) {
+            return;
+        }
+        const Progress quiet{.cancelled = m_progress.cancelled};
+        const auto all = standardFaultsFor(m_run, warmUpTime(), m_result.range.slowAfter, quiet);
+        if (!all) {
+            throw all.error();
+        }
+        const auto step = (share - m_share) / static_cast<double>(all->size());
+        for (const auto& each : *all) {
+            m_result.standardFaults.push_back(each.fault);
+            forEachCandidate(m_share + step, [&](MitigationCandidate& trial) {
+                trial.standardScores = scoresUnder(each, *trial.plan, seedsPerRound, quiet);
+            });
+            for (auto& trial : m_candidates) {
+                if (m_baseline.standardScores.empty() || trial.standardScores.empty()) {
+                    trial.mitigation.untestedFaults.push_back(each.fault);
+                } else if (auto effect =
+                               sideEffectOf(each.fault, m_baseline.standardScores,
+                                            trial.standardScores, m_incident.baselineLatency)) {
+                    trial.mitigation.sideEffects.push_back(std::move(*effect));
+                }
+            }
+        }
+        for (auto& trial : m_candidates) {
+            std::ranges::stable_sort(trial.mitigation.sideEffects, {}, [](const SideEffect& each) {
+                return std::pair(!each.isSevere(), each.metric);
+            });
+        }
+    }
+
+    /// Returns a time by which each finalist has long begun to serve.
+    [[nodiscard]] Duration warmUpTime() const
+    {
+        const auto startOf = [](const MitigationCandidate& trial) {
+            return trial.mitigation.scores.firstSuccess;
+        };
+        auto latest = startOf(m_baseline);
+        for (const auto& trial : m_candidates) {
+            latest = std::max(latest, startOf(trial));
+        }
+        const auto load =
+            std::ranges::find_if(m_run.acts, std::logical_not(), &session::PastAct::disturbs);
+        const auto start = std::min(latest, m_result.range.from)
+            - (load != m_run.acts.end() ? load->at : Instant());
+        return std::chrono::ceil<std::chrono::seconds>(std::max(start, Duration())
+                                                       + std::chrono::seconds(1));
+    }
+
     /// One more round of seeds that had no part in choosing the finalists.
     void confirm(double chance)
     {
@@ -501,21 +597,16 @@ private:
         sampleUpTo(firstFreshSeed + m_result.freshSeeds, m_share + 0.1);
         keepGaining(firstFreshSeed);
         rejectDrawbacks();
-        const auto evaluate = [&](MitigationCandidate& trial) {
-            const auto test = signTest(gainsOf(trial, firstFreshSeed), chance);
-            trial.mitigation.wins = test.wins;
-            trial.mitigation.losses = test.losses;
-            trial.mitigation.isConfirmed = test.showsGain();
-            double harm = 0;
-            for (auto seed = firstFreshSeed; seed < trial.samples.size(); ++seed) {
-                harm += m_baseline.samples[seed] ? static_cast<double>(
-                            trial.samples[seed]->impact.valueOf(m_result.impactMetric))
-                                                 : 0;
-            }
-            trial.mitigation.meanImpact = harm / std::max(static_cast<double>(test.pairs), 1.0);
-        };
-        evaluate(m_baseline);
-        std::ranges::for_each(m_candidates, evaluate);
+        for (auto& trial : m_candidates) {
+            auto& mitigation = trial.mitigation;
+            const auto test = signTest(gainsOf(trial, firstFreshSeed, mitigation.target), chance);
+            const auto seeds = static_cast<double>(test.pairs);
+            mitigation.wins = test.wins;
+            mitigation.losses = test.losses;
+            mitigation.isConfirmed = test.showsGain();
+            mitigation.meanBefore = totalOf(m_baseline, firstFreshSeed, mitigation.target) / seeds;
+            mitigation.meanAfter = totalOf(trial, firstFreshSeed, mitigation.target) / seeds;
+        }
     }
 
     const TimedRun& m_run;
@@ -528,60 +619,6 @@ private:
     support::ThreadPool m_pool{0};
 };
 
-/// The user's text with the settings of `cluster`, up to `end`.
-Result<scenario::parser::PlanPtr> ownTextWith(const std::string& text,
-                                              const scenario::parser::Plan& cluster, Instant end)
-{
-    using scenario::parser::LineTiming;
-    auto parsed = scenario::parser::parseScenario(text);
-    if (!parsed) {
-        return parsed.error();
-    }
-    bool stops = false;
-    for (const auto& line : parsed->lines) {
-        if (line.when && line.when->kind == LineTiming::Kind::Event) {
-            return fail("the events have other numbers");
-        }
-        stops = stops || std::holds_alternative<scenario::parser::Stop>(line.statement);
-    }
-    parsed->cluster.settings = cluster.scenario.cluster.settings;
-    const scenario::parser::Line stop{.when = LineTiming{LineTiming::Kind::At, end - Instant()},
-                                      .statement = scenario::parser::Stop{}};
-    parsed = scenario::parser::parseScenario(textOf(*parsed, false)
-                                             + (stops ? "" : toText(stop) + "\n"));
-    return parsed ? scenario::parser::preparePlan(std::move(*parsed)) : parsed.error();
-}
-
-/// The search ends its runs soon after the incident, but a run that is opened should be whole. It
-/// keeps the user's text if that gives the same figures, which it cannot if another node was hit.
-void completeScenarios(MitigationResults& found, const session::RunPrefix& run,
-                       const TimedRun& timed, const Progress& progress)
-{
-    const auto editor = session::RunEditor::create(run, progress);
-    const auto end = std::max(run.end, timed.end);
-    const auto whole = timedRunOf(run, end, progress);
-    for (auto& mitigation : found.ranked) {
-        const auto cluster =
-            clusterWith(mitigation.variable, mitigation.value, *timed.cluster).value();
-        if (const auto plan =
-                editor ? ownTextWith(editor->text(), *cluster, end) : editor.error()) {
-            session::TracedSimulation simulation(*plan);
-            if (simulateUntil(simulation, timed.end, progress)
-                && simulation.run().failures().empty()
-                && impactOf(*simulation.view().trace, found.range, timed.end)
-                    == mitigation.impact) {
-                mitigation.scenario = (*plan)->scenario.text;
-                continue;
-            }
-        }
-        if (whole && end > timed.end) {
-            if (const auto made = rerun(*whole, *cluster, 0, FaultMode::Kept, progress)) {
-                mitigation.scenario = made->scenario;
-            }
-        }
-    }
-}
-
 } // namespace
 
 Result<MitigationResults>
@@ -592,17 +629,15 @@ findMitigations(const session::RunPrefix& run, const explain::incidents::Inciden
     const auto range = measuredRangeOf(run.trace(), incident);
     try {
         // A slower failover would lose the same writes just after the run's end.
-        const auto harm = primaryImpactOf(incident);
+        const bool isInconsistent = incident.impact.lostWrites + incident.impact.staleReads > 0;
         const auto end = range.to + explain::incidents::settlingTime;
-        const auto timed = timedRunOf(run, isInconsistency(harm) ? end : std::min(run.end, end),
+        const auto timed = timedRunOf(run, isInconsistent ? end : std::min(run.end, end),
                                       {.cancelled = progress.cancelled});
         if (!timed) {
             return timed.error();
         }
-        const MitigationResults begun{.impactMetric = harm,
-                                      .range = range,
-                                      .isShortened = range != incident.range,
-                                      .leftOut = timed->leftOut};
+        const MitigationResults begun{
+            .range = range, .isShortened = range != incident.range, .leftOut = timed->leftOut};
         auto found = MitigationSearch(*timed, begun, incident, progress).search(grown);
         completeScenarios(found, run, *timed, {.cancelled = progress.cancelled});
         return found;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/explain/incidents/incident.h"
+#include "engine/search/experiment/standard_faults.h"
 #include "engine/search/experiment/summary_text.h"
 #include "engine/session/replay/run_prefix.h"
 
@@ -20,36 +21,58 @@ inline constexpr std::array costMeasures{
 struct Mitigation
 {
     /// A more severe problem that the mitigation introduces.
-    enum class Drawback : std::uint8_t { None, BrokenChecks, LostWrites, StaleReads, Unserved };
+    enum class Drawback : std::uint8_t {
+        None,
+        BrokenChecks,
+        LostWrites,
+        StaleReads,
+        Unserved,
+        Outweighed
+    };
 
     Variable variable{};
     std::string value{};
     std::string scenario{}; ///< the rerun's scenario, with the run's own seed
-    explain::incidents::Impact impact{}; ///< the impact in the run of `scenario`
+    RunScores scores{}; ///< of the run of `scenario`
+    std::vector<ScoredMetric> worseInRun{}; ///< the metrics that are worse in that run
     Drawback drawback = Drawback::None;
+    std::vector<WeakenedGuarantee> weakened{};
+    std::vector<SideEffect> sideEffects{}; ///< at most one for each standard fault, worst first
+    std::vector<StandardFault> untestedFaults{}; ///< the standard faults that could not be run
 
-    double meanImpact = 0; ///< the mean over the fresh seeds
-    std::size_t wins = 0; ///< the number of fresh seeds with less impact than the baseline
+    /// The metric with the largest gain. It is chosen before the fresh seeds, which test it.
+    ScoredMetric target = ScoredMetric::Errors;
+    double meanBefore = 0; ///< the baseline's mean of `target` over the fresh seeds
+    double meanAfter = 0;
+    std::size_t wins = 0; ///< the number of fresh seeds in which `target` is better
     std::size_t losses = 0;
     bool isConfirmed = false; ///< true if the sign test on the fresh seeds confirms the gain
 
     /// The values of costMeasures, averaged over the run's own seed and the screening seeds.
     std::array<std::optional<double>, costMeasures.size()> costs{};
+
+    /// Returns true if the mitigation may be the headline.
+    [[nodiscard]] bool isSafe() const
+    {
+        return weakened.empty() && std::ranges::none_of(sideEffects, &SideEffect::isSevere);
+    }
 };
 
 struct MitigationResults
 {
-    explain::incidents::ImpactMetric impactMetric = explain::incidents::ImpactMetric::Errors;
     /// The incident's range, or only its beginning if the incident is long.
     explain::incidents::ImpactRange range{};
     bool isShortened = false;
     bool isDone = false;
+    bool hasImpact = false; ///< false if the rerun with unchanged settings harms no client
 
     Mitigation baseline{};
-    /// Confirmed mitigations first, then by how much they reduce the impact.
+    /// Safe mitigations first, confirmed ones first within each group, and then by their score.
     std::vector<Mitigation> ranked{};
     std::vector<Mitigation> rejected{}; ///< mitigations that reduce the impact, but have a drawback
     std::size_t freshSeeds = 0;
+    std::size_t improvingOwnRun = 0; ///< the candidates that improve a metric with the run's seed
+    std::vector<StandardFault> standardFaults{};
 
     std::vector<Variable> tried{}; ///< the settings that changed the run
     std::size_t withoutEffect = 0; ///< the number of settings that did not change the run
@@ -58,7 +81,9 @@ struct MitigationResults
 
     [[nodiscard]] const Mitigation* winner() const
     {
-        return !ranked.empty() && ranked.front().isConfirmed ? &ranked.front() : nullptr;
+        return !ranked.empty() && ranked.front().isConfirmed && ranked.front().isSafe()
+            ? &ranked.front()
+            : nullptr;
     }
 };
 
@@ -75,7 +100,8 @@ struct MitigationsText
     {
         std::string label{}; ///< the setting, its new value and its old value
         std::string meaning{}; ///< explains the setting
-        std::string caveat{};
+        std::string evidence{}; ///< what the fresh seeds show
+        std::vector<std::string> warnings{}; ///< weakened guarantees, and what gets worse
         std::vector<std::string> cells{};
     };
     std::string conclusion{};

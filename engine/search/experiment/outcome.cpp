@@ -1,6 +1,8 @@
 #include "engine/search/experiment/outcome.h"
 
 #include <bitset>
+#include <cstdlib>
+#include <map>
 #include <tuple>
 
 namespace lightcone::search::experiment {
@@ -63,18 +65,17 @@ public:
     }
 
     /// The best case is one that no other beats. Of several, it beats the most.
-    void findBest()
+    void findBest(Comparison& group)
     {
         auto& cases = m_outcome.cases;
-        std::vector<std::tuple<bool, int, double, double>> ranks;
+        std::map<std::size_t, std::tuple<bool, int, double, double>> ranks;
         std::vector<std::bitset<maxCases>> beaten(cases.size());
-        ranks.reserve(cases.size());
-        for (const auto& each : cases) {
-            ranks.emplace_back(false, 0, costOf(m_experiment, each.centre),
-                               costOf(m_experiment, each.mean));
+        for (const auto one : group.cases) {
+            ranks[one] = {false, 0, costOf(m_experiment, cases[one].centre),
+                          costOf(m_experiment, cases[one].mean)};
         }
-        for (std::size_t one = 0; one < cases.size(); ++one) {
-            for (std::size_t other = 0; other < cases.size(); ++other) {
+        for (const auto one : group.cases) {
+            for (const auto other : group.cases) {
                 if (beats(one, other)) {
                     std::get<bool>(ranks[other]) = true;
                     --std::get<int>(ranks[one]);
@@ -84,19 +85,28 @@ public:
                 }
             }
         }
-        auto& best = m_outcome.best;
-        for (std::size_t one = 0; one < cases.size(); ++one) {
+        auto& best = group.best;
+        for (const auto one : group.cases) {
             if (mayWin(one) && (!best || ranks[one] < ranks[*best])) {
                 best = one;
             }
         }
-        for (std::size_t other = 0; best && other < cases.size(); ++other) {
-            cases[other].againstBest = test(*best, other);
-            cases[other].isWorse = beaten[*best][other];
-            cases[other].isWinner = beaten[other].any()
-                && (other == best
-                    || (beaten[other] == beaten[*best] && !std::get<bool>(ranks[other])));
-            m_outcome.hasWinner = m_outcome.hasWinner || cases[other].isWorse;
+        if (!best) {
+            return;
+        }
+        const auto distance = [&](std::size_t index) {
+            return std::pair(!m_experiment.cases[index].isBaseline,
+                             costOf(m_experiment, cases[index].centre));
+        };
+        for (const auto other : group.cases) {
+            auto& own = cases[other];
+            own.againstBest = test(*best, other);
+            own.isWorse = beaten[*best][other];
+            if (own.isWorse && (!group.runnerUp || distance(other) < distance(*group.runnerUp))) {
+                group.runnerUp = other;
+            } else if (mayWin(other) && !own.isWorse && !own.isTradeOff()) {
+                group.top.push_back(other);
+            }
         }
     }
 
@@ -146,7 +156,80 @@ private:
     ExperimentOutcome& m_outcome;
 };
 
+/// Groups the cases by their value of a variation. Without a variation, all cases form one group.
+std::vector<std::vector<std::size_t>> casesGroupedBy(const Experiment& experiment,
+                                                     std::optional<std::size_t> variation)
+{
+    if (!variation) {
+        return {casesWith(experiment, {})};
+    }
+    std::vector<std::vector<std::size_t>> groups;
+    const auto& varied = experiment.design.variations[*variation];
+    for (const auto& value : varied.values) {
+        groups.push_back(casesWith(experiment, {{varied.key, value}}));
+    }
+    return groups;
+}
+
+std::vector<std::vector<std::size_t>> loadSweepsOf(const Experiment& experiment)
+{
+    const auto load = loadVariationOf(experiment);
+    if (!load || !experiment.bound) {
+        return {};
+    }
+    auto sweeps = casesGroupedBy(
+        experiment, experiment.variables.size() == 2 ? std::optional(1 - *load) : std::nullopt);
+    for (auto& sweep : sweeps) {
+        std::ranges::stable_sort(sweep, {}, [&](std::size_t index) {
+            return sizeOfValue(experiment.cases[index].values[*load].value)
+                .value_or(never); // "max"
+        });
+    }
+    return sweeps;
+}
+
+std::optional<std::size_t> suggestedCase(const Experiment& experiment,
+                                         const ExperimentOutcome& outcome)
+{
+    if (!outcome.winner() || loadVariationOf(experiment)) {
+        return std::nullopt;
+    }
+    const auto& top = outcome.comparisons.front().top;
+    const auto own = std::ranges::find(experiment.cases, true, &ExperimentCase::isBaseline)
+        - experiment.cases.begin();
+    if (top.size() == 1 || own == std::ssize(experiment.cases)) {
+        return outcome.winner();
+    }
+    const auto distance = [&](std::size_t index) {
+        return std::abs(static_cast<std::ptrdiff_t>(index) - own);
+    };
+    const auto nearest = std::ranges::min(top, {}, distance);
+    return distance(nearest) > 0 ? std::optional(nearest) : std::nullopt;
+}
+
 } // namespace
+
+std::optional<std::size_t>
+ExperimentOutcome::highestLoadIn(const std::vector<std::size_t>& sweep) const
+{
+    const auto found = std::find_if(sweep.rbegin(), sweep.rend(),
+                                    [&](std::size_t index) { return cases[index].meetsBound; });
+    return found != sweep.rend() ? std::optional(*found) : std::nullopt;
+}
+
+const Comparison* ExperimentOutcome::comparisonOf(std::size_t index) const
+{
+    const auto found = std::ranges::find_if(comparisons, [&](const Comparison& each) {
+        return std::ranges::count(each.cases, index) > 0;
+    });
+    return found != comparisons.end() ? &*found : nullptr;
+}
+
+bool isWithin(const MeasureBound& bound, double value)
+{
+    const char found = value < bound.value ? '<' : value > bound.value ? '>' : '=';
+    return bound.relation.find(found) != std::string::npos;
+}
 
 double measuredValueFor(const Samples& samples, const CaseOutcome& own, const Expectation& expected)
 {
@@ -165,9 +248,7 @@ bool meetsExpectation(const Experiment& experiment, const Samples& samples, cons
         return false;
     }
     const auto limit = parseMetricValue(expected.figure, experiment.measure.unit).value();
-    const auto figure = measuredValueFor(samples, own, expected);
-    const char found = figure < limit ? '<' : figure > limit ? '>' : '=';
-    return expected.relation.find(found) != std::string::npos;
+    return isWithin({expected.relation, limit}, measuredValueFor(samples, own, expected));
 }
 
 ExperimentOutcome outcomeOf(const Experiment& experiment, const Samples& samples,
@@ -181,6 +262,8 @@ ExperimentOutcome outcomeOf(const Experiment& experiment, const Samples& samples
     for (auto& own : outcome.cases) {
         if (!own.ranked.empty()) {
             summarise(own, experiment, samples);
+            own.meetsBound = experiment.bound && own.isComparable() && own.failedRuns == 0
+                && isWithin(*experiment.bound, own.centre);
             outcome.worst =
                 std::ranges::max(outcome.worst.value_or(own.worst), own.worst, {}, cost);
         }
@@ -193,9 +276,18 @@ ExperimentOutcome outcomeOf(const Experiment& experiment, const Samples& samples
     outcome.requested = running * experiment.design.seeds;
     if (cases == CompareCases::Now) {
         outcome.hasVerdict = true;
-        outcome.pairs = running * (running - 1) / 2;
+        for (auto& group : casesGroupedBy(experiment, workloadVariationOf(experiment))) {
+            const auto count = static_cast<std::size_t>(std::ranges::count_if(
+                group, [&](std::size_t index) { return experiment.cases[index].plan != nullptr; }));
+            outcome.pairs += count * (count - 1) / 2;
+            outcome.comparisons.push_back({std::move(group)});
+        }
         CaseComparer comparer(experiment, samples, outcome);
-        comparer.findBest();
+        for (auto& each : outcome.comparisons) {
+            comparer.findBest(each);
+        }
+        outcome.suggested = suggestedCase(experiment, outcome);
+        outcome.loadSweeps = loadSweepsOf(experiment);
         for (const auto& each : experiment.design.expectations) {
             outcome.expectationsMet.push_back(comparer.holds(each));
         }

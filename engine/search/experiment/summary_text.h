@@ -34,11 +34,20 @@ struct TextTranslator
     }
 };
 
+/// Formats a number with three significant digits, or as a whole number from 100 on.
+std::string threeDigits(double);
+
 /// Joins the items: "a, b and c". Names only the first three items of a long list.
 std::string listText(std::vector<std::string> items, const TextTranslator&);
 
 /// Formats a metric with three significant digits: "350 ms", "5.2 %", "never".
 std::string metricText(double, analysis::metrics::Unit, const TextTranslator&);
+
+/// Formats an interval: "350 ms to 420 ms", or one value if both ends look the same.
+std::string rangeText(Interval, analysis::metrics::Unit, const TextTranslator&);
+
+/// Joins the names of the guarantees.
+std::string guaranteesText(const std::vector<WeakenedGuarantee>&, const TextTranslator&);
 
 /// Formats the value of a setting: "150 ms", "on", "two regions".
 std::string valueText(const std::string& value, const TextTranslator&);
@@ -48,6 +57,13 @@ std::string valueText(const std::string& value, const TextTranslator&);
 std::string settingText(const Experiment&, std::size_t variation, const std::string& value,
                         const TextTranslator&);
 std::string caseText(const Experiment&, const ExperimentCase&, const TextTranslator&);
+
+/// Returns the setting's name and a space, unless settingText() already names the setting.
+std::string settingPrefix(const Experiment&, std::size_t variation, const std::string& value,
+                          const TextTranslator&);
+
+/// Like caseText(), but always names the first setting: "election timeout 150 ms".
+std::string fullCaseText(const Experiment&, const ExperimentCase&, const TextTranslator&);
 std::string measureText(const Experiment&, const TextTranslator&);
 
 /// Returns the measured value that fails an expectation: "612 ms with nodes=3".
@@ -62,9 +78,13 @@ struct SummaryText
 {
     std::string cluster{}; ///< "Raft · 5 nodes · 20 clients"
     std::string checks{}; ///< shown first if a check has failed
-    std::string result{};
-    /// Ties, runs that are counted separately, published values.
+    std::string result{}; ///< the conclusion, in one or two sentences
+    /// Caveats, runs that are counted separately, published values.
     std::vector<std::string> remarks{};
+    std::string clients{}; ///< says which nodes the clients ask
+    std::vector<std::vector<std::string>> briefTable{}; ///< `table` without the statistics
+
+    // The details, which are shown on request:
     std::string method{};
     std::string assumptions{};
     std::vector<std::vector<std::string>> table{}; ///< the headings, and a row for each case

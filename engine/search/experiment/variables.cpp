@@ -355,6 +355,37 @@ void applyValue(const Variable& variable, const std::string& value,
     }
 }
 
+Result<scenario::parser::PlanPtr> clusterWith(const Variable& variable, const std::string& value,
+                                              const scenario::parser::Plan& cluster)
+{
+    ExperimentDesign design{.cluster = cluster.scenario.cluster};
+    applyValue(variable, value, cluster, design);
+    return clusterOf(design);
+}
+
+bool isCircumstance(const Variable& variable)
+{
+    static const std::set<std::string> ofClients{"clientTimeout", "clientBackOff", "clientPatience",
+                                                 "retryRefused", "spreadClients"};
+    static const std::set<std::string> ofWork{"service",   "serviceTime", "spread",   "slowShare",
+                                              "slowTimes", "warmUp",      "coldTimes"};
+    return variable.scope == Variable::Scope::Protocol
+        ? ofWork.contains(variable.card.name)
+        : variable.scope != Variable::Scope::World || !ofClients.contains(variable.card.name);
+}
+
+std::vector<WeakenedGuarantee> weakenedGuarantees(const scenario::parser::Plan& before,
+                                                  const scenario::parser::Plan& after)
+{
+    std::vector<WeakenedGuarantee> weakened;
+    for (const auto& each : before.about.card.guarantees) {
+        if (each.strength(after.about.parameters) < each.strength(before.about.parameters)) {
+            weakened.push_back({each.name, each.risk});
+        }
+    }
+    return weakened;
+}
+
 std::vector<std::string> proposedValues(const Variable& variable,
                                         const scenario::parser::Plan& cluster)
 {
@@ -364,9 +395,7 @@ std::vector<std::string> proposedValues(const Variable& variable,
         if (!value || std::ranges::count(values, *value) > 0) {
             continue;
         }
-        ExperimentDesign tried{.cluster = cluster.scenario.cluster};
-        applyValue(variable, *value, cluster, tried);
-        if (clusterOf(tried)) {
+        if (clusterWith(variable, *value, cluster)) {
             values.push_back(*value);
         }
     }

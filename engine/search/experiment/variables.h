@@ -35,6 +35,24 @@ Result<std::string> canonicalValue(const Variable&, const std::string& value,
 void applyValue(const Variable&, const std::string& value, const scenario::parser::Plan& cluster,
                 ExperimentDesign&);
 
+/// Returns the plan of the cluster line with another value of the variable.
+Result<scenario::parser::PlanPtr> clusterWith(const Variable&, const std::string& value,
+                                              const scenario::parser::Plan& cluster);
+
+/// Returns true for a variable that describes the circumstances, which an operator cannot choose:
+/// the load, the network, the disks, the work of a request, and the lines of the scenario.
+bool isCircumstance(const Variable&);
+
+struct WeakenedGuarantee
+{
+    std::string name;
+    std::string risk;
+};
+
+/// Returns the guarantees on the protocol's card that are weaker in `after`, in the card's order.
+std::vector<WeakenedGuarantee> weakenedGuarantees(const scenario::parser::Plan& before,
+                                                  const scenario::parser::Plan& after);
+
 /// Returns a few values around the variable's baseline with which the cluster can start.
 std::vector<std::string> proposedValues(const Variable&, const scenario::parser::Plan& cluster);
 

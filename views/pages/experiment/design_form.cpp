@@ -165,12 +165,17 @@ void DesignForm::addMeasure()
         }
     }
     m_measure->setCurrentIndex(std::max(m_measure->findData(q(m_design.measure.name)), 0));
-    m_query->setText(q(m_design.measure.query.text));
+    (m_measure->currentData(takesQueryRole).toBool() ? m_query : m_bound)
+        ->setText(q(m_design.measure.query.text));
+    m_bound->setObjectName(QStringLiteral("bound"));
+    m_bound->setAccessibleName(tr("A bound, such as < 50ms"));
+    m_bound->setPlaceholderText(m_bound->accessibleName());
     m_query->setCursorPosition(0);
     m_query->setAccessibleName(tr("A query, such as all(up)"));
     m_query->setPlaceholderText(m_query->accessibleName());
     layout()->addWidget(m_measure);
     addWatchedField(*m_query);
+    addWatchedField(*m_bound);
     connect(m_measure, &QComboBox::activated, this, [this] {
         m_keepsMeasure = true;
         m_design.measure.takesMean = false;
@@ -241,7 +246,7 @@ QString DesignForm::measureLine() const
 {
     return QStringLiteral("measure %1 %2")
         .arg(m_measure->currentData().toString(),
-             m_query->isHidden() ? QString() : m_query->text());
+             (m_query->isHidden() ? m_bound : m_query)->text());
 }
 
 QString DesignForm::varyLine(const VariationRow& row)
@@ -264,6 +269,7 @@ void DesignForm::markErrors()
     };
     common::run::setFieldError(*m_measure, {});
     mark(*m_query, !m_query->isHidden(), measureLine());
+    mark(*m_bound, !m_bound->isHidden(), measureLine());
     for (const auto& row : m_rows) {
         mark(*row.values, row.setting->currentIndex() > 0 && !row.values->isHidden(),
              varyLine(row));
@@ -297,6 +303,7 @@ bool DesignForm::showError(const Error& error)
     const auto markRow = [&](const VariationRow& row) { return mark(*row.values, varyLine(row)); };
     return !reproduces({})
         && (std::ranges::any_of(m_rows, markRow) || mark(*m_query, measureLine())
+            || (!m_bound->text().isEmpty() && mark(*m_bound, measureLine()))
             || mark(*m_measure, measureLine()));
 }
 
@@ -399,6 +406,12 @@ void DesignForm::refresh()
     disableChoiceOf(*m_rows[0].setting, *m_rows[1].setting);
     disableChoiceOf(*m_rows[1].setting, *m_rows[0].setting);
     m_query->setVisible(m_measure->currentData(takesQueryRole).toBool());
+    const bool sweepsLoad = std::ranges::any_of(m_rows, [](const VariationRow& row) {
+        return std::ranges::count(search::experiment::loadKeys,
+                                  row.setting->currentData().toString().toStdString())
+            > 0;
+    });
+    m_bound->setVisible(m_query->isHidden() && (sweepsLoad || !m_bound->text().isEmpty()));
     m_proposal->setChecked(m_design.takesProposal);
     QStringList rows;
     std::optional<Duration> reached = Duration();

@@ -65,6 +65,7 @@ private:
     std::array<VariationRow, search::experiment::maxVariations> m_rows;
     QComboBox* m_measure = new QComboBox;
     QLineEdit* m_query = new QLineEdit;
+    QLineEdit* m_bound = new QLineEdit; ///< shown for a sweep of load, or if it has a text
     QLabel* m_lines = plainLabel("");
     QCheckBox* m_proposal = new QCheckBox;
     bool m_keepsMeasure = false; ///< true if the metric was chosen explicitly

@@ -16,6 +16,7 @@
 #include <QPushButton>
 #include <QScrollArea>
 #include <QTabBar>
+#include <QToolButton>
 #include <QTreeWidget>
 
 namespace lightcone::pages::experiment {
@@ -107,9 +108,18 @@ QWidget* ExperimentPage::makeColumn()
     auto* texts = new QVBoxLayout(page);
     texts->setContentsMargins(0, 0, Space::small, 0);
     texts->setSpacing(Space::small);
+    m_method->setObjectName(QStringLiteral("method"));
+    m_details = new QToolButton;
+    m_details->setObjectName(QStringLiteral("details"));
+    m_details->setProperty("link", true);
+    m_details->setFocusPolicy(Qt::TabFocus);
+    connect(m_details, &QToolButton::clicked, this, [this] {
+        m_showsDetails = !m_showsDetails;
+        showSummary();
+    });
     for (auto* part : std::initializer_list<QWidget*>{m_cluster, m_title, m_summary, m_form,
                                                       rowsOfNewFrame("rule")->parentWidget(),
-                                                      m_remarks, m_checks, m_method}) {
+                                                      m_remarks, m_checks, m_details, m_method}) {
         texts->addWidget(part);
     }
     texts->addStretch(1);
@@ -301,6 +311,7 @@ void ExperimentPage::showSummary()
     QStringList remarks;
     std::ranges::transform(reported.remarks, std::back_inserter(remarks), q);
     if (m_results) {
+        remarks << q(reported.clients);
         m_cluster->setText(q(reported.cluster));
         // The remarks quote why a case cannot run, and their translator has no error templates.
         const auto& experiment = m_results->experiment;
@@ -323,7 +334,12 @@ void ExperimentPage::showSummary()
                              common::run::EventFormatter::countText(m_results->outcome.requested)));
     showIfAny(*m_remarks, remarks.join(u'\n'));
     showIfAny(*m_checks, isBroken ? QString() : q(reported.checks));
-    showIfAny(*m_method, q(reported.method + "\n" + reported.assumptions).trimmed());
+    m_details->setVisible(m_results != nullptr);
+    m_details->setText((m_showsDetails ? QStringLiteral("▾ ") : QStringLiteral("▸ "))
+                       + q(m_context.language("Statistics and assumptions")));
+    showIfAny(*m_method,
+              m_showsDetails ? q(reported.method + "\n" + reported.assumptions).trimmed()
+                             : QString());
     showTable(reported);
 }
 
@@ -353,7 +369,7 @@ std::optional<std::size_t> ExperimentPage::selectedRun() const
                                   : m_results->outcome.worst;
 }
 
-/// A run of the case that people have picked, or else of the one that won.
+/// A run of the case that people have picked, or else of the suggested case.
 std::optional<std::size_t> ExperimentPage::bestRun() const
 {
     const auto isOfLines = [](const search::experiment::Variable& each) {
@@ -362,7 +378,7 @@ std::optional<std::size_t> ExperimentPage::bestRun() const
     if (!m_results || std::ranges::all_of(m_results->experiment.variables, isOfLines)) {
         return std::nullopt;
     }
-    return m_picked || !m_results->outcome.hasWinner ? m_picked : m_results->outcome.best;
+    return m_picked ? m_picked : m_results->outcome.suggested;
 }
 
 void ExperimentPage::selectRun(std::optional<std::size_t> run)

@@ -5,6 +5,7 @@
 class QProgressBar;
 class QPushButton;
 class QTabBar;
+class QToolButton;
 class QTreeWidget;
 
 namespace lightcone::pages::experiment {
@@ -65,6 +66,7 @@ private:
     ExperimentRunner m_runner;
     ResultsPtr m_results;
     bool m_isRunning = false;
+    bool m_showsDetails = false;
     QString m_problem;
     std::optional<std::size_t> m_picked; ///< the index of the run that the user has picked
 
@@ -83,6 +85,7 @@ private:
     QLabel* m_runTitle = plainLabel("title");
     QProgressBar* m_progress = nullptr;
     QTabBar* m_tabs = nullptr;
+    QToolButton* m_details = nullptr;
     QTreeWidget* m_table = nullptr;
     QPushButton* m_more = nullptr;
     QPushButton* m_save = nullptr;

@@ -136,7 +136,7 @@ void MitigationPage::showMitigations(const Result<search::experiment::Mitigation
     auto* grid = new QGridLayout;
     rows->addLayout(grid);
     grid->setSpacing(Space::small);
-    grid->setColumnStretch(0, 5);
+    grid->setColumnStretch(0, 8);
     const auto addHeading = [&](const std::string& heading, int column, int span) {
         auto* label = plainLabel("costs", q(heading));
         label->setAlignment(Qt::AlignCenter);
@@ -144,7 +144,9 @@ void MitigationPage::showMitigations(const Result<search::experiment::Mitigation
     };
     const int costs = static_cast<int>(search::experiment::costMeasures.size());
     const int harms = static_cast<int>(text.columns.size()) - costs;
-    addHeading(text.impactHeading, 1, harms);
+    if (harms > 0) {
+        addHeading(text.impactHeading, 1, harms);
+    }
     addHeading(text.costHeading, 1 + harms, costs);
     addFigureCells(*grid, 1, text.columns, "small");
     for (std::size_t i = 0; i < text.rows.size(); ++i) {
@@ -169,12 +171,16 @@ void MitigationPage::addRow(QGridLayout& grid, const search::experiment::Mitigat
     auto* labels = new QVBoxLayout;
     labels->setSpacing(2);
     labels->addWidget(plainLabel(isSure ? "episodeTitle" : "muted", q(text.label)));
-    for (const auto& [kind, line] :
-         {std::pair("small", text.meaning), std::pair("bad", text.caveat)}) {
+    const auto addLine = [&](const char* kind, const std::string& line) {
         if (!line.empty()) {
             labels->addWidget(plainLabel(kind, q(line)));
         }
+    };
+    addLine("small", text.meaning);
+    for (const auto& warning : text.warnings) {
+        addLine("bad", warning);
     }
+    addLine("small", text.evidence);
     grid.addLayout(labels, row, 0);
     addFigureCells(grid, row, text.cells, isSure ? "" : "muted");
     if (mitigation != nullptr) {

@@ -89,6 +89,8 @@ class Reference(unittest.TestCase):
     def test_each_json_key_is_described_under_its_subcommand(self):
         self.terminal.write("a.scenario", "cluster raft\n" + BUSY)
         self.terminal.write("a.log", "000200 LEAD S0|T1 becomes leader\n")
+        self.terminal.write("crash.scenario", "cluster raft nodes=3 clients=9\n"
+                            "load loop=open rate=20/s\nat 1s crash leader\nrun 1s\n")
         self.terminal.cluster("demo", "--no-tls")
         demo = "demo/operator/cluster.toml"
         for headings, commands in {
@@ -98,6 +100,7 @@ class Reference(unittest.TestCase):
             "run": ["run a.scenario"],
             "lesson": ["lesson an_election"],
             "experiment": ["experiment a.scenario --vary nodes=5,7 --seeds 2 --measure failed"],
+            "advise": ["advise crash.scenario"],
             "sweep": ["sweep crash_points --crash p2"],
             "find": ["find a.scenario --broken --steps 100"],
             "show, state, when, replay": ["state a.scenario --at 1s", "replay a.scenario"],

@@ -38,11 +38,17 @@ double weightOf(ScoredMetric metric)
                                          : 1;
 }
 
+/// Returns the range that a rerun must cover to show the incident.
+explain::incidents::ImpactRange fullRangeOf(const explain::incidents::Incident& incident)
+{
+    return incident.range;
+}
+
 /// Harm that goes on and on is measured only until some time after the last fault or repair.
 explain::incidents::ImpactRange measuredRangeOf(const trace::Trace& events,
                                                 const explain::incidents::Incident& incident)
 {
-    auto range = incident.range;
+    auto range = fullRangeOf(incident);
     if (const EventId limit(incident.event.value + maxIncidentEvents);
         limit.value < events.size()) {
         auto end = events[limit].at;
@@ -545,7 +551,11 @@ private:
             return;
         }
         const Progress quiet{.cancelled = m_progress.cancelled};
-        const auto all = standardFaultsFor(m_run, warmUpTime(), m_result.range.slowAfter, quiet);
+        std::vector<scenario::parser::PlanPtr> clusters{m_baseline.plan};
+        for (const auto& trial : m_candidates) {
+            clusters.push_back(trial.plan);
+        }
+        const auto all = standardFaultsFor(m_run, clusters, m_result.range.slowAfter, quiet);
         if (!all) {
             throw all.error();
         }
@@ -570,24 +580,6 @@ private:
                 return std::pair(!each.isSevere(), each.metric);
             });
         }
-    }
-
-    /// Returns a time by which each finalist has long begun to serve.
-    [[nodiscard]] Duration warmUpTime() const
-    {
-        const auto startOf = [](const MitigationCandidate& trial) {
-            return trial.mitigation.scores.firstSuccess;
-        };
-        auto latest = startOf(m_baseline);
-        for (const auto& trial : m_candidates) {
-            latest = std::max(latest, startOf(trial));
-        }
-        const auto load =
-            std::ranges::find_if(m_run.acts, std::logical_not(), &session::PastAct::disturbs);
-        const auto start = std::min(latest, m_result.range.from)
-            - (load != m_run.acts.end() ? load->at : Instant());
-        return std::chrono::ceil<std::chrono::seconds>(std::max(start, Duration())
-                                                       + std::chrono::seconds(1));
     }
 
     /// One more round of seeds that had no part in choosing the finalists.
@@ -636,8 +628,9 @@ findMitigations(const session::RunPrefix& run, const explain::incidents::Inciden
         if (!timed) {
             return timed.error();
         }
-        const MitigationResults begun{
-            .range = range, .isShortened = range != incident.range, .leftOut = timed->leftOut};
+        const MitigationResults begun{.range = range,
+                                      .isShortened = range != fullRangeOf(incident),
+                                      .leftOut = timed->leftOut};
         auto found = MitigationSearch(*timed, begun, incident, progress).search(grown);
         completeScenarios(found, run, *timed, {.cancelled = progress.cancelled});
         return found;

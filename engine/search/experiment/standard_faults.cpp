@@ -14,6 +14,7 @@ namespace {
 
 /// Bounds the work: the standard faults test the reaction to a fault, and not the capacity.
 constexpr double maxStandardRate = 100;
+constexpr Duration maxWarmUp = std::chrono::seconds(32);
 
 /// Returns the line of the run's first load, without an end.
 std::string standardLoadOf(const TimedRun& original)
@@ -39,6 +40,31 @@ Result<session::Recording> recordText(const std::string& text, const Progress& p
     auto parsed = scenario::parser::parseScenario(text);
     const auto plan = parsed ? scenario::parser::preparePlan(std::move(*parsed)) : parsed.error();
     return plan ? session::recordScenario(*plan, progress) : plan.error();
+}
+
+std::string calmScenarioOf(const scenario::parser::Plan& cluster, const std::string& load,
+                           Duration time)
+{
+    return fmt::format("{}\n{}\nrun {}\n", toText(cluster.scenario.cluster), load,
+                       toScenarioText(time));
+}
+
+/// Returns a time within whose first half each cluster serves a request, because a cluster that is
+/// still starting has no leader to lose.
+Duration warmUpOf(std::span<const scenario::parser::PlanPtr> clusters, const std::string& load,
+                  const Progress& progress)
+{
+    Duration half = std::chrono::seconds(1);
+    for (const auto& cluster : clusters) {
+        for (; half < maxWarmUp / 2; half *= 2) {
+            const auto calm = recordText(calmScenarioOf(*cluster, load, half), progress);
+            if (!calm
+                || scoresOf(*calm->trace, 0, {}, Instant(half)).firstSuccess != Instant::max()) {
+                break;
+            }
+        }
+    }
+    return 2 * half;
 }
 
 struct RoleHolder
@@ -71,13 +97,14 @@ std::vector<RoleHolder> roleHoldersIn(const session::ScenarioRunner& run)
 
 } // namespace
 
-Result<std::vector<StandardFaultRun>> standardFaultsFor(const TimedRun& original, Duration warmUp,
-                                                        Duration slowAfter,
-                                                        const Progress& progress)
+Result<std::vector<StandardFaultRun>>
+standardFaultsFor(const TimedRun& original, std::span<const scenario::parser::PlanPtr> clusters,
+                  Duration slowAfter, const Progress& progress)
 {
     using Kind = StandardFault::Kind;
-    const auto start = fmt::format("{}\n{}\nrun {}\n", toText(original.cluster->scenario.cluster),
-                                   standardLoadOf(original), toScenarioText(warmUp));
+    const auto load = standardLoadOf(original);
+    const auto warmUp = warmUpOf(clusters, load, progress);
+    const auto start = calmScenarioOf(*original.cluster, load, warmUp);
     const auto calm = recordText(start, progress);
     if (!calm) {
         return calm.error();

@@ -31,10 +31,11 @@ struct StandardFaultRun
     TimedRun run;
 };
 
-/// Returns the standard faults for the cluster and the load of `original`. They begin `warmUp`
-/// after the start, and a request counts as slow after `slowAfter`.
-Result<std::vector<StandardFaultRun>> standardFaultsFor(const TimedRun& original, Duration warmUp,
-                                                        Duration slowAfter, const Progress&);
+/// Returns the standard faults for the cluster and the load of `original`. They begin when each of
+/// `clusters` has long begun to serve. A request counts as slow after `slowAfter`.
+Result<std::vector<StandardFaultRun>>
+standardFaultsFor(const TimedRun& original, std::span<const scenario::parser::PlanPtr> clusters,
+                  Duration slowAfter, const Progress&);
 
 /// Runs the fault on a cluster with that many seeds. The result is empty if a run is impossible.
 std::vector<RunScores> scoresUnder(const StandardFaultRun&, const scenario::parser::Plan& cluster,

@@ -52,7 +52,12 @@ TEST_F(ExperimentVerb, ThreadsShardsAndFlagsGiveTheSameResult)
 
 TEST_F(ExperimentVerb, WritesEachFormatOfAResult)
 {
-    EXPECT_THAT(cli(verb).out, HasSubstr("network latency 1ms..5ms"));
+    EXPECT_THAT(cli(verb).out,
+                testing::AllOf(testing::StartsWith("For time until a query holds"),
+                               testing::Not(HasSubstr("Sign test")),
+                               testing::Not(HasSubstr("95 %"))));
+    EXPECT_THAT(cli(verb + " --details").out,
+                testing::AllOf(HasSubstr("Sign test"), HasSubstr("network latency 1ms..5ms")));
     EXPECT_EQ(std::ranges::count(cli(verb + " --to csv").out, '\n'), 241);
     EXPECT_THAT(cli(verb + " --to svg --chart distribution").out, HasSubstr(">75 %<"));
     EXPECT_THAT(cli(verb + " --to html").out,
@@ -85,6 +90,24 @@ TEST_F(ExperimentVerb, GuardsADesign)
     EXPECT_THAT(
         cli("compare " + at("a.scenario") + " " + at("a.scenario") + " --right preVote=false").out,
         HasSubstr("a single seed"));
+}
+
+TEST_F(ExperimentVerb, AdviseAsksWhatWouldHaveHelped)
+{
+    put("b.scenario",
+        "cluster raft nodes=3 clients=9 clientTimeout=50ms electionTimeoutLow=300ms "
+        "electionTimeoutHigh=400ms\nat 800ms load loop=open arrivals=even rate=20/s\nat 1220ms "
+        "crash leader\nat 2220ms stop\n");
+    const auto advise = "advise " + at("b.scenario");
+    EXPECT_THAT(cli(advise),
+                testing::FieldsAre(
+                    0,
+                    testing::StartsWith("With election timeout = 150 ms (was 300 ms): outage down"),
+                    ""));
+    EXPECT_THAT(cli(advise + " --json").out, HasSubstr(R"("setting": "electionTimeout")"));
+    EXPECT_THAT(cli(advise + " --scenario-of 1").out, HasSubstr("electionTimeoutLow=150ms"));
+    expectComplaint(advise + " --at soon", "--at");
+    expectComplaint("advise " + at("election.scenario"), "no incident");
 }
 
 } // namespace

@@ -55,7 +55,7 @@ TEST_F(Grammar, HelpGroupsTheVerbsByJob)
     for (std::string line; std::getline(lines, line);) {
         EXPECT_TRUE(!line.ends_with(':') || headings.insert(line).second) << line;
     }
-    EXPECT_EQ(verbNames().size(), 32U);
+    EXPECT_EQ(verbNames().size(), 33U);
 }
 
 TEST_F(Grammar, EachVerbThatReadsAFileReadsTheStandardInput)
@@ -87,6 +87,7 @@ TEST_F(Grammar, EachVerbThatReadsAFileReadsTheStandardInput)
         }
     }
     expectRead("a.lightcone", "follow %");
+    expectRead("election.scenario", "advise %");
     EXPECT_EQ(expectRead("stdin", "import %").status, 0);
     EXPECT_EQ(expectRead("stdin", "explain %").status, 0);
     for (const auto* words : {"request % get x", "load %", "status %", "watch %", "members %",

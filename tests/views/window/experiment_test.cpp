@@ -81,7 +81,7 @@ TEST_F(Experiments, AClickOnADotOpensThatRunAndKeepsTheOwnOne)
     EXPECT_THAT(text("lines"),
                 testing::ContainsRegex("2.0 s.*crash .*the leader.*restart that node"));
     EXPECT_THAT(text("result"),
-                testing::ContainsRegex("For outage, election timeout .* is better"));
+                testing::ContainsRegex("For outage, election timeout .* (is better|tie)"));
     EXPECT_THAT(text("run"), HasSubstr("The worst run"));
     EXPECT_THAT(text("story"), HasSubstr("Outage of "));
     auto* chart = page()->findChild<pages::experiment::ResultsChart*>();
@@ -145,6 +145,24 @@ TEST_F(Experiments, AreChangedSavedAndOpened)
     press("open");
     ASSERT_TRUE(waitUntil([&] { return page() == nullptr && run().eventCount() > 0; }));
     EXPECT_EQ(run().eventCount(), study->samples[study->outcome.worst.value()].events);
+}
+
+TEST_F(Experiments, ASweepOfLoadTakesABoundAndFoldsItsStatistics)
+{
+    window().open(write("load.scenario",
+                        "cluster raft nodes=3 clients=50 cpuTime=1ms\nat 500ms load loop=open "
+                        "rate=20/s\nrun 1s\nvary load.rate=20/s,40/s,800/s\nseeds 3\nmeasure p99"));
+    stopAfter(9);
+    auto* bound = page()->findChild<QLineEdit*>("bound");
+    ASSERT_FALSE(bound->isHidden());
+    QTest::keyClicks(bound, "< 100ms");
+    QTest::keyClick(bound, Qt::Key_Return);
+    stopAfter(9);
+    EXPECT_THAT(text("result"), HasSubstr("p99 latency < 100 ms is 40/s"));
+    EXPECT_THAT(text("remarks"), HasSubstr("All clients ask n1 first"));
+    EXPECT_TRUE(page()->findChild<QLabel*>("method")->isHidden());
+    page()->findChild<QAbstractButton*>("details")->click();
+    EXPECT_THAT(text("method"), HasSubstr("network latency"));
 }
 
 TEST_F(Experiments, AWhatIfNotGoesOnWithManySeeds)

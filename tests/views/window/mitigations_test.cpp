@@ -60,12 +60,12 @@ TEST_F(WhatWouldHaveHelped, OneClickOpensTheWinnersRunBesideTheOwnOne)
     const auto text = answer();
     ASSERT_THAT(text, testing::HasSubstr("election timeout = 150 ms (was 300 ms)"));
     const auto found = page()->mitigationSearch().found.value();
-    EXPECT_EQ(found.baseline.impact, page()->mitigationSearch().incident.impact);
+    EXPECT_EQ(found.baseline.scores.impact, page()->mitigationSearch().incident.impact);
     QTest::mouseClick(button("open"), Qt::LeftButton);
     ASSERT_TRUE(
         waitUntil([&] { return page() == nullptr && run().snapshot().branches.size() == 2; }));
     EXPECT_EQ(analysis::metrics::totalsBetween(run().trace(), {}, {}, run().now()).outageTime,
-              found.winner()->impact.tally.outage);
+              found.winner()->scores.impact.tally.outage);
     EXPECT_TRUE(canvas.showsOverview());
 
     ASSERT_TRUE(waitUntil([&] { return window().actions()["experiment"]->isEnabled(); }));

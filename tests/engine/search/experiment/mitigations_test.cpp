@@ -90,13 +90,12 @@ TEST_P(MitigationsIn, AClickedFaultHaveTheFiguresOfPlainRuns)
     ASSERT_THAT(saved, testing::ContainsRegex("at #[0-9]+ crash"));
     const explain::incidents::ReportedRun run(saved);
     const auto found = mitigationsOf(run);
-    EXPECT_EQ(found.baseline.impact, run.incidents.back().impact);
+    EXPECT_EQ(found.baseline.scores.impact, run.incidents.back().impact);
     EXPECT_EQ(recorded(found.baseline.scenario).trace->size(), run.trace().size());
     ASSERT_NE(found.winner(), nullptr);
     for (const auto& each : found.ranked) {
-        EXPECT_EQ(plainImpactOf(each.scenario, found.range), each.impact) << each.scenario;
-        EXPECT_LT(each.impact.valueOf(found.impactMetric),
-                  found.baseline.impact.valueOf(found.impactMetric));
+        EXPECT_EQ(plainImpactOf(each.scenario, found.range), each.scores.impact) << each.scenario;
+        EXPECT_LT(each.scores.valueOf(each.target), found.baseline.scores.valueOf(each.target));
     }
 }
 
@@ -111,9 +110,9 @@ TEST(Remedy, FreshSeedsAndCostsAreThoseOfScenariosWrittenByHand)
         "nodes=3 clients=20 clientTimeout=50ms electionTimeoutLow=300ms electionTimeoutHigh=400ms";
     const auto* fault = "at 1510ms crash leader";
     const auto found = mitigationsOf(explain::incidents::ReportedRun(text(own, 7, fault)));
-    ASSERT_EQ(found.impactMetric, ImpactMetric::Outage);
     ASSERT_NE(found.winner(), nullptr);
     const auto& winner = *found.winner();
+    ASSERT_EQ(winner.target, ScoredMetric::Outage);
     EXPECT_EQ(mitigationIn(found, "grouped"), nullptr) << "a faster answer is no shorter outage";
     EXPECT_THAT(mitigationsText(found, {}).conclusion,
                 testing::StartsWith("With election timeout = 150 ms (was 300 ms): outage down"));
@@ -135,8 +134,8 @@ TEST(Remedy, FreshSeedsAndCostsAreThoseOfScenariosWrittenByHand)
         before += without;
     }
     EXPECT_EQ(winner.wins, wins);
-    EXPECT_DOUBLE_EQ(winner.meanImpact, after / static_cast<double>(found.freshSeeds));
-    EXPECT_DOUBLE_EQ(found.baseline.meanImpact, before / static_cast<double>(found.freshSeeds));
+    EXPECT_DOUBLE_EQ(winner.meanAfter, after / static_cast<double>(found.freshSeeds));
+    EXPECT_DOUBLE_EQ(winner.meanBefore, before / static_cast<double>(found.freshSeeds));
     for (std::size_t i = 0; i < costMeasures.size(); ++i) {
         double sum = 0;
         for (std::size_t seed = 7; seed <= 7 + screeningSeeds; ++seed) {
@@ -169,10 +168,10 @@ TEST(Remedy, LostWritesAreMeasuredIfTheyWereSeen)
     const auto found = mitigationsOf(explain::incidents::ReportedRun(
         "cluster replication acknowledge=async clients=20\nload loop=open arrivals=even rate=20/s "
         "mix=put:1\nat 400ms cut n1 n2\ncut n1 n3\nat 600ms crash n1\nat 1500ms stop\n"));
-    EXPECT_EQ(found.impactMetric, ImpactMetric::LostWrites);
     const auto* waits = mitigationIn(found, "acknowledge");
     ASSERT_TRUE(waits != nullptr && waits->isConfirmed);
-    EXPECT_EQ(waits->impact.lostWrites, 0U);
+    EXPECT_EQ(waits->target, ScoredMetric::LostWrites);
+    EXPECT_EQ(waits->scores.impact.lostWrites, 0U);
     EXPECT_GT(waits->costs.front(), found.baseline.costs.front());
     EXPECT_EQ(mitigationIn(found, "failoverTimeout"), nullptr) << "it only puts the loss off";
 }
@@ -197,8 +196,8 @@ TEST(Remedy, ARetryStormIsEnded)
         "stop\n"));
     ASSERT_NE(found.winner(), nullptr);
     const auto helped = plainImpactOf(found.winner()->scenario, found.range);
-    EXPECT_LT(2 * helped.valueOf(found.impactMetric),
-              found.baseline.impact.valueOf(found.impactMetric));
+    EXPECT_LT(2 * helped.valueOf(ImpactMetric::Errors),
+              found.baseline.scores.valueOf(ScoredMetric::Errors));
     for (const auto& each : found.tried) {
         EXPECT_THAT(each.card.name,
                     testing::Not(testing::AnyOf("serviceTime", "release", "mistake")));
@@ -247,10 +246,10 @@ TEST(Remedy, IsTheSmallestSufficientChangeInTheOwnText)
     EXPECT_EQ(more->scenario, cluster + "2" + lines);
 
     auto slight = found;
-    slight.ranked.front().impact = found.baseline.impact;
-    EXPECT_THAT(mitigationsText(found, {}).conclusion, testing::EndsWith("that it helps."));
+    slight.ranked.front().scores = found.baseline.scores;
+    EXPECT_THAT(mitigationsText(found, {}).conclusion, testing::HasSubstr("that it helps."));
     EXPECT_THAT(mitigationsText(slight, {}).conclusion,
-                testing::EndsWith("most of the impact remains."));
+                testing::HasSubstr("most of the impact remains."));
 }
 
 TEST(Remedy, StartingOnlyAfterTheFaultIsNoHelp)
@@ -261,6 +260,104 @@ TEST(Remedy, StartingOnlyAfterTheFaultIsNoHelp)
         "crash leader\nat 2220ms stop\n"));
     ASSERT_NE(found.winner(), nullptr);
     EXPECT_EQ(found.winner()->value, "150ms") << "with 1.2 s, there is no leader to crash yet";
+}
+
+TEST(Advice, ASettingThatOnlyRemovesTheErrorsHelps)
+{
+    const std::string cluster =
+        "cluster saga script=\"service flights seats=1000000 service hotels rooms=1000000 saga "
+        "trip(price=120) step seat on flights: take seats 1 undo add seats 1 step room on hotels: "
+        "take rooms 1 undo add rooms 1\" clientTimeout=2s clientPatience=10s clients=60";
+    const std::string lines =
+        "\nload loop=open rate=10/s arrivals=even\nat 1s pause hotels for 3s\nat 7s stop\n";
+    const auto found = mitigationsOf(explain::incidents::ReportedRun(cluster + lines));
+    ASSERT_NE(found.winner(), nullptr);
+    EXPECT_THAT(mitigationsText(found, {}).conclusion,
+                testing::ContainsRegex("With retries = 20 .was 2.: errors down from [0-9]+ to 0.* "
+                                       "But in this run: .*slow requests up"));
+    const auto before = plainImpactOf(cluster + lines, found.range);
+    const auto after = plainImpactOf(cluster + " retries=20" + lines, found.range);
+    EXPECT_GT(before.tally.errors(), 20U);
+    EXPECT_EQ(after.tally.errors(), 0U);
+    EXPECT_GT(after.tally.outage, std::chrono::milliseconds(2900)) << "the outage stays";
+}
+
+TEST(Advice, AQuorumOfOneHasItsWarningsAndIsNotTheHeadline)
+{
+    const auto found = mitigationsOf(explain::incidents::ReportedRun(
+        "cluster paxos nodes=3 preVote=true clients=20 clientTimeout=300ms clientPatience=2s\nat "
+        "600ms load loop=open arrivals=even "
+        "rate=15/s\nat 1s isolate leader for 1s\nat 3s stop\n"));
+    const auto* quorum = mitigationIn(found, "q2");
+    ASSERT_NE(quorum, nullptr);
+    EXPECT_EQ(quorum->value, "1");
+    EXPECT_NE(found.winner(), quorum);
+    const auto text = mitigationsText(found, {});
+    EXPECT_THAT(text.conclusion, testing::Not(testing::HasSubstr("quorum")));
+    EXPECT_THAT(
+        text.rows.at(static_cast<std::size_t>(quorum - found.ranked.data()) + 1).warnings,
+        testing::IsSupersetOf({testing::StartsWith("Weakens crash tolerance."),
+                               testing::StartsWith("If one leader crashes, the service stops")}));
+
+    // The same fault in scenarios of their own.
+    const auto& effect = quorum->sideEffects.at(0);
+    const auto meanOutage = [&](const char* settings) {
+        double sum = 0;
+        for (std::size_t seed = 1; seed <= effect.seeds; ++seed) {
+            const auto scenario =
+                fmt::format("cluster paxos nodes=3 preVote=true clients=20 clientTimeout=300ms "
+                            "clientPatience=2s seed={} {}\nload loop=open arrivals=even "
+                            "rate=15/s\nrun {}\ncrash leader\nrun 4s\n",
+                            seed, settings, toScenarioText(effect.fault.range.from - Instant()));
+            sum += static_cast<double>(
+                plainImpactOf(scenario, effect.fault.range).valueOf(ImpactMetric::Outage));
+        }
+        return sum / static_cast<double>(effect.seeds);
+    };
+    EXPECT_NEAR(effect.before, meanOutage(""), 1e6);
+    EXPECT_NEAR(effect.after, meanOutage("q2=1"), 1e6);
+}
+
+TEST(Advice, AsynchronousReplicationLosesWritesUnderAStandardFault)
+{
+    const auto found = mitigationsOf(explain::incidents::ReportedRun(
+        "cluster replication clients=20\nload loop=open arrivals=even rate=20/s mix=put:1\nat 1s "
+        "crash n2\nat 2500ms stop\n"));
+    const auto async = std::ranges::find(found.ranked, "async", &Mitigation::value);
+    ASSERT_NE(async, found.ranked.end());
+    EXPECT_NE(found.winner(), &*async);
+    EXPECT_EQ(async->weakened.at(0).name, "durability");
+    EXPECT_EQ(async->sideEffects.at(0).metric, ScoredMetric::LostWrites);
+    EXPECT_EQ(async->sideEffects.at(0).before, 0);
+}
+
+TEST(Advice, TheCardsKnowWhichChangeWeakensWhichGuarantee)
+{
+    const auto weakened = [](const std::string& before, const std::string& change) {
+        const auto planOfLine = [](const std::string& line) {
+            return clusterOf(parseDesign("cluster " + line, {}).value()).value();
+        };
+        return guaranteesText(
+            weakenedGuarantees(*planOfLine(before), *planOfLine(before + " " + change)), {});
+    };
+    EXPECT_EQ(weakened("raft", "nodes=3"), "crash tolerance");
+    EXPECT_EQ(weakened("raft", "nodes=6"), "");
+    EXPECT_EQ(weakened("raft", "readMode=lease"), "independence from clocks");
+    EXPECT_EQ(weakened("raft", "leaseDriftBound=1"), "") << "no lease is used";
+    EXPECT_EQ(weakened("paxos", "q2=3"), "") << "that is the majority";
+    EXPECT_EQ(weakened("paxos", "q2=2"), "crash tolerance");
+    EXPECT_EQ(weakened("paxos", "q1=2"), "crash tolerance");
+    EXPECT_EQ(weakened("replication", "acknowledge=async"), "durability and linearizability");
+    EXPECT_EQ(weakened("replication", "strategy=chain"), "");
+    EXPECT_EQ(weakened("replication strategy=chain", "reads=any"), "");
+    EXPECT_THAT(weakened("replication strategy=quorum", "r=1"), testing::StartsWith("fresh reads"));
+    EXPECT_THAT(weakened("replication strategy=quorum", "sloppy=true"),
+                testing::StartsWith("fresh reads"));
+    EXPECT_EQ(weakened("replication strategy=quorum w=3", "r=1"), "");
+    EXPECT_EQ(weakened("two_phase_commit", "variant=threePhase"), "atomicity");
+    EXPECT_EQ(weakened("saga semanticLock=true", "retries=20"), "");
+    EXPECT_EQ(weakened("partitioning", "strategy=modulo"), "monotone resizing");
+    EXPECT_EQ(weakened("load_balancer", "ejectAfter=0"), "removal of failing backends");
 }
 
 } // namespace

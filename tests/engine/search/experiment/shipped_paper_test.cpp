@@ -57,6 +57,9 @@ TEST(ShippedExperiments, CoverEachProtocolAndSpeakChinese)
         protocols.insert(design.cluster.protocol);
         texts.insert({design.title, design.summary,
                       design.published.empty() ? "" : design.published[0].source});
+        for (const auto& guarantee : cluster->about.card.guarantees) {
+            texts.insert({guarantee.name, guarantee.risk});
+        }
         for (const auto& variable : variablesOf(design, *cluster)) {
             texts.insert(variable.card.words);
         }

@@ -53,7 +53,7 @@ TEST(Statistics, PairsShowASmallGainAmongLargeOnesOfTheSeeds)
                 testing::ContainsRegex("p99 latency, retries=1.* is better, but by under 5 %"));
     EXPECT_THAT(madeUp(10, figure), hasRemark("retries=1 is the lowest value tried"));
     EXPECT_THAT(summaryTextOf(madeUp(10, [](auto, auto) { return 1.0; }), {}).result,
-                testing::HasSubstr("cannot be told apart"));
+                testing::HasSubstr("all 3 cases tie in 10 seeds"));
     EXPECT_THAT(summaryTextOf(madeUp(10, figure, "throughput"), {}).result,
                 testing::ContainsRegex("per second, retries=3.* is better"));
 }
@@ -66,8 +66,8 @@ TEST(Statistics, NeverIsWorseThanAnyFigure)
     EXPECT_EQ(study.outcome.cases[0].median, never);
     EXPECT_THAT(study.outcome.cases[0].againstBest, testing::FieldsAre(40, 32, 3, testing::_));
     EXPECT_THAT(summaryTextOf(study, {}).result,
-                testing::ContainsRegex("retries=2.* is better: a median of 9 s, against never"));
-    EXPECT_THAT(study, hasRemark("retries=2 cannot be told apart from retries=3"));
+                testing::ContainsRegex(
+                    "retries=2.* and retries=3 tie in 40 seeds: a median of 9 s, against never"));
     const auto chart = chartOf(study, ChartKind::Curve, {});
     EXPECT_EQ(chart.yTicks.back().text, "never");
     EXPECT_EQ(std::ranges::count(chart.dots, 1.0, [](const auto& dot) { return dot.at.y; }), 47);
@@ -78,14 +78,14 @@ TEST(Statistics, RareDisastersAndBrokenChecksKeepAValueFromWinning)
     const auto figure = [](std::size_t which, std::size_t seed) {
         return which > 0 ? 10.0 : seed == 0 ? 1e6 : 9;
     };
-    EXPECT_FALSE(madeUp(40, figure, "mean p99").outcome.hasWinner);
+    EXPECT_FALSE(madeUp(40, figure, "mean p99").outcome.winner());
     auto study = madeUp(40, figure);
-    EXPECT_TRUE(study.outcome.hasWinner);
-    EXPECT_FALSE(outcomeOf(study.experiment, study.samples, CompareCases::NotYet).hasWinner);
+    EXPECT_TRUE(study.outcome.winner());
+    EXPECT_FALSE(outcomeOf(study.experiment, study.samples, CompareCases::NotYet).winner());
     study.samples[6].trouble =
         std::make_shared<const Sample::Problems>(Sample::Problems{"a check"});
     study.outcome = outcomeOf(study.experiment, study.samples, CompareCases::Now);
-    EXPECT_FALSE(study.outcome.hasWinner);
+    EXPECT_FALSE(study.outcome.winner());
     EXPECT_EQ(study.outcome.worst, 6U);
 }
 
@@ -99,9 +99,8 @@ TEST(Statistics, AValueThatWinsMostSeedsButHasTheWorseTailIsToldAsThat)
                 testing::ContainsRegex("retries=2.* is usually better, but worse in the worst "
                                        "runs. It is ahead of retries=1 in 80 of 100 seeds"));
     EXPECT_EQ(reported.table[2].back(), "usually ahead");
-    EXPECT_THAT(
-        reported.remarks,
-        testing::Contains("With 100 seeds, retries=1 cannot be told apart from retries=3."));
+    EXPECT_THAT(reported.remarks,
+                testing::Contains(testing::HasSubstr("retries=1 and retries=3 tie in 100 seeds")));
     EXPECT_THAT(madeUp(100, figure), hasRemark("But retries=2 is worse in the worst runs"));
     const auto tidy = [](std::size_t which, std::size_t seed) {
         return static_cast<double>(seed + which);
@@ -119,7 +118,7 @@ TEST(FalseWinners, AreRareAmongEqualDistributions)
                    [&](auto, auto) {
                        return dice.below(10) == 0 ? never : static_cast<double>(dice.below(50));
                    })
-                .outcome.hasWinner
+                .outcome.winner()
             ? 1
             : 0;
     }
@@ -155,9 +154,10 @@ TEST(FalseWinners, AreRareIfASettingOnlyReshufflesChance)
             fmt::format("cluster two_phase_commit seed={} clients=4\nload loop=open rate=100/s "
                         "mix=read\nrun 100ms\nvary load.seed=1,2\nseeds 20\nmeasure latency",
                         round * 20));
-        const auto& test = study.outcome.cases[1 - study.outcome.best.value()].againstBest;
+        const auto& test =
+            study.outcome.cases[1 - study.outcome.comparisons.at(0).best.value()].againstBest;
         ASSERT_GE(test.wins + test.losses, 15U);
-        winners += study.outcome.hasWinner ? 1 : 0;
+        winners += study.outcome.winner() ? 1 : 0;
     }
     RecordProperty("winners", winners);
     EXPECT_LE(winners, 9); // the 97 % point of 100 tries with a chance of 5 %

@@ -29,7 +29,7 @@ void describeNodes(node::Pictures& pictures)
                            {{"newRun.far.electionTimeoutLow", "", "600ms"},
                             {"newRun.far.electionTimeoutHigh", "", "1200ms"},
                             {"newRun.far.heartbeat", "", "100ms"}});
-    pictures.milestones = {{"grantsVote", "", "vote: {from}", Voice::Consent}};
+    pictures.milestones = {{"grantsVote", "", "vote: {from}", node::Voice::Consent}};
     pictures.examples = {{"put", "", "put x 1"}, {"put", "", "put x 2"}, {"get", "", "get x"}};
     pictures.traffic = {{"", "Clients write 8 keys, and read them half as often.",
                          R"(arrivals=even keys=8 mix="put:2 get:1")", 30,

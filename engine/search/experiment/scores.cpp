@@ -30,7 +30,8 @@ RunScores scoresOf(const trace::Trace& events, std::size_t violations,
     std::vector<Duration> latencies;
     const auto observe = [&](const analysis::requests::Request& request) {
         if (request.submittedAt >= range.from && request.submittedAt <= range.to) {
-            latencies.push_back(request.latency(end));
+            // A refusal or a timeout serves nobody, so giving up sooner must not lower the p99.
+            latencies.push_back((request.isDone() ? request.ended : end) - request.submittedAt);
         }
         if (request.outcome == analysis::requests::Outcome::Succeeded) {
             scores.firstSuccess = std::min(scores.firstSuccess, request.ended);

@@ -273,8 +273,12 @@ TEST(Advice, ASettingThatOnlyRemovesTheErrorsHelps)
     const auto found = mitigationsOf(explain::incidents::ReportedRun(cluster + lines));
     ASSERT_NE(found.winner(), nullptr);
     EXPECT_THAT(mitigationsText(found, {}).conclusion,
-                testing::ContainsRegex("With retries = 20 .was 2.: errors down from [0-9]+ to 0.* "
+                testing::ContainsRegex("errors down from [0-9]+ to 0.* "
                                        "But in this run: .*slow requests up"));
+    const auto* retries = mitigationIn(found, "retries");
+    ASSERT_TRUE(retries != nullptr && retries->isConfirmed && retries->isSafe());
+    EXPECT_EQ(retries->value, "20");
+    EXPECT_EQ(retries->scores.valueOf(ScoredMetric::Errors), 0);
     const auto before = plainImpactOf(cluster + lines, found.range);
     const auto after = plainImpactOf(cluster + " retries=20" + lines, found.range);
     EXPECT_GT(before.tally.errors(), 20U);

@@ -41,7 +41,9 @@ double weightOf(ScoredMetric metric)
 /// Returns the range that a rerun must cover to show the incident.
 explain::incidents::ImpactRange fullRangeOf(const explain::incidents::Incident& incident)
 {
-    return incident.range;
+    auto range = incident.range;
+    range.to = std::max(range.to, incident.coversUntil);
+    return range;
 }
 
 /// Harm that goes on and on is measured only until some time after the last fault or repair.

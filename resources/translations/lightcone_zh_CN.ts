@@ -2983,24 +2983,12 @@
         <translation>最大延迟</translation>
     </message>
     <message>
-        <source>Requests in this range, by their longest wait</source>
-        <translation>此时间段内的请求，按最长的等待分组</translation>
-    </message>
-    <message>
         <source>%1 neither slow nor failed</source>
         <translation>%1 个既不慢也未失败</translation>
     </message>
     <message>
-        <source>%1 like this: %2</source>
-        <translation>%1 个与此类似：%2</translation>
-    </message>
-    <message>
-        <source>%1 unsuccessful</source>
-        <translation>%1 个未成功</translation>
-    </message>
-    <message>
-        <source>median %1</source>
-        <translation>中位数 %1</translation>
+        <source>longest wait</source>
+        <translation>最长等待</translation>
     </message>
 </context>
 <context>
@@ -4659,6 +4647,10 @@
     <message>
         <source>the end</source>
         <translation>结束</translation>
+    </message>
+    <message>
+        <source>A bound, such as &lt; 50ms</source>
+        <translation>界限，例如 &lt; 50ms</translation>
     </message>
 </context>
 <context>
@@ -7907,6 +7899,10 @@
     <message>
         <source>Show fewer</source>
         <translation>收起</translation>
+    </message>
+    <message>
+        <source>Reruns</source>
+        <translation>重跑</translation>
     </message>
 </context>
 <context>

@@ -1,4 +1,5 @@
 #include "engine/core/output_file.h"
+#include "engine/describe/codec.h"
 #include "engine/explain/episodes/episode.h"
 #include "engine/real/cluster/admin/admin.h"
 #include "engine/real/cluster/admin/control_client.h"
@@ -246,6 +247,13 @@ TEST_F(RealNodes, TheCursorStaysOnItsEventWhenLateInputsRebuildTheRun)
     connectWindow();
     ASSERT_TRUE(testing_support::waitUntil([&] { return run.eventCount() > 20; }));
     pump.stop();
+    // The nodes log these inputs now, but send them only when they run again.
+    Bytes request;
+    describe::encode(describe::parse(cluster.protocol->card().request, "get x").value(), request);
+    for (const auto& [id, daemon] : cluster.daemons) {
+        ASSERT_TRUE(daemon->host().submitOrQueue({clientId(id.value), 1}, request,
+                                                 [](node::Answer, const Bytes&) {}));
+    }
     const auto textAt = [&](EventId id) { return trace::textOf((*run.trace())[id]); };
     ASSERT_TRUE(
         QTest::qWaitFor([&] { return textAt(EventId(run.eventCount())).ends_with(']'); }, 60'000));
@@ -255,6 +263,7 @@ TEST_F(RealNodes, TheCursorStaysOnItsEventWhenLateInputsRebuildTheRun)
     cursor.setEvent(alarm, (*before)[alarm].at);
     pump.start(1);
     ASSERT_TRUE(testing_support::waitUntil([&] { return run.trace() != before; }));
+    EXPECT_NE(textAt(alarm), text) << "the late inputs belong before the alarm";
     EXPECT_NE(cursor.event(), alarm);
     EXPECT_EQ(textAt(cursor.event()), text);
 }

@@ -104,7 +104,8 @@ TEST_P(Daemons, KeepAcknowledgedWritesThroughALeaderChange)
         << cluster.journals[old].text();
 }
 
-/// The sample request of its card, sent to the node that takes requests.
+/// Sends the sample request to the nodes that take requests, and repeats it after a refusal. For
+/// example, a balancer refuses requests until a backend has passed enough health checks.
 AskingClient::Reply askSample(Loopback& cluster, AskingClient& client,
                               const node::RequestCard& request)
 {
@@ -114,7 +115,12 @@ AskingClient::Reply askSample(Loopback& cluster, AskingClient& client,
             addresses.push_back(member.peer);
         }
     }
-    return client.ask(addresses, request.sample);
+    AskingClient::Reply reply;
+    cluster.runUntil([&] {
+        reply = client.ask(addresses, request.sample);
+        return reply.answer != node::Answer::Refused;
+    });
+    return reply;
 }
 
 class EveryProtocol : public ::testing::TestWithParam<const node::Protocol*>

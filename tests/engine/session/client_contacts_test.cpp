@@ -42,6 +42,8 @@ TEST(SpreadClients, AskOnlyNodesThatAcceptTheirRequests)
     EXPECT_EQ(firstContactsIn("partitioning routers=2" + spread), "r1 r2 r1 r2");
     EXPECT_EQ(firstContactsIn("two_phase_commit coordinators=2" + spread), "tm1 tm2 tm1 tm2");
     EXPECT_EQ(firstContactsIn("load_balancer agents=3" + spread), "a1 a2 a3 a1");
+    EXPECT_EQ(firstContactsIn("saga" + spread),
+              "orchestrator orchestrator orchestrator orchestrator");
 }
 
 } // namespace

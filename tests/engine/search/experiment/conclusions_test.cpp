@@ -140,32 +140,5 @@ TEST(SpreadClients, RevealStaleReadsAndAreNamedInTheResult)
     EXPECT_EQ(summaryTextOf(spread, {}).clients, "The clients are spread over n1, n2 and n3.");
 }
 
-TEST(SpreadClients, AskOnlyNodesThatAcceptTheirRequests)
-{
-    const auto askedIn = [](const std::string& cluster) {
-        const auto run =
-            recorded("cluster " + cluster + " clients=4 spreadClients=true\nload\nrun 1s");
-        std::map<NodeId, std::string> first;
-        trace::forEach(*run.trace, EventId(1), run.run->last(),
-                       [&](EventId, const trace::Event& event) {
-                           if (event.kind == trace::Kind::Request) {
-                               first.try_emplace(event.node, run.trace->about().nameOf(event.peer));
-                           }
-                       });
-        std::string names;
-        for (const auto& each : first) {
-            names += (names.empty() ? "" : " ") + each.second;
-        }
-        return names;
-    };
-    EXPECT_EQ(askedIn("raft nodes=3 spares=1"), "n1 n2 n3 n1");
-    EXPECT_EQ(askedIn("paxos proposers=\"n2 n4\""), "n2 n4 n2 n4");
-    EXPECT_EQ(askedIn("replication"), "n1 n2 n3 n1");
-    EXPECT_EQ(askedIn("partitioning routers=2"), "r1 r2 r1 r2");
-    EXPECT_EQ(askedIn("two_phase_commit coordinators=2"), "tm1 tm2 tm1 tm2");
-    EXPECT_EQ(askedIn("load_balancer agents=3"), "a1 a2 a3 a1");
-    EXPECT_EQ(askedIn("saga"), "orchestrator orchestrator orchestrator orchestrator");
-}
-
 } // namespace
 } // namespace lightcone::search::experiment

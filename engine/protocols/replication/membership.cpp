@@ -122,7 +122,7 @@ void Membership::heartbeat(const Moment& moment, Out& out)
     // m_freshAsOf. That time stands still further down a chain, so the newest shipment counts
     // there.
     const auto unheard =
-        moment.now - (isChain() ? std::max(m_freshAsOf, m_node.m_feederEcho) : m_freshAsOf);
+        moment.now - (isChain() ? std::max(m_freshAsOf, m_feederEcho) : m_freshAsOf);
     if (front() == self()) {
         m_lagEntries = 0;
         m_lagTime = {};

@@ -39,6 +39,7 @@ private:
     Index& m_partsAt = m_node.m_partsAt;
     std::uint32_t& m_untoldViews = m_node.m_untoldViews;
     const std::map<NodeId, PendingRead>& m_reads = m_node.m_reads;
+    const Instant& m_feederEcho = m_node.m_feederEcho;
     const Instant& m_freshAsOf = m_node.m_freshAsOf;
     const LostRanges& m_lost = m_node.m_lost;
 };

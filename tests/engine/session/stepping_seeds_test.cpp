@@ -244,6 +244,27 @@ TEST(Stepping, AHeldMessageWaitsWhileTheRunPlays)
     EXPECT_FALSE(unfinishedMessagesOf(run.end()).contains(message));
 }
 
+TEST(Stepping, AMessageSaysWhatBlocksIt)
+{
+    using Blocker = Choice::Blocker;
+    for (const auto& [line, expected] : {std::pair("crash n3", Blocker::None),
+                                         {"hold #{}", Blocker::Held},
+                                         {"cut n1 n2", Blocker::LinkCut},
+                                         {"crash n2", Blocker::ReceiverDown},
+                                         {"pause n2", Blocker::Paused}}) {
+        const SteppedRun run("cluster raft nodes=3", Stepping::CompletesSyncs);
+        run.act("pick n1 election");
+        const auto messageToN2 = [&] {
+            const auto choices = choicesAt(run.end());
+            const auto found = std::ranges::find_if(
+                choices, [](const Choice& each) { return each.message && each.node == NodeId(2); });
+            return choices.at(static_cast<std::size_t>(found - choices.begin()));
+        };
+        run.act(fmt::format(fmt::runtime(line), messageToN2().message.value));
+        EXPECT_EQ(messageToN2().blocker, expected) << line;
+    }
+}
+
 TEST(Stepping, EachRequestTakesAFreeClient)
 {
     const SteppedRun run("cluster paxos mode=single nodes=3 clients=2", Stepping::CompletesSyncs);

@@ -123,7 +123,7 @@ std::string winnerText(const MitigationResults& found, const Mitigation& winner,
                             scoreText(found.baseline, metric, say), scoreText(winner, metric, say)};
     const auto gain = 2 * winner.scores.valueOf(metric) > found.baseline.scores.valueOf(metric)
         ? say("With {a}: {b} down from {c} to {d}. Fresh seeds confirm a gain, but most of the "
-              "impact remains.",
+              "impact remains in this run.",
               parts)
         : say("With {a}: {b} down from {c} to {d}. Fresh seeds confirm that it helps.", parts);
     const auto warnings = warningsOf(found, winner, say);

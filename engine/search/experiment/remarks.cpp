@@ -141,7 +141,7 @@ private:
             remarks.push_back(
                 m_translate("The cluster has {a} clients here, so that requests need not wait "
                             "for a free one. The setting “clients” changes that.",
-                            {withThousandsSeparators(m_experiment.cluster->settings.clients)}));
+                            {clientCountText(m_experiment, m_translate)}));
         }
         for (const auto& each : m_experiment.design.variations) {
             if (const auto share =
@@ -272,6 +272,17 @@ private:
 };
 
 } // namespace
+
+std::string clientCountText(const Experiment& experiment, const TextTranslator& say)
+{
+    std::set<std::size_t> counts;
+    for (const auto& each : experiment.cases) {
+        counts.insert((each.plan ? each.plan : experiment.cluster)->about.clients.size());
+    }
+    const auto min = withThousandsSeparators(*counts.begin());
+    return counts.size() == 1 ? min
+                              : say("{a} to {b}", {min, withThousandsSeparators(*counts.rbegin())});
+}
 
 std::vector<std::string> remarksBesideVerdict(const ExperimentResults& results,
                                               const TextTranslator& say)

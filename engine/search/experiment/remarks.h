@@ -8,4 +8,7 @@ namespace lightcone::search::experiment {
 /// single runs, and what the experiment has changed or omitted.
 std::vector<std::string> remarksBesideVerdict(const ExperimentResults&, const TextTranslator&);
 
+/// Returns the number of clients, or a range if the cases differ, as in a sweep of the load.
+std::string clientCountText(const Experiment&, const TextTranslator&);
+
 } // namespace lightcone::search::experiment

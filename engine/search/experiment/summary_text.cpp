@@ -49,11 +49,10 @@ public:
     [[nodiscard]] SummaryText summaryText() const
     {
         const auto& about = m_experiment.cluster->about;
-        SummaryText reported{.cluster =
-                                 m_translate("{a} · nodes: {b} · clients: {c}",
-                                             {m_translate(about.card.title),
-                                              withThousandsSeparators(about.members.size()),
-                                              withThousandsSeparators(about.clients.size())}),
+        SummaryText reported{.cluster = m_translate("{a} · nodes: {b} · clients: {c}",
+                                                    {m_translate(about.card.title),
+                                                     withThousandsSeparators(about.members.size()),
+                                                     clientCountText(m_experiment, m_translate)}),
                              .checks = checks(),
                              .clients = clients(),
                              .assumptions = assumptions(),

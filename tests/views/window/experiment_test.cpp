@@ -84,12 +84,15 @@ TEST_F(Experiments, AClickOnADotOpensThatRunAndKeepsTheOwnOne)
                 testing::ContainsRegex("For outage, election timeout .* (is better|tie)"));
     EXPECT_THAT(text("run"), HasSubstr("The worst run"));
     EXPECT_THAT(text("story"), HasSubstr("Outage of "));
-    auto* chart = page()->findChild<pages::experiment::ResultsChart*>();
-    const auto dot = chart->chartData().dots.front();
-    const auto sample = page()->results()->samples[dot.run];
-    QMouseEvent click(QEvent::MouseButtonPress, chart->positionOf(dot), QPointF(), Qt::LeftButton,
-                      Qt::LeftButton, {});
-    QApplication::sendEvent(chart->viewport(), &click);
+    const auto clickFirstDot = [&] {
+        auto* chart = page()->findChild<pages::experiment::ResultsChart*>();
+        const auto dot = chart->chartData().dots.front();
+        QMouseEvent click(QEvent::MouseButtonPress, chart->positionOf(dot), QPointF(),
+                          Qt::LeftButton, Qt::LeftButton, {});
+        QApplication::sendEvent(chart->viewport(), &click);
+        return page()->results()->samples[dot.run];
+    };
+    const auto sample = clickFirstDot();
     const auto result = text("result");
     press("open");
     ASSERT_TRUE(
@@ -102,6 +105,9 @@ TEST_F(Experiments, AClickOnADotOpensThatRunAndKeepsTheOwnOne)
     ASSERT_TRUE(waitUntil([&] { return window().actions()["experiment"]->isEnabled(); }));
     window().actions()["experiment"]->trigger();
     EXPECT_EQ(text("result"), result) << "it stays stopped";
+    // After a tie with the user's own setting, only a chosen case can be adopted.
+    ASSERT_TRUE(waitUntil([&] { return page()->isUpToDate(); }));
+    clickFirstDot();
     press("adopt");
     ASSERT_TRUE(
         waitUntil([&] { return run().snapshot().branches.size() == 3 && run().eventCount() > 0; }));

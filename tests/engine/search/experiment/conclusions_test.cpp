@@ -140,5 +140,13 @@ TEST(SpreadClients, RevealStaleReadsAndAreNamedInTheResult)
     EXPECT_EQ(summaryTextOf(spread, {}).clients, "The clients are spread over n1, n2 and n3.");
 }
 
+TEST(LoadSweep, ReportsTheClientsOfAllCases)
+{
+    const auto results = withValues("cluster load_balancer\nload loop=open rate=50/s\nrun 2s\n"
+                                    "vary load.rate=50, 450\nmeasure p99",
+                                    {1e6, 2e6});
+    EXPECT_THAT(summaryTextOf(results, {}).cluster, HasSubstr("clients: 50 to 450"));
+}
+
 } // namespace
 } // namespace lightcone::search::experiment

@@ -249,7 +249,7 @@ TEST(Remedy, IsTheSmallestSufficientChangeInTheOwnText)
     slight.ranked.front().scores = found.baseline.scores;
     EXPECT_THAT(mitigationsText(found, {}).conclusion, testing::HasSubstr("that it helps."));
     EXPECT_THAT(mitigationsText(slight, {}).conclusion,
-                testing::HasSubstr("most of the impact remains."));
+                testing::HasSubstr("most of the impact remains in this run."));
 }
 
 TEST(Remedy, StartingOnlyAfterTheFaultIsNoHelp)

@@ -133,8 +133,7 @@ private:
     [[nodiscard]] std::string diagramOf(const explain::episodes::Figure& figure) const
     {
         std::string out;
-        for (const auto& band :
-             explain::episodes::drawWrappedDiagram(figure.diagram, reportWidth, m_measure)) {
+        for (const auto& band : explain::episodes::drawDiagramOf(figure, reportWidth, m_measure)) {
             out += toSvg(band, m_palette, m_own("Timeline"));
         }
         return out + element("p", figure.legend, R"( class="place")");

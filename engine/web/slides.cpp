@@ -242,8 +242,7 @@ private:
             addPictures(topic.addSlide(), m_run, scene, columnWidth);
             return topic;
         }
-        auto bands =
-            explain::episodes::drawWrappedDiagram(figure.diagram, pictureArea.width, m_measure);
+        auto bands = explain::episodes::drawDiagramOf(figure, pictureArea.width, m_measure);
         const double above = pictureArea.height - bands.front().height - slideMargin;
         if (m_run.recording.states && above >= minStage) {
             auto both = scene.stage({0, 0, pictureArea.width, above});

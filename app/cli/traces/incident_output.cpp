@@ -65,6 +65,7 @@ boost::json::object tableJson(const explain::incidents::Incident& incident,
                       {"column", toText(found.column)},
                       {"needed", eventsOfSuspects(incident, found.needed)},
                       {"partners", eventsOfSuspects(incident, found.partners)},
+                      {"aggravating", eventsOfSuspects(incident, found.aggravating)},
                       {"agreeing", found.agreeing}};
     }
     return {{"state", toText(table.state)},

@@ -1,5 +1,6 @@
 #include "engine/analysis/requests/bottleneck.h"
 
+#include "engine/analysis/requests/aftermath.h"
 #include "engine/describe/value.h"
 
 #include <algorithm>
@@ -36,6 +37,11 @@ void collectMessageKeys(const describe::Value& value, std::set<std::string>& key
     for (const auto& child : value.children()) {
         collectMessageKeys(child, keys);
     }
+}
+
+Bottleneck backOffOf(const PathSegment& retry)
+{
+    return {Bottleneck::Kind::Retry, isClient(retry.node) ? NodeId{} : retry.node};
 }
 
 /// Finds the bottlenecks of one request.
@@ -89,7 +95,7 @@ public:
         }
         auto found = ofCause(segment.cause);
         if (found.kind == Bottleneck::Kind::Unknown && segment.kind == Is::Retry) {
-            return {Bottleneck::Kind::Retry, isClient(segment.node) ? NodeId{} : segment.node};
+            return backOffOf(segment);
         }
         return found;
     }
@@ -236,23 +242,38 @@ RequestBottlenecks bottlenecksOf(const CriticalPath& path, const CausePtr& failu
     using Share = RequestBottlenecks::Share;
     BottleneckFinder finder(trace, conditions);
     RequestBottlenecks found;
-    for (const auto& segment : path.segments) {
-        auto bottleneck = finder.ofSegment(segment);
+    const auto add = [&](Bottleneck bottleneck, Duration time) {
         const auto same = std::ranges::find_if(found.waits, [&](const Share& each) {
             return each.bottleneck.isSameResource(bottleneck)
                 && each.bottleneck.key == bottleneck.key;
         });
         if (same == found.waits.end()) {
-            found.waits.push_back({std::move(bottleneck), segment.length()});
+            found.waits.push_back({std::move(bottleneck), time});
         } else {
             same->bottleneck.merge(bottleneck);
-            same->time += segment.length();
+            same->time += time;
+        }
+    };
+    for (const auto& segment : path.segments) {
+        // After the repair, only a back-off or a client's timeout delays the next attempt.
+        const bool awaitsRetry = segment.kind == PathSegment::Kind::Retry
+            || (segment.kind == PathSegment::Kind::Silence && isClient(segment.node));
+        const auto repaired = awaitsRetry ? aftermathBeginOf(segment, conditions) : segment.to;
+        if (repaired > segment.from || repaired == segment.to) {
+            add(finder.ofSegment(segment), repaired - segment.from);
+        }
+        if (repaired < segment.to) {
+            add(backOffOf(segment), segment.to - repaired);
         }
     }
     std::ranges::stable_sort(found.waits, std::greater(), &Share::time);
     found.waits.shrink_to_fit();
-    const auto largest = std::ranges::find_if(found.waits, [](const Share& each) {
-        return each.bottleneck.kind != Bottleneck::Kind::ClientQueue;
+    const bool hasMetFault = std::ranges::any_of(found.waits, [](const Share& each) {
+        return each.bottleneck.kind == Bottleneck::Kind::RootCauses;
+    });
+    const auto largest = std::ranges::find_if(found.waits, [&](const Share& each) {
+        return each.bottleneck.kind != Bottleneck::Kind::ClientQueue
+            && (each.bottleneck.kind != Bottleneck::Kind::Retry || !hasMetFault);
     });
     if (hasTimedOut && largest != found.waits.end()) {
         found.failure = largest->bottleneck;

@@ -60,8 +60,17 @@ std::vector<const incidents::Incident*> RunComparison::ownIncidents(std::size_t 
         const auto* incident = std::get_if<incidents::Incident>(&entry);
         const auto isSame = [&](const incidents::RunOutline::Entry& each) {
             const auto* other = std::get_if<incidents::Incident>(&each);
-            return other != nullptr && other->range == incident->range
-                && other->impact == incident->impact;
+            if (other == nullptr) {
+                return false;
+            }
+            // An incident of the shared past merely continues, unless a later fault joins it.
+            const auto isAfterFork = [&](const incidents::SuspectedFault& suspect) {
+                return suspect.acts.front() > aligned.fork;
+            };
+            return (other->range == incident->range && other->impact == incident->impact)
+                || (other->event == incident->event && incident->event <= aligned.fork
+                    && incident->worstFrom < aligned.from
+                    && std::ranges::none_of(incident->suspects, isAfterFork));
         };
         if (incident != nullptr && incident->worst != incidents::WorstImpact::None
             && std::ranges::none_of(sides.at(1 - side).outline.entries, isSame)) {

@@ -14,6 +14,12 @@ using analysis::requests::Outcome;
 using analysis::requests::Request;
 using namespace std::chrono_literals;
 
+/// Returns how long a success or failure counts for the cluster's present status.
+Duration recentTime(Duration outageTimeout)
+{
+    return std::max<Duration>(1s, outageTimeout);
+}
+
 /// A client's try in vain, until its next one. Unknown for another event.
 Trigger triggerOfTry(const analysis::requests::RequestTracker& requests, const trace::Trace& trace,
                      EventId id, Instant until)
@@ -75,7 +81,10 @@ void RequestTracker::handleEvent(EventId id, const trace::Event& event, const Re
     for (const auto& outages = m_requests->outageDetector().ended(); m_outages < outages.size();
          ++m_outages) {
         const auto& outage = outages[m_outages];
-        m_failedAt = outage.last && m_failedAt <= outage.to ? std::nullopt : m_failedAt;
+        // A success ends the failures of an outage, unless the service keeps coming and going.
+        const bool recurs =
+            m_outages > 0 && outage.from - outages[m_outages - 1].to <= recentTime(outageTimeout());
+        m_failedAt = outage.last && !recurs && m_failedAt <= outage.to ? std::nullopt : m_failedAt;
         if (m_cluster->detectsSilenceLate()
             && event.at - outage.to < analysis::requests::OutageDetector::settlesAfter) {
             break;
@@ -455,7 +464,7 @@ void RequestTracker::updateEpisodeLog(Instant now, EpisodeLog& episodeLog) const
     auto& present = episodeLog.status;
     using Service = ClusterStatus::Availability;
     const auto isRecent = [&](std::optional<Instant> at) {
-        return at && now - *at <= std::max<Duration>(1s, outageTimeout());
+        return at && now - *at <= recentTime(outageTimeout());
     };
     const auto& running = m_requests->running();
     const auto outage = m_requests->currentOutage(now);

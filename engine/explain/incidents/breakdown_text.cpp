@@ -120,14 +120,22 @@ std::vector<CauseListText> textOf(const Breakdown& breakdown, const trace::RunIn
             vocabulary.translate(areWaits ? "Why requests waited" : "Why requests failed")};
         for (const auto& each : *shares) {
             const auto share = static_cast<double>(each.amount) / total;
-            if (list.rows.size() < maxRows && (list.rows.empty() || share >= minShare)) {
+            // Every request spends some time in flight, which explains nothing beside another
+            // cause.
+            const bool isOrdinary =
+                areWaits && each.bottleneck.kind == analysis::requests::Bottleneck::Kind::Network;
+            if (list.rows.empty()
+                || (list.rows.size() < maxRows && share >= minShare && !isOrdinary)) {
                 list.rows.push_back({areWaits ? std::to_string(std::lround(100 * share)) + " %"
                                               : render::withThousandsSeparators(
                                                   static_cast<std::uint64_t>(each.amount)),
                                      textOf(each, about, vocabulary), share, each.examples});
             }
         }
-        if (!list.rows.empty()) {
+        // A history or a log has no causes, and a list of only "unknown" would say nothing.
+        const bool isUnknown = areWaits && shares->size() == 1
+            && shares->front().bottleneck.kind == analysis::requests::Bottleneck::Kind::Unknown;
+        if (!list.rows.empty() && !isUnknown) {
             lists.push_back(std::move(list));
         }
     }

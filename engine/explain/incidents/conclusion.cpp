@@ -30,6 +30,7 @@ std::vector<ImpactMetric> worseMetricsIn(const Incident& incident, SeedRows rows
     });
     const auto headline = incident.worst == WorstImpact::Errors ? ImpactMetric::Errors
         : incident.worst == WorstImpact::BlockedClients         ? ImpactMetric::Successes
+        : incident.worst == WorstImpact::Slow                   ? ImpactMetric::Slow
                                                                 : ImpactMetric::LostWrites;
     std::ranges::stable_sort(metrics, {}, [&](ImpactMetric each) { return each != headline; });
     return metrics;
@@ -95,6 +96,24 @@ std::optional<SuspectIndices> partnersOf(const SuspectIndices& needed, const Cos
         : std::nullopt;
 }
 
+/// Returns the faults that the conclusion does not name yet, although they add to its metric in
+/// every seed.
+SuspectIndices aggravatingFaultsOf(const CostConclusion& conclusion, const CostTable& table)
+{
+    SuspectIndices found;
+    if (!conclusion.partners.empty()) {
+        return found;
+    }
+    for (const auto suspect : suspectsOtherThan(conclusion.needed, table)) {
+        if (std::ranges::all_of(table.seeds, [&](SeedRows rows) {
+                return isWorseThan(rows.front(), rows[suspect + 1], conclusion.column);
+            })) {
+            found.push_back(suspect);
+        }
+    }
+    return found;
+}
+
 } // namespace
 
 std::vector<ImpactMetric> columnsOf(const Incident& incident, const CostTable& table)
@@ -150,8 +169,10 @@ CostConclusion conclusionOf(const Incident& incident, const CostTable& table)
     // A conclusion about a lesser metric would be read as one about the worst.
     auto needed = neededIn(own, table, metrics.front());
     if (auto partners = partnersOf(needed, table, metrics.front())) {
-        return {Kind::Needed, metrics.front(), std::move(needed), std::move(*partners),
-                others.size()};
+        CostConclusion conclusion{Kind::Needed, metrics.front(), std::move(needed),
+                                  std::move(*partners), others.size()};
+        conclusion.aggravating = aggravatingFaultsOf(conclusion, table);
+        return conclusion;
     }
     return {Kind::NoneNeeded, metrics.front(), {}, {}, agreeing([&](SeedRows rows) {
                 return neededIn(rows, table, metrics.front()).empty();

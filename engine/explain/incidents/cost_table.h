@@ -23,6 +23,10 @@ struct CostTable
     /// They tell whether those faults are also sufficient. Indexed like `rows` and `seeds`.
     std::vector<std::vector<std::size_t>> controls{};
     std::vector<std::vector<Impact>> controlSeeds{};
+
+    /// True if a fault after the first names a role, such as `isolate leader`. A rerun hits the
+    /// original run's node, which need not have that role when an earlier fault is omitted.
+    bool hasResolvedRoles = false;
     friend bool operator==(const CostTable&, const CostTable&) = default;
 };
 
@@ -42,6 +46,8 @@ struct CostConclusion
     /// Set if the needed faults are harmless alone, and harmful with either of these.
     std::vector<std::size_t> partners{};
     std::size_t agreeing = 0; ///< the number of other seeds that agree
+    /// The other faults without which the metric is better in every seed, but not restored.
+    std::vector<std::size_t> aggravating{};
 };
 
 constexpr std::size_t otherSeeds = 8;

@@ -1,4 +1,6 @@
+#include "engine/analysis/requests/fault_targets.h"
 #include "engine/explain/incidents/cost_table.h"
+#include "engine/faults/actions/stored_act.h"
 
 #include <algorithm>
 #include <numeric>
@@ -25,6 +27,11 @@ CostTableBuilder::CostTableBuilder(const session::RunPrefix& run,
     auto first = incident.suspects.front().acts.front();
     for (const auto& suspect : incident.suspects) {
         first = std::min(first, suspect.acts.front());
+    }
+    const analysis::requests::FaultTargets targets(run.trace());
+    for (const auto& suspect : std::span(incident.suspects).subspan(1)) {
+        const auto act = faults::actions::parseActEvent(run.trace()[suspect.acts.front()]);
+        m_table.hasResolvedRoles = m_table.hasResolvedRoles || (act && !targets.hasOnlyNames(*act));
     }
     auto reruns = source ? session::IntervalReplayer::create(run, *source, first, incident.range.to)
                          : source.error();

@@ -13,6 +13,11 @@ namespace {
 
 using episodes::EpisodeFormatter;
 
+bool isIsolation(const episodes::Episode& partition)
+{
+    return partition.groups.size() == 2 && partition.nodes.size() == 1;
+}
+
 const char* patternOfSuspect(const IncidentEvent& line)
 {
     using episodes::EpisodeType;
@@ -30,7 +35,7 @@ const char* patternOfSuspect(const IncidentEvent& line)
     case EpisodeType::Pause:
         return "the pause of {node}";
     case EpisodeType::Partition:
-        return fault.groups.size() == 2 ? "the isolation of {node}" : "the partition";
+        return isIsolation(fault) ? "the isolation of {node}" : "the partition";
     case EpisodeType::Cut:
         return "the cut link";
     case EpisodeType::DiskReplaced:
@@ -53,7 +58,7 @@ const char* shortPatternOfSuspect(const IncidentEvent& line)
     return fault.is(EpisodeType::Crash, EpisodeType::Stop)
         ? (fault.isKilled ? "the killed process" : "the crash")
         : fault.is(EpisodeType::Pause)     ? "the pause"
-        : fault.is(EpisodeType::Partition) ? (fault.groups.size() == 2 ? "the isolation" : nullptr)
+        : fault.is(EpisodeType::Partition) ? (isIsolation(fault) ? "the isolation" : nullptr)
         : fault.is(EpisodeType::Clock)     ? "the clock skew"
         : fault.is(EpisodeType::Disk)      ? "the disk fault"
         : fault.is(EpisodeType::Cpu)       ? "the slow CPU"
@@ -136,9 +141,17 @@ std::string conclusionText(const Incident& incident, const CostTable& table,
     } else if (needed.size() > 1) {
         what = narrator.formatPattern("{what} together", {{"what", what}});
     }
+    if (!conclusion.aggravating.empty()) {
+        std::vector<std::string> others;
+        for (const auto index : conclusion.aggravating) {
+            others.push_back(names[index]);
+        }
+        what = narrator.formatPattern("{what}, made worse by {other}",
+                                      {{"what", what}, {"other", narrator.joinAsList(others)}});
+    }
     const bool isExtra = conclusion.column != ImpactMetric::Successes
         && table.seeds.front().back().valueOf(conclusion.column) > 0;
-    return narrator.formatPattern(
+    const auto sentence = narrator.formatPattern(
         isExtra ? "Cause of the extra {metric}, in all {number} seeds: {what}."
                 : "Cause of the {metric}, in all {number} seeds: {what}.",
         {{"metric",
@@ -146,6 +159,9 @@ std::string conclusionText(const Incident& incident, const CostTable& table,
               columnLabels.at(static_cast<std::size_t>(conclusion.column)).second)},
          {"number", std::to_string(table.seeds.size())},
          {"what", what}});
+    return table.hasResolvedRoles ? narrator.formatPattern(
+               "{what} Reruns hit the same nodes, whatever their roles.", {{"what", sentence}})
+                                  : sentence;
 }
 
 } // namespace

@@ -313,11 +313,6 @@ private:
                              : "The new leader replaced entries of {node}");
         } else if (episode.is(EpisodeType::CatchUp) && !episode.open) {
             row.text = narrator.formatPattern("{node} caught up");
-        } else if (episode.is(EpisodeType::Labelled) && episode.sample && !episode.keys.empty()) {
-            row.text = formatPattern(
-                episode.keys.size() == 1 ? "{what}, on 1 key" : "{what}, on {number} keys at once",
-                {{"what", row.text},
-                 {"number", render::withThousandsSeparators(episode.keys.size())}});
         }
         if (line.keys.served > 0) {
             row.details.push_back(narrator.formatPattern(
@@ -347,9 +342,12 @@ private:
                 > 0) {
             return title;
         }
+        // A node that stops at a full disk stays down when the disk has room again.
+        const auto* pattern = fault.is(EpisodeType::DiskFull)
+            ? (fault.open ? "{what}; not restarted" : "{what}; down for {duration}")
+            : (fault.open ? "{what}, not repaired" : "{what}, for {duration}");
         return EpisodeFormatter(fault, m_about, m_vocabulary)
-            .formatPattern(fault.open ? "{what}, not repaired" : "{what}, for {duration}",
-                           {{"what", title}});
+            .formatPattern(pattern, {{"what", title}});
     }
 
     const Incident& m_incident;

@@ -219,7 +219,8 @@ private:
     }
 
     /// An outage comes before the errors, unless more requests failed outside the outages than
-    /// were slow or failed in them.
+    /// were slow or failed in them. It comes before the slow requests, unless those that met no
+    /// outage account for most of the waiting time.
     void addWorstImpact(Incident& incident, const std::vector<const Request*>& errors) const
     {
         const auto& range = incident.range;
@@ -262,7 +263,13 @@ private:
         };
         const auto errorsWithin = std::ranges::count_if(errors, meetsOutage);
         const auto& blocked = incident.breakdown.blocked;
-        if (!blocked
+        Duration outsideMinusWithin{};
+        for (const auto* each : slow) {
+            outsideMinusWithin += meetsOutage(each) ? -each->latency(now) : each->latency(now);
+        }
+        const bool isMainlySlow = errors.empty() && impact.staleReads == 0 && impact.slow > 0
+            && outsideMinusWithin > Duration::zero();
+        if (!blocked && !isMainlySlow
             && std::ssize(errors) - errorsWithin
                 <= errorsWithin + std::ranges::count_if(slow, isSlowedByOutage)) {
             for (const auto& outage : incident.outages) {

@@ -181,6 +181,19 @@ std::string labelOfLinkChange(const OverviewFrame& frame,
         + (showsEvent ? trace::conditionText(effect) : faults::actions::toText(change.settings));
 }
 
+/// A full disk crashes its node at the next write, and the fault then lasts until the restart.
+bool hasStoppedItsNode(const OverviewIndex& index, const faults::actions::FaultOccurrence& fault)
+{
+    return verbOf(fault.act) == Verb::SetDisk && fault.nodes.size() == 1
+        && std::ranges::any_of(index.absencesOf(fault.nodes.front(), trace::Life::Crashed),
+                               [&](const TimeSpan& down) {
+                                   return down.event > fault.start
+                                       && down.from < fault.to.value_or(Instant::max())
+                                       && index.trace()[down.event].detail
+                                       == static_cast<int>(trace::CrashReason::DiskFull);
+                               });
+}
+
 } // namespace
 
 bool canShareLabel(Verb verb)
@@ -217,6 +230,9 @@ FaultLabels labelsOfFaults(const OverviewFrame& frame, std::span<const Fault* co
     } else if (lasts && trace::setsNodeCondition(effect.kind)) {
         text = namesInRow(frame.about, first.nodes) + " · "
             + landmarkLabel(frame.about, effect, 1, frame.vocabulary);
+        if (hasStoppedItsNode(frame.index, first)) {
+            text = fillPlaceholders(frame.vocabulary.translate("{}, then down"), {text});
+        }
     } else {
         return {toText(first.act), std::string(cardOf(verb).word)};
     }

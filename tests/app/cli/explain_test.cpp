@@ -22,8 +22,9 @@ TEST_F(ExplainTest, TellsTheEpisodesOfAScenarioAndOfItsRecording)
     const auto reported = cli("explain " + at("crash.scenario"));
     EXPECT_EQ(reported.status, 0) << reported.err;
     EXPECT_THAT(reported.out,
-                testing::ContainsRegex("1.0 s  Outage of [0-9]+ ms\n.*1.0 s  You crashed n.\n.*"
-                                       "n. took over in term 2.*without the crash of n. +0 "));
+                testing::ContainsRegex(
+                    "1.0 s  Outage of [0-9]+ ms .*1.0 s  You crashed n., not repaired\n.*"
+                    "n. took over in term 2.*without the crash +0 "));
     EXPECT_THAT(reported.out,
                 testing::ContainsRegex("At the end, at 3.0 s: n. leads. Clients are served."));
     ASSERT_EQ(cli("run --record " + at("a.lightcone") + " " + at("crash.scenario")).status, 0);
@@ -89,11 +90,32 @@ TEST_F(ExplainTest, TheFiguresOfAnIncidentAreThoseOfStatsForItsRange)
 
     const auto brief = cli("explain --no-reruns " + at("two.scenario")).out;
     EXPECT_THAT(brief,
-                testing::AllOf(testing::HasSubstr(" more (--all)"),
+                testing::AllOf(testing::HasSubstr("You isolated r1, for 1.2 s"),
                                testing::Not(testing::HasSubstr("this run")),
                                testing::Not(testing::HasSubstr("healed"))));
-    EXPECT_THAT(cli("explain --no-reruns --all " + at("two.scenario")).out,
-                testing::HasSubstr("healed"));
+}
+
+TEST_F(ExplainTest, FoldsRoutineReactionsUnlessAllAreRequested)
+{
+    put("back.scenario", "cluster raft\nload rate=20/s\nat 1s crash leader for 1s\nrun 3s\n");
+    EXPECT_THAT(cli("explain --no-reruns " + at("back.scenario")).out,
+                testing::AllOf(testing::HasSubstr(" more (--all)"),
+                               testing::Not(testing::HasSubstr("caught up"))));
+    EXPECT_THAT(cli("explain --no-reruns --all " + at("back.scenario")).out,
+                testing::HasSubstr("caught up"));
+}
+
+TEST_F(ExplainTest, NoNodeOfAHealthyChainLagsByMoreThanTheLongestWrite)
+{
+    put("chain.scenario",
+        "cluster replication strategy=chain nodes=4 clients=16 cpuTime=1ms nodeBandwidth=150kB/s\n"
+        "at 0.5s load loop=open rate=60/s mix=put:1 length=1000\nat 6s stop\n");
+    const auto text = cli("stats " + at("chain.scenario")).out;
+    std::smatch lag;
+    std::smatch longest;
+    ASSERT_TRUE(std::regex_search(text, lag, std::regex("lagTime +([0-9.]+) ms"))) << text;
+    ASSERT_TRUE(std::regex_search(text, longest, std::regex("\n  put .* ([0-9.]+) ms\n"))) << text;
+    EXPECT_LE(std::stod(lag[1]), std::stod(longest[1]));
 }
 
 TEST_F(ExplainTest, SaysOnlyWhatActedMeanwhileIfNoCauseIsKnown)
@@ -105,9 +127,11 @@ TEST_F(ExplainTest, SaysOnlyWhatActedMeanwhileIfNoCauseIsKnown)
         "{:process :nemesis, :type :info, :f :pause, :value {\"n1\" \"\"}, :time 1710000000}\n"
         "{:process :nemesis, :type :info, :f :resume, :value {\"n1\" \"\"}, :time 4810000000}\n"
         "{:process 0, :type :ok, :f :write, :value 2, :time 4820000000}\n");
-    EXPECT_THAT(cli("explain " + at("history.edn")).out,
-                testing::AllOf(testing::HasSubstr("took 3.21 s, while n1 was paused"),
-                               testing::Not(testing::HasSubstr("without"))));
+    EXPECT_THAT(
+        cli("explain " + at("history.edn")).out,
+        testing::AllOf(testing::ContainsRegex("Longest wait: 3.21 s.*n1 is paused, for 3.1 s"),
+                       testing::Not(testing::HasSubstr("Why requests")),
+                       testing::Not(testing::HasSubstr("without"))));
 }
 
 TEST_F(ExplainTest, TakesAHistoryOfJepsen)
@@ -120,7 +144,7 @@ TEST_F(ExplainTest, TakesAHistoryOfJepsen)
         "{:process 0, :type :ok, :f :write, :value 2, :time 3500000000}\n");
     const auto reported = cli("explain " + at("history.edn"));
     EXPECT_THAT(reported.out,
-                testing::ContainsRegex("Outage of 2.5 s.*n1 went down\n.*while n1 was down"))
+                testing::ContainsRegex("Outage of 2.5 s.*0.9 s  n1 went down, not repaired\n"))
         << reported.err;
 }
 

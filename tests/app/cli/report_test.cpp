@@ -17,20 +17,27 @@ TEST_F(CliTest, AReportHasEachEpisodeWithItsPicturesAndEvidence)
     ASSERT_EQ(report.status, 0) << report.err;
     const auto story = boost::json::parse(cli("explain --json " + at("run.scenario")).out);
     for (const auto& episode : story.at("episodes").as_array()) {
-        EXPECT_THAT(report.out,
-                    HasSubstr(">" + std::string(episode.at("title").as_string()) + "<time>"));
+        // A fault is a line of its incident, which also implies the repair.
+        if (episode.at("kind") != "recovery") {
+            EXPECT_THAT(report.out, HasSubstr(">" + std::string(episode.at("title").as_string())));
+        }
     }
     const auto& incident = story.at("incidents").at(0);
     EXPECT_THAT(report.out, HasSubstr("<h2>" + std::string(incident.at("headline").as_string())));
     EXPECT_THAT(report.out, HasSubstr(std::string(incident.at("table").at("text").as_string())));
     EXPECT_THAT(report.out, HasSubstr("<th>without both</th>"));
-    for (const auto* part : {"<title>Overview</title>", "<title>Nodes</title>", "<summary>Evidence",
-                             "fresh reads: not checked"}) {
+    for (const auto* part :
+         {"<title>Overview</title>", "<summary>Evidence", "fresh reads: not checked"}) {
         EXPECT_THAT(report.out, HasSubstr(part));
     }
     EXPECT_THAT(report.out, Not(HasSubstr("<script")));
     EXPECT_THAT(cli("export " + at("run.scenario") + " --to report --language zh_CN").out,
                 Not(HasSubstr("You crashed")));
+
+    put("idle.scenario", "cluster raft\nrun 2s\ncrash leader\nrun 2s\n");
+    EXPECT_THAT(
+        cli("export " + at("idle.scenario") + " --to report").out,
+        testing::AllOf(HasSubstr(">You crashed n3<time>"), HasSubstr("<title>Nodes</title>")));
 }
 
 TEST_F(CliTest, AReportHasWhatOthersNeedToRepeatTheRun)
@@ -56,7 +63,7 @@ TEST_F(CliTest, ExportsTheFigureOfAnEpisodeOrARequest)
     const auto command = "export " + at("run.scenario");
     const auto second = cli(command + " --episode 2 --to mermaid").out;
     for (const auto* part :
-         {"You crashed hotels", ": crashes\n", "Gone · ", "\n%% crash hotels\n"}) {
+         {"You crashed hotels", ": crashed\n", "Gone · ", "\n%% crash hotels\n"}) {
         EXPECT_THAT(second, HasSubstr(part));
     }
     EXPECT_EQ(cli(command + " --episode 1s --to mermaid").out, second);

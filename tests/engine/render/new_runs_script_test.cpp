@@ -185,7 +185,7 @@ INSTANTIATE_TEST_SUITE_P(
                   {"[0-9] slow", "^outage of"}},
         TwoFaults{"raft",
                   {"crash n3", "partition {n1 n2} {n3 n4 n5}", "restart n3", "heal"},
-                  "crashed n3.*1.88 s in total.*took over.*(cut off|isolated).*1.7 s.*quorum",
+                  "crashed n3.*1.88 s in total.*took over.*cut n1 and n2 off.*1.7 s.*quorum",
                   {"^behind by", "^outage of", "[0-9] slow"}},
         TwoFaults{"paxos",
                   {"crash n3", "pause n2", "restart n3", "resume n2"},

@@ -273,9 +273,9 @@ TEST(Slides, ThoseOfAFreeRunFollowItsEpisodes)
                 ElementsAre(HasSubstr("No room"),
                             AllOf(HasSubstr("5 nodes start"), HasSubstr("orchestrator idle"),
                                   Not(HasSubstr("orchestrator not started"))),
-                            AllOf(HasSubstr("You crashed hotels"), HasSubstr("×"),
+                            AllOf(HasSubstr("You crashed hotels, for 1 s"), HasSubstr("×"),
                                   Not(HasSubstr("hotels service"))),
-                            HasSubstr("hotels is back"), HasSubstr("At the end")));
+                            HasSubstr("At the end")));
     source.last = eventAt(*source.recording.trace, Instant(std::chrono::milliseconds(900)));
     EXPECT_EQ(texts().size(), 3);
 }

@@ -63,9 +63,10 @@ TEST(Player, MeasuresAnIncidentWhileTheRunStands)
     for (int frame = 0; frame < 100 && reader.last.at("needsTime") == true; ++frame) {
         reader.pass({});
     }
-    EXPECT_THAT(reader.texts("tools"),
-                AllOf(HasSubstr("You crashed n2"), HasSubstr("\nwithout the crash of n1|"),
-                      HasSubstr("in all 9 seeds: both faults together.")));
+    EXPECT_THAT(
+        reader.texts("tools"),
+        AllOf(HasSubstr("You crashed n2"), HasSubstr("\nwithout the crash of n1|"),
+              HasSubstr("in all 9 seeds: the crash of n1, made worse by the crash of n2.")));
 }
 
 TEST(Player, MovesThePicturesOnTheWayToTheNextText)

@@ -30,6 +30,7 @@ struct Figure
         /// Draws the faults and requests over time, in the given width.
         std::function<render::Drawing(double, const render::TextMeasure&)> drawStrip{};
         std::string requestTitle{}; ///< introduces the diagram
+        std::string omissionNote{}; ///< follows a diagram that is cut short
     };
 
     std::string title{};
@@ -97,6 +98,10 @@ struct DiagramSource
 /// wraps into lines.
 std::vector<render::Drawing> drawWrappedDiagram(const render::SequenceDiagram&, double width,
                                                 const render::TextMeasure&);
+
+/// Draws the figure's diagram with drawWrappedDiagram(). An incident must fit on one screen, so it
+/// gets only the first band, with Card::omissionNote if there are more.
+std::vector<render::Drawing> drawDiagramOf(const Figure&, double width, const render::TextMeasure&);
 
 constexpr double figureWidth = 900; ///< about the width of a page's text column
 

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 #include <cmath>
+#include <numeric>
+#include <utility>
 
 namespace lightcone::explain::episodes {
 namespace {
@@ -99,14 +101,17 @@ struct FigureColumn
         const double width = drawing.width;
         for (const auto& row : rows) {
             const bool isHeading = &row == rows.data();
-            for (auto i = row.size() - 1; i > 0; --i) {
-                writeRightAligned(drawing.width, row[i],
-                                  isHeading ? ColorRole::Muted : ColorRole::Text, Typeface::Ui);
-                drawing.width -= widths[i];
+            const auto color = isHeading ? ColorRole::Muted : ColorRole::Text;
+            const double top = drawing.height;
+            drawing.width -= std::accumulate(widths.begin(), widths.end(), 0.0);
+            write(row.front(), 13.5, color, isHeading ? Typeface::UiBold : Typeface::Ui);
+            const double bottom = std::exchange(drawing.height, top);
+            for (std::size_t i = 1; i < row.size(); ++i) {
+                drawing.width += widths[i];
+                writeRightAligned(drawing.width, row[i], color, Typeface::Ui);
             }
-            write(row.front(), 13.5, isHeading ? ColorRole::Muted : ColorRole::Text,
-                  isHeading ? Typeface::UiBold : Typeface::Ui);
             drawing.width = width;
+            drawing.height = std::max(bottom, top + 20);
         }
     }
 
@@ -163,6 +168,19 @@ std::vector<render::Drawing> drawWrappedDiagram(const render::SequenceDiagram& d
     return bands;
 }
 
+std::vector<render::Drawing> drawDiagramOf(const Figure& figure, double width,
+                                           const render::TextMeasure& measure)
+{
+    auto bands = drawWrappedDiagram(figure.diagram, width, measure);
+    if (!figure.card || bands.size() < 2) {
+        return bands;
+    }
+    FigureColumn first{measure, std::move(bands.front())};
+    first.write(figure.card->omissionNote, 11.5, render::ColorRole::Muted, render::Typeface::Ui);
+    first.drawing.height += 4;
+    return {std::move(first.drawing)};
+}
+
 render::Drawing drawFigures(std::span<const Figure> figures, const DiagramSource& imprint,
                             const render::TextMeasure& measure)
 {
@@ -176,7 +194,7 @@ render::Drawing drawFigures(std::span<const Figure> figures, const DiagramSource
         page.write(figure.title, 18, ColorRole::Text, Typeface::UiBold);
         page.drawing.height += 4;
         figure.card ? writeIncidentCard(page, figure) : page.write(figure.lines);
-        for (auto& band : drawWrappedDiagram(figure.diagram, room, measure)) {
+        for (auto& band : drawDiagramOf(figure, room, measure)) {
             page.append(std::move(band), margin);
         }
         page.write(figure.legend, 11.5, ColorRole::Muted, Typeface::Ui);

@@ -247,6 +247,13 @@ std::vector<std::string> EpisodeFormatter::nestedLines(const Episode& parent) co
         && !m_about.card.pictures.waits.empty()) {
         lines.clear();
     }
+    // Repeated failures are folded into one episode, which can outlast the outage that lists it.
+    if (hasFailed && parent.is(EpisodeType::Outage) && m_episode.to > parent.to) {
+        text.title = formatPattern("{what} between {from} and {to}",
+                                   {{"what", text.title},
+                                    {"from", instantText(m_episode.from, m_about)},
+                                    {"to", instantText(m_episode.to, m_about)}});
+    }
     lines.insert(lines.begin(), asSentence(text.title));
     if (hasFailed && m_episode.impact.latency > Duration::zero()) {
         lines.front() = formatPattern(
@@ -313,7 +320,7 @@ std::vector<std::string> formatClusterStatus(const EpisodeLog& episodeLog,
         lines.push_back(narrator.formatPattern(
             present.service == Service::Idle         ? "No client is sending requests."
                 : present.service == Service::Served ? "Clients are served."
-                : present.service == Service::Partly ? "Some requests fail or hang."
+                : present.service == Service::Partly ? "Some recent requests failed or still wait."
                                                      : "No request has succeeded for {time}.",
             {{"time", durationText(present.outage, about, vocabulary)}}));
     }

@@ -104,9 +104,10 @@ EpisodeText EpisodeFormatter::formatCut() const
     const bool byHand = m_episode.act && !m_episode.isOfNemesis;
     if (is(EpisodeType::Partition)) {
         if (groups.size() == 2) {
-            return {formatPattern(byHand             ? "{actor} isolated {node}"
-                                      : hasOneNode() ? "{node} is cut off"
-                                                     : "{node} are cut off")};
+            return {formatPattern(hasOneNode()
+                                      ? (byHand ? "{actor} isolated {node}" : "{node} is cut off")
+                                      : byHand ? "{actor} cut {node} off from the rest"
+                                               : "{node} are cut off")};
         }
         std::string sides;
         for (const auto& group : std::span(groups).first(std::min<std::size_t>(groups.size(), 6))) {

@@ -1,5 +1,6 @@
 #include "engine/explain/episodes/request/segment_groups.h"
 
+#include "engine/analysis/requests/aftermath.h"
 #include "engine/analysis/requests/request_activity.h"
 
 #include <algorithm>
@@ -76,22 +77,6 @@ SegmentGroup groupOfSegment(const PathSegment& segment)
             segment.cause ? segment.cause->faults : analysis::requests::FaultIds{}};
 }
 
-/// When the last of its crashes, pauses and cuts was over. Never, if it has other obstacles.
-Instant endOfRootCauses(const PathSegment& segment,
-                        const analysis::requests::FaultConditions& conditions)
-{
-    if (!hasRootCauses(segment.cause) || segment.kind == PathSegment::Kind::ClientQueue) {
-        return Instant::max();
-    }
-    auto end = segment.from;
-    for (const auto& each : segment.cause->rootCauses) {
-        const bool stops = each.kind == RootCause::Kind::Down
-            || each.kind == RootCause::Kind::Paused || each.kind == RootCause::Kind::Cut;
-        end = std::max(end, stops ? conditions.endOf(each.fault) : Instant::max());
-    }
-    return end;
-}
-
 void addGroupsOfSegment(std::vector<SegmentGroup>& all, PathSegment segment,
                         const analysis::requests::FaultConditions& conditions)
 {
@@ -100,7 +85,7 @@ void addGroupsOfSegment(std::vector<SegmentGroup>& all, PathSegment segment,
         segment.cause =
             nullptr; // What is wrong with other nodes fills its queue, and slows no work.
     }
-    const auto over = std::min(endOfRootCauses(segment, conditions), segment.to);
+    const auto over = aftermathBeginOf(segment, conditions);
     auto rest = segment;
     segment.to = rest.from = over;
     if (segment.from < segment.to) {
@@ -323,6 +308,23 @@ void addQueue(SegmentGroup& group, std::span<const PathSegment> segments)
     }
 }
 
+/// A client's attempts share a group, which is described by a node's answer such as "knew no
+/// leader". That answer does not account for the time that the client waited for silent nodes.
+void subtractSilentAttempts(SegmentGroup& group, std::span<const PathSegment> segments)
+{
+    if (!isClient(group.main.node) || !hasCardText(group.main)) {
+        return;
+    }
+    auto rest = group.length();
+    for (const auto& each : segments) {
+        if (each.kind == PathSegment::Kind::Silence && isClient(each.node) && !hasCardText(each)) {
+            rest -= std::max(std::min(each.to, group.to) - std::max(each.from, group.from),
+                             Duration::zero());
+        }
+    }
+    group.mainDuration = std::min(group.mainDuration, rest);
+}
+
 } // namespace
 
 std::string_view toText(SegmentGroup::Kind kind)
@@ -359,6 +361,7 @@ std::vector<SegmentGroup> groupSegments(std::span<const PathSegment> segments,
             continue;
         }
         addQueue(each, segments);
+        subtractSilentAttempts(each, segments);
         if (each.kind == SegmentGroup::Kind::Waiting) {
             addSilences(each, conditions);
         }

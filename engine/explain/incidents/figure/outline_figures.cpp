@@ -58,7 +58,7 @@ Figure::Card OutlineFigures::cardOf(const Incident& incident, const IncidentText
     const auto& about = m_run.trace().about();
     const auto& vocabulary = m_builder.vocabulary();
     const auto& log = m_builder.episodeLog();
-    Figure::Card card;
+    Figure::Card card{.omissionNote = vocabulary.translate("Only the first messages are shown.")};
     for (const auto& list : text.causes) {
         card.causes.push_back({list.heading, {}, render::ColorRole::Muted});
         for (const auto& row : list.rows) {

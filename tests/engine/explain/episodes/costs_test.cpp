@@ -118,7 +118,7 @@ TEST(Costs, CampaignsBehindACutAreNotDueToAnOldCrashOfTheNewLeader)
                            "at #3402 +230.516us crash n3\nat #5184 +1.804522ms restart n3\n"
                            "at #6113 +14.886245ms partition {n1 n2} {n3 n4 n5}\nat #8126 stop\n");
     EXPECT_THAT(textOf(run),
-                ContainsRegex("isolated n1 and n2.*n3 took over.*n1 and n2 campaigned"));
+                ContainsRegex("cut n1 and n2 off.*n3 took over.*n1 and n2 campaigned"));
 }
 
 TEST(Costs, ThePresentTellsFailuresFromSilence)

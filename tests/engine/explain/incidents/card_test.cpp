@@ -326,6 +326,99 @@ at 17.299529699s stop
     EXPECT_THAT(crash.plainLines(), Not(testing::Contains(HasSubstr("timed out"))));
 }
 
+TEST(IncidentCard, AFaultThatLengthensAnOutageIsNamedWithItsCause)
+{
+    const ReportedRun run(R"(cluster raft nodes=5 clients=4 seed=11
+load rate=60/s mix="put:1 get:1"
+at 1s crash leader for 2s
+at 2s isolate leader for 1500ms
+at 5s stop
+)");
+    EXPECT_THAT(firstCardOf(run),
+                HasSubstr("the crash of n3, made worse by the isolation of n5. Reruns hit the "
+                          "same nodes, whatever their roles."));
+}
+
+TEST(IncidentCard, ABackOffAfterTheRestartIsNotChargedToTheNode)
+{
+    const ReportedRun run("cluster load_balancer clients=8 seed=75\nload rate=100/s\n"
+                          "at 1s crash a1 for 600ms\nat 4s stop\n");
+    const auto& incident = run.incidents.at(0);
+    std::map<std::string, Duration> waits;
+    for (const auto& share : incident.breakdown.waits) {
+        waits[textOf(share, run.trace().about(), {})] = Duration(share.amount);
+    }
+    EXPECT_LE(waits["a1 had gone down"], 8 * 600ms);
+    EXPECT_GE(waits["a1 had gone down"] + waits["clients waited to retry"], 8 * 1s)
+        << "each of the 8 clients loses two attempts of 500 ms";
+}
+
+TEST(IncidentCard, AShortOutageDoesNotHideManySlowRequests)
+{
+    const ReportedRun run(
+        R"(cluster partitioning strategy=column clients=4 spreadClients=true seed=65
+load rate=50/s mix="put:1 get:1" keys=12
+at 1s crash r2 for 2s
+at 2s cpu s1 slow=40ms for 1500ms
+at 5s stop
+)");
+    EXPECT_THAT(firstCardOf(run, false),
+                AllOf(ContainsRegex("^[0-9]+ successful requests took over"),
+                      HasSubstr("Outage of 157 ms.")));
+}
+
+TEST(IncidentCard, ANodeThatStoppedAtAFullDiskKeepsTheServiceImpaired)
+{
+    const ReportedRun run(
+        R"(cluster two_phase_commit coordinators=2 participants=4 clients=4 seed=35
+load rate=40/s mix="transfer:1 write:2 read:1" keys=12
+at 1s disk p2 full for 1s
+at 4s isolate tm2 for 1500ms
+at 4500ms clock p1 skew=+500ms for 1s
+at 8s stop
+)");
+    EXPECT_THAT(firstCardOf(run, false), HasSubstr("p2 stops: its disk is full; not restarted"));
+    EXPECT_EQ(run.story.status.service, episodes::ClusterStatus::Availability::Partly);
+
+    const episodes::FigureBuilder builder(run.recording.trace, run.recording.states, run.story.last,
+                                          run.story.now, {});
+    const auto figure = OutlineFigures(builder, session::RunPrefix::from(run.recording))
+                            .figureFor(run.incidents.at(0));
+    EXPECT_THAT(render::toSvg(figure.card.value().drawStrip(900, render::SvgMeasure()), {}),
+                HasSubstr("disk: full, then down"));
+}
+
+TEST(IncidentCard, AbortsThatOutlastAnOutageHaveTheirOwnTimes)
+{
+    const ReportedRun run(
+        R"(cluster two_phase_commit variant=threePhase coordinators=2 seed=21 clients=12 spreadClients=true
+load loop=open rate=20/s mix="transfer:1 read:1" keys=20
+run 2s
+)");
+    const auto outage = std::ranges::find(run.story.episodes, episodes::EpisodeType::Outage,
+                                          &episodes::Episode::type);
+    ASSERT_NE(outage, run.story.episodes.end());
+    EXPECT_THAT(formatEpisode(*outage, run.trace().about(), {}).lines,
+                testing::Contains(ContainsRegex("were aborted between [0-9.]+ s and [0-9.]+ s")));
+}
+
+TEST(IncidentCard, ALongRequestIsCutToOneBand)
+{
+    episodes::Figure figure{.diagram = {.lanes = {{NodeId(1), "n1"}, {NodeId(2), "n2"}}}};
+    for (std::uint64_t i = 1; i <= 200; ++i) {
+        figure.diagram.rows.push_back({.node = NodeId(1),
+                                       .peer = NodeId(2),
+                                       .text = "prepare",
+                                       .event = EventId(2 * i),
+                                       .end = EventId(2 * i + 1)});
+    }
+    EXPECT_GT(drawDiagramOf(figure, 900, render::SvgMeasure()).size(), 1U);
+    figure.card = episodes::Figure::Card{.omissionNote = "More follows."};
+    const auto bands = drawDiagramOf(figure, 900, render::SvgMeasure());
+    ASSERT_EQ(bands.size(), 1U);
+    EXPECT_EQ(std::get<render::TextItem>(bands.front().items.back().shape).text, "More follows.");
+}
+
 TEST(IncidentCard, TheUtilisationOfACpuEqualsItsStepsTimesTheirLength)
 {
     const ReportedRun run("cluster raft nodes=3 cpuTime=1ms clients=9\nload loop=open rate=60/s\n"

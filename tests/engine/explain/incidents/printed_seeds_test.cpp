@@ -4,6 +4,7 @@
 #include "tests/support/sample.h"
 
 #include <fmt/ranges.h>
+#include <fstream>
 
 namespace lightcone::explain::incidents {
 namespace {
@@ -136,14 +137,19 @@ TEST_P(PrintedNumbers, AnOpenIncidentOnlyGainsLines)
 TEST(PrintedStories, OfTwoOrThreeFaultsHaveAMedianOfAtMostNinetyWordsWithTheirTable)
 {
     std::vector<std::size_t> lengths;
-    for (const auto& protocol : test::trialProtocols) {
-        for (std::uint64_t seed = 1; seed <= 5; ++seed) {
-            const auto trial = trialOf(protocol, seed);
-            if (trial.faults.size() == 2 || trial.faults.size() == 3) {
-                std::ranges::copy(wordsOfIncidents(ReportedRun(trial.text(trial.all(), endOfRun))),
-                                  std::back_inserter(lengths));
-            }
+    std::ifstream file(LIGHTCONE_SOURCE_DIR "/tests/data/several_faults.txt");
+    std::vector<std::string> scenarios;
+    for (std::string line; std::getline(file, line);) {
+        if (line.starts_with("cluster ")) {
+            scenarios.emplace_back();
         }
+        if (!scenarios.empty()) {
+            scenarios.back() += line + "\n";
+        }
+    }
+    ASSERT_EQ(scenarios.size(), 35U);
+    for (const auto& scenario : scenarios) {
+        std::ranges::copy(wordsOfIncidents(ReportedRun(scenario)), std::back_inserter(lengths));
     }
     std::ranges::sort(lengths);
     fmt::print("{} stories have a median of {} words\n", lengths.size(),

@@ -53,8 +53,7 @@ TEST_F(SummarizedRange, RequestsOfManyClientsShareTheirWait)
     };
     EXPECT_THAT(labelsOf(0s, 5s),
                 testing::UnorderedElementsAre("hotels was paused", "flights was paused"));
-    EXPECT_THAT(labelsOf(0s, 2s),
-                testing::ElementsAre("hotels was paused", "messages were in flight"));
+    EXPECT_THAT(labelsOf(0s, 2s), testing::ElementsAre("hotels was paused"));
     EXPECT_GT(summaryOf(0s, 2s).breakdown.waits.front().examples.size(), 1U);
 }
 

@@ -223,7 +223,7 @@ private:
         static const std::regex election(R"((\w+) (?:took over in|won|leads in) \w+ (\d+))");
         static const std::regex lag(R"((\w+) is ([0-9,]+) entr(?:y|ies) behind)");
         static const std::regex doubt(
-            R"((\w+) held locks in doubt for (.*? m?s)(?:, on (\d+) keys?(?: at once)?)?(?: \(first of several\))?)");
+            R"((\w+) held locks in doubt for (.*? m?s)(?: \(first of several\))?)");
         static const std::regex wait(R"((.*) ([0-9.]+ m?s)\b(.*))");
         SCOPED_TRACE(row.text);
         const auto& trace = m_run.trace();
@@ -315,7 +315,8 @@ private:
     /// Checks the duration of a fault against the trial's lines. Returns the rest of the text.
     std::string checkDuration(const std::string& text, const IncidentEvent& line) const
     {
-        static const std::regex lasting(R"((.*), (?:for ([0-9.]+ m?s)|not repaired))");
+        static const std::regex lasting(
+            R"((.*)(?:(?:,|; down) for ([0-9.]+ m?s)|, not repaired|; not restarted))");
         std::smatch found;
         if (!std::regex_match(text, found, lasting)) {
             return text;
@@ -395,13 +396,12 @@ private:
         const auto node = trace[line.event].node;
         EXPECT_EQ(trace.about().nameOf(node), found[1]);
         const auto stateAt = [&](EventId id) { return *m_run.recording.states->at(id).node(node); };
-        const auto isInDoubt = [](const describe::Value& value, bool mayTerminate) {
+        const auto isInDoubt = [](const describe::Value& value) {
             const auto phase = value.find("phase")->name();
-            return phase == "inDoubt" || phase == "preCommitted"
-                || (mayTerminate && phase == "terminating");
+            return phase == "inDoubt" || phase == "preCommitted";
         };
         const auto first = stateAt(line.event).state;
-        EXPECT_TRUE(isInDoubt(first, false));
+        EXPECT_TRUE(isInDoubt(first));
         auto end = m_run.story.now;
         for (std::uint64_t i = 0; i < trace.lanes().size() && end == m_run.story.now; ++i) {
             const auto& lane = trace.lanes()[i];
@@ -409,26 +409,11 @@ private:
                 continue;
             }
             const auto later = stateAt(lane.event);
-            const bool goesOn = later.life != trace::Life::Crashed && isInDoubt(later.state, false)
+            const bool goesOn = later.life != trace::Life::Crashed && isInDoubt(later.state)
                 && *later.state.find("transaction") == *first.find("transaction");
             end = goesOn ? end : trace[lane.event].at;
         }
         EXPECT_EQ(found[2], shown(end - trace[line.event].at));
-        if (!found[3].matched) {
-            return;
-        }
-        const auto state = stateAt(line.episode.sample).state;
-        const auto& branches = state.find("branches")->children();
-        std::set<std::string> keys;
-        for (const auto& lock : state.find("locks")->children()) {
-            const auto owner = std::ranges::find(branches, *lock.find("transaction"));
-            if (!lock.find("waits")->asBool() && owner != branches.end()
-                && isInDoubt(owner[1], true)) {
-                keys.insert(lock.find("key")->asText());
-            }
-        }
-        EXPECT_EQ(found[3], std::to_string(keys.size()));
-        EXPECT_TRUE(line.episode.sample >= line.event && trace[line.episode.sample].at <= end);
     }
 
     [[nodiscard]] std::vector<test::Asked> slowRequests() const
@@ -618,6 +603,13 @@ private:
                                          : impact.valueOf(conclusion.column);
         };
         const auto named = found[3].str();
+        const auto worse = named.find("made worse by");
+        for (std::size_t row = 1; worse != named.npos && row + 1 < text.rows.size(); ++row) {
+            const bool isNamed = named.find(text.rows[row].label.substr(8), worse) != named.npos;
+            for (const auto& rows : table.seeds) {
+                EXPECT_TRUE(!isNamed || harmOf(rows[row]) < harmOf(rows.front()));
+            }
+        }
         for (const auto index : conclusion.needed) {
             EXPECT_TRUE(named.starts_with("both") || named.starts_with("all ")
                             ? conclusion.needed.size() == m_incident.suspects.size()

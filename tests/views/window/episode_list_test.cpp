@@ -14,9 +14,11 @@
 #include <QAbstractItemView>
 #include <QLabel>
 #include <QMenu>
+#include <QRegularExpression>
 #include <QScrollArea>
 #include <QTabBar>
 #include <QTest>
+#include <QTextDocumentFragment>
 
 #include <gmock/gmock.h>
 
@@ -112,6 +114,82 @@ TEST_F(WhatHappened, MeasuresWhatEachOfTwoFaultsCost)
     EXPECT_THAT(text, testing::HasSubstr("in all 9 seeds"));
     const auto* page = list().rows().back()->parentWidget();
     EXPECT_LE(page->minimumSizeHint().height(), page->heightForWidth(page->width()));
+}
+
+/// Removes the markup, the separators and the names of columns, in which the outputs differ.
+std::string valuesIn(QString text)
+{
+    static const QRegularExpression layout(
+        QStringLiteral("<[^>]*>|[·,]|(outage|errors|slow) (?=[0-9])"));
+    return text.replace(layout, QStringLiteral(" "))
+        .replace("#37;", "%")
+        .simplified()
+        .toStdString();
+}
+
+/// Returns the text of an export. A line that was wrapped is joined again.
+QString exportedText(const dialogs::exports::ExportOffer& offer, const char* extension,
+                     EventId last)
+{
+    const auto output = offer.prepare(
+        {.format = {{}, extension}, .first = EventId(1), .last = last, .path = "unwritten"})({});
+    EXPECT_TRUE(output) << offer.title.toStdString();
+    auto text = QString::fromStdString(output.value().text);
+    for (const auto& page : output->pages) {
+        for (const auto& item : page.items) {
+            const auto* line = std::get_if<render::TextItem>(&item.shape);
+            text += line != nullptr ? QString::fromStdString(line->text + " ") : QString();
+        }
+    }
+    return text;
+}
+
+TEST_F(WhatHappened, EachExportAndTheRangeShowTheValuesOfTheCard)
+{
+    perform("cluster partitioning clientTimeout=200ms clientPatience=500ms clients=30\n"
+            "load loop=open rate=40/s arrivals=even keys=64\n"
+            "at 1001ms pause s1 for 2s\nat 2001ms crash r2 for 1s\nrun 10s\n");
+    auto& row = *list().rows().back();
+    const auto textOfLabel = [](const QLabel* label) {
+        return QTextDocumentFragment::fromHtml(label->text()).toPlainText();
+    };
+    const auto card = row.text().split(u'\n');
+    const auto table = card.indexOf(QRegularExpression(QStringLiteral("this run.*")));
+    ASSERT_GT(table, 6) << row.text().toStdString();
+
+    QTest::mouseClick(&row, Qt::LeftButton, {}, {10, 10});
+    ASSERT_NE(run().selection().incident(), nullptr);
+    const common::theme::Theme theme;
+    const dialogs::exports::ExportOfferFactory make(theme, run());
+    std::vector<std::pair<dialogs::exports::ExportOffer, const char*>> offers;
+    for (const auto* extension : {"svg", "mmd"}) {
+        offers.emplace_back(make.selectionOffer().value(), extension);
+        offers.emplace_back(make.allEpisodesOffer(), extension);
+    }
+    for (auto& offer : make.webPageOffers(QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources"), {})) {
+        if (offer.title == "Report" || offer.title == "Slides") {
+            offers.emplace_back(std::move(offer), "");
+        }
+    }
+    ASSERT_EQ(offers.size(), 6U);
+    for (const auto& [offer, extension] : offers) {
+        const auto text = valuesIn(exportedText(offer, extension, EventId(run().eventCount())));
+        for (const auto& line : card) {
+            EXPECT_THAT(text, testing::HasSubstr(valuesIn(line)))
+                << offer.title.toStdString() << ' ' << extension;
+        }
+    }
+
+    window().revealPanel(PanelId::Details);
+    const auto* range = window().findChild<QLabel*>("rangeSummary");
+    ASSERT_TRUE(waitUntil([&] { return range->text().contains("p99"); }));
+    const auto summary = textOfLabel(range).simplified().toStdString();
+    for (const auto& cell : card[table].split(QStringLiteral(", ")).mid(1)) {
+        EXPECT_THAT(summary, testing::HasSubstr(cell.simplified().toStdString()));
+    }
+    for (auto i = card.indexOf("Why requests waited"); i < table; ++i) {
+        EXPECT_THAT(summary, testing::HasSubstr(card.at(i).toStdString()));
+    }
 }
 
 TEST_F(WhatHappened, TheHeadlineOfATallIncidentStaysInSight)

@@ -60,7 +60,11 @@ TEST_F(WhatWouldHaveHelped, OneClickOpensTheWinnersRunBesideTheOwnOne)
     const auto text = answer();
     ASSERT_THAT(text, testing::HasSubstr("election timeout = 150 ms (was 300 ms)"));
     const auto found = page()->mitigationSearch().found.value();
-    EXPECT_EQ(found.baseline.scores.impact, page()->mitigationSearch().incident.impact);
+    // The reruns last until the fault has ended, so they count further successes.
+    auto impact = page()->mitigationSearch().incident.impact;
+    EXPECT_GE(found.baseline.scores.impact.tally.succeeded, impact.tally.succeeded);
+    impact.tally.succeeded = found.baseline.scores.impact.tally.succeeded;
+    EXPECT_EQ(found.baseline.scores.impact, impact);
     QTest::mouseClick(button("open"), Qt::LeftButton);
     ASSERT_TRUE(
         waitUntil([&] { return page() == nullptr && run().snapshot().branches.size() == 2; }));

@@ -3,6 +3,7 @@
 #include "engine/analysis/requests/request_model.h"
 #include "engine/explain/episodes/episode_finder.h"
 #include "engine/explain/episodes/overview.h"
+#include "engine/explain/incidents/incident_text.h"
 #include "views/common/theme/painter.h"
 #include "views/pages/experiment/memory_watch.h"
 
@@ -67,34 +68,52 @@ bool RunOverview::simulate(const std::string& text)
     }
     const auto index = std::make_shared<render::OverviewIndex>(made->trace);
     index->grow();
-    const auto story = explain::episodes::episodeLogOf(made->trace, made->states, made->run->last(),
-                                                       made->run->now());
-    QMetaObject::invokeMethod(this, [this, text, index, story, events = made->trace] {
+    explain::episodes::EpisodeFinder finder(made->trace, made->states);
+    finder.grow(made->run->last());
+    const auto story = finder.episodeLog(made->run->now());
+    const auto outline = explain::incidents::outlineOf(finder, story);
+    QMetaObject::invokeMethod(this, [this, text, index, story, outline, events = made->trace] {
         if (text == m_scenario) {
             m_trace = events;
             m_index = index;
-            reportSummary(story);
+            reportSummary(story, outline);
         }
     });
     return false;
 }
 
-void RunOverview::reportSummary(const explain::episodes::EpisodeLog& episodeLog)
+void RunOverview::reportSummary(const explain::episodes::EpisodeLog& episodeLog,
+                                const explain::incidents::RunOutline& outline)
 {
     const auto& words = m_context.language.protocol;
     m_options = {.now = episodeLog.now, .vocabulary = words};
     explain::episodes::showInOverview(episodeLog, m_trace->about(), m_options);
     QStringList parts;
     const auto fork = timeOfReseed(*m_trace);
-    for (const auto& episode : episodeLog.episodes) {
+    const auto add = [&](const std::string& title, const std::vector<std::string>& sentences) {
+        QStringList lines;
+        std::ranges::transform(sentences, std::back_inserter(lines), q);
+        parts << (lines.isEmpty() ? q(title) : tr("%1: %2").arg(q(title), lines.join(u' ')));
+    };
+    for (const auto& entry : outline.entries) {
+        if (const auto* incident = std::get_if<explain::incidents::Incident>(&entry)) {
+            if (incident->open || incident->coversUntil > fork) {
+                const auto text = textOf(*incident, m_trace->about(), words);
+                for (const auto& line : text.lines) {
+                    if (line.isVisible(false)) {
+                        add(line.text, {});
+                    }
+                }
+                add(text.headline, text.summary);
+            }
+            continue;
+        }
+        const auto& episode = std::get<explain::episodes::Episode>(entry);
         const bool isPast = !episode.open && episode.from < fork && episode.to <= fork;
         if ((episode.kind != explain::episodes::EpisodeKind::Start && !isPast)
-            || episodeLog.episodes.size() == 1) {
+            || outline.entries.size() == 1) {
             const auto text = explain::episodes::formatEpisode(episode, m_trace->about(), words);
-            QStringList lines;
-            std::ranges::transform(text.lines, std::back_inserter(lines), q);
-            parts << (lines.isEmpty() ? q(text.title)
-                                      : tr("%1: %2").arg(q(text.title), lines.join(u' ')));
+            add(text.title, text.lines);
         }
     }
     emit summaryReady(parts.join(QStringLiteral(" · ")));

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/explain/episodes/episode.h"
+#include "engine/explain/incidents/incident.h"
 #include "engine/render/timeline/overview.h"
 #include "views/common/run/worker.h"
 #include "views/pages/experiment/experiment_context.h"
@@ -27,7 +27,7 @@ protected:
 
 private:
     bool simulate(const std::string& text);
-    void reportSummary(const explain::episodes::EpisodeLog& episodeLog);
+    void reportSummary(const explain::episodes::EpisodeLog&, const explain::incidents::RunOutline&);
 
     const ExperimentContext& m_context;
     common::theme::FontMeasure m_measure;

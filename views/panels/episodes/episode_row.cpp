@@ -227,7 +227,7 @@ void EpisodeRow::showSteps()
 
 void EpisodeRow::showCauses()
 {
-    constexpr int barWidth = 44;
+    constexpr int spacesPerBar = 32;
     QString rows;
     for (const auto& list : m_text.causes) {
         rows += QStringLiteral("<tr><td colspan='3' style='padding-top:4px'>%1</td></tr>")
@@ -237,15 +237,16 @@ void EpisodeRow::showCauses()
                 ? htmlOf(row.text)
                 : linkTo(QStringLiteral("r%1").arg(row.examples.front().begin.value),
                          htmlOf(row.text), ColorRole::Calm);
+            // A nested table would stretch to the column's width, so the bar is made of spaces.
             const auto bar =
-                QStringLiteral("<table width='%1' cellspacing='0' bgcolor='%2'><tr><td "
-                               "style='font-size:5px'>&nbsp;</td></tr></table>")
-                    .arg(std::max(2, qRound(barWidth * row.share)))
-                    .arg(m_theme.colorOf(ColorRole::Cursor).name());
+                QStringLiteral("<span style='font-size:4px;background-color:%1'>%2</span>")
+                    .arg(m_theme.colorOf(ColorRole::Cursor).name(),
+                         QString(std::max(1, qRound(spacesPerBar * row.share)), QChar::Nbsp));
             rows += QStringLiteral("<tr>%1%2%3</tr>")
-                        .arg(cellOf(label, "width='100%'"),
-                             cellOf(bar, "style='padding:6px 4px 0 4px'"),
-                             cellOf(htmlOf(row.value), "align='right' style='white-space:pre'"));
+                        .arg(cellOf(label),
+                             cellOf(bar, "width='36' style='padding:7px 0 0 4px;font-size:4px'"),
+                             cellOf(htmlOf(row.value),
+                                    "width='36' align='right' style='white-space:pre'"));
         }
     }
     m_causes->setText(tableOf(rows));

@@ -197,7 +197,7 @@ def tour() -> None:
         press("Escape", "shift+F9", "ctrl+shift+g", wait=3)
         shoot("charts")
         press("ctrl+e")
-        press("Tab", "Tab", "Tab", "ctrl+a")
+        press("Tab", "Tab", "Tab", "Tab", "ctrl+a")
         write("episode.png")
         shoot("export")
 

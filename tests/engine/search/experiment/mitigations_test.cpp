@@ -90,7 +90,10 @@ TEST_P(MitigationsIn, AClickedFaultHaveTheFiguresOfPlainRuns)
     ASSERT_THAT(saved, testing::ContainsRegex("at #[0-9]+ crash"));
     const explain::incidents::ReportedRun run(saved);
     const auto found = mitigationsOf(run);
-    EXPECT_EQ(found.baseline.scores.impact, run.incidents.back().impact);
+    // The reruns last until the fault has ended, so they count further successes.
+    auto impact = run.incidents.back().impact;
+    impact.tally.succeeded = plainImpactOf(saved, found.range).tally.succeeded;
+    EXPECT_EQ(found.baseline.scores.impact, impact);
     EXPECT_EQ(recorded(found.baseline.scenario).trace->size(), run.trace().size());
     ASSERT_NE(found.winner(), nullptr);
     for (const auto& each : found.ranked) {

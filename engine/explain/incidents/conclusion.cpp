@@ -1,4 +1,5 @@
 #include "engine/explain/incidents/cost_table.h"
+#include "engine/trace/duration_text.h"
 
 #include <algorithm>
 
@@ -16,6 +17,14 @@ bool isWorseThan(const Impact& impact, const Impact& faultFree, ImpactMetric col
     }
     return column == ImpactMetric::Successes ? impact.valueOf(column) < faultFree.valueOf(column)
                                              : impact.valueOf(column) > faultFree.valueOf(column);
+}
+
+/// Like isWorseThan(), but two outages that the table prints alike count as equal.
+bool isVisiblyWorseThan(const Impact& impact, const Impact& other, ImpactMetric column)
+{
+    return isWorseThan(impact, other, column)
+        && (column != ImpactMetric::Outage
+            || trace::durationText(impact.tally.outage) != trace::durationText(other.tally.outage));
 }
 
 /// Returns the metrics that are worse than without the faults, that of the headline first.
@@ -106,7 +115,7 @@ SuspectIndices aggravatingFaultsOf(const CostConclusion& conclusion, const CostT
     }
     for (const auto suspect : suspectsOtherThan(conclusion.needed, table)) {
         if (std::ranges::all_of(table.seeds, [&](SeedRows rows) {
-                return isWorseThan(rows.front(), rows[suspect + 1], conclusion.column);
+                return isVisiblyWorseThan(rows.front(), rows[suspect + 1], conclusion.column);
             })) {
             found.push_back(suspect);
         }

@@ -153,6 +153,19 @@ TEST(IncidentCard, OneSeedThatDisagreesRemovesTheConclusion)
     EXPECT_EQ(conclusionOf(run.incidents.at(0), table).agreeing, 7U);
 }
 
+TEST(IncidentCard, AFaultIsNotTheCauseIfOneSeedHasTheOutageWithoutThatFault)
+{
+    const ReportedRun run("cluster raft clients=20\nload loop=open rate=30/s\n"
+                          "at 2s crash leader for 1s\nat 2.01s clock follower skew=1ms for 1s\n"
+                          "at 4s stop\n");
+    const auto& incident = run.incidents.at(0);
+    auto table = run.tableOf(incident);
+    ASSERT_EQ(conclusionOf(incident, table).kind, CostConclusion::Kind::Needed);
+    auto& rows = table.seeds.back();
+    rows.at(1) = rows.front(); // the rerun without the crash
+    EXPECT_EQ(conclusionOf(incident, table).kind, CostConclusion::Kind::NoneNeeded);
+}
+
 TEST(IncidentCard, AnOutageForHalfOfTheClientsIsTheHeadline)
 {
     const ReportedRun run(R"(cluster two_phase_commit coordinators=2 clients=8 seed=33
@@ -337,6 +350,21 @@ at 5s stop
     EXPECT_THAT(firstCardOf(run),
                 HasSubstr("the crash of n3, made worse by the isolation of n5. Reruns hit the "
                           "same nodes, whatever their roles."));
+}
+
+TEST(IncidentCard, AFaultWhoseRowShowsNoDifferenceDidNotMakeTheOutageWorse)
+{
+    const ReportedRun run(R"(cluster raft nodes=5 seed=2 clients=20
+load loop=open rate=30/s
+at 2s crash leader for 1s
+at 2.01s clock follower skew=1ms for 1s
+at 2.02s cpu follower slow=100us for 1s
+at 5s stop
+)");
+    EXPECT_THAT(firstCardOf(run),
+                AllOf(ContainsRegex("this run +449 ms"),
+                      ContainsRegex("without the slow CPU +449 ms"),
+                      HasSubstr("seeds: the crash of n3.")));
 }
 
 TEST(IncidentCard, ABackOffAfterTheRestartIsNotChargedToTheNode)

@@ -52,6 +52,13 @@ inline bool recoversFromOverload(std::string_view release)
     return release.empty() || hasChange(release, "recoversFromOverload");
 }
 
+/// Returns true if protocols of this release bound the messages in flight to a slow peer, and admit
+/// no work that cannot finish in time.
+inline bool toleratesSlowNodes(std::string_view release)
+{
+    return release.empty() || hasChange(release, "toleratesSlowNodes");
+}
+
 /// Returns the changes that were made after the given release.
 std::vector<StepChange> changesSince(const Card&, std::string_view release);
 

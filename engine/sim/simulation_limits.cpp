@@ -77,12 +77,9 @@ bool Simulation::isStillDue(const QueueEntry& due) const
 }
 
 /// Whether the receiver turns this message away, because it is new work for a client that would
-/// stand in a long queue. There it would time out, and its retries would keep the queue full. As in
-/// CoDel, a burst may fill the queue, but a lasting overload keeps it short.
+/// stand in a long queue. See node::Admission.
 bool Simulation::shouldShed(const QueueEntry& message) const
 {
-    constexpr int burstsInTimeout = 4;
-    constexpr int shortQueuesInTimeout = 32;
     const auto& packet = m_packets[message.index];
     const bool isNewWork =
         packet.channel == trace::Channel::Request || packet.timeLeft > Duration::zero();
@@ -92,8 +89,7 @@ bool Simulation::shouldShed(const QueueEntry& message) const
     }
     const auto now = std::max(message.at, m_instant);
     const auto& cpu = m_processors[packet.to];
-    const auto maxWait = settings().clientTimeout
-        / (now < cpu.overloadedUntil ? shortQueuesInTimeout : burstsInTimeout);
+    const auto maxWait = cpu.admission.maxDelay(now, settings().clientTimeout);
     const auto waiting = std::ssize(cpu.queue) - 1;
     const auto uplink = m_busyLinks.find({packet.to, packet.to});
     return (waiting > 0 && cpu.stepTime > maxWait / waiting)
@@ -105,7 +101,7 @@ bool Simulation::dropOverflow(const QueueEntry& message, trace::EventSink* sink)
 {
     const auto to = m_packets[message.index].to;
     if (shouldShed(message)) {
-        m_processors[to].overloadedUntil = m_instant + settings().clientTimeout;
+        m_processors[to].admission.recordShed(m_instant, settings().clientTimeout);
     } else if (!needsCpu(to, message)) {
         return false;
     }

@@ -2,6 +2,7 @@
 
 #include "engine/core/check.h"
 #include "engine/faults/actions/regions.h"
+#include "engine/node/releases.h"
 #include "engine/sim/client_port.h"
 #include "engine/sim/disk_backups.h"
 #include "engine/sim/recovery_port.h"
@@ -77,13 +78,20 @@ faults::actions::ClusterLayout simulatedLayoutOf(const node::Setup& setup, std::
     return faults::actions::clusterLayoutOf(about);
 }
 
+/// A protocol without the parameter `release` could not get its old traces back, so it keeps them.
+bool limitsBacklogs(const node::Protocol& protocol, const node::Setup& setup)
+{
+    return node::hasReleases(protocol.card())
+        && node::toleratesSlowNodes(setup.parameters.find(node::releaseParameter)->asText());
+}
+
 } // namespace
 
 Simulation::Simulation(const node::Protocol& protocol, node::SetupPtr setup,
                        const Settings& settings)
-    : m_config(std::make_shared<const Config>(
-        Config{&protocol, setup, settings, memberSlotsOf(setup->members),
-               unstartedNodes(protocol, setup), checkedRegions(*setup, settings)}))
+    : m_config(std::make_shared<const Config>(Config{
+        &protocol, setup, settings, memberSlotsOf(setup->members), unstartedNodes(protocol, setup),
+        checkedRegions(*setup, settings), limitsBacklogs(protocol, *setup)}))
     , m_clients(protocol, *setup, settings)
     , m_network(endsOf(*setup, settings.clients), settings.link(),
                 diceFor(settings, DiceStream::Network))
@@ -229,7 +237,7 @@ void Simulation::perform(const QueueEntry& due, trace::EventSink* sink)
         return;
     }
     case EntryKind::Message:
-        if (m_processors.empty() || !dropOverflow(due, sink)) {
+        if (!dropOverflow(due, sink)) {
             deliver(due.index, sink);
         }
         return;

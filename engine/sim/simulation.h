@@ -5,6 +5,7 @@
 #include "engine/core/ids.h"
 #include "engine/core/time.h"
 #include "engine/faults/network/network.h"
+#include "engine/node/backlog.h"
 #include "engine/node/invariant.h"
 #include "engine/node/protocol.h"
 #include "engine/sim/actions.h"
@@ -207,6 +208,7 @@ private:
         /// Initial nodes; a boot copies one, which is faster than constructing it.
         std::vector<CopyOnWrite<node::Node>> unstarted;
         std::vector<trace::Region> regions;
+        bool limitsBacklogs; ///< see node::Backlog
     };
 
     struct Timer
@@ -248,6 +250,7 @@ private:
         std::vector<QueueEntry> parked{}; ///< events that wait for Resume
         std::uint32_t boots = 0;
         EventId bootCause{}; ///< set if the member boots next: the action that restarted its region
+        node::Backlog backlog{};
     };
 
     template <class Make>
@@ -316,6 +319,7 @@ private:
     void addProcessors();
     [[nodiscard]] bool needsCpu(Slot, const QueueEntry&) const;
     [[nodiscard]] bool shouldShed(const QueueEntry& message) const;
+    [[nodiscard]] bool exceedsBacklog(const Packet&, Instant now) const;
     bool dropOverflow(const QueueEntry& message, trace::EventSink*);
     [[nodiscard]] bool isStillDue(const QueueEntry&) const;
     bool enqueue(Slot);

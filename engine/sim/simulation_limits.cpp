@@ -96,13 +96,24 @@ bool Simulation::shouldShed(const QueueEntry& message) const
         || (uplink != m_busyLinks.end() && uplink->second.until() - now > maxWait);
 }
 
+bool Simulation::exceedsBacklog(const Packet& packet, Instant now) const
+{
+    return packet.channel == trace::Channel::Request
+        && m_machines[packet.to].backlog.shouldShed(
+            now, {packet.requestAtNodes(), packet.payload->tag(), packet.timeLeft},
+            settings().clientTimeout)
+        && !packet.lost && !m_network.isCut(idOf(packet.from), idOf(packet.to));
+}
+
 /// A message that needs the processor is still on the agenda only if enqueue() has refused it.
 bool Simulation::dropOverflow(const QueueEntry& message, trace::EventSink* sink)
 {
-    const auto to = m_packets[message.index].to;
-    if (shouldShed(message)) {
+    const auto& packet = m_packets[message.index];
+    const auto to = packet.to;
+    const bool hasProcessors = !m_processors.empty();
+    if (hasProcessors && shouldShed(message)) {
         m_processors[to].admission.recordShed(m_instant, settings().clientTimeout);
-    } else if (!needsCpu(to, message)) {
+    } else if (!(hasProcessors && needsCpu(to, message)) && !exceedsBacklog(packet, m_instant)) {
         return false;
     }
     drop(message.index, static_cast<trace::DropReason>(trace::droppedByOverflow), sink);
@@ -118,7 +129,8 @@ bool Simulation::enqueue(Slot owner)
     if (due.kind == EntryKind::Timer) {
         m_timers[due.index].alarm.entryOrder = 0;
     } else if ((queue.size() > settings().cpuQueue && m_packets[due.index].from != owner)
-               || shouldShed(due)) {
+               || shouldShed(due)
+               || exceedsBacklog(m_packets[due.index], std::max(due.at, m_instant))) {
         return false;
     }
     m_eventQueue.pop();

@@ -15,30 +15,49 @@ namespace {
 
 constexpr Duration recoveryWarmUp = std::chrono::seconds(1);
 constexpr Duration recoverySample = std::chrono::seconds(2);
+constexpr Duration recoveryDrain = std::chrono::seconds(20);
+
+std::size_t secondOf(Duration time)
+{
+    return static_cast<std::size_t>(time / std::chrono::seconds(1));
+}
 
 class UsefulReplySink final : public trace::EventSink
 {
 public:
-    UsefulReplySink(std::string failure, std::vector<Instant>& times)
+    UsefulReplySink(std::string failure, UsefulReplies& replies)
         : m_failure(std::move(failure))
-        , m_times(&times)
+        , m_replies(&replies)
     {
     }
 
-    void record(EventId, trace::Event event) override
+    void record(EventId id, trace::Event event) override
     {
-        if (event.kind == trace::Kind::Reply
-            && static_cast<node::Answer>(event.detail) == node::Answer::Done
-            && (m_failure.empty()
-                || describe::toText(event.payload->describe()).find(m_failure)
-                    == std::string::npos)) {
-            m_times->push_back(event.at);
+        m_eventTimes.resize(id.value + 1, event.at);
+        if (event.kind == trace::Kind::Deliver) {
+            auto& delays = m_replies->delays;
+            delays.resize(secondOf(event.at.time_since_epoch()) + 1);
+            delays.back() = std::max(delays.back(), event.at - m_eventTimes[event.cause.value]);
+        } else if (event.kind == trace::Kind::Reply && isUseful(event)) {
+            m_replies->times.push_back(event.at);
+        } else if (event.kind == trace::Kind::Reply
+                   || (event.kind == trace::Kind::Note && isClient(event.node))) {
+            m_replies->lastSetback = event.at;
         }
     }
 
 private:
+    [[nodiscard]] bool isUseful(const trace::Event& reply) const
+    {
+        return static_cast<node::Answer>(reply.detail) == node::Answer::Done
+            && (m_failure.empty()
+                || describe::toText(reply.payload->describe()).find(m_failure)
+                    == std::string::npos);
+    }
+
     std::string m_failure;
-    std::vector<Instant>* m_times;
+    UsefulReplies* m_replies;
+    std::vector<Instant> m_eventTimes;
 };
 
 scenario::parser::PlanPtr preparedRecovery(const std::string& text)
@@ -122,12 +141,32 @@ double UsefulReplies::perSecond(Duration from, Duration to) const
     return static_cast<double>(count) / std::chrono::duration<double>(to - from).count();
 }
 
-UsefulReplies usefulRepliesOf(const std::string& scenario, const std::string& failure)
+Duration UsefulReplies::maxDelay(Duration from, Duration to) const
+{
+    Duration longest{};
+    for (auto second = secondOf(from); second < std::min(secondOf(to), delays.size()); ++second) {
+        longest = std::max(longest, delays[second]);
+    }
+    return longest;
+}
+
+UsefulReplies usefulRepliesOf(const std::string& scenario, const std::string& failure,
+                              const std::function<bool(Instant, std::size_t)>& isFinished)
 {
     UsefulReplies replies;
-    UsefulReplySink sink(failure, replies.times);
+    UsefulReplySink sink(failure, replies);
     session::ScenarioRunner runner(preparedRecovery(scenario));
-    while (!runner.isOver() && runner.advance({&sink})) { }
+    Instant nextSample{};
+    while (!runner.isOver() && runner.advance({&sink})) {
+        if (const auto now = runner.simulation().instant(); now >= nextSample) {
+            nextSample = now + std::chrono::milliseconds(20);
+            replies.lastBacklog = runner.simulation().openRequests();
+            replies.maxBacklog = std::max(replies.maxBacklog, replies.lastBacklog);
+            if (isFinished && isFinished(now, replies.lastBacklog)) {
+                break;
+            }
+        }
+    }
     for (const auto& each : runner.failures()) {
         replies.failures.push_back(each.text);
     }
@@ -145,23 +184,34 @@ std::vector<std::string> failedRecoveries(const RecoveryPlan& plan, std::uint64_
     if (const auto* only = std::getenv("LIGHTCONE_SEED")) {
         first = seeds = std::strtoull(only, nullptr, 10);
     }
+    const auto undisturbed = [&](std::uint64_t seed) {
+        return fmt::format("cluster {} clients={} seed={}\nat 500ms {}\n", plan.cluster,
+                           plan.clients, seed, openLoadLine(plan, capacity / 2));
+    };
+    const auto baselineBacklog = usefulRepliesOf(undisturbed(1) + "at 3s stop\n").maxBacklog;
     std::vector<std::string> failed;
     for (auto seed = first; seed <= seeds; ++seed) {
-        auto text = fmt::format("cluster {} clients={} seed={}\nat 500ms {}\n", plan.cluster,
-                                plan.clients, seed, openLoadLine(plan, capacity / 2));
+        auto text = undisturbed(seed);
         const auto lines = drawDisturbances(plan, capacity, seed);
         for (const auto& [at, line] : lines) {
             text += fmt::format("at {} {}\n", toScenarioText(at), line);
         }
         const auto from = lines.rbegin()->first + plan.within;
-        text += fmt::format("at {} stop\n", toScenarioText(from + recoverySample));
-        const auto replies = usefulRepliesOf(text, plan.failure);
+        text += fmt::format("at {} stop\n", toScenarioText(from + recoveryDrain));
+        const auto replies =
+            usefulRepliesOf(text, plan.failure, [&](Instant now, std::size_t backlog) {
+                return now >= Instant(from + recoverySample) && backlog <= baselineBacklog;
+            });
         const auto rate = replies.perSecond(from, from + recoverySample);
         if (plan.keepsInvariants && !replies.failures.empty()) {
             failed.push_back(fmt::format("{}:\n{}", replies.failures.front(), text));
         } else if (rate < 0.9 * capacity / 2) {
             failed.push_back(fmt::format("{} of {} requests a second succeed from {} on:\n{}", rate,
                                          capacity / 2, toText(from), text));
+        } else if (replies.lastBacklog > baselineBacklog) {
+            failed.push_back(
+                fmt::format("a backlog of {} operations stays, and {} without faults:\n{}",
+                            replies.lastBacklog, baselineBacklog, text));
         }
     }
     return failed;

@@ -3,6 +3,7 @@
 #include "engine/core/time.h"
 
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -34,11 +35,20 @@ struct UsefulReplies
 {
     std::vector<Instant> times;
     std::vector<std::string> failures; ///< failed expectations and invariants
+    Instant
+        lastSetback{}; ///< the last timeout of an attempt, or the last reply that was not useful
+    std::vector<Duration> delays; ///< for each second, the longest journey of a delivered message
+    std::size_t maxBacklog = 0; ///< the most operations that were open or queued at a sample
+    std::size_t lastBacklog = 0;
 
     [[nodiscard]] double perSecond(Duration from, Duration to) const;
+    [[nodiscard]] Duration maxDelay(Duration from, Duration to) const;
 };
 
-UsefulReplies usefulRepliesOf(const std::string& scenario, const std::string& failure = {});
+/// Runs the scenario to its end, or until `isFinished` returns true for a sample of the backlog.
+UsefulReplies
+usefulRepliesOf(const std::string& scenario, const std::string& failure = {},
+                const std::function<bool(Instant, std::size_t backlog)>& isFinished = {});
 
 /// Returns a description and the scenario for each seed that does not recover. LIGHTCONE_SEED
 /// selects a single seed.

@@ -2,8 +2,11 @@
 
 #include "engine/node/deadline.h"
 
+#include <boost/unordered/unordered_flat_map.hpp>
+
 #include <algorithm>
 #include <array>
+#include <deque>
 #include <map>
 
 namespace lightcone::node {
@@ -15,24 +18,28 @@ public:
     void add(Instant now, RequestId id, Deadline deadline)
     {
         forgetAbandoned(now);
-        if (m_numbers.try_emplace(id, m_lastNumber + 1).second) {
-            m_entries.emplace_hint(m_entries.end(), ++m_lastNumber,
-                                   Entry{id, now, deadline, std::ssize(m_numbers)});
+        const Entry entry{m_lastNumber + 1, now, deadline, std::ssize(m_entries) + 1};
+        if (m_entries.try_emplace(keyOf(id), entry).second) {
+            m_order.push_back({keyOf(id), ++m_lastNumber});
         }
     }
 
     void answer(Instant now, RequestId id, bool isDone)
     {
-        const auto number = m_numbers.extract(id);
-        if (!number) {
+        const auto found = m_entries.find(keyOf(id));
+        if (found == m_entries.end()) {
             return;
         }
-        const auto entry = m_entries.extract(number.mapped()).mapped();
+        const auto entry = found->second;
+        m_entries.erase(found);
+        trimOrder(entry.number);
         if (isDone) {
             m_latency = now - entry.admittedAt;
             m_serviceTimes[m_samples++ % m_serviceTimes.size()] = m_latency / entry.position;
             m_answeredAt = now;
-            m_newestAnswered = std::max(m_newestAnswered, number.mapped());
+            m_isSlowAlone = (m_isSlowAlone || entry.position == 1) && !entry.deadline.hasPassed(now)
+                && m_latency > entry.deadline.timeLeft(entry.admittedAt) / 4;
+            m_newestAnswered = std::max(m_newestAnswered, entry.number);
         }
     }
 
@@ -44,26 +51,54 @@ public:
         const auto serviceTime = *std::min_element(
             m_serviceTimes.begin(),
             m_serviceTimes.begin() + std::min<std::uint64_t>(m_samples, m_serviceTimes.size()));
-        return m_entries.empty() || serviceTime <= timeLeft / (2 * (std::ssize(m_entries) + 1));
+        return m_entries.empty() || m_isSlowAlone
+            || serviceTime <= timeLeft / (2 * (std::ssize(m_entries) + 1));
     }
 
     [[nodiscard]] bool isSlow(Instant now, Duration timeout) const
     {
         return m_samples >= m_serviceTimes.size() && !m_entries.empty() && isAnswering(now)
-            && now - m_entries.begin()->second.admittedAt > timeout;
+            && now - oldest().admittedAt > timeout;
     }
 
-    [[nodiscard]] bool contains(RequestId id) const { return m_numbers.contains(id); }
+    [[nodiscard]] bool contains(RequestId id) const { return m_entries.contains(keyOf(id)); }
     [[nodiscard]] std::size_t size() const { return m_entries.size(); }
 
 private:
     struct Entry
     {
-        RequestId id;
+        std::uint64_t number;
         Instant admittedAt;
         Deadline deadline;
         std::int64_t position; ///< the size of the backlog at admission, including this request
     };
+
+    struct OrderedKey
+    {
+        std::uint64_t key;
+        std::uint64_t number;
+    };
+
+    static std::uint64_t keyOf(RequestId id)
+    {
+        return std::uint64_t{id.client.value} << 32U | id.sequence;
+    }
+
+    [[nodiscard]] const Entry& oldest() const { return m_entries.at(m_order.front().key); }
+
+    void trimOrder(std::uint64_t removed)
+    {
+        const auto isGone = [&](const OrderedKey& each) {
+            const auto found = each.number == removed ? m_entries.end() : m_entries.find(each.key);
+            return found == m_entries.end() || found->second.number != each.number;
+        };
+        while (!m_order.empty() && isGone(m_order.front())) {
+            m_order.pop_front();
+        }
+        if (m_order.size() > 2 * m_entries.size()) {
+            std::erase_if(m_order, isGone);
+        }
+    }
 
     [[nodiscard]] bool isAnswering(Instant now) const { return now - m_answeredAt <= m_latency; }
 
@@ -72,17 +107,19 @@ private:
     void forgetAbandoned(Instant now)
     {
         while (!m_entries.empty()) {
-            const auto& [number, entry] = *m_entries.begin();
-            if (!entry.deadline.hasPassed(now) || (number > m_newestAnswered && isAnswering(now))) {
+            const auto [key, number] = m_order.front();
+            if (!oldest().deadline.hasPassed(now)
+                || (number > m_newestAnswered && isAnswering(now))) {
                 return;
             }
-            m_numbers.erase(entry.id);
-            m_entries.erase(m_entries.begin());
+            m_entries.erase(key);
+            trimOrder(number);
         }
     }
 
-    std::map<std::uint64_t, Entry> m_entries; ///< numbered in the order of admission
-    std::map<RequestId, std::uint64_t> m_numbers;
+    boost::unordered_flat_map<std::uint64_t, Entry> m_entries; ///< used only for look-ups
+    /// In the order of admission. Answered requests may remain, but not at the front.
+    std::deque<OrderedKey> m_order;
     std::uint64_t m_lastNumber = 0;
     std::uint64_t m_newestAnswered = 0;
     /// Latency divided by position, for the newest replies. The smallest value decides, so single
@@ -91,6 +128,9 @@ private:
     std::uint64_t m_samples = 0;
     Duration m_latency{}; ///< of the newest reply
     Instant m_answeredAt{};
+    /// True if a request was slow without a backlog, and all replies since were slow but in time.
+    /// Shedding would not shorten such a latency.
+    bool m_isSlowAlone = false;
 };
 
 struct Backlog::State

@@ -1,4 +1,5 @@
 #include "engine/sim/simulation_acts.h"
+#include "engine/trace/backlog_drops.h"
 
 #include <algorithm>
 
@@ -111,12 +112,18 @@ bool Simulation::dropOverflow(const QueueEntry& message, trace::EventSink* sink)
     const auto& packet = m_packets[message.index];
     const auto to = packet.to;
     const bool hasProcessors = !m_processors.empty();
+    bool isBacklog = false;
     if (hasProcessors && shouldShed(message)) {
         m_processors[to].admission.recordShed(m_instant, settings().clientTimeout);
-    } else if (!(hasProcessors && needsCpu(to, message)) && !exceedsBacklog(packet, m_instant)) {
+    } else if (exceedsBacklog(packet, m_instant)) {
+        isBacklog = true;
+    } else if (!hasProcessors || !needsCpu(to, message)) {
         return false;
     }
     drop(message.index, static_cast<trace::DropReason>(trace::droppedByOverflow), sink);
+    if (auto* marks = isBacklog && sink != nullptr ? sink->markerOf(m_last) : nullptr) {
+        trace::markBacklogDrop(*marks);
+    }
     return true;
 }
 

@@ -1,5 +1,6 @@
 #include "engine/trace/queues.h"
 
+#include "engine/trace/backlog_drops.h"
 #include "engine/trace/utilisation.h"
 
 #include <algorithm>
@@ -58,6 +59,23 @@ void markQueueWait(node::MarkSink& marks, const QueueWait& wait)
                .subject = {queueWaitSubject, storedNanoseconds(wait.from.time_since_epoch())},
                .other = {"", storedNanoseconds(wait.to - wait.from)},
                .needed = static_cast<std::size_t>(wait.resource)});
+}
+
+void markBacklogDrop(node::MarkSink& marks)
+{
+    markQueueWait(marks, {});
+}
+
+bool isBacklogDrop(const Trace& trace, EventId drop)
+{
+    const auto& marks = trace.marks();
+    for (auto i = firstMarkOfEvent(marks, drop); i < marks.size() && marks[i].step == drop.value;
+         ++i) {
+        if (marks.nameAt(marks[i].subjectName) == queueWaitSubject) {
+            return true;
+        }
+    }
+    return false;
 }
 
 void markUtilisation(node::MarkSink& marks, const Utilisation& busy)

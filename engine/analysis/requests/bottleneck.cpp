@@ -2,6 +2,7 @@
 
 #include "engine/analysis/requests/aftermath.h"
 #include "engine/describe/value.h"
+#include "engine/trace/backlog_drops.h"
 
 #include <algorithm>
 #include <map>
@@ -160,6 +161,9 @@ private:
                 {},
                 causeOf(
                     {RootCause::Kind::SlowCpu, node, {}, slow.back().fault, slow.back().event})};
+        }
+        if (trace::isBacklogDrop(m_trace, overflow.evidence)) {
+            return {Bottleneck::Kind::RootCauses, {}, {}, causeOf(overflow)};
         }
         for (const auto& busy : trace::utilisationAt(m_trace, overflow.evidence)) {
             if (busy.node == node && busy.resource == trace::Resource::Uplink) {

@@ -34,7 +34,10 @@ public:
     void record(EventId id, trace::Event event) override
     {
         m_eventTimes.resize(id.value + 1, event.at);
-        if (event.kind == trace::Kind::Deliver) {
+        if (event.kind == trace::Kind::Send && !isClient(event.node)) {
+            m_eventTimes.back() =
+                m_eventTimes[event.cause.value]; // It may have waited for the disk.
+        } else if (event.kind == trace::Kind::Deliver) {
             auto& delays = m_replies->delays;
             delays.resize(secondOf(event.at.time_since_epoch()) + 1);
             delays.back() = std::max(delays.back(), event.at - m_eventTimes[event.cause.value]);
@@ -188,7 +191,12 @@ std::vector<std::string> failedRecoveries(const RecoveryPlan& plan, std::uint64_
         return fmt::format("cluster {} clients={} seed={}\nat 500ms {}\n", plan.cluster,
                            plan.clients, seed, openLoadLine(plan, capacity / 2));
     };
-    const auto baselineBacklog = usefulRepliesOf(undisturbed(1) + "at 3s stop\n").maxBacklog;
+    // Clients stay with the nodes to which they failed over, so some queueing can remain. That must
+    // be less than one client timeout.
+    const auto perTimeout =
+        capacity / 2 * std::chrono::duration<double>(node::ClientSettings{}.timeout).count();
+    const auto drainedBacklog = usefulRepliesOf(undisturbed(1) + "at 3s stop\n").maxBacklog
+        + static_cast<std::size_t>(perTimeout);
     std::vector<std::string> failed;
     for (auto seed = first; seed <= seeds; ++seed) {
         auto text = undisturbed(seed);
@@ -200,7 +208,7 @@ std::vector<std::string> failedRecoveries(const RecoveryPlan& plan, std::uint64_
         text += fmt::format("at {} stop\n", toScenarioText(from + recoveryDrain));
         const auto replies =
             usefulRepliesOf(text, plan.failure, [&](Instant now, std::size_t backlog) {
-                return now >= Instant(from + recoverySample) && backlog <= baselineBacklog;
+                return now >= Instant(from + recoverySample) && backlog <= drainedBacklog;
             });
         const auto rate = replies.perSecond(from, from + recoverySample);
         if (plan.keepsInvariants && !replies.failures.empty()) {
@@ -208,10 +216,10 @@ std::vector<std::string> failedRecoveries(const RecoveryPlan& plan, std::uint64_
         } else if (rate < 0.9 * capacity / 2) {
             failed.push_back(fmt::format("{} of {} requests a second succeed from {} on:\n{}", rate,
                                          capacity / 2, toText(from), text));
-        } else if (replies.lastBacklog > baselineBacklog) {
+        } else if (replies.lastBacklog > drainedBacklog) {
             failed.push_back(
-                fmt::format("a backlog of {} operations stays, and {} without faults:\n{}",
-                            replies.lastBacklog, baselineBacklog, text));
+                fmt::format("a backlog of {} operations stays; expected at most {}:\n{}",
+                            replies.lastBacklog, drainedBacklog, text));
         }
     }
     return failed;

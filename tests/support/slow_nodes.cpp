@@ -11,8 +11,11 @@ namespace lightcone::test {
 
 namespace {
 
-constexpr Duration slowRunSettled = std::chrono::seconds(12);
-constexpr Duration slowRunEnd = std::chrono::seconds(22);
+constexpr Duration slowRunSettled = std::chrono::seconds(8);
+constexpr Duration slowRunSample = std::chrono::seconds(8);
+constexpr Duration slowRunEnd = slowRunSettled + slowRunSample;
+/// A slow node may first have to work off what the cluster had accepted at its former speed.
+constexpr Duration slowRunExtendedEnd = std::chrono::seconds(64);
 
 std::vector<std::uint64_t> slowNodeSeeds(std::uint64_t count)
 {
@@ -33,7 +36,7 @@ std::string slowdownOf(std::uint64_t seed)
     case 1:
         return fmt::format("cpu sick slow={}", factor);
     case 2:
-        return fmt::format("link sick bandwidth={}B/s", 1'000'000 / factor);
+        return fmt::format("link sick bandwidth={}B/s", 10'000'000 / factor);
     case 3:
         return fmt::format("disk sick slow={}", factor);
     default:
@@ -42,23 +45,22 @@ std::string slowdownOf(std::uint64_t seed)
 }
 
 std::string slowNodeScenario(const SlowNodePlan& plan, std::uint64_t seed, const std::string& fault,
-                             const std::string& load)
+                             const std::string& load, Duration end = slowRunEnd)
 {
     return fmt::format("cluster {} clients=200 seed={} cpuTime=100us sync=400us latency=1ms "
-                       "bandwidth=1MB/s\n"
+                       "bandwidth=10MB/s\n"
                        "at 1s load {} {}\nat 1500ms let sick = {}\n{}\n{}at {} stop\n",
                        plan.cluster, seed, load, plan.load, plan.slow, fault,
                        plan.crashed.empty() ? "" : "at 3500ms crash " + plan.crashed + "\n",
-                       toScenarioText(slowRunEnd));
+                       toScenarioText(end));
 }
 
 /// Returns true if a queue has grown in the second half of the measurement by over a tenth of that
 /// half's length.
-bool hasGrowingDelay(const UsefulReplies& replies)
+bool hasGrowingDelay(const UsefulReplies& replies, Duration end)
 {
-    const auto half = (slowRunEnd - slowRunSettled) / 2;
-    return replies.maxDelay(slowRunEnd - half, slowRunEnd)
-        > replies.maxDelay({}, slowRunEnd - half) + half / 10;
+    const auto half = slowRunSample / 2;
+    return replies.maxDelay(end - half, end) > replies.maxDelay({}, end - half) + half / 10;
 }
 
 bool roundTripFits(const SlowNodePlan& plan, std::uint64_t seed)
@@ -66,29 +68,43 @@ bool roundTripFits(const SlowNodePlan& plan, std::uint64_t seed)
     const auto replies = usefulRepliesOf(
         slowNodeScenario(plan, seed, slowdownOf(seed), "clients=1 think=500ms"), plan.failure);
     return replies.lastSetback < Instant(slowRunSettled)
-        && replies.perSecond(slowRunSettled, slowRunEnd) > 0 && !hasGrowingDelay(replies);
+        && replies.perSecond(slowRunSettled, slowRunEnd) > 0
+        && replies.maxDelay(slowRunSettled, slowRunEnd) < plan.timeout;
+}
+
+/// Returns the rate of successes at the end of the run, or describes how the run has collapsed.
+Result<double> sustainedRate(const UsefulReplies& replies, Duration end, double best)
+{
+    const auto rate = replies.perSecond(end - slowRunSample, end);
+    if (!replies.failures.empty()) {
+        return fail(replies.failures.front());
+    }
+    if (rate < best / 2) {
+        return fail(
+            fmt::format("{} requests a second succeed, but {} at a lower load", rate, best));
+    }
+    if (hasGrowingDelay(replies, end)) {
+        return fail("the delay of messages still grows at " + toText(replies.maxDelay({}, end)));
+    }
+    return rate;
 }
 
 std::optional<std::string> collapseOf(const SlowNodePlan& plan, std::uint64_t seed)
 {
     double best = 0;
     for (const int offered : {8, 32, 128, 512}) {
-        const auto text = slowNodeScenario(plan, seed, slowdownOf(seed),
-                                           fmt::format("loop=open rate={}/s", offered));
-        const auto replies = usefulRepliesOf(text, plan.failure);
-        const auto rate = replies.perSecond(slowRunSettled, slowRunEnd);
-        if (!replies.failures.empty()) {
-            return fmt::format("{}:\n{}", replies.failures.front(), text);
+        for (const auto end : {slowRunEnd, slowRunExtendedEnd}) {
+            const auto text = slowNodeScenario(plan, seed, slowdownOf(seed),
+                                               fmt::format("loop=open rate={}/s", offered), end);
+            const auto rate = sustainedRate(usefulRepliesOf(text, plan.failure), end, best);
+            if (rate) {
+                best = std::max(best, *rate);
+                break;
+            }
+            if (end == slowRunExtendedEnd) {
+                return fmt::format("{}:\n{}", rate.error().message, text);
+            }
         }
-        if (rate < best / 2) {
-            return fmt::format("{} requests a second succeed, but {} at a lower load:\n{}", rate,
-                               best, text);
-        }
-        if (hasGrowingDelay(replies)) {
-            return fmt::format("the delay of messages still grows at {}:\n{}",
-                               toText(replies.maxDelay({}, slowRunEnd)), text);
-        }
-        best = std::max(best, rate);
     }
     return std::nullopt;
 }

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "engine/core/time.h"
+
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -13,8 +15,9 @@ struct SlowNodePlan
     std::string cluster; ///< the rest of the `cluster` line, without seed, clients and limits
     std::string slow; ///< selects the slow node, which the scenario then calls `sick`
     std::string crashed{}; ///< selects a second node, which crashes two seconds later
-    std::string load = "mix=put:1 keys=200"; ///< further settings of the `load` line
+    std::string load = "mix=put:1 keys=200 length=200"; ///< further settings of the `load` line
     std::string failure{}; ///< replies whose text contains this are not useful
+    Duration timeout = std::chrono::milliseconds(150); ///< the protocol's shortest timeout
 };
 
 // These functions return a description and the scenario for each seed that violates the property.

@@ -233,6 +233,9 @@ constexpr node::RuleRow lossRules[] = {
      "One lost message must not decide the transaction.", "Common practice",
      "{node} asks again about transaction {1}. Not every participant has responded within "
      "{parameters.retry}."},
+    {"limitsTransactions", "A participant responds late: refuse transactions beyond its limit.",
+     "In a longer queue, every transaction would time out.", "Common practice",
+     "{node} refuses a transaction from {from}. {1} has reached its concurrency limit: {2}."},
     {"holdsRepeat", "Many responses pending, and no sign of loss: wait longer.",
      "Duplicates would only congest a slow link.", "Common practice",
      "{node} waits longer for a response. Its message may still be queued."},

@@ -25,6 +25,7 @@ void describeEpisodes(node::Pictures& pictures)
          "{node} was in doubt and asked the other nodes for their states",
          {"AskState", "StateReport", "AskDecision", "PreCommit", "PreCommitted", "Commit",
           "Abort"}},
+        {"limit", "{node} admitted few transactions, because {peers} had responded late"},
         {"lostPart", "{node} had lost its part of the transaction"},
         {"undecided", "{node} had left the transaction undecided"},
         {"objection", "the data on {node} did not allow the change"},

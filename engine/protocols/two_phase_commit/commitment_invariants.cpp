@@ -316,10 +316,14 @@ public:
             return !step.machine().branches().contains(each.first);
         });
         for (const auto& [id, branch] : step.machine().branches()) {
-            if (!branch.participants.empty()) {
+            // A timer that is due but has not fired waits for a slow CPU.
+            const auto due = place.inquiries.find(id);
+            const bool isQueued = due != place.inquiries.end() && due->second < step.at();
+            if (!branch.participants.empty() && !isQueued) {
                 place.waits[id] += gap;
             }
         }
+        trackInquiries(step, place.inquiries);
         const auto asks = [&](NodeId, const auto& message) {
             place.waits.erase(message.transaction);
         };
@@ -345,7 +349,27 @@ private:
     {
         Instant last{};
         PerTransaction<Duration> waits{};
+        PerTransaction<Instant> inquiries{}; ///< when the armed inquiry timers are due
     };
+
+    static void trackInquiries(const Step& step, PerTransaction<Instant>& inquiries)
+    {
+        const auto kind = describe::indexOf(Timer::Inquiry);
+        if (step.restarted()) {
+            inquiries.clear();
+        } else if (step.timer() && step.timer()->kind == kind) {
+            inquiries.erase(step.timer()->about);
+        }
+        for (const auto& effect : step.effects()) {
+            const auto* arm = std::get_if<node::Arm>(&effect);
+            const auto* disarm = std::get_if<node::Disarm>(&effect);
+            if (arm != nullptr && arm->timer.kind == kind) {
+                inquiries[arm->timer.about] = step.at() + arm->after;
+            } else if (disarm != nullptr && disarm->timer.kind == kind) {
+                inquiries.erase(disarm->timer.about);
+            }
+        }
+    }
 
     PerNode<DoubtTimes> m_times;
 };

@@ -104,6 +104,7 @@ void TwoPhaseCommit::countVote(const Moment& moment, NodeId from, TransactionId 
 {
     auto* transaction = findInPhase(id, {Phase::Collecting});
     if (transaction == nullptr) {
+        m_limits.recordLate(from);
         out.ignoresBecause("it collects no votes on transaction {}", id);
         return;
     }
@@ -114,6 +115,10 @@ void TwoPhaseCommit::countVote(const Moment& moment, NodeId from, TransactionId 
     }
     part->second.vote = ballot;
     m_repeats.answer(id, from);
+    if (m_limits.of.contains(from)) {
+        m_limits.recordResponse(from, moment.now - transaction->since, parameters().voteTimeout,
+                                undecidedAt(from));
+    }
     if (ballot == Ballot::No) {
         markReportedFailure(out, id);
         out.applies("abortsOnNo", id);
@@ -214,13 +219,13 @@ void TwoPhaseCommit::awaitResponses(const Moment& moment, TransactionId id, Out&
     const auto& transaction = m_transactions.at(id);
     if (transaction.phase == Phase::Working) {
         const auto owner = m_placement->ownerOf(keyOf(transaction.operations[transaction.done]));
-        m_repeats.send(id, owner, moment.now,
-                       {m_transactions.size(), writtenBytes(transaction.operations)}, isRepeat);
+        m_repeats.send(id, owner, moment.now, {loadOn(owner), writtenBytes(transaction.operations)},
+                       isRepeat);
         return;
     }
     for (const auto& [node, part] : transaction.parts) {
         if (owesAnswer(transaction.phase, part)) {
-            m_repeats.send(id, node, moment.now, {m_transactions.size()}, isRepeat);
+            m_repeats.send(id, node, moment.now, {loadOn(node)}, isRepeat);
         }
     }
 }

@@ -64,7 +64,7 @@ void TwoPhaseCommit::transact(const Moment& moment, RequestId id, Operations ope
         out.refuse(id, "an operation needs a key");
         return;
     }
-    if (!handleDuplicate(id, out)) {
+    if (!handleDuplicate(id, out) && !refusesForOverload(id, operations, out)) {
         beginTransaction(moment, {id, 0, 0, std::move(operations), Reason::None}, out);
     }
 }

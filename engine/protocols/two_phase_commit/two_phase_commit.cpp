@@ -93,6 +93,9 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const Message&
 
 void TwoPhaseCommit::onTimer(const Moment& moment, Timer timer, TransactionId about, Out& out)
 {
+    if (timer == Timer::Work || timer == Timer::Votes) {
+        recordTimeouts(about);
+    }
     if (extendsTimeout(moment, timer, about, out)) {
         return;
     }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/kv/concurrency_limits.h"
 #include "engine/kv/repeats.h"
 #include "engine/node/hosted.h"
 #include "engine/protocols/two_phase_commit/lock_table.h"
@@ -114,6 +115,12 @@ private:
     void awaitResponses(const Moment&, TransactionId, Out&, bool isRepeat = false);
     [[nodiscard]] bool extendsTimeout(const Moment&, Timer, TransactionId, Out&) const;
 
+    // overload.cpp
+    [[nodiscard]] std::uint64_t undecidedAt(NodeId participant) const;
+    void recordTimeouts(TransactionId);
+    bool refusesForOverload(RequestId, const Operations&, Out&) const;
+    [[nodiscard]] std::uint64_t loadOn(NodeId participant) const;
+
     // decision.cpp
     void decideCommit(const Moment&, TransactionId, Out&);
     void decideAbort(const Moment&, TransactionId, Reason, Out&);
@@ -204,12 +211,13 @@ private:
     std::uint64_t m_round = 0;
     std::uint32_t m_forgettable = 0; ///< the number of outcomes on disk that no node needs any more
     kv::Repeats m_repeats{};
+    kv::ConcurrencyLimits m_limits{}; ///< of the undecided transactions at slow participants
 
     BOOST_DESCRIBE_CLASS(TwoPhaseCommit, (), (), (),
                          (m_phase, m_transaction, m_votes, m_voters, m_progress, m_inDoubt,
                           m_waitingFor, m_locks, m_branches, m_transactions, m_store, m_reruns,
                           m_outcomes, m_damages, m_readOnly, m_below, m_terminations, m_sessions,
-                          m_newest, m_numbers, m_boot, m_round, m_forgettable, m_repeats))
+                          m_newest, m_numbers, m_boot, m_round, m_forgettable, m_repeats, m_limits))
 };
 
 constexpr auto facets(Tag<TwoPhaseCommit>)
@@ -232,7 +240,8 @@ constexpr auto facets(Tag<TwoPhaseCommit>)
                       FieldFacet{"boot", Facet::Detail},
                       FieldFacet{"round", Facet::Detail},
                       FieldFacet{"forgettable", Facet::Detail},
-                      FieldFacet{"repeats", Facet::Detail}};
+                      FieldFacet{"repeats", Facet::Detail},
+                      FieldFacet{"limits", Facet::Detail}};
 }
 
 } // namespace lightcone::protocols::two_phase_commit

@@ -204,6 +204,7 @@ TEST(TwoPhaseCommitInvariants, DoubtIsAsked)
 {
     Watched watched("AC5: doubt asks");
     prepareAt(watched, p1);
+    watched.pretend(p1, [](Out& out) { out.disarm(Timer::Inquiry, 1); });
     for (int i = 0; i < 20; ++i) {
         watched.wait(10s); // it may have been paused
         watched.receive(p1, tm, Uncertain{1});
@@ -221,6 +222,17 @@ TEST(TwoPhaseCommitInvariants, DoubtIsAsked)
     }
     EXPECT_THAT(watched.problem(),
                 testing::StartsWith("p1 is in doubt about transaction 1, and has not asked for "));
+}
+
+TEST(TwoPhaseCommitInvariants, AnInquiryThatWaitsForTheCpuIsNoViolation)
+{
+    Watched watched("AC5: doubt asks");
+    prepareAt(watched, p1);
+    for (int i = 0; i < 200; ++i) {
+        watched.wait(50ms);
+        watched.receive(p1, tm, Uncertain{1});
+    }
+    EXPECT_EQ(watched.problem(), "");
 }
 
 TEST(TwoPhaseCommitInvariants, AYesVoteIsDurable)

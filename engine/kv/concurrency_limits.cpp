@@ -1,0 +1,58 @@
+#include "engine/kv/concurrency_limits.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace lightcone::kv {
+
+void ConcurrencyLimits::recordTimeout(NodeId peer, std::uint64_t inFlight)
+{
+    if (inFlight > 1) {
+        of[peer].hasTimedOut = true;
+    }
+}
+
+void ConcurrencyLimits::recordLate(NodeId peer)
+{
+    const auto found = of.find(peer);
+    if (found != of.end() && std::exchange(found->second.hasTimedOut, false)) {
+        found->second.max = std::max<std::uint64_t>(found->second.max / 2, 1);
+    }
+}
+
+void ConcurrencyLimits::recordResponse(NodeId peer, Duration took, Duration timeout,
+                                       std::uint64_t inFlight)
+{
+    const auto found = of.find(peer);
+    if (found == of.end() || took < Duration::zero()) {
+        return;
+    }
+    if (took > timeout) {
+        recordLate(peer);
+        return;
+    }
+    auto& limit = found->second;
+    if (limit.max == 0) {
+        of.erase(found);
+        return;
+    }
+    // At a limit of 1, this node causes no queue: a longer round trip means that the peer changed.
+    limit.quickest = limit.max == 1 ? took : std::min(took, limit.quickest.value_or(took));
+    const auto waited = took - *limit.quickest;
+    const auto slack = timeout - *limit.quickest;
+    constexpr std::uint64_t burst = 16;
+    if (waited > slack / 2) {
+        --limit.max;
+    } else if (waited <= slack / 4 && ++limit.max > 2 * inFlight + burst) {
+        of.erase(found);
+    }
+}
+
+std::optional<std::uint64_t> ConcurrencyLimits::limitOf(NodeId peer) const
+{
+    const auto found = of.find(peer);
+    return found == of.end() || found->second.max == 0 ? std::nullopt
+                                                       : std::optional(found->second.max);
+}
+
+} // namespace lightcone::kv

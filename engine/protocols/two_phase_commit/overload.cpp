@@ -1,0 +1,70 @@
+#include "engine/kv/feed.h"
+#include "engine/node/releases.h"
+#include "engine/protocols/two_phase_commit/two_phase_commit.h"
+
+#include <algorithm>
+
+// Overload handling: the coordinator begins only as many transactions as a slow participant can
+// vote on in time. The papers do not cover this.
+namespace lightcone::protocols::two_phase_commit {
+namespace {
+
+bool involves(const Operations& operations, NodeId participant, const Placement& placement)
+{
+    return std::ranges::any_of(operations, [&](const Operation& each) {
+        return placement.ownerOf(keyOf(each)) == participant;
+    });
+}
+
+} // namespace
+
+std::uint64_t TwoPhaseCommit::undecidedAt(NodeId participant) const
+{
+    return static_cast<std::uint64_t>(std::ranges::count_if(m_transactions, [&](const auto& each) {
+        const auto& transaction = each.second;
+        return transaction.phase != Phase::Committing && transaction.phase != Phase::Aborting
+            && involves(transaction.operations, participant, *m_placement);
+    }));
+}
+
+/// Records a timeout for each participant whose work or vote the transaction waits for.
+void TwoPhaseCommit::recordTimeouts(TransactionId id)
+{
+    const auto* transaction = findInPhase(id, {Phase::Working, Phase::Collecting});
+    if (transaction == nullptr || !node::toleratesSlowNodes(parameters().release)) {
+        return;
+    }
+    for (const auto& [node, part] : transaction->parts) {
+        const bool isAwaited = transaction->phase == Phase::Working
+            ? node == m_placement->ownerOf(keyOf(transaction->operations[transaction->done]))
+            : part.vote == Ballot::None;
+        if (isAwaited) {
+            m_limits.recordTimeout(node, undecidedAt(node));
+        }
+    }
+}
+
+/// Refuses a new transaction and returns true if one of its participants has reached its limit.
+bool TwoPhaseCommit::refusesForOverload(RequestId id, const Operations& operations, Out& out) const
+{
+    for (const auto& each : m_limits.of) {
+        const auto participant = each.first;
+        const auto limit = m_limits.limitOf(participant);
+        if (limit && involves(operations, participant, *m_placement)
+            && undecidedAt(participant) >= *limit) {
+            out.applies("limitsTransactions", participant, *limit);
+            out.misses(id, "limit", participant, parameters().voteTimeout);
+            out.refuse(id, fmt::format("{} is overloaded", nameOf(participant)));
+            return true;
+        }
+    }
+    return false;
+}
+
+/// Returns the load for m_repeats. Even a few duplicates congest a participant that has a limit.
+std::uint64_t TwoPhaseCommit::loadOn(NodeId participant) const
+{
+    return m_limits.limitOf(participant) ? kv::Feed::little : m_transactions.size();
+}
+
+} // namespace lightcone::protocols::two_phase_commit

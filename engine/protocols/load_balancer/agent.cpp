@@ -10,9 +10,6 @@ namespace {
 constexpr std::size_t endedKept = 128;
 constexpr std::uint64_t attemptBits = 8;
 
-/// Up to this many open requests never count as overload.
-constexpr std::uint64_t fewOpenRequests = 16;
-
 /// Returns what each request adds to the retry budget, in thousandths of a retry.
 std::uint64_t paidInBy(const Parameters& parameters)
 {
@@ -326,7 +323,10 @@ void Agent::onAttemptTimeout(const Moment& moment, std::uint64_t about, Out& out
     m_silent[balancer] = moment.now;
     out.givesUp(subjects::attempt(self(), open.request, number));
     if (parameters().cancels) {
-        out.send(balancer, Cancel{open.request, number});
+        // An overloaded balancer may shed a message with a deadline. Otherwise it would do nothing
+        // but cancel the attempts that it has shed.
+        out.sendWithin(toleratesSlowNodes() ? parameters().timeout : Duration::zero(), balancer,
+                       Cancel{open.request, number});
     }
     onAttemptFailed(moment, serial, "no answer came in time", out);
 }

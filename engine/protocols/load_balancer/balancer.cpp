@@ -110,6 +110,9 @@ void Balancer::onMessage(const Moment& moment, NodeId from, const Response& resp
         out.applies("relays", job->second.agent);
         finishAttempt(moment, job, response.outcome, out);
     } else {
+        if (response.report.running >= parameters().concurrency) { // Requests have been queued.
+            m_limits.recordLate(from);
+        }
         out.applies("dropsLateAnswer");
         out.ignoresBecause("it waits for this answer no longer");
     }
@@ -119,8 +122,18 @@ void Balancer::onUpstreamTimeout(const Moment& moment, Ticket ticket, Out& out)
 {
     const auto job = m_forwarded.find(ticket);
     out.applies("timesOutBackend", job->second.backend, job->second.agent);
+    const auto backend = job->second.backend;
+    const auto isFull = [&](const auto& each) {
+        return !m_node.isUsable(each.first) || m_limits.limitOf(each.first)
+            || each.second.inFlight > fewOpenRequests;
+    };
+    // While another backend has room, a queue is a matter for the balancing algorithm.
+    if (limitsBackends()
+        && (m_limits.limitOf(backend) || std::ranges::all_of(m_backends, isFull))) {
+        m_limits.recordTimeout(backend, m_backends[backend].inFlight);
+    }
     if (parameters().cancels) {
-        out.send(job->second.backend, Withdraw{ticket});
+        out.send(backend, Withdraw{ticket});
     }
     out.givesUp(subjects::attempt(job->second));
     finishAttempt(moment, job, Outcome::TimedOut, out);

@@ -31,6 +31,7 @@ private:
     PerNode<Upstream>& m_backends = m_node.m_backends;
     LoadBalancer::Jobs& m_forwarded = m_node.m_errands;
     std::uint64_t& m_round = m_node.m_round;
+    kv::ConcurrencyLimits& m_limits = m_node.m_limits;
 };
 
 } // namespace lightcone::protocols::load_balancer

@@ -26,6 +26,9 @@ void Health::sendProbes(const Moment& moment, Out& out)
     for (const auto backend : m_topology.backends) {
         if (m_round != firstProbeRound() && m_backends[backend].probe != m_round) {
             recordProbeResult(moment, backend, false, out);
+            if (limitsBackends()) {
+                m_limits.recordTimeout(backend, m_backends[backend].inFlight);
+            }
         }
         decayEjectionCount(moment, backend);
         isAnyDown = isAnyDown || m_backends[backend].down;
@@ -34,6 +37,7 @@ void Health::sendProbes(const Moment& moment, Out& out)
         markShortage(out);
     }
     ++m_round;
+    m_probedAt = limitsBackends() ? moment.now : Instant{};
     out.broadcast(m_topology.backends, Probe{m_round});
     Configurator(m_node).sendConfiguration(out);
     out.arm(Timer::Probe, parameters().probeEvery);
@@ -43,11 +47,17 @@ void Health::onMessage(const Moment& moment, NodeId from, const ProbeAnswer& ans
 {
     auto& upstream = m_backends[from];
     if (answer.round != m_round || upstream.probe == m_round) {
+        m_limits.recordLate(from);
         out.ignoresBecause("this check is over already");
         return;
     }
     out.applies("notesProbe");
     upstream.probe = m_round;
+    // A probe waits only for the backend's CPU and links, and not for its service times.
+    if (!upstream.down) {
+        m_limits.recordResponse(from, moment.now - m_probedAt, parameters().probeEvery,
+                                upstream.inFlight);
+    }
     handleReport(moment, from, answer.report, out);
     recordProbeResult(moment, from, answer.passed, out);
 }

@@ -42,6 +42,8 @@ private:
     Turn& m_turn = m_node.m_turn;
     std::uint64_t& m_round = m_node.m_round;
     PerNode<Throughput>& m_throughputs = m_node.m_throughputs;
+    kv::ConcurrencyLimits& m_limits = m_node.m_limits;
+    Instant& m_probedAt = m_node.m_probedAt;
 };
 
 } // namespace lightcone::protocols::load_balancer

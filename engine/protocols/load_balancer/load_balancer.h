@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/kv/concurrency_limits.h"
 #include "engine/node/hosted.h"
 #include "engine/protocols/load_balancer/choice.h"
 #include "engine/protocols/load_balancer/durable.h"
@@ -99,6 +100,14 @@ public:
     /// start.
     [[nodiscard]] std::uint32_t inFlightLimit(const Upstream& upstream, Instant now) const;
 
+    /// Returns true if the backend is slow, and has as many open requests as its queue can bear.
+    [[nodiscard]] bool isSaturated(NodeId backend, std::uint32_t inFlight) const
+    {
+        const auto limit = m_limits.limitOf(backend);
+        return limit
+            && inFlight + 1 >= *limit + parameters().concurrency; // A limit of 1 means no queue.
+    }
+
     /// Returns the progress of the backend's slow start, from 0 to 1. Outside slow start it is 1.
     [[nodiscard]] double slowStartRamp(const Upstream&, Instant now) const;
 
@@ -172,6 +181,9 @@ private:
     std::deque<Operated> m_operated{}; ///< each client's last change on this node
     PerNode<Throughput> m_throughputs{}; ///< only on a balancer
     std::uint64_t m_openLimit = 0; ///< an overloaded agent's max open requests; 0: no limit
+    /// On a balancer: for backends that respond late.
+    kv::ConcurrencyLimits m_limits{};
+    Instant m_probedAt{}; ///< when the current probe round began
 
     // The Maglev table and the backends that it was built from; cached because building it is
     // expensive.
@@ -183,7 +195,7 @@ private:
                           m_strays, m_silent, m_lastBalancer, m_configuration, m_backends,
                           m_errands, m_turn, m_round, m_known, m_weightsToCome, m_waiting,
                           m_running, m_slow, m_failing, m_startedAt, m_meteredAt, m_operated,
-                          m_throughputs, m_openLimit))
+                          m_throughputs, m_openLimit, m_limits, m_probedAt))
 };
 
 constexpr auto facets(Tag<LoadBalancer>)
@@ -201,7 +213,8 @@ constexpr auto facets(Tag<LoadBalancer>)
         FieldFacet{"known", Facet::Detail},        FieldFacet{"weightsToCome", Facet::Detail},
         FieldFacet{"startedAt", Facet::Detail},    FieldFacet{"meteredAt", Facet::Detail},
         FieldFacet{"operated", Facet::Detail},     FieldFacet{"throughputs", Facet::Detail},
-        FieldFacet{"openLimit", Facet::Detail}};
+        FieldFacet{"openLimit", Facet::Detail},    FieldFacet{"limits", Facet::Detail},
+        FieldFacet{"probedAt", Facet::Detail}};
 }
 
 } // namespace lightcone::protocols::load_balancer

@@ -78,7 +78,8 @@ struct CandidateSet
         for (const auto& [backend, upstream] : machine.backends()) {
             const auto weight = machine.weightOf(backend);
             const auto maximum = machine.parameters().maxInFlight;
-            if (weight > 0 && isUp(upstream.standing) && upstream.inFlight < maximum) {
+            if (weight > 0 && isUp(upstream.standing) && upstream.inFlight < maximum
+                && !machine.isSaturated(backend, upstream.inFlight)) {
                 choices.weights.emplace_back(backend, weight);
                 choices.steady = choices.steady && !upstream.startedSlowlyAt;
             }

@@ -108,6 +108,7 @@ std::vector<Candidate> Picker::candidates(const Moment& moment, NodeId agent) co
     for (const auto& [backend, upstream] : m_backends) {
         const auto weight = m_node.weightOf(backend);
         if (weight > 0 && m_node.isUsable(backend)
+            && !m_node.isSaturated(backend, upstream.inFlight)
             && upstream.inFlight < m_node.inFlightLimit(upstream, moment.now)) {
             list.push_back({backend, weight, upstream.inFlight + upstream.penalties,
                             costOf(upstream, moment.now)});

@@ -5,6 +5,9 @@
 
 namespace lightcone::protocols::load_balancer {
 
+/// Up to this many open requests never count as overload.
+constexpr std::uint64_t fewOpenRequests = 16;
+
 /// The base class of the roles. A role is a temporary object that wraps a node for one call. Each
 /// role's header lists the node's fields that the role uses.
 class RoleView
@@ -24,6 +27,15 @@ protected:
     [[nodiscard]] bool handlesOverload() const
     {
         return node::recoversFromOverload(parameters().release);
+    }
+    [[nodiscard]] bool toleratesSlowNodes() const
+    {
+        return node::toleratesSlowNodes(parameters().release);
+    }
+    /// Concurrency limits need active health checks, which raise them again.
+    [[nodiscard]] bool limitsBackends() const
+    {
+        return parameters().unhealthyAfter != 0 && toleratesSlowNodes();
     }
     [[nodiscard]] bool hasBug(Mistake mistake) const { return parameters().mistake == mistake; }
     [[nodiscard]] Tier tier() const { return m_node.tier(); }

@@ -107,6 +107,9 @@ constexpr node::RuleRow clientRules[] = {
      "{node} responds that nothing is chosen. Ballot {1} has found no value, and there is none to "
      "propose.",
      "mode=single"},
+    {"batchesForBusy", "An acceptor responds late: send it proposals in batches.",
+     "One message for each command would lengthen its queue without end.", "Common practice",
+     "{node} sends the busy acceptor {1} a batch that begins at slot {2}.", "mode=multi"},
     {"dropsExpired", "A queued command's deadline has passed: drop it.",
      "The command would only delay others whose clients still wait.", "Common practice",
      "{node} drops a command that has no slot yet. Its deadline has passed.", "mode=multi"},

@@ -131,9 +131,14 @@ void Paxos::propose(const Moment& moment, Slot first, Slots entries, Out& out)
     }
     Accepted own{m_ballot, first, last, {}};
     const bool tellsAll = isAcceptor() && parameters().learning == Learning::Everyone;
-    m_pace.send(moment.now, last + 1,
-                sendAccept(acceptorsThatKeepUp(), tellsAll ? otherLearners() : NodeSet(), first,
-                           entries, out));
+    auto acceptors = acceptorsThatKeepUp();
+    auto learners = tellsAll ? otherLearners() : NodeSet();
+    for (auto& [acceptor, busy] : m_busy) {
+        acceptors.erase(acceptor);
+        learners.erase(acceptor);
+        feedAcceptor(moment, acceptor, busy, out);
+    }
+    m_pace.send(moment.now, last + 1, sendAccept(acceptors, learners, first, entries, out));
     if (!isAcceptor()) {
         return;
     }
@@ -147,6 +152,15 @@ void Paxos::propose(const Moment& moment, Slot first, Slots entries, Out& out)
 void Paxos::resendAccepts(const Moment& moment, Slot upTo, Out& out)
 {
     for (const auto acceptor : otherAcceptors()) {
+        if (const auto busy = m_busy.find(acceptor); busy != m_busy.end()) {
+            // A link keeps its order, so what a later heartbeat has overtaken is lost.
+            if (m_peers[acceptor].round > busy->second.feed.round) {
+                busy->second.feed.turnTo(std::nullopt);
+                busy->second.next = 0;
+                feedAcceptor(moment, acceptor, busy->second, out);
+            }
+            continue;
+        }
         const auto end = admitResends(moment, acceptor, upTo);
         Slots batch;
         kv::Batch room(parameters().maxBatch);
@@ -275,6 +289,7 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Alive& message, O
     out.applies("notesAlive");
     found->second.heardAt = moment.now;
     found->second.round = std::max(found->second.round, message.round);
+    updateBusy(moment, from, found->second);
     confirmRounds();
 }
 

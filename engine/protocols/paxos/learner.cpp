@@ -23,6 +23,10 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Accepted& message
     } else {
         out.ignoresBecause("it has given up ballot {}", message.ballot);
     }
+    if (const auto busy = m_busy.find(from); own && busy != m_busy.end()) {
+        busy->second.feed.confirm(moment.now, feedLimits(), message.last + 1);
+        feedAcceptor(moment, from, busy->second, out);
+    }
 }
 
 /// Counts an acceptance. A value is chosen when a phase 2 quorum has accepted it in the same ballot

@@ -32,7 +32,12 @@ std::uint64_t Paxos::sendAccept(const NodeSet& to, const NodeSet& learners, Slot
         sendPart(0, entries.size());
         return 0;
     }
-    return m_pace.split(entries, 0, entries.size(), sendPart);
+    auto pace = m_pace;
+    if (!learners.empty() && pace.maxBytes == kv::Feed::leastWindow
+        && node::toleratesSlowNodes(parameters().release)) {
+        pace.maxBytes /= 2; // The smallest part is not measured, and passes the link twice.
+    }
+    return pace.split(entries, 0, entries.size(), sendPart);
 }
 
 bool Paxos::isAwaitingAccepted(NodeId acceptor, Slot slot, const Tally& tally) const
@@ -67,11 +72,10 @@ Slot Paxos::admitResends(const Moment& moment, NodeId acceptor, Slot upTo)
     return std::exchange(overdue, {m_nextSlot, m_round + 1}).before;
 }
 
-bool Paxos::isLagging(const Peer& peer) const
+Duration Paxos::lagOf(const Peer& peer) const
 {
     return static_cast<Duration::rep>(m_round - std::min(m_round, peer.round))
-        * parameters().heartbeat
-        > parameters().electionTimeoutHigh;
+        * parameters().heartbeat;
 }
 
 /// Adds a chosen entry to the backlog of each lagging acceptor that has not accepted it. The window
@@ -79,7 +83,7 @@ bool Paxos::isLagging(const Peer& peer) const
 void Paxos::countBacklogs(const Entry& chosen, const Tally& tally)
 {
     for (const auto& [acceptor, peer] : m_peers) {
-        if (!isLagging(peer)) {
+        if (lagOf(peer) <= parameters().electionTimeoutHigh) {
             m_backlogs.erase(acceptor);
         } else if (!tally.acceptors.contains(acceptor) && handlesOverload()) {
             m_backlogs[acceptor] += bytesIn(chosen);

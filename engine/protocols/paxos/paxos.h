@@ -161,12 +161,16 @@ private:
                              const Slots& entries, Out&) const;
     [[nodiscard]] bool isAwaitingAccepted(NodeId acceptor, Slot, const Tally&) const;
     [[nodiscard]] Slot admitResends(const Moment&, NodeId acceptor, Slot upTo);
-    [[nodiscard]] bool isLagging(const Peer&) const;
+    [[nodiscard]] Duration lagOf(const Peer&) const;
     void countBacklogs(const Entry& chosen, const Tally&);
     [[nodiscard]] NodeSet acceptorsThatKeepUp() const;
     void countLargeBallot(std::uint64_t promisedBytes);
     [[nodiscard]] Duration backedOffTimeout(Duration timeout) const;
     void dropExpiredRequests(const Moment&, Out&);
+
+    // busy_acceptors.cpp
+    void updateBusy(const Moment&, NodeId acceptor, const Peer&);
+    void feedAcceptor(const Moment&, NodeId acceptor, BusyAcceptor&, Out&);
 
     // learner.cpp
     void onMessage(const Moment&, NodeId, const Accepted&, Out&);
@@ -292,6 +296,7 @@ private:
     /// Ballots with large promises since this node last had a leader.
     std::uint32_t m_largeBallots = 0;
     std::vector<WaitingWant> m_waiting{};
+    PerNode<BusyAcceptor> m_busy{};
 
     BOOST_DESCRIBE_CLASS(Paxos, (), (), (),
                          (m_role, m_ballot, m_leader, m_votes, m_log, m_chosenIndex, m_lastApplied,
@@ -300,7 +305,7 @@ private:
                           m_snapshot, m_receiving, m_image, m_refusals, m_peers, m_rounds, m_round,
                           m_leaseUntil, m_heardLeaderAt, m_onRecord, m_wantsAtBallot, m_readKey,
                           m_feeds, m_heardChosen, m_leaderless, m_pace, m_overdue, m_backlogs,
-                          m_backoffs, m_largeBallots, m_waiting))
+                          m_backoffs, m_largeBallots, m_waiting, m_busy))
 };
 
 constexpr auto facets(Tag<Paxos>)
@@ -336,7 +341,8 @@ constexpr auto facets(Tag<Paxos>)
                       FieldFacet{"backlogs", Facet::Detail},
                       FieldFacet{"backoffs", Facet::Detail},
                       FieldFacet{"largeBallots", Facet::Detail},
-                      FieldFacet{"waiting", Facet::Detail}};
+                      FieldFacet{"waiting", Facet::Detail},
+                      FieldFacet{"busy", Facet::Detail}};
 }
 
 } // namespace lightcone::protocols::paxos

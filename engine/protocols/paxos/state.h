@@ -2,6 +2,7 @@
 
 #include "engine/core/time.h"
 #include "engine/kv/batch.h"
+#include "engine/kv/feed.h"
 #include "engine/kv/store.h"
 #include "engine/node/deadline.h"
 #include "engine/protocols/paxos/command.h"
@@ -129,6 +130,16 @@ struct Peer
     std::uint64_t round = 0; ///< the newest heartbeat round that the acceptor has acknowledged
 };
 BOOST_DESCRIBE_STRUCT(Peer, (), (heardAt, round))
+
+/// The flow of proposals to an acceptor that responds late.
+struct BusyAcceptor
+{
+    kv::Feed feed{};
+    Slot next = 0; ///< the first slot that was not sent
+    Instant heldAt{}; ///< when a proposal last had to wait, or the acceptor last lagged
+    Instant laggedAt{};
+};
+BOOST_DESCRIBE_STRUCT(BusyAcceptor, (), (feed, next, heldAt, laggedAt))
 
 /// A heartbeat round that no quorum has acknowledged yet.
 struct Round

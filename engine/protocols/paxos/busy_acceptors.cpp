@@ -1,0 +1,74 @@
+#include "engine/node/releases.h"
+#include "engine/protocols/paxos/paxos.h"
+
+#include <algorithm>
+
+// An acceptor is busy if it acknowledges heartbeats only after an election timeout. It then
+// gets its proposals through a kv::Feed, which bounds the bytes in flight. Proposals
+// that do not fit wait for the next batch. If they are chosen first, the acceptor learns them.
+namespace lightcone::protocols::paxos {
+namespace {
+
+/// A message costs a step, however small it is. The acceptor works on one while the next travels.
+constexpr std::size_t busyMessages = 2;
+
+/// Batches hide that an acceptor has recovered, so they end after this many timely heartbeats.
+constexpr int busyHeartbeats = 100;
+
+} // namespace
+
+/// Call this when the acceptor has acknowledged a heartbeat.
+void Paxos::updateBusy(const Moment& moment, NodeId acceptor, const Peer& peer)
+{
+    if (!node::toleratesSlowNodes(parameters().release) || parameters().catchUpWindow == 0) {
+        return;
+    }
+    const auto found = m_busy.find(acceptor);
+    if (lagOf(peer) >= parameters().electionTimeoutLow) {
+        const auto [entry, isNew] =
+            m_busy.try_emplace(acceptor, BusyAcceptor{{.round = m_round}, m_nextSlot});
+        entry->second.laggedAt = entry->second.heldAt = moment.now;
+        if (isNew) {
+            // The earlier proposals fill the window, or the feed would take their queue for the
+            // link's round trip.
+            entry->second.feed.send(moment.now, m_nextSlot, kv::Feed::leastWindow, true);
+        }
+    } else if (found != m_busy.end()
+               && (moment.now - found->second.heldAt > parameters().electionTimeoutHigh
+                   || moment.now - found->second.laggedAt
+                       > busyHeartbeats * parameters().heartbeat)) {
+        m_busy.erase(found);
+    }
+}
+
+/// Sends a busy acceptor as many of the open proposals as fit into its feed.
+void Paxos::feedAcceptor(const Moment& moment, NodeId acceptor, BusyAcceptor& busy, Out& out)
+{
+    const auto awaits = [&](Slot slot) {
+        const auto tally = m_tallies.find(slot);
+        return tally != m_tallies.end() && isAwaitingAccepted(acceptor, slot, tally->second);
+    };
+    for (busy.next = std::max(busy.next, m_chosenIndex + 1); busy.next < m_nextSlot;) {
+        std::size_t count = 0;
+        while (count < parameters().maxBatch && awaits(busy.next + count)) {
+            ++count;
+        }
+        if (count == 0) {
+            ++busy.next;
+            continue;
+        }
+        const auto portion = busy.feed.portion(m_log, busy.next - m_logStart, count, feedLimits());
+        if (portion.count == 0 || busy.feed.unanswered.size() >= busyMessages) {
+            busy.heldAt = moment.now;
+            return;
+        }
+        out.applies("batchesForBusy", acceptor, busy.next);
+        sendAccept({acceptor}, {}, busy.next, m_log.slice(busy.next - m_logStart, portion.count),
+                   out);
+        busy.next += portion.count;
+        busy.feed.round = m_round;
+        busy.feed.send(moment.now, busy.next, portion.bytes);
+    }
+}
+
+} // namespace lightcone::protocols::paxos

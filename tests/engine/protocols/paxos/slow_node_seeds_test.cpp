@@ -1,0 +1,77 @@
+#include "tests/support/recovery.h"
+#include "tests/support/slow_nodes.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+namespace lightcone::protocols::paxos {
+namespace {
+
+TEST(PaxosSlowNode, ASpareFollower)
+{
+    test::expectNoWorseThanCrash({"paxos nodes=3", "follower"});
+}
+
+TEST(PaxosSlowNode, ANeededFollower)
+{
+    test::expectNoCollapse({"paxos nodes=3", "follower", "(role == follower and id != sick)"});
+}
+
+TEST(PaxosSlowNode, ASpareFollowerWithPreVotesAndLeases)
+{
+    test::expectNoWorseThanCrash({"paxos nodes=3 preVote=true reads=lease", "follower", "",
+                                  R"(mix="put:1 get:1" keys=200)"});
+}
+
+TEST(PaxosSlowNode, ANeededFollowerWithPreVotesAndLeases)
+{
+    test::expectNoCollapse({"paxos nodes=3 preVote=true reads=lease", "follower",
+                            "(role == follower and id != sick)", R"(mix="put:1 get:1" keys=200)"});
+}
+
+TEST(PaxosSlowNode, ASpareFollowerWhenEveryoneLearns)
+{
+    test::expectNoWorseThanCrash({"paxos nodes=3 learning=everyone", "follower"});
+}
+
+TEST(PaxosSlowNode, ANeededFollowerWhenEveryoneLearns)
+{
+    test::expectNoCollapse(
+        {"paxos nodes=3 learning=everyone", "follower", "(role == follower and id != sick)"});
+}
+
+TEST(PaxosSlowNode, ASpareFollowerBesideACrashedOne)
+{
+    test::expectNoWorseThanCrash(
+        {"paxos nodes=5", "follower", "(role == follower and id != sick)"});
+}
+
+TEST(PaxosSlowNode, TheLeader)
+{
+    test::expectNoCollapse({"paxos nodes=3", "leader"});
+}
+
+TEST(PaxosSlowNode, TheLeaderBesideACrashedFollower)
+{
+    test::expectNoCollapse({"paxos nodes=3", "leader", "(role == follower and id != sick)"});
+}
+
+TEST(PaxosSlowNode, TheLastAcceptorServesTheWholeLoadInBatches)
+{
+    const auto repliesWith = [](const std::string& settings) {
+        return test::usefulRepliesOf("cluster paxos " + settings
+                                     + R"( nodes=3 clients=60 preVote=true
+load loop=open rate=100/s mix=put:1
+at 1s let sick = follower
+cpu sick slow=20ms
+at 6s crash (role == follower and id != sick)
+run 60s
+)");
+    };
+    using std::chrono::seconds;
+    EXPECT_GT(repliesWith("").perSecond(seconds(40), seconds(60)), 95);
+    EXPECT_LT(repliesWith("release=0.6").perSecond(seconds(40), seconds(60)), 10);
+}
+
+} // namespace
+} // namespace lightcone::protocols::paxos

@@ -321,7 +321,7 @@ void Saga::hear(NodeId to, SagaId saga, std::uint64_t post, Out& out)
     }
 }
 
-void Saga::onMessage(const Moment&, NodeId, const Heard& message, Out& out)
+void Saga::onMessage(const Moment&, NodeId from, const Heard& message, Out& out)
 {
     const auto found = std::ranges::find(m_outbox, message.post, &Post::number);
     if (found != m_outbox.end()) {
@@ -332,6 +332,8 @@ void Saga::onMessage(const Moment&, NodeId, const Heard& message, Out& out)
         serviceState().updateOutbox(heard);
         out.write(heard, node::Sync::Lazy);
         out.disarm(Timer::Resend, message.post);
+    } else {
+        recordDuplicate(from);
     }
 }
 

@@ -133,7 +133,9 @@ void Saga::handleRequest(const Moment& moment, RequestId id, const Start& start,
         out.refuse(id, *wrong);
         return;
     }
-    beginSaga(moment, id, *plan, std::move(values), out);
+    if (!waitsForAbandoned(id, *plan, out)) {
+        beginSaga(moment, id, *plan, std::move(values), out);
+    }
 }
 
 void Saga::handleRequest(const Moment&, RequestId id, const Get& get, Out& out)

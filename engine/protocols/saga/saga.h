@@ -209,6 +209,10 @@ private:
     [[nodiscard]] StepCall callOf(const Attempt&) const;
     void resumeChoreography(const Moment&, Out&);
 
+    // overload.cpp
+    void recordDuplicate(NodeId service);
+    bool waitsForAbandoned(RequestId, const SagaPlan&, Out&) const;
+
     // requests.cpp
     void handleRequest(const Moment&, RequestId, const Start&, Out&);
     void handleRequest(const Moment&, RequestId, const Get&, Out&);

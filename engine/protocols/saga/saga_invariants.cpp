@@ -109,9 +109,14 @@ private:
         if (waiting.empty() && step.machine().outbox().empty()) {
             return;
         }
-        std::map<std::uint64_t, std::uint64_t> now;
         bool committed = false;
         step.forEachWritten<Commit>([&](const Commit&) { committed = true; });
+        bool changesOutbox = committed || step.restarted();
+        step.forEachWritten<Posts>([&](const Posts&) { changesOutbox = true; });
+        if (!changesOutbox) {
+            return;
+        }
+        std::map<std::uint64_t, std::uint64_t> now;
         for (const auto& post : step.machine().outbox()) {
             const auto known = waiting.find(post.number);
             if (post.to == step.node()) {

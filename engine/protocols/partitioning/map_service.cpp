@@ -53,6 +53,9 @@ void MapService::onMessage(const Moment& moment, NodeId from, const Report& news
     m_leases[from] = leaseEnd(moment);
     out.applies("hearsReport");
     out.send(from, Heard{news.round, m_directory.version});
+    if (planner().isSilent(from)) {
+        Rebalancer(m_node).suspendAverages(moment);
+    }
     const auto over = std::max<std::int64_t>(news.over.count(), 1);
     // A report may be older than a move or merge. Use its sizes only for the shards that the map
     // assigns to the sender.
@@ -64,7 +67,7 @@ void MapService::onMessage(const Moment& moment, NodeId from, const Report& news
         const auto perSecond =
             static_cast<double>(load->requests) * 1e9 / static_cast<double>(over);
         m_known[place.shard] = {load->keys, static_cast<std::uint64_t>(perSecond)};
-        Rebalancer(m_node).addToAverage(*load, news.over);
+        Rebalancer(m_node).addToAverage(moment, *load, news.over);
     }
     if (updateSuspicion(moment, from)) {
         startPlannedMoves(out);

@@ -104,7 +104,9 @@ private:
     double m_skew = 0; ///< the highest load of a storage node divided by the mean
     std::map<ShardId, KnownLoad> m_known{};
     std::map<ShardId, Instant> m_quiet{}; ///< when each recently changed shard's cooldown ends
-    Instant m_balancedAt{}; ///< when shards were last moved because of their load
+    /// When shards were last moved because of their load. In the future while averages are
+    /// suspended.
+    Instant m_balancedAt{};
     PerNode<Instant> m_leases{}; ///< when the lease of each storage node ends at the latest
     std::map<ShardId, Outgoing> m_outgoing{};
     std::vector<Do> m_held{}; ///< requests that wait for an incoming shard

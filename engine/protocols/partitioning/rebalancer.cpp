@@ -55,10 +55,23 @@ void Rebalancer::startCooldown(const Moment& moment, ShardId shard)
     m_quiet[shard] = moment.now + quietReports * parameters().report;
 }
 
-void Rebalancer::addToAverage(const ShardLoad& load, Duration over)
+/// A node that was silent first serves the requests that have waited for it, and the other nodes
+/// may have been idle meanwhile. Neither is skew, so the averages start again after that backlog.
+void Rebalancer::suspendAverages(const Moment& moment)
+{
+    if (parameters().balance && node::toleratesSlowNodes(parameters().release)) {
+        m_averages.clear();
+        m_balancedAt = moment.now + parameters().silentAfter * parameters().report;
+    }
+}
+
+void Rebalancer::addToAverage(const Moment& moment, const ShardLoad& load, Duration over)
 {
     const auto& given = parameters();
     if (given.loadMemory == 0 || over <= Duration(0) || (!given.balance && given.splitLoad == 0)) {
+        return;
+    }
+    if (moment.now < m_balancedAt && node::toleratesSlowNodes(given.release)) {
         return;
     }
     const auto kept = 1 - 1.0 / given.loadMemory;

@@ -14,7 +14,8 @@ public:
 
     void startCooldown(const Moment&, ShardId);
     void sumLoads();
-    void addToAverage(const ShardLoad&, Duration over);
+    void suspendAverages(const Moment&);
+    void addToAverage(const Moment&, const ShardLoad&, Duration over);
     void considerRebalancing(const Moment&, Out&);
 
 private:

@@ -1,6 +1,7 @@
 #include "engine/real/systems/connection.h"
 
-#include <boost/asio/connect.hpp>
+#include "engine/real/support/asio/connector.h"
+
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
@@ -305,29 +306,18 @@ struct Connection::Inner : std::enable_shared_from_this<Inner>
             dialPath();
             return;
         }
-        AsioError error;
-        const auto number = asio::ip::make_address(address.host, error);
-        const auto connected = [self = shared_from_this()](const AsioError& why, auto&&...) {
-            if (why) {
-                self->end("cannot be reached: " + why.message());
-            } else if (!self->over) {
-                self->greet();
-            }
-        };
-        if (!error) {
-            socket.async_connect({number, address.port}, connected);
-            return;
-        }
-        resolver.emplace(socket.get_executor());
-        resolver->async_resolve(
-            address.host, std::to_string(address.port),
-            [self = shared_from_this(), connected](const AsioError& why, const auto& found) {
+        connector = std::make_shared<support::asio::Connector>(
+            socket.get_executor(), [this](const AsioError& why, TcpSocket connected) {
+                const auto self = shared_from_this();
+                connector.reset();
                 if (why) {
-                    connected(why);
-                } else if (!self->over) {
-                    asio::async_connect(self->socket, found, connected);
+                    end("cannot be reached: " + why.message());
+                } else {
+                    socket = std::move(connected);
+                    greet();
                 }
             });
+        connector->start(address.host, address.port);
     }
 
     void greet()
@@ -424,9 +414,7 @@ struct Connection::Inner : std::enable_shared_from_this<Inner>
         over = true;
         deadline.cancel();
         handlers = std::make_shared<const Handlers>();
-        if (resolver) {
-            resolver->cancel();
-        }
+        connector.reset();
         AsioError ignored;
         socket.close(ignored);
     }
@@ -446,7 +434,7 @@ struct Connection::Inner : std::enable_shared_from_this<Inner>
     Address address{};
     TlsPtr tls{};
     std::optional<asio::ssl::stream<TcpSocket&>> secure{};
-    std::optional<asio::ip::tcp::resolver> resolver{};
+    std::shared_ptr<support::asio::Connector> connector{};
     /// Shared, so that a handler lives until it returns.
     std::shared_ptr<const Handlers> handlers = std::make_shared<const Handlers>();
     std::array<char, std::size_t{32} << 10> buffer{};

@@ -1,5 +1,7 @@
 #include "engine/real/cluster/host/metrics_port.h"
 
+#include "engine/real/cluster/transport/acceptors.h"
+
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/read_until.hpp>
 #include <boost/asio/steady_timer.hpp>
@@ -16,9 +18,9 @@ public:
     using Tcp = boost::asio::ip::tcp;
     using Code = boost::system::error_code;
 
-    Server(Tcp::acceptor acceptor, std::function<std::string()> page)
-        : m_acceptor(std::move(acceptor))
-        , m_pause(m_acceptor.get_executor())
+    Server(Acceptor acceptor, std::function<std::string()> page)
+        : m_acceptor(std::move(acceptor.socket))
+        , m_pause(std::move(acceptor.pause))
         , m_page(std::move(page))
     {
     }
@@ -104,31 +106,27 @@ private:
     std::size_t m_open = 0;
 };
 
-MetricsPort::MetricsPort(std::shared_ptr<Server> server)
-    : m_server(std::move(server))
-{
-    m_server->accept();
-}
-
 MetricsPort::~MetricsPort()
 {
-    m_server->close();
+    for (const auto& server : m_servers) {
+        server->close();
+    }
 }
 
 Result<std::unique_ptr<MetricsPort>> MetricsPort::open(const boost::asio::any_io_executor& executor,
                                                        const Address& address,
                                                        std::function<std::string()> page)
 {
-    try {
-        const auto ends = Server::Tcp::resolver(executor).resolve(
-            address.host, std::to_string(address.port), Server::Tcp::resolver::passive);
-        Server::Tcp::acceptor acceptor(executor, ends.begin()->endpoint());
-        return std::unique_ptr<MetricsPort>(
-            new MetricsPort(std::make_shared<Server>(std::move(acceptor), std::move(page))));
-    } catch (const boost::system::system_error& error) {
-        return fail("cannot listen on " + address.text()
-                    + " (metrics port): " + error.code().message());
+    auto acceptors = openAcceptors(executor, address, support::asio::systemResolver(address.host),
+                                   "metrics port");
+    if (!acceptors) {
+        return acceptors.error();
     }
+    std::unique_ptr<MetricsPort> port(new MetricsPort);
+    for (auto& each : *acceptors) {
+        port->m_servers.emplace_back(std::make_shared<Server>(std::move(each), page))->accept();
+    }
+    return port;
 }
 
 } // namespace lightcone::real::cluster

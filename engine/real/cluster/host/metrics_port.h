@@ -8,6 +8,7 @@
 #include <functional>
 #include <memory>
 #include <string>
+#include <vector>
 
 namespace lightcone::real::cluster {
 
@@ -26,9 +27,9 @@ public:
 
 private:
     class Server;
-    explicit MetricsPort(std::shared_ptr<Server>);
+    MetricsPort() = default;
 
-    std::shared_ptr<Server> m_server;
+    std::vector<std::shared_ptr<Server>> m_servers; ///< one for each address
 };
 
 } // namespace lightcone::real::cluster

@@ -1,17 +1,14 @@
 #include "engine/real/cluster/transport/dial_race.h"
 
 #include "engine/real/cluster/clocks.h"
+#include "engine/real/support/asio/connector.h"
 
 #include <algorithm>
 #include <utility>
 
 namespace lightcone::real::cluster {
 
-namespace {
-
-constexpr auto headStart = std::chrono::milliseconds(100); // the least that RFC 8305 §5 recommends
-
-} // namespace
+using support::asio::headStart;
 
 DialRace::DialRace(const boost::asio::any_io_executor& executor,
                    const std::vector<Dial::Plan>& plans, Dial::OnOpen onOpen, OnFailed onFailed)

@@ -1,7 +1,9 @@
 #include "engine/real/cluster/transport/transport.h"
 
 #include "engine/describe/described.h"
+#include "engine/real/cluster/transport/acceptors.h"
 #include "engine/real/cluster/transport/socket_connection.h"
+#include "engine/real/support/asio/connector.h"
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
@@ -31,21 +33,34 @@ bool sameToken(std::string_view given, std::string_view requested)
     return difference == 0;
 }
 
-Result<std::vector<tcp::endpoint>> resolve(const asio::any_io_executor& executor,
-                                           const Address& address)
+Result<support::asio::HostAddresses> listeningAddressesOf(const Listener::Plan& plan,
+                                                          const Log& log)
 {
-    tcp::resolver resolver(executor);
-    error_code error;
-    const auto found =
-        resolver.resolve(address.host, std::to_string(address.port), tcp::resolver::passive, error);
-    if (error || found.empty()) {
-        return fail("cannot find the address of '" + address.host + "': " + error.message());
+    auto found = plan.settings.resolver(plan.address.host);
+    auto& all = found.addresses;
+    const auto isPublic = [](const asio::ip::address& each) { return !each.is_loopback(); };
+    if (!plan.tls && std::erase_if(all, isPublic) != 0 && all.empty()) {
+        return fail("the " + plan.name + " would listen on " + plan.address.text()
+                    + " without TLS, where anybody could connect: configure certificates, or a "
+                      "loopback address such as 127.0.0.1");
     }
-    std::vector<tcp::endpoint> ends;
-    for (const auto& each : found) {
-        ends.push_back(each.endpoint());
+    if (found.error || !plan.tls || isLoopback(plan.address)) {
+        return found;
     }
-    return ends;
+    const auto meaning = [&](const asio::ip::address& address) {
+        return "'" + plan.address.host + "' means " + address.to_string() + " here";
+    };
+    // Debian maps a machine's own name to 127.0.1.1, which no other machine can reach.
+    if (const auto own = asio::ip::make_address("127.0.1.1"); std::ranges::count(all, own) != 0) {
+        log(LogLevel::Info, "listening on all addresses",
+            {{"port", plan.name}, {"why", meaning(own)}});
+        std::erase_if(all, [](const asio::ip::address& each) { return each.is_v4(); });
+        all.insert(all.begin(), asio::ip::address_v4::any());
+    } else if (std::ranges::none_of(all, isPublic)) {
+        log(LogLevel::Warning, "listening on this machine only",
+            {{"port", plan.name}, {"why", meaning(all.front())}});
+    }
+    return found;
 }
 
 /// Whether the other side has closed the connection, even if its bytes are still unread.
@@ -62,38 +77,15 @@ class Listener::Port final : public SocketConnection::Owner,
                              public std::enable_shared_from_this<Port>
 {
 public:
-    Port(const asio::any_io_executor& executor, Plan plan, Gatekeeper& gatekeeper, Log log)
+    Port(std::vector<Acceptor> acceptors, Plan plan, Gatekeeper& gatekeeper, Log log)
         : m_plan(std::move(plan))
         , m_gatekeeper(&gatekeeper)
         , m_log(std::move(log))
-        , m_acceptor(executor)
-        , m_pause(executor)
+        , m_acceptors(std::move(acceptors))
     {
-    }
-
-    Result<void> open(const tcp::endpoint& end)
-    {
-        error_code error;
-        const auto failed = [&](const char* what) {
-            return fail("cannot " + std::string(what) + " " + m_plan.address.text() + " ("
-                        + m_plan.name + "): " + error.message());
-        };
-        m_acceptor.open(end.protocol(), error);
-        if (error) {
-            return failed("open a socket for");
-        }
-        m_acceptor.set_option(tcp::acceptor::reuse_address(true), error);
-        m_acceptor.bind(end, error);
-        if (error) {
-            return failed("listen on");
-        }
-        m_acceptor.listen(tcp::acceptor::max_listen_connections, error);
-        if (error) {
-            return failed("listen on");
-        }
-        const auto local = m_acceptor.local_endpoint(error);
+        error_code ignored;
+        const auto local = m_acceptors.front().socket.local_endpoint(ignored);
         m_plan.address = {local.address().to_string(), local.port()};
-        return {};
     }
 
     [[nodiscard]] const Address& address() const { return m_plan.address; }
@@ -102,23 +94,32 @@ public:
     {
         error_code ignored;
         m_closed = true;
-        m_acceptor.close(ignored);
-        m_pause.cancel();
+        for (auto& each : m_acceptors) {
+            each.socket.close(ignored);
+            each.pause.cancel();
+        }
     }
 
-    void accept()
+    void start()
     {
-        m_acceptor.async_accept(
-            [self = shared_from_this()](const error_code& error, tcp::socket socket) {
+        for (auto& each : m_acceptors) {
+            accept(each);
+        }
+    }
+
+    void accept(Acceptor& acceptor)
+    {
+        acceptor.socket.async_accept(
+            [self = shared_from_this(), &acceptor](const error_code& error, tcp::socket socket) {
                 if (self->m_closed) {
                     return;
                 }
                 if (error) {
-                    self->pauseAccepting(error);
+                    self->pauseAccepting(acceptor, error);
                     return;
                 }
                 self->admit(std::move(socket));
-                self->accept();
+                self->accept(acceptor);
             });
     }
 
@@ -220,23 +221,23 @@ private:
     }
 
     /// For example, no file descriptors are left: pause, then try again.
-    void pauseAccepting(const error_code& error)
+    void pauseAccepting(Acceptor& acceptor, const error_code& error)
     {
         m_log(LogLevel::Warning, "cannot accept a connection",
               {{"port", m_plan.name}, {"why", error.message()}});
-        m_pause.expires_after(std::chrono::milliseconds(100));
-        m_pause.async_wait([self = shared_from_this()](const error_code& cancelled) {
-            if (!cancelled && !self->m_closed) {
-                self->accept();
-            }
-        });
+        acceptor.pause.expires_after(std::chrono::milliseconds(100));
+        acceptor.pause.async_wait(
+            [self = shared_from_this(), &acceptor](const error_code& cancelled) {
+                if (!cancelled && !self->m_closed) {
+                    self->accept(acceptor);
+                }
+            });
     }
 
     Plan m_plan;
     Gatekeeper* m_gatekeeper;
     Log m_log;
-    tcp::acceptor m_acceptor;
-    asio::steady_timer m_pause;
+    std::vector<Acceptor> m_acceptors;
     std::map<std::string, std::size_t> m_open;
     std::size_t m_total = 0;
     bool m_closed = false;
@@ -260,31 +261,15 @@ Address Listener::address() const
 Result<std::unique_ptr<Listener>> Listener::open(asio::any_io_executor executor, Plan plan,
                                                  Gatekeeper& gatekeeper, Log log)
 {
-    auto ends = resolve(executor, plan.address);
-    if (!ends) {
-        return ends.error();
+    const auto found = listeningAddressesOf(plan, log);
+    auto acceptors =
+        found ? openAcceptors(executor, plan.address, *found, plan.name, log) : found.error();
+    if (!acceptors) {
+        return acceptors.error();
     }
-    auto end = ends->front();
-    // Debian maps a machine's own name to 127.0.1.1, which no other machine can reach.
-    if (plan.tls && end.address().is_loopback() && !isLoopback(plan.address)) {
-        const auto meaning = end.address().to_string();
-        const bool isOwnName = meaning == "127.0.1.1";
-        log(isOwnName ? LogLevel::Info : LogLevel::Warning,
-            isOwnName ? "listening on all addresses" : "listening on this machine only",
-            {{"port", plan.name},
-             {"why", "'" + plan.address.host + "' means " + meaning + " here"}});
-        end = isOwnName ? tcp::endpoint(end.protocol(), end.port()) : end;
-    }
-    if (!plan.tls && !end.address().is_loopback()) {
-        return fail("the " + plan.name + " would listen on " + plan.address.text()
-                    + " without TLS, where anybody could connect: configure certificates, or a "
-                      "loopback address such as 127.0.0.1");
-    }
-    auto port = std::make_shared<Port>(executor, std::move(plan), gatekeeper, std::move(log));
-    if (auto opened = port->open(end); !opened) {
-        return opened.error();
-    }
-    port->accept();
+    auto port =
+        std::make_shared<Port>(std::move(*acceptors), std::move(plan), gatekeeper, std::move(log));
+    port->start();
     return std::unique_ptr<Listener>(new Listener(std::move(port)));
 }
 
@@ -296,43 +281,18 @@ public:
         : m_plan(std::move(plan))
         , m_onOpen(std::move(onOpen))
         , m_onFailed(std::move(onFailed))
-        , m_resolver(executor)
-        , m_socket(executor)
         , m_timer(executor)
     {
     }
 
     void start()
     {
-        m_timer.expires_after(m_plan.settings.connect);
-        m_timer.async_wait([self = shared_from_this()](const error_code& cancelled) {
-            if (!cancelled && !self->m_wire) {
-                self->reportFailure("no connection within " + toText(self->m_plan.settings.connect),
-                                    {});
-            }
-        });
-        error_code notNumeric;
-        const auto address = asio::ip::make_address(m_plan.address.host, notNumeric);
-        if (!notNumeric) {
-            m_ends.emplace_back(address, m_plan.address.port);
-            connect(0);
-            return;
-        }
-        m_resolver.async_resolve(
-            m_plan.address.host, std::to_string(m_plan.address.port),
-            [self = shared_from_this()](const error_code& error,
-                                        const tcp::resolver::results_type& found) {
-                if (error) {
-                    self->reportFailure("cannot find the address of '" + self->m_plan.address.host
-                                            + "': " + error.message(),
-                                        {});
-                    return;
-                }
-                for (const auto& each : found) {
-                    self->m_ends.push_back(each.endpoint());
-                }
-                self->connect(0);
+        m_connector = std::make_shared<support::asio::Connector>(
+            m_timer.get_executor(), [this](const error_code& error, tcp::socket socket) {
+                connected(error, std::move(socket));
             });
+        m_connector->start(m_plan.address.host, m_plan.address.port, m_plan.settings.resolver);
+        startTimeout();
     }
 
     /// No callback follows.
@@ -394,49 +354,61 @@ public:
 
     void onEndedBeforeOpen(const LinkEnded& ended, const std::string&) override
     {
-        m_failedPermanently = ended.rejected
-            ? ended.rejected != Rejection::Busy && ended.rejected != Rejection::Stopping
-            : ended.untrusted;
-        reportFailure(ended.why, ended.rejected);
+        m_lastGreeting = ended;
+        // Another address may lead to the node, unless the node itself has responded.
+        if (!m_over && !ended.rejected && m_connector->tryNextAddress()) {
+            startTimeout();
+        } else {
+            reportFailure(ended.why);
+        }
     }
 
     [[nodiscard]] bool hasFailedPermanently() const { return m_failedPermanently; }
     [[nodiscard]] bool wasRefused() const { return m_refused; }
 
 private:
-    void connect(std::size_t index)
+    void startTimeout()
     {
-        m_socket.async_connect(m_ends[index],
-                               [self = shared_from_this(), index](const error_code& error) {
-                                   if (!self->m_over) {
-                                       self->connected(index, error);
-                                   }
-                               });
+        m_isConnecting = true;
+        m_timer.expires_after(m_plan.settings.connect);
+        m_timer.async_wait([self = shared_from_this()](const error_code& cancelled) {
+            if (!cancelled && !self->m_over && self->m_isConnecting) {
+                const auto* missing = self->m_connector->isResolved() ? "no connection within "
+                                                                      : "no response within ";
+                self->reportFailure(missing + toText(self->m_plan.settings.connect));
+            }
+        });
     }
 
-    void connected(std::size_t index, const error_code& error)
+    void connected(const error_code& error, tcp::socket socket)
     {
-        if (error && index + 1 < m_ends.size()) {
-            error_code ignored;
-            m_socket.close(ignored);
-            connect(index + 1);
-            return;
-        }
         if (error) {
-            m_refused = error == asio::error::connection_refused;
-            reportFailure(m_refused ? "no process listens there" : error.message(), {});
+            m_refused = !m_lastGreeting && error == asio::error::connection_refused;
+            reportFailure(m_refused ? "no process listens there" : error.message());
             return;
         }
+        m_isConnecting = false;
         m_timer.cancel();
-        m_wire = std::make_shared<SocketConnection>(std::move(m_socket), m_plan.tls,
-                                                    m_plan.settings, weak_from_this());
+        m_wire = std::make_shared<SocketConnection>(std::move(socket), m_plan.tls, m_plan.settings,
+                                                    weak_from_this());
         m_wire->startDialed(m_plan.hello);
     }
 
-    void reportFailure(const std::string& why, std::optional<Rejection> rejected)
+    /// A failed greeting says more than the addresses that did not connect, so it replaces `why`.
+    void reportFailure(std::string why)
     {
         if (m_over) {
             return;
+        }
+        std::optional<Rejection> rejected;
+        if (m_lastGreeting) {
+            why = m_lastGreeting->why;
+            rejected = m_lastGreeting->rejected;
+            m_failedPermanently = rejected
+                ? rejected != Rejection::Busy && rejected != Rejection::Stopping
+                : m_lastGreeting->untrusted;
+        } else if (!m_connector->isResolved()) {
+            why = "cannot find the address of '" + m_plan.address.host + "': " + why;
         }
         m_over = true;
         stop();
@@ -446,20 +418,18 @@ private:
 
     void stop()
     {
-        error_code ignored;
-        m_resolver.cancel();
+        m_connector.reset();
         m_timer.cancel();
-        m_socket.close(ignored);
     }
 
     Plan m_plan;
     OnOpen m_onOpen;
     OnFailed m_onFailed;
-    tcp::resolver m_resolver;
-    tcp::socket m_socket;
     asio::steady_timer m_timer;
-    std::vector<tcp::endpoint> m_ends;
+    std::shared_ptr<support::asio::Connector> m_connector;
+    std::optional<LinkEnded> m_lastGreeting; ///< how the last connection ended before it was open
     std::shared_ptr<SocketConnection> m_wire;
+    bool m_isConnecting = false;
     bool m_over = false;
     bool m_failedPermanently = false;
     bool m_refused = false;

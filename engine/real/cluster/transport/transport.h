@@ -6,6 +6,7 @@
 #include "engine/real/cluster/wire/address.h"
 #include "engine/real/cluster/wire/connection.h"
 #include "engine/real/cluster/wire/link.h"
+#include "engine/real/support/asio/name_lookup.h"
 
 #include <boost/asio/any_io_executor.hpp>
 
@@ -26,6 +27,7 @@ struct TransportSettings
     Duration handshake = std::chrono::seconds(5); ///< timeout for the TLS handshake
     std::size_t maxConnectionsPerAddress = 1024; ///< limits the open connections from one address
     std::size_t maxConnections = 4096; ///< limits the open connections of one port
+    support::asio::Resolver resolver = support::asio::systemResolver;
 };
 
 /// A listening port. Destroying it closes the port; accepted connections stay open.
@@ -43,8 +45,8 @@ public:
         TransportSettings settings{};
     };
 
-    /// Opens the port. Without TLS, fails for any address other than loopback. The gatekeeper must
-    /// outlive the listener.
+    /// Opens the port on all addresses of the host. Without TLS, uses only loopback addresses, and
+    /// fails if there are none. The gatekeeper must outlive the listener.
     static Result<std::unique_ptr<Listener>> open(boost::asio::any_io_executor, Plan, Gatekeeper&,
                                                   Log);
 
@@ -52,7 +54,7 @@ public:
     Listener& operator=(const Listener&) = delete;
     ~Listener();
 
-    /// Returns the listening address, including the port that the system chose.
+    /// Returns the first listening address, including the port that the system chose.
     [[nodiscard]] Address address() const;
 
 private:
@@ -62,7 +64,8 @@ private:
     std::shared_ptr<Port> m_port;
 };
 
-/// One attempt to connect. Destroying it cancels the attempt; no callback follows.
+/// One attempt to connect, which tries all addresses of the host. Destroying it cancels the
+/// attempt; no callback follows.
 class Dial
 {
 public:

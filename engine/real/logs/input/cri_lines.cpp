@@ -59,15 +59,14 @@ void CriLineJoiner::skipPendingLines()
     }
 }
 
-bool joinCriLines(std::string& text)
+void joinCriLines(std::string& text, CriLineJoiner& joiner)
 {
     const auto has = [&](std::string_view part) {
         return memmem(text.data(), text.size(), part.data(), part.size()) != nullptr;
     };
-    if (!has(" stdout P") && !has(" stderr P")) {
-        return true;
+    if (joiner.pendingBytes() == 0 && !has(" stdout P") && !has(" stderr P")) {
+        return;
     }
-    CriLineJoiner joiner;
     std::string joined;
     joined.reserve(text.size());
     for (std::string_view rest = text; !rest.empty();) {
@@ -77,7 +76,6 @@ bool joinCriLines(std::string& text)
         rest.remove_prefix(std::min(line.size() + 1, rest.size()));
     }
     text = std::move(joined);
-    return joiner.pendingBytes() == 0;
 }
 
 } // namespace lightcone::real::logs

@@ -40,8 +40,8 @@ private:
     std::array<bool, 2> m_skipsLine{};
 };
 
-/// Joins the split lines of a whole file. Returns false if a line lacks its last piece; that line
-/// is left out, because "term 1" may have been "term 13".
-bool joinCriLines(std::string& text);
+/// Joins the split lines of a whole file. The joiner has the pieces with which the file before this
+/// one ended, and keeps those with which this file ends.
+void joinCriLines(std::string& text, CriLineJoiner&);
 
 } // namespace lightcone::real::logs

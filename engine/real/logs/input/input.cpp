@@ -3,6 +3,7 @@
 #include "engine/describe/utf8.h"
 #include "engine/real/logs/input/cri_lines.h"
 #include "engine/real/logs/input/memory.h"
+#include "engine/real/logs/input/rotations.h"
 #include "engine/real/logs/input/unreadable.h"
 
 #include <algorithm>
@@ -12,6 +13,7 @@
 #include <fmt/format.h>
 #include <fstream>
 #include <set>
+#include <utility>
 #include <zlib.h>
 
 namespace lightcone::real::logs {
@@ -305,6 +307,50 @@ Result<std::string> bytesOfFile(const FoundFile& file, std::uint64_t room,
     return {boost::system::in_place_value, std::move(bytes)};
 }
 
+/// `isContinued` is true if the joiner goes on to the file that a rotation has begun after this
+/// one.
+Result<InputFile> decodeInput(std::string name, std::string bytes, std::uint64_t room,
+                              CriLineJoiner& joiner, bool isContinued)
+{
+    InputFile input{std::move(name), std::move(bytes)};
+    if (input.text.size() > room) {
+        return tooManyBytes(input.name);
+    }
+    if (input.text.starts_with(gzipMark)) {
+        if (const auto unpacked = unpackGzip(input, room); !unpacked) {
+            return unpacked.error();
+        }
+    }
+    input.binary = looksBinary(input.text);
+    if (input.binary) {
+        joiner = {};
+        input.text = input.text.substr(0, bytesThatTell);
+        return input;
+    }
+    if (const auto encoding = encodingOf(input.text); encoding != TextEncoding::Bytes) {
+        input.text = fromUtf16(input.text, encoding);
+    }
+    // A runtime splits at any byte, even within a character, so the join comes first.
+    joinCriLines(input.text, joiner);
+    // Half a line is left out, because "term 1" may have been "term 13".
+    if ((!isContinued || input.isTruncated) && std::exchange(joiner, {}).pendingBytes() > 0) {
+        input.remarks.push_back(
+            fmt::format("A split line of {} lacks its last piece, and is left out.", input.name));
+    }
+    cleanText(input.text);
+    if (input.text.size() > room) {
+        return tooManyBytes(input.name);
+    }
+    if (input.isTruncated) {
+        input.remarks.push_back(
+            fmt::format("{} is cut or damaged; it is read up to there.", input.name));
+    }
+    if (auto remark = remarkOnExport(input); !remark.empty()) {
+        input.remarks.push_back(std::move(remark));
+    }
+    return input;
+}
+
 } // namespace
 
 std::string_view InputFile::fileName() const
@@ -322,40 +368,8 @@ std::string cleanedText(std::string bytes)
 
 Result<InputFile> makeInput(std::string name, std::string bytes, std::uint64_t room)
 {
-    InputFile input{std::move(name), std::move(bytes)};
-    if (input.text.size() > room) {
-        return tooManyBytes(input.name);
-    }
-    if (input.text.starts_with(gzipMark)) {
-        if (const auto unpacked = unpackGzip(input, room); !unpacked) {
-            return unpacked.error();
-        }
-    }
-    input.binary = looksBinary(input.text);
-    if (input.binary) {
-        input.text = input.text.substr(0, bytesThatTell);
-        return input;
-    }
-    if (const auto encoding = encodingOf(input.text); encoding != TextEncoding::Bytes) {
-        input.text = fromUtf16(input.text, encoding);
-    }
-    // A runtime splits at any byte, even within a character, so the join comes first.
-    if (!joinCriLines(input.text)) {
-        input.remarks.push_back(
-            fmt::format("A split line of {} lacks its last piece, and is left out.", input.name));
-    }
-    cleanText(input.text);
-    if (input.text.size() > room) {
-        return tooManyBytes(input.name);
-    }
-    if (input.isTruncated) {
-        input.remarks.push_back(
-            fmt::format("{} is cut or damaged; it is read up to there.", input.name));
-    }
-    if (auto remark = remarkOnExport(input); !remark.empty()) {
-        input.remarks.push_back(std::move(remark));
-    }
-    return input;
+    CriLineJoiner joiner;
+    return decodeInput(std::move(name), std::move(bytes), room, joiner, false);
 }
 
 Result<std::vector<InputFile>> readInputs(const std::vector<std::string>& paths,
@@ -375,19 +389,27 @@ Result<std::vector<InputFile>> readInputs(const std::vector<std::string>& paths,
         progress.report(std::min(done / all, 1.0));
         return !progress.cancelled();
     };
-    std::vector<InputFile> inputs;
+    std::vector<std::string> names;
+    std::ranges::transform(*files, std::back_inserter(names), &FoundFile::path);
+    std::vector<InputFile> inputs(files->size());
     auto room = limits::bytes;
-    for (const auto& file : *files) {
-        auto input = catchOutOfMemory(file.path, [&] {
-            auto bytes = bytesOfFile(file, room, goesOn);
-            return bytes ? makeInput(file.path, std::move(*bytes), room) : bytes.error();
-        });
-        if (!input) {
-            return input.error();
+    CriLineJoiner joiner;
+    for (const auto& sequence : rotationSequences(names)) {
+        for (const auto index : sequence) {
+            const auto& file = (*files)[index];
+            auto input = catchOutOfMemory(file.path, [&] {
+                auto bytes = bytesOfFile(file, room, goesOn);
+                return bytes ? decodeInput(file.path, std::move(*bytes), room, joiner,
+                                           index != sequence.back())
+                             : bytes.error();
+            });
+            if (!input) {
+                return input.error();
+            }
+            input->inFolder = file.inFolder;
+            room -= input->text.size();
+            inputs[index] = std::move(*input);
         }
-        input->inFolder = file.inFolder;
-        room -= input->text.size();
-        inputs.push_back(std::move(*input));
     }
     return inputs;
 }

@@ -190,6 +190,7 @@ private:
         setState(State::Connected);
         if (size > maxBacklog && lineCount() == 0) {
             m_offset = size - maxBacklog;
+            dropSplitLines();
             skipToNextLine();
             reportRemark("reading begins 8 MiB before the file's end");
         }

@@ -1,5 +1,7 @@
 #include "engine/real/logs/readers/log_reader.h"
 
+#include "engine/real/logs/input/rotations.h"
+
 #include <algorithm>
 #include <fmt/format.h>
 #include <map>
@@ -30,6 +32,7 @@ public:
         }
         if (const auto now = std::chrono::steady_clock::now(); now >= m_nextScan) {
             scan(sink);
+            orderNewFiles();
             m_nextScan = now + 400ms;
         }
         bool isBusy = false;
@@ -39,12 +42,41 @@ public:
             return activity == LogReader::Activity::Ended;
         };
         std::erase_if(m_streams, hasEnded);
-        std::erase_if(m_files, [&](const auto& each) { return hasEnded(each.second); });
+        std::erase_if(m_files, [&](const auto& each) {
+            return !waitsForOlderFile(each.first) && hasEnded(each.second);
+        });
         std::this_thread::sleep_for(isBusy ? 4ms : 50ms);
         return !m_streams.empty() || !m_plan.paths.empty();
     }
 
 private:
+    /// A rotation from before the first read may have split a line, so the older file goes first.
+    bool waitsForOlderFile(const std::string& path)
+    {
+        const auto waiting = m_olderFiles.find(path);
+        if (waiting == m_olderFiles.end()) {
+            return false;
+        }
+        if (const auto older = m_files.find(waiting->second); older != m_files.end()) {
+            if (!older->second->hasReachedEnd()) {
+                return true;
+            }
+            m_files.at(path)->continueAfter(*older->second);
+        }
+        m_olderFiles.erase(waiting);
+        return false;
+    }
+
+    void orderNewFiles()
+    {
+        const auto paths = std::exchange(m_newFiles, {});
+        for (const auto& sequence : rotationSequences(paths)) {
+            for (std::size_t i = 1; i < sequence.size(); ++i) {
+                m_olderFiles[paths[sequence[i]]] = paths[sequence[i - 1]];
+            }
+        }
+    }
+
     void scan(LineSink& sink)
     {
         for (const auto& path : std::exchange(m_plan.paths, {})) {
@@ -78,6 +110,7 @@ private:
         }
         if (m_files.size() < maxFollowedFiles) {
             m_files[path] = fileReader(path, path != given, m_known, sink);
+            m_newFiles.push_back(path);
         } else if (!std::exchange(m_wasFull, true)) {
             sink.setState(given, session::LiveNode::State::Refused,
                           fmt::format("only {} files are followed", maxFollowedFiles));
@@ -89,6 +122,8 @@ private:
     FileFingerprints m_known;
     std::vector<std::unique_ptr<LogReader>> m_streams;
     std::map<std::string, std::unique_ptr<LogReader>> m_files;
+    std::vector<std::string> m_newFiles; ///< added by the current scan
+    std::map<std::string, std::string> m_olderFiles; ///< the file that each unread file continues
     std::chrono::steady_clock::time_point m_nextScan;
     bool m_wasFull = false;
 };
@@ -98,6 +133,7 @@ private:
 LogReader::Activity LogReader::poll()
 {
     const auto activity = readMore();
+    m_hasReachedEnd = m_hasReachedEnd || activity != Activity::Busy;
     if (!m_passedLines.empty()) {
         m_sink.append(m_name, std::exchange(m_passedLines, {}));
     }

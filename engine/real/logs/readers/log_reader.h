@@ -34,6 +34,12 @@ public:
 
     Activity poll();
 
+    /// Returns true once a poll has found nothing more to read.
+    [[nodiscard]] bool hasReachedEnd() const { return m_hasReachedEnd; }
+
+    /// Takes over the split lines with which a rotated file ends. Call it before the first poll().
+    void continueAfter(LogReader& older) { m_joiner = std::exchange(older.m_joiner, {}); }
+
 protected:
     using State = session::LiveNode::State;
     using Clock = std::chrono::steady_clock;
@@ -78,6 +84,7 @@ private:
     CriLineJoiner m_joiner;
     std::string m_passedLines; ///< poll() appends them to the sink
     Clock::time_point m_lastWhole = Clock::now(); ///< when no line was last seen incomplete
+    bool m_hasReachedEnd = false;
     bool m_skipsLine = false;
     std::uint64_t m_lineCount = 0;
     std::optional<State> m_state;

@@ -1,3 +1,4 @@
+#include "engine/real/logs/input/input.h"
 #include "engine/real/logs/readers/follow_plan.h"
 #include "tests/support/waiting.h"
 
@@ -274,6 +275,25 @@ TEST(ListOfLogs, HasPathsCommandsAndAMapping)
             << second;
     }
     EXPECT_FALSE(parseFollowPlan("# nothing", "/in"));
+}
+
+TEST_F(LogReaders, JoinALineThatEarlierRotationsHaveSplit)
+{
+    const std::string record = "2026-03-01T14:00:01Z stderr ";
+    write("0.log.20260301-140001", record + "P caf\xc3\n");
+    write("0.log.20260301-140002", record + "P \xa9 1\n");
+    write("0.log", record + "F 3\n");
+    write("a.log.3", record + "P before a gap\n");
+    write("a.log.1", record + "P term 2\n");
+    write("a.log", record + "F 4\n");
+    follow(".");
+    readUntil(lines["0.log"], "F café 13\n");
+    readUntil(lines["a.log"], "F term 24\n");
+    const auto imported = readInputs({folder.string()}).value();
+    for (const auto& input : imported) {
+        EXPECT_EQ(input.text, lines[key(input.name)]);
+        EXPECT_EQ(input.remarks.size(), key(input.name) == "a.log.3" ? 1U : 0U) << input.name;
+    }
 }
 
 } // namespace

@@ -20,6 +20,15 @@ void SessionCore::close()
     }
 }
 
+void SessionCore::invalidate(BranchId branch)
+{
+    for (auto& each : m_branches.all()) {
+        if (each.id == branch && !each.hidden) {
+            each.source->invalidate();
+        }
+    }
+}
+
 void SessionCore::endCommand()
 {
     ++m_commands;

@@ -40,6 +40,9 @@ public:
     /// temporary status to show.
     [[nodiscard]] SessionViewPtr takeView(std::optional<Status> instead = {});
 
+    /// Makes the next takeView() renew the view of this branch.
+    void invalidate(BranchId);
+
     /// Call this after each command, before the next command or slice.
     void endCommand();
 

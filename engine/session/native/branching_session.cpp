@@ -325,7 +325,26 @@ Result<std::string> BranchingSession::toSessionText(EventId shown) const
 
 Result<void> BranchingSession::save(const std::string& path, const Progress& progress)
 {
-    return published()->current()->save(path, progress);
+    const auto now = published();
+    const auto& branch = now->snapshot.branch();
+    return branch.abilities.grow && !branch.abilities.changePace
+        ? saveLive(branch.id, path, progress)
+        : now->current()->save(path, progress);
+}
+
+/// A paused source records without publishing, so its view is renewed first.
+Result<void> BranchingSession::saveLive(BranchId branch, const std::string& path,
+                                        const Progress& progress)
+{
+    const auto renewed = std::make_shared<std::promise<SourceViewPtr>>();
+    auto result = renewed->get_future();
+    post([this, branch, renewed] {
+        m_core.invalidate(branch);
+        publish();
+        renewed->set_value(published()->viewOf(branch));
+    });
+    const auto view = result.get();
+    return view ? view->save(path, progress) : fail("the branch no longer exists");
 }
 
 } // namespace lightcone::session

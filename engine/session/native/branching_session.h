@@ -70,6 +70,9 @@ public:
     [[nodiscard]] Result<std::string> toSessionText(EventId shown) const final;
     Result<void> save(const std::string& path, const Progress&) final;
 
+    /// See saveLiveBranch().
+    Result<void> saveLive(BranchId, const std::string& path, const Progress&);
+
     /// Adds an externally created source as a fork of the branch whose trace is `parent`, and
     /// switches to it. Returns false if there is no such branch.
     bool addFork(SourcePtr, const trace::TracePtr& parent, EventId at, std::string name);

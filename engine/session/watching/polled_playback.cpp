@@ -1,15 +1,26 @@
 #include "engine/session/watching/polled_playback.h"
 
+#include "engine/trace/formats/lightcone_file.h"
+
 namespace lightcone::session {
 
 namespace {
 
 struct PolledView final : SourceView
 {
+    EventId recorded{}; ///< the last event, whether or not it is shown
+
     /// A paused run has more events than it shows.
     [[nodiscard]] bool hasEvent(EventId event) const override
     {
         return event.value <= trace->size();
+    }
+
+    [[nodiscard]] Result<void> save(const std::string& path,
+                                    const Progress& progress) const override
+    {
+        return trace::formats::saveLightcone(path, *trace, recorded,
+                                             {states.get(), std::nullopt, progress});
     }
 
     [[nodiscard]] Result<std::string> normalizeAct(std::string_view) const override
@@ -99,6 +110,7 @@ std::shared_ptr<SourceView> PolledPlayback::view(Instant ofWatch)
     view->trace = run().trace();
     view->states = run().states();
     view->last = m_head;
+    view->recorded = run().last();
     view->now = m_follows ? run().timeOf(ofWatch) : now();
     return view;
 }

@@ -4,6 +4,7 @@
 #include "engine/real/cluster/source/node_connection.h"
 #include "engine/real/cluster/source/polled_status.h"
 #include "engine/trace/counterpart.h"
+#include "engine/trace/formats/lightcone_file.h"
 
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/post.hpp>
@@ -92,6 +93,13 @@ struct LiveView final : session::SourceView
     [[nodiscard]] bool hasEvent(EventId event) const override
     {
         return event.value <= mirrored.events;
+    }
+
+    [[nodiscard]] Result<void> save(const std::string& path,
+                                    const Progress& progress) const override
+    {
+        return trace::formats::saveLightcone(path, *trace, EventId(mirrored.events),
+                                             {states.get(), std::nullopt, progress});
     }
 
     [[nodiscard]] std::optional<std::string> whyNot(std::string_view line) const override

@@ -15,6 +15,7 @@ constexpr const char* onlyReadsLogs = "this window only reads the logs of these 
 struct FollowedView final : session::SourceView
 {
     std::shared_ptr<const FollowedRun> run;
+    std::shared_ptr<const FollowedRun> newest; ///< has more lines than `run` during a pause
 
     [[nodiscard]] bool hasEvent(EventId event) const override { return event <= run->last(); }
     [[nodiscard]] Result<std::string> normalizeAct(std::string_view) const override
@@ -34,7 +35,15 @@ struct FollowedView final : session::SourceView
     [[nodiscard]] Result<void> save(const std::string& path,
                                     const Progress& progress) const override
     {
-        return run->save(path, progress);
+        if (newest == run) {
+            return run->save(path, progress);
+        }
+        // The notes go to a copy, because the user may still delete them.
+        auto copy = *newest;
+        copy.trace = newest->trace->fork(newest->last(), newest->trace->about());
+        static_cast<void>(
+            copy.copyNotesFrom(*run)); // showNewest() keeps the notes of dropped lines
+        return copy.save(path, progress);
     }
 };
 
@@ -123,6 +132,7 @@ public:
         report(m_recorder.status(), newest()->trace);
         auto view = std::make_shared<FollowedView>();
         view->run = m_shown;
+        view->newest = newest();
         view->trace = m_shown->trace;
         view->states = m_shown->states;
         view->last = m_head;

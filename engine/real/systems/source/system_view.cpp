@@ -10,6 +10,26 @@
 namespace lightcone::real::systems {
 namespace {
 
+/// What is not recorded up to the head is as the system's checker says, but a breach ahead is not
+/// shown yet.
+std::vector<analysis::checkers::Check>
+checksUpTo(EventId head, const analysis::checkers::RecordedChecks& recorded,
+           const RunReport& report)
+{
+    auto checks = recorded.checks();
+    for (std::size_t i = 0; i < checks.size(); ++i) {
+        if (!checks[i].recorded) {
+            const auto& verdict = report.verdicts[i];
+            checks[i].verdict = verdict.isViolated() || verdict.event > head
+                ? analysis::checkers::Verdict()
+                : verdict;
+            checks[i].pending =
+                checks[i].verdict.status() == analysis::checkers::VerdictStatus::NotChecked;
+        }
+    }
+    return checks;
+}
+
 struct SystemView final : session::SourceView
 {
     PlanPtr real;
@@ -78,11 +98,14 @@ struct SystemView final : session::SourceView
     [[nodiscard]] Result<void> save(const std::string& path,
                                     const Progress& progress) const override
     {
-        return support::hosting::save(*report->states, last, path, checks, progress);
+        analysis::checkers::RecordedChecks checks(real->bound->about);
+        checks.readEvents(*trace, recorded);
+        return support::hosting::save(*report->states, recorded, path,
+                                      checksUpTo(recorded, checks, *report), progress);
     }
 
     bool acted = false;
-    std::vector<analysis::checkers::Check> checks;
+    EventId recorded{}; ///< the last event, whether or not it is shown
 };
 
 session::LiveNode liveNodeOfSystem(const node::Member& member, const RunReport& report)
@@ -113,30 +136,16 @@ session::SourceViewPtr SystemSource::view(const session::Playback*)
     view->real = m_plan;
     view->report = m_known.report;
     view->acted = m_acted;
-    view->checks = checks();
+    view->recorded = m_known.last;
     for (const auto& member : trace()->about().members) {
         view->nodes.push_back(liveNodeOfSystem(member, *m_known.report));
     }
     return view;
 }
 
-/// What is not recorded up to the head is as the system's checker says, but a breach ahead is not
-/// shown yet.
 std::vector<analysis::checkers::Check> SystemSource::checks() const
 {
-    const auto& report = *m_known.report;
-    auto checks = m_checks.checks();
-    for (std::size_t i = 0; i < checks.size(); ++i) {
-        if (!checks[i].recorded) {
-            const auto& verdict = report.verdicts[i];
-            checks[i].verdict = verdict.isViolated() || verdict.event > m_head
-                ? analysis::checkers::Verdict()
-                : verdict;
-            checks[i].pending =
-                checks[i].verdict.status() == analysis::checkers::VerdictStatus::NotChecked;
-        }
-    }
-    return checks;
+    return checksUpTo(m_head, m_checks, *m_known.report);
 }
 
 /// snapshot: with what the playback says.

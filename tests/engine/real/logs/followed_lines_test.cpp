@@ -246,5 +246,24 @@ TEST(LogRevisions, AHistoryLosesNoLines)
     EXPECT_EQ(full.run, revision.run);
 }
 
+TEST_F(FollowedLines, ThatArriveDuringAPauseAreSavedWithTheNotes)
+{
+    show("a", m_first);
+    m_session->pause();
+    const auto paused = shown();
+    paused->annotations().put(trace::Annotation{EventId(2), {}, "mine"});
+    send("a", winLines(2, 'A', 2));
+    std::filesystem::create_directories(m_folder);
+    const auto file = (m_folder / "paused.lightcone").string();
+    trace::TracePtr saved;
+    ASSERT_TRUE(test::comesTrue([&] {
+        m_session->save(file, {}).value();
+        saved = session::openRecording(file).value().trace;
+        return saved->size() > paused->size();
+    }));
+    EXPECT_EQ(saved->annotations().upTo(EventId(saved->size())).size(), 1U);
+    EXPECT_EQ(shown(), paused);
+}
+
 } // namespace
 } // namespace lightcone::real::logs

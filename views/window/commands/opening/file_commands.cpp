@@ -8,6 +8,7 @@
 #include "engine/session/saving/saved_selection.h"
 #include "engine/session/saving/session_metadata.h"
 #include "engine/session/saving/typed_text.h"
+#include "engine/session/watching/live_saving.h"
 #include "engine/trace/formats/lightcone_file.h"
 #include "views/common/run/error_text.h"
 #include "views/common/run/files/file_set.h"
@@ -490,6 +491,10 @@ Result<bool> FileCommands::writeRecording(const session::Branch& branch, const Q
     work.run([&](const Progress& progress) {
         if (isCurrent) {
             done = run.session().save(path.toStdString(), progress);
+            return;
+        }
+        if (branch.abilities == session::realNodeAbilities) {
+            done = session::saveLiveBranch(run.session(), branch.id, path.toStdString(), progress);
             return;
         }
         trace::formats::SaveOptions options;

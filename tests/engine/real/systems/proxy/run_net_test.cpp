@@ -274,6 +274,13 @@ TEST_F(RealSession, StepsAndBreakpointsMoveOnlyWhatIsShown)
     await([&] { return now().status.kind == Status::PausedWhileRecording; });
     const auto shown = last();
     await([&] { return now().branch().trace->size() > shown.value + 20; });
+    const auto file =
+        fmt::format("{}lightcone_paused_{}.lightcone", ::testing::TempDir(), ::getpid());
+    await([&] {
+        return run->save(file, {})
+            && session::openRecording(file).value().trace->size() > shown.value + 20;
+    });
+    std::filesystem::remove(file);
     EXPECT_EQ(last(), shown);
     ASSERT_TRUE(run->runUntil("kind == reply and n1.role == primary"));
     await([&] { return now().status.kind == Status::Stopped; });

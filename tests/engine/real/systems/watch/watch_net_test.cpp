@@ -533,6 +533,11 @@ TEST_F(WatchedElsewhere, AStoppedServerHoldsUpNothing)
     run->pause();
     ASSERT_TRUE(until([&] { return !run->snapshot().running; }));
     foreign.run(cli + "set y 1");
+    const auto shown = run->snapshot().branch();
+    ASSERT_TRUE(until([&] { return shown.trace->size() > shown.events; }));
+    ASSERT_TRUE(run->save(foreign.path("paused.lightcone"), {}));
+    EXPECT_GT(session::openRecording(foreign.path("paused.lightcone")).value().trace->size(),
+              shown.events);
     ASSERT_TRUE(run->runUntil("any(keys == 2)"));
     EXPECT_TRUE(
         until([&] { return run->snapshot().status.kind == session::Status::Kind::Stopped; }));

@@ -36,9 +36,7 @@ Result<void> checkFirstStart(const Settings& settings, const std::string& again)
         || !isUnused(real::cluster::posixFilesystem(), settings.directory)) {
         return {};
     }
-    const bool isReplaceable =
-        node::rescueOf(*settings.protocol).replacement(*settings.setup, settings.self).kind
-        != node::Replacement::Kind::Breaks;
+    const bool isReplaceable = settings.repairAbilities().canReplace;
     return fail(fmt::format(
         "{} has run before, but {} has no data: mount its volume or restore the directory; {}to "
         "start over with an empty cluster: lightcone-node reset {}",

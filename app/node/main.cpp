@@ -8,6 +8,7 @@
 #include "app/node/settings.h"
 #include "engine/modules/modules.h"
 #include "engine/real/cluster/admin/cluster_file.h"
+#include "engine/real/cluster/host/advice/advice.h"
 #include "engine/real/cluster/host/daemon.h"
 #include "engine/real/cluster/round_trip.h"
 
@@ -348,12 +349,25 @@ void keepDescriptorsForTheDisk(real::cluster::TransportSettings& settings)
     ::_exit(failed);
 }
 
+/// Adds the advice for the data directory's mark, if the directory has one.
+std::string withAdvice(const std::string& why, const Settings& settings)
+{
+    using namespace real::cluster;
+    const auto identity = storedIdentity(posixFilesystem(), settings.directory);
+    if (!identity || identity->outdated.empty()) {
+        return why;
+    }
+    return refusalFacts(why) + "; "
+        + adviceFor(diagnosisOfMark(identity->outdated), settings.repairAbilities());
+}
+
 /// Adds the next command to an error about the data directory.
 Error withRepairHint(Error error, const Settings& settings, const std::string& again)
 {
     if (error.message.starts_with(settings.directory) && !mayPass(error)
         && error.code != Error::Code::InUse) {
-        error.message += "; next: lightcone-node inspect " + again;
+        error.message =
+            withAdvice(error.message, settings) + "; next: lightcone-node inspect " + again;
     }
     return error;
 }
@@ -398,7 +412,8 @@ int serve(const Settings& settings, const std::string& again, const PasswordReda
     };
     (*daemon)->onExcluded = [&](const Error& error) {
         log(real::cluster::LogLevel::Error, "the node cannot take part",
-            {{"why", error.text()}, {"next", "lightcone-node inspect " + again}});
+            {{"why", withAdvice(error.text(), settings)},
+             {"next", "lightcone-node inspect " + again}});
         status = wrong;
         leave();
     };

@@ -29,6 +29,9 @@
 namespace lightcone::node_program {
 namespace {
 
+using real::cluster::Diagnosis;
+using real::cluster::diagnosisOfMark;
+
 std::string commandFor(const RepairOptions& repair, std::string_view verb)
 {
     return fmt::format("lightcone-node {}{}{}", verb, verb.empty() ? "" : " ", repair.nodeOptions);
@@ -77,10 +80,8 @@ struct OfflineDirectory
         return !changes.empty() && changes.front().kind == node::Reconfiguration::Kind::Breaks;
     }
 
-    [[nodiscard]] bool hasOtherHistory() const
-    {
-        return identity.outdated.find(real::cluster::twoHistories) != std::string::npos;
-    }
+    [[nodiscard]] Diagnosis diagnosis() const { return diagnosisOfMark(identity.outdated); }
+    [[nodiscard]] bool hasOtherHistory() const { return diagnosis() == Diagnosis::Diverged; }
 };
 
 OfflineDirectory readOffline(const RepairOptions& repair)
@@ -88,9 +89,11 @@ OfflineDirectory readOffline(const RepairOptions& repair)
     const auto& settings = repair.settings;
     const auto& directory = settings.directory;
     auto& files = real::cluster::posixFilesystem();
+    const auto ifLost = settings.repairAbilities().canReplace
+        ? commandFor(repair, "replace")
+        : "restore a backup of the data directory";
     if (const auto names = files.list(directory); !names) {
-        refuse(names.error().message
-               + "; mount its volume, or if the data is lost: " + commandFor(repair, "replace"));
+        refuse(names.error().message + "; mount its volume, or if the data is lost: " + ifLost);
     }
     OfflineDirectory offline;
     if (auto lock = files.lock(directory)) {
@@ -102,8 +105,7 @@ OfflineDirectory readOffline(const RepairOptions& repair)
     auto data = real::cluster::salvage(files, directory, *settings.protocol, owner,
                                        real::cluster::StorageLimits{}.firstSegmentBytes);
     if (!data) {
-        refuse(data.error().message
-               + "; if there is no other copy of it: " + commandFor(repair, "replace"));
+        refuse(data.error().message + "; if the data is lost: " + ifLost);
     }
     offline.data = std::move(*data);
     const auto valueOf = [&](auto read) {
@@ -113,6 +115,7 @@ OfflineDirectory readOffline(const RepairOptions& repair)
         return read ? *read : typename decltype(read)::value_type{};
     };
     offline.identity = valueOf(real::cluster::storedIdentity(files, directory));
+    offline.identity.outdated = real::cluster::refusalFacts(offline.identity.outdated);
     offline.footing = valueOf(real::cluster::storedFooting(files, directory))
                           .value_or(real::cluster::FolderFooting{});
     const auto roster = valueOf(real::cluster::loadRoster(files, directory));
@@ -258,19 +261,27 @@ void printRepairChoices(const RepairOptions& repair, const OfflineDirectory& off
     if (hasKeys) {
         offer("to save these keys", commandFor(repair, "snapshot") + " --output FILE");
     }
-    if (rescue.replacement(*offline.setup, settings.self).kind != node::Replacement::Kind::Breaks) {
-        offer("if the other members have the data, move this directory away, then run",
+    const auto can =
+        real::cluster::repairAbilitiesOf(*settings.protocol, *offline.setup, settings.self);
+    if (can.canReplace) {
+        offer(fmt::format("{}, {}move this directory away, then run",
+                          offline.hasOtherHistory() ? "to give up this history and its writes"
+                                                    : "if the other members serve clients",
+                          hasKeys ? "save these keys, " : ""),
               commandFor(repair, "replace"));
     }
-    if (isUsable && rescue.found(*offline.node, false)) {
+    if (!isUsable || offline.cannotFollow()) {
+        return;
+    }
+    if (can.canRecover && rescue.found(*offline.node, false)) {
         offer(offline.hasOtherHistory()
                   ? "to keep this history, and lose the writes that only the other history contains"
                   : "if the other members have lost their data, and this member has the latest log",
               commandFor(repair, needsAlone(repair, offline) ? "recover --alone" : "recover"));
     }
-    if (isUsable && !offline.identity.outdated.empty() && !offline.hasOtherHistory()) {
+    if (!offline.identity.outdated.empty() && !offline.hasOtherHistory()) {
         offer("to continue with this data although it is outdated", commandFor(repair, "unmark"));
-    } else if (isUsable && offline.data.unprovenEnd && !offline.hasOtherHistory()) {
+    } else if (offline.data.unprovenEnd && !offline.hasOtherHistory()) {
         offer("to continue with this data although its last writes may be lost",
               commandFor(repair, "unmark"));
     }
@@ -319,6 +330,7 @@ void inspect(const RepairOptions& repair)
     }
     if (!offline.identity.outdated.empty()) {
         printRow("marked", offline.identity.outdated);
+        printRow("advice", adviceFor(offline.diagnosis(), settings.repairAbilities()));
     }
     for (const auto& damage : {offline.data.damage, offline.data.unprovenEnd}) {
         if (damage) {
@@ -440,7 +452,7 @@ std::vector<std::string> checkOthersAreDown(const RepairOptions& repair,
         return names;
     }
     refuse(fmt::format("nothing was changed, because {0} {1} and {2}: the running members may have "
-                       "writes that {3} does not have. Start {3} as it is, or replace it; to "
+                       "writes that {3} does not have. Start {3} as it is; to "
                        "discard their data, stop them and repeat this command",
                        real::cluster::namesText(names),
                        language::plural(names.size(), "is still running", "are still running,"),

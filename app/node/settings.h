@@ -2,6 +2,7 @@
 
 #include "engine/core/error.h"
 #include "engine/node/protocol.h"
+#include "engine/real/cluster/host/advice/advice.h"
 #include "engine/real/cluster/host/daemon.h"
 #include "engine/real/cluster/transport/tls.h"
 #include "engine/real/cluster/wire/messages.h"
@@ -61,6 +62,11 @@ struct Settings : real::cluster::DaemonPlan
     LogFormat logFormat = LogFormat::Text;
     std::vector<real::cluster::MemberAddress>
         members{}; ///< all members of the setup, with their ids
+
+    [[nodiscard]] real::cluster::RepairAbilities repairAbilities() const
+    {
+        return real::cluster::repairAbilitiesOf(*protocol, *setup, self);
+    }
 };
 
 Settings resolveSettings(const RawSettings&);

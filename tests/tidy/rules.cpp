@@ -198,7 +198,7 @@ std::vector<Finding> checkOwnSentences(const Source& source)
         "engine/real/systems/etcd/rafthttp.",
         // of stored words
         "app/cli/grammar/protected_files.", "engine/faults/actions/", "engine/real/logs/exported/",
-        "engine/session/saving/", "engine/trace/silence."};
+        "engine/real/cluster/host/advice/", "engine/session/saving/", "engine/trace/silence."};
     const auto isIn = [&](std::string_view folder) { return source.path.starts_with(folder); };
     std::vector<Finding> findings;
     if (isIn("tests/") || std::ranges::any_of(readers, isIn)) {

@@ -216,7 +216,7 @@ const node::Protocol& changeableProtocol(OperatorConnection& link)
     if (protocol == nullptr || !real::cluster::supportsMembershipChanges(protocol->card())) {
         refuse("a cluster of " + health.protocol
                + " cannot add or remove members; "
-                 "'lightcone-node replace' gives a member a new disk");
+                 "'lightcone-node inspect' shows how to repair a member");
     }
     if (!link.admin().fullestResponse().terms.whyNoRequests.empty()) {
         refuse("expected the certificate of an operator, found an observer's");

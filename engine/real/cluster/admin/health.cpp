@@ -1,5 +1,6 @@
 #include "engine/real/cluster/admin/health.h"
 
+#include "engine/real/cluster/host/advice/advice.h"
 #include "engine/trace/duration_text.h"
 #include "engine/trace/symptom_log.h"
 
@@ -39,7 +40,7 @@ void warnOfRoundTrip(ClusterHealth& health)
 /// So only what a member had committed `stallSeconds` ago counts.
 bool isAhead(const NodeStatus& status, const NodeStatus& leader)
 {
-    return leader.leads && leader.roleSeconds >= 2 && leader.committed >= 0
+    return leader.roleSeconds >= 2 && leader.committed >= 0
         && std::min(status.committed, status.committedBefore) > leader.committed;
 }
 
@@ -48,13 +49,25 @@ bool isPaused(const MemberHealth& member)
     return std::ranges::count(member.status.conditions, pausedCondition, &Symptom::name) != 0;
 }
 
+/// Returns false for a leader that may have been deposed without knowing it. Other members are
+/// rightly ahead of such a leader.
+bool isCurrentLeader(const ClusterHealth& health, const MemberHealth& leader)
+{
+    return leader.status.leads && !isPaused(leader)
+        && std::ranges::none_of(health.members, [&](const MemberHealth& each) {
+               return each.status.termNumber > leader.status.termNumber
+                   && each.status.committed > leader.status.committed;
+           });
+}
+
 /// What is wrong with a voting member's log; without a name if nothing is.
-Symptom symptomOfLog(const MemberHealth& member, const MemberHealth& best, std::int64_t committed,
-                     std::int64_t committedBefore)
+Symptom symptomOfLog(const ClusterHealth& health, const MemberHealth& member,
+                     const MemberHealth& best, std::int64_t committed, std::int64_t committedBefore)
 {
     const auto& status = member.status;
     const auto& name = member.name;
-    if (isAhead(status, best.status)) {
+    const bool hasLeader = isCurrentLeader(health, best);
+    if (hasLeader && isAhead(status, best.status)) {
         return {"ahead", name, "",
                 fmt::format("{0} is ahead of its leader {1}, at entry {2} against {3}, so "
                             "acknowledged writes may be lost: stop {0}, and run 'lightcone-node "
@@ -65,7 +78,7 @@ Symptom symptomOfLog(const MemberHealth& member, const MemberHealth& best, std::
     const auto level = isPaused(member) || !status.cutFrom.empty() ? Symptom::Level::Warning
                                                                    : Symptom::Level::Alarm;
     // An election takes less than a second.
-    if (best.status.leads && status.roleSeconds >= 2
+    if (hasLeader && status.roleSeconds >= 2
         && (status.role == "candidate" || status.role == "preCandidate")) {
         return {"behind", name, "", name + " does not hear the leader " + best.name, level};
     }
@@ -91,7 +104,11 @@ void addReported(ClusterHealth& health, const MemberHealth& member)
     }
     for (const auto& each : status.conditions) {
         if (each.name != pausedCondition) { // it is among the injected faults
-            all.push_back({each.name, name, each.peer, name + ": " + each.text, each.level});
+            const auto text = each.name == "refuses"
+                ? refusalFacts(each.text) + "; " + adviceFor(Diagnosis::Refused)
+                : each.text;
+            all.push_back(
+                {each.name, name, each.peer, fmt::format("{}: {}", name, text), each.level});
         }
     }
     // Releases up to 0.4 have only the sentences.
@@ -361,7 +378,7 @@ void evaluateHealth(ClusterHealth& health, const boost::json::value& needs)
             health.symptoms.push_back({trace::unreachedSymptom, member.name, "",
                                        member.name + " is not reached: " + member.whyDown});
         }
-        if (auto symptom = symptomOfLog(member, best, committed, committedBefore);
+        if (auto symptom = symptomOfLog(health, member, best, committed, committedBefore);
             member.votes && !symptom.name.empty()) {
             health.symptoms.push_back(std::move(symptom));
         }

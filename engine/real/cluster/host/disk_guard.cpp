@@ -2,6 +2,7 @@
 
 #include "engine/describe/described.h"
 #include "engine/node/replicated.h"
+#include "engine/real/cluster/host/advice/advice.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -21,21 +22,18 @@ enum class ForkResolution : std::uint8_t {
     ChooseReplica, ///< by `recover`; nothing tells `unmark` whether a copy has taken writes
 };
 
-ForkResolution settlementOf(const node::Protocol& protocol, const node::Setup& setup)
+ForkResolution settlementOf(const node::Protocol& protocol, const node::Setup& setup, NodeId self)
 {
-    const auto& rescue = node::rescueOf(protocol);
-    const node::SetupPtr borrowed(node::SetupPtr(), &setup);
-    for (const auto& member : setup.members) {
-        const auto empty = node::nodeOnDisk(protocol, member.id, borrowed, *protocol.makeDisk());
-        if (rescue.found(*empty, false) || rescue.found(*empty, true)) {
-            const auto* replicated = node::replicatedOf(protocol);
-            return replicated != nullptr
-                    && replicated->replicaOf(*empty).kind == node::Replica::Kind::Unordered
-                ? ForkResolution::ChooseReplica
-                : ForkResolution::ChooseLog;
-        }
+    if (!repairAbilitiesOf(protocol, setup, self).hasSurvivor) {
+        return ForkResolution::Merge;
     }
-    return ForkResolution::Merge;
+    const node::SetupPtr borrowed(node::SetupPtr(), &setup);
+    const auto empty = node::nodeOnDisk(protocol, self, borrowed, *protocol.makeDisk());
+    const auto* replicated = node::replicatedOf(protocol);
+    return replicated != nullptr
+            && replicated->replicaOf(*empty).kind == node::Replica::Kind::Unordered
+        ? ForkResolution::ChooseReplica
+        : ForkResolution::ChooseLog;
 }
 
 } // namespace
@@ -88,7 +86,7 @@ void DiskGuard::boot(const Storage& storage, const node::Setup& setup, node::Foo
     auto known = m_guard.knowledge();
     const bool isNewDisk = !known.contains(m_self) || known.at(m_self).back().disk != disk;
     const auto settlement = isNewDisk && footing == node::Footing::Restored
-        ? settlementOf(storage.protocol(), setup)
+        ? settlementOf(storage.protocol(), setup, m_self)
         : ForkResolution::Merge;
     if (settlement != ForkResolution::Merge) {
         known.erase(m_self);
@@ -131,6 +129,7 @@ std::string DiskGuard::checkPeer(const std::string& name, const Hello& hello)
         why = why.empty() ? whyBehindItsCounts(name, hello, theirs) : why;
     }
     if (!why.empty()) {
+        why = refusalFacts(why);
         refuse(name, peer, hello.belongs.boot, why);
     }
     return why;
@@ -163,7 +162,8 @@ void DiskGuard::refuse(const std::string& name, Peer& peer, std::uint64_t boot,
 {
     peer.refusedBoot = boot;
     if (std::exchange(peer.refusal, why) != why) {
-        m_log(LogLevel::Error, "refusing a peer", {{"peer", name}, {"why", why}});
+        m_log(LogLevel::Error, "refusing a peer",
+              {{"peer", name}, {"why", why}, {"advice", adviceFor(Diagnosis::Refused)}});
     }
 }
 
@@ -207,7 +207,7 @@ Result<bool> DiskGuard::mergeKnownDisks(const std::string& name, NodeId id, Byte
         return heard.hasNewBoots;
     }
     auto sender = theirs.at(id).back();
-    if (auto why = m_guard.whyRefused(name, id, sender); !why.empty()) {
+    if (auto why = refusalFacts(m_guard.whyRefused(name, id, sender)); !why.empty()) {
         // It took the Welcome for consent, so it cannot tell what it has written without this node.
         sender.keepNewest(bootsInGreeting);
         if (hasLog && m_guard.whyRefused(name, id, sender).empty()) {

@@ -43,6 +43,7 @@ RejoinCoordinator::open(Filesystem& files, const Storage& storage, const node::S
                     fixedParametersOf(storage.protocol(), setup));
     std::unique_ptr<RejoinCoordinator> coordinator(
         new RejoinCoordinator(files, storage, std::move(news), std::move(log)));
+    coordinator->m_abilities = repairAbilitiesOf(storage.protocol(), setup, self);
     coordinator->m_footing = stored->value_or(FolderFooting{});
     // Release 0.2 prepares a replacement without that file.
     if (!*stored && coordinator->m_declared != 0 && storage.incarnation() == 1
@@ -119,12 +120,12 @@ std::optional<Rejected> RejoinCoordinator::checkPeerData(const std::string& name
     }
     if (theirs.lineage > m_footing.lineage) {
         return Rejected{Rejection::Busy,
-                        "this member has data from before the cluster was started again: "
-                        "'lightcone-node replace' lets it join"};
+                        "this member has data from before the cluster was started again; "
+                            + adviceFor(Diagnosis::Refused)};
     }
     return Rejected{Rejection::Data,
                     fmt::format("{} has data from before the cluster was started again from one "
-                                "survivor, or runs an earlier release, so {}: replace the member",
+                                "survivor, or runs an earlier release, so {}",
                                 name, twoHistories)};
 }
 
@@ -381,18 +382,13 @@ std::string RejoinCoordinator::whyWaiting() const
                                    : "runs";
         peers += fmt::format("{}{} ({})", peers.empty() ? "" : ", ", nameOf(peer), state);
     }
-    if (m_footing.footing == node::Footing::Restored && !m_opening.why.empty()
-        && !m_rescue->found(m_host->node(), false)) {
-        return fmt::format("waits for {}: {}", m_opening.why, peers);
-    }
-    if (!m_opening.why.empty() && std::ranges::none_of(m_opening.waitsFor, [&](NodeId peer) {
+    const bool areSilent =
+        !m_opening.why.empty() && std::ranges::none_of(m_opening.waitsFor, [&](NodeId peer) {
             return peer == m_host->self() || m_peers.of(peer) != nullptr;
-        })) {
-        peers += "; start them, or use 'lightcone-cli member remove' where members can change";
-    }
-    return fmt::format("waits for {}{}; if that cannot come, 'lightcone-node recover' starts the "
-                       "cluster again from one survivor",
-                       m_opening.why.empty() ? "the data of " : m_opening.why + ": ", peers);
+        });
+    return fmt::format(
+        "waits for {}{}; {}", m_opening.why.empty() ? "the data of " : m_opening.why + ": ", peers,
+        adviceFor(areSilent ? Diagnosis::PeersAreSilent : Diagnosis::PeersLackData, m_abilities));
 }
 
 void RejoinCoordinator::addPeerAlarms(NodeStatus& status) const
@@ -411,9 +407,9 @@ void RejoinCoordinator::addPeerAlarms(NodeStatus& status) const
             add("refuses", ": " + refusal);
         } else if (const auto fork = m_guard->forkOf(member.id)) {
             add("ignores",
-                fmt::format(", which has worked with another copy of the data of {}, so {}: stop "
-                            "all nodes, and choose one",
-                            nameOf(fork), twoHistories));
+                fmt::format(", which has worked with another copy of the data of {}, so {}: {}",
+                            nameOf(fork), twoHistories,
+                            adviceFor(Diagnosis::TwoHistories, m_abilities)));
         } else if (const auto why = m_gossip.whyIgnored(member.id); !why.empty()) {
             add("ignores", ", which " + why);
         }
@@ -452,8 +448,9 @@ void RejoinCoordinator::addTo(NodeStatus& status) const
     } else if (footing == node::Footing::Founder) {
         addCondition(status,
                      {.name = "founder",
-                      .text = "the cluster starts again from its data: run 'lightcone-node "
-                              "replace' for the other members, and start them"});
+                      .text = "the cluster starts again from its data: move the other members' "
+                              "data directories away and keep them, run 'lightcone-node replace' "
+                              "for those members, and start them"});
     } else if (footing != node::Footing::Whole) {
         addCondition(status,
                      {.name = "rejoining",

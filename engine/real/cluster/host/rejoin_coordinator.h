@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/node/rescue.h"
+#include "engine/real/cluster/host/advice/advice.h"
 #include "engine/real/cluster/host/disk_guard.h"
 #include "engine/real/cluster/host/host.h"
 #include "engine/real/cluster/host/peer_gossip.h"
@@ -113,6 +114,7 @@ private:
     Filesystem* m_files;
     std::string m_directory;
     const node::Rescue* m_rescue;
+    RepairAbilities m_abilities;
     std::int64_t m_declared; ///< FolderIdentity::replaced
     Log m_log;
     PeerGossip m_gossip;

@@ -33,7 +33,7 @@ Result<std::optional<T>> readIfThere(Filesystem& files, const std::string& direc
     const auto found = bytes ? decode(*bytes) : bytes.error();
     if (!found) {
         return fail(fmt::format("{}/{} is damaged ({}): return the data directory to the state in "
-                                "which the node left it, or replace the member",
+                                "which the node left it",
                                 directory, name, found.error().message));
     }
     return std::optional(*found);
@@ -48,7 +48,7 @@ Result<FolderIdentity> readIdentity(Filesystem& files, const std::string& direct
     auto found = decodeIdentity(*bytes);
     if (!found) {
         return fail(fmt::format("{}/{} is damaged ({}): return the data directory to the state in "
-                                "which the node left it, or replace the member",
+                                "which the node left it",
                                 directory, identityName, found.error().message));
     }
     return found;

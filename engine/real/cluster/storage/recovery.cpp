@@ -123,7 +123,7 @@ private:
     {
         return fail(fmt::format(
             "{}/{} {}: the node does not start, because acknowledged writes would be lost. Return "
-            "the data directory to the state in which the node left it, or replace the member",
+            "the data directory to the state in which the node left it",
             m_directory, name, how));
     }
 
@@ -422,8 +422,7 @@ Result<RecoveredData> recover(Filesystem& files, const std::string& directory,
     Recovery recovery(files, directory, protocol, owner, minSegment);
     auto whole = recovery.run();
     if (const auto unproven = whole ? recovery.unprovenEnd() : std::nullopt) {
-        return fail(unproven->message
-                    + ": replace the member, or accept the risk with 'lightcone-node unmark'");
+        return fail(unproven->message);
     }
     return whole;
 }

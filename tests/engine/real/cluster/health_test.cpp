@@ -214,5 +214,35 @@ TEST(Health, ConditionsReachTheStatusAndTheMetrics)
     EXPECT_THAT(health.symptoms.back().text, ::testing::EndsWith("on n2: that needs release 0.5"));
 }
 
+TEST(Health, NoMemberIsAheadOfADeposedLeader)
+{
+    const auto isAhead = [](std::int64_t term, std::vector<trace::Symptom> ofLeader) {
+        ClusterHealth health;
+        health.members = {
+            {.name = "n1",
+             .status = {.leads = true,
+                        .roleSeconds = 9,
+                        .termNumber = 1,
+                        .committed = 5,
+                        .conditions = std::move(ofLeader),
+                        .upSeconds = 9}},
+            {.name = "n2",
+             .status = {.termNumber = term, .committed = 9, .committedBefore = 9, .upSeconds = 9}}};
+        evaluateHealth(health);
+        return std::ranges::count(health.symptoms, "ahead", &trace::Symptom::name) != 0;
+    };
+    EXPECT_TRUE(isAhead(1, {}));
+    EXPECT_FALSE(isAhead(2, {}));
+    EXPECT_FALSE(isAhead(1, {{.name = pausedCondition}}));
+}
+
+TEST(Health, ARefusalOfAnEarlierReleaseGetsTheCurrentAdvice)
+{
+    const trace::Symptom refusal{.name = "refuses",
+                                 .text = "it has 5. Give it back its data, or replace the member"};
+    EXPECT_THAT(problemsOf({.conditions = {refusal}}, 90),
+                ElementsAre(::testing::StartsWith("n2: it has 5; there may be two histories")));
+}
+
 } // namespace
 } // namespace lightcone::real::cluster

@@ -381,8 +381,7 @@ TEST_F(StorageTest, ReportsMissingFiles)
     EXPECT_EQ(refusal(),
               "data/log-0000000001 is missing, and the log begins there: the node does not start, "
               "because acknowledged writes would be lost. Return the data directory to the state "
-              "in which the node "
-              "left it, or replace the member");
+              "in which the node left it");
     files.become(whole);
     commit(*opened(), {"one"});
     ASSERT_TRUE(files.remove(home + "/" + checkpointName(2)));

@@ -1,0 +1,107 @@
+#include "engine/real/cluster/host/advice/advice.h"
+
+#include "engine/node/replicated.h"
+#include "engine/real/cluster/host/roster.h"
+#include "engine/real/cluster/storage/folder.h"
+
+#include <algorithm>
+
+namespace lightcone::real::cluster {
+namespace {
+
+/// Members that serve have all acknowledged writes of their history. Otherwise even an older copy
+/// may be the only one with a write.
+std::string replacementOr(const RepairAbilities& can)
+{
+    if (!can.canReplace) {
+        return {};
+    }
+    return std::string("if the other members serve clients without this one, ")
+        + (can.hasReplica ? "save its keys with 'lightcone-node snapshot', " : "")
+        + "move its directory away and run 'lightcone-node replace'; otherwise ";
+}
+
+std::string adviceForTwoHistories(const RepairAbilities& can)
+{
+    if (!can.hasSurvivor) {
+        return "start all nodes, and run 'lightcone-node unmark' on each node that stops";
+    }
+    return std::string(
+               "stop all nodes, save the keys of both sides with 'lightcone-node snapshot', and ")
+        + (can.canRecover ? "run 'lightcone-node recover' on the side that you keep"
+                          : "put one side into a new cluster with 'lightcone-cli restore'");
+}
+
+} // namespace
+
+RepairAbilities repairAbilitiesOf(const node::Protocol& protocol, const node::Setup& setup,
+                                  NodeId member)
+{
+    const auto& rescue = node::rescueOf(protocol);
+    const auto* replicated = node::replicatedOf(protocol);
+    const auto isReplaceable = [&](NodeId id) {
+        return rescue.replacement(setup, id).kind != node::Replacement::Kind::Breaks;
+    };
+    RepairAbilities can{.canReplace = isReplaceable(member),
+                        .canRemoveMembers = supportsMembershipChanges(protocol.card())};
+    const node::SetupPtr borrowed(node::SetupPtr(), &setup);
+    for (const auto& each : setup.members) {
+        const auto empty = node::nodeOnDisk(protocol, each.id, borrowed, *protocol.makeDisk());
+        if (each.id == member && replicated != nullptr) {
+            can.hasReplica = replicated->replicaOf(*empty).kind != node::Replica::Kind::None;
+        }
+        if (rescue.found(*empty, false) || rescue.found(*empty, true)) {
+            can.hasSurvivor = true;
+            can.canRecover =
+                can.canRecover || std::ranges::all_of(setup.members, [&](const auto& other) {
+                    return other.id == each.id || isReplaceable(other.id);
+                });
+        }
+    }
+    return can;
+}
+
+Diagnosis diagnosisOfMark(std::string_view mark)
+{
+    return mark.find(twoHistories) != mark.npos ? Diagnosis::Diverged : Diagnosis::OlderCopy;
+}
+
+std::string adviceFor(Diagnosis diagnosis, const RepairAbilities& can)
+{
+    switch (diagnosis) {
+    case Diagnosis::OlderCopy:
+        return "put the member's current data directory back if it still exists; or else, "
+            + replacementOr(can) + "accept the older copy with 'lightcone-node unmark'";
+    case Diagnosis::Diverged:
+        return replacementOr(can) + adviceForTwoHistories(can);
+    case Diagnosis::TwoHistories:
+        return adviceForTwoHistories(can);
+    case Diagnosis::PeersAreSilent:
+        return can.canRemoveMembers
+            ? "start those members, or remove them with 'lightcone-cli member remove'"
+            : adviceFor(Diagnosis::PeersLackData, can);
+    case Diagnosis::PeersLackData:
+        return can.canRecover
+            ? "start those members with their data; if that data is lost, stop all nodes, find the "
+              "latest data with 'lightcone-node inspect', and run 'lightcone-node recover' there"
+            : "start those members with their data, or with a backup of it";
+    case Diagnosis::Refused:
+        break;
+    }
+    return "there may be two histories, so keep the refused data directory, and run "
+           "'lightcone-node inspect' on it";
+}
+
+std::string refusalFacts(std::string refusal)
+{
+    for (const std::string_view advice :
+         {": give it back its data, or replace the member",
+          ". Give it back its data, or replace the member", ": replace the member"}) {
+        if (const auto at = refusal.find(advice); at != refusal.npos) {
+            refusal.erase(at, advice.size());
+        }
+    }
+    return refusal;
+}
+
+} // namespace lightcone::real::cluster

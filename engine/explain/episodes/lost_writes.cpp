@@ -2,6 +2,7 @@
 
 #include "engine/explain/episodes/episode_collector.h"
 #include "engine/render/drawing/meaning.h"
+#include "engine/trace/rollback_loss.h"
 
 namespace lightcone::explain::episodes {
 namespace {
@@ -32,6 +33,12 @@ analysis::requests::CausePtr whyGone(const ClusterTracker& cluster,
 
 } // namespace
 
+bool isRollbackLoss(const Episode& episode)
+{
+    return episode.is(EpisodeType::LostWrite) && !episode.values.empty()
+        && episode.values.front().second.starts_with(trace::rollbackLossPrefix);
+}
+
 Episode episodeOfLoss(const ClusterTracker& cluster, const trace::WriteLoss& loss)
 {
     const auto& facts = cluster.requestAnalysis();
@@ -55,6 +62,9 @@ Episode episodeOfLoss(const ClusterTracker& cluster, const trace::WriteLoss& los
     episode.formerLeader = first->responder;
     episode.text =
         render::entryText(cluster.trace()[first->begin].payload->describe(), about.names());
+    if (isRollbackLoss(episode)) {
+        return episode; // The write was replicated, so no crash explains the loss. The remark does.
+    }
     analysis::requests::CausePtr cause;
     const auto self = std::ranges::find(about.members, first->responder, &node::Member::id);
     const auto isPeer = [&](const node::Member& each) {

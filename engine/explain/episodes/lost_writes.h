@@ -9,4 +9,7 @@ namespace lightcone::explain::episodes {
 /// other nodes, and what removed the node that had them.
 Episode episodeOfLoss(const ClusterTracker&, const trace::WriteLoss&);
 
+/// Returns true for a loss with a restored or replaced disk, which no fault of the run explains.
+bool isRollbackLoss(const Episode&);
+
 } // namespace lightcone::explain::episodes

@@ -1,6 +1,7 @@
 #include "engine/explain/incidents/incident_events.h"
 
 #include "engine/explain/episodes/card_episode_tracker.h"
+#include "engine/explain/episodes/lost_writes.h"
 #include "engine/explain/incidents/intervals.h"
 #include "engine/faults/actions/stored_act.h"
 #include "engine/faults/actions/verbs.h"
@@ -33,6 +34,9 @@ std::optional<IncidentEvent> lineOf(const Episode& finding, const trace::RunInfo
     const auto endOf = [&] {
         return finding.evidence.empty() ? finding.event : finding.evidence.back();
     };
+    if (isRollbackLoss(finding)) {
+        return IncidentEvent{IncidentEvent::Kind::Reaction, finding.from, finding.event, finding};
+    }
     if (finding.logged || finding.isCondition || finding.is(EpisodeType::Earlier)
         || isClientImpact(finding)) {
         return std::nullopt;

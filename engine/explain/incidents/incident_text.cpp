@@ -4,6 +4,7 @@
 
 #include "engine/analysis/requests/failure_label.h"
 #include "engine/explain/episodes/formatter/episode_formatter.h"
+#include "engine/explain/episodes/lost_writes.h"
 #include "engine/explain/incidents/intervals.h"
 #include "engine/trace/capabilities.h"
 
@@ -303,7 +304,8 @@ private:
         const EpisodeFormatter narrator(episode, m_about, m_vocabulary);
         auto text = narrator.formatWithoutCauses(true);
         IncidentText::Row row{.text = std::move(text.title), .tone = text.tone};
-        if (line.kind == IncidentEvent::Kind::Change || isViolation(episode)) {
+        if (line.kind == IncidentEvent::Kind::Change || isViolation(episode)
+            || isRollbackLoss(episode)) {
             row.details = std::move(text.lines);
             row.text = withDuration(row.text, episode);
         } else if (episode.is(EpisodeType::Divergence)) { // samples of states do not know the exact

@@ -3,6 +3,7 @@
 #include "engine/explain/episodes/card_episode_tracker.h"
 #include "engine/explain/episodes/episode_collector.h"
 #include "engine/explain/episodes/formatter/episode_formatter.h"
+#include "engine/explain/episodes/lost_writes.h"
 #include "engine/trace/capabilities.h"
 #include "engine/trace/duration_text.h"
 
@@ -216,7 +217,8 @@ EpisodeText EpisodeFormatter::formatWithCauses() const
     const bool needsCause = m_episode.kind == EpisodeKind::Election
         ? !m_episode.logged && !is(EpisodeType::Rival)
             && (m_episode.formerLeader || is(EpisodeType::StepDown))
-        : m_episode.kind == EpisodeKind::LostWrite || is(EpisodeType::Lag)
+        : (m_episode.kind == EpisodeKind::LostWrite && !isRollbackLoss(m_episode))
+            || is(EpisodeType::Lag)
             || (m_episode.kind == EpisodeKind::Outage && text.lines.empty());
     if (!line.empty()) {
         text.lines.push_back(line);

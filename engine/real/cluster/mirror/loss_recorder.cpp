@@ -5,10 +5,18 @@
 namespace lightcone::real::cluster::mirror {
 
 LossRecorder::LossRecorder(const ClusterMirror& first)
+    : m_rollbacks(first.plan())
 {
     for (const auto& loss : first.losses()) {
         m_ofEarlierParts.emplace(loss.at, loss.text);
     }
+}
+
+LossRecorder::LossRecorder(const LossRecorder& whole, const ClusterMirror& earlier)
+    : m_rollbacks(whole.m_rollbacks)
+    , m_ofEarlierParts(whole.m_ofEarlierParts)
+{
+    m_rollbacks.rewindTo(earlier);
 }
 
 void LossRecorder::update(const ClusterMirror& world, trace::Trace& trace)
@@ -24,6 +32,10 @@ void LossRecorder::update(const ClusterMirror& world, trace::Trace& trace)
     std::vector<trace::WriteLoss> acknowledged;
     for (const auto& loss : losses) {
         session::addIfAcknowledged(loss, wasDone, acknowledged);
+    }
+    for (const auto& loss : m_rollbacks.losses()) {
+        session::addIfAcknowledged(
+            loss, [](RequestId) { return true; }, acknowledged);
     }
     trace.losses().assign(std::move(acknowledged));
 }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/real/cluster/mirror/cluster_mirror.h"
+#include "engine/real/cluster/mirror/rollback_losses.h"
 #include "engine/trace/trace.h"
 
 #include <map>
@@ -19,11 +20,21 @@ public:
     /// `first` is the mirror before the trace's first event.
     explicit LossRecorder(const ClusterMirror& first);
 
+    /// Continues `whole` from an earlier state of its mirror.
+    LossRecorder(const LossRecorder& whole, const ClusterMirror& earlier);
+
+    /// Call this after each input.
+    void observe(const ClusterMirror& world, const trace::Trace& trace, const Input& input)
+    {
+        m_rollbacks.observe(world, trace, input.node);
+    }
+
     void update(const ClusterMirror&, trace::Trace&);
 
 private:
     void findAnswers(const std::vector<node::Loss>&, const ClusterMirror&, const trace::Trace&);
 
+    RollbackLosses m_rollbacks;
     std::set<std::pair<EventId, std::string>> m_ofEarlierParts;
     /// Whether each lost write was acknowledged, by the request id that events show.
     std::map<RequestId, bool> m_wasDone;

@@ -218,7 +218,7 @@ MirroredRun::MirroredRun(const MirroredRun& whole, const Keyframe& end)
     , m_trace(whole.m_trace->fork(end.world.last(), whole.m_trace->about()))
     , m_lanes(m_trace->lanes(), end.world.plan().protocol->card().state)
     , m_world(end.world)
-    , m_losses(whole.m_frames->before({})->world)
+    , m_losses(whole.m_losses, m_world)
     , m_log(whole.m_log->fork(end.inputs))
     , m_frames(whole.m_frames->fork(m_world.last()))
     , m_recent{m_frames->before(m_world.last())}
@@ -278,6 +278,7 @@ void MirroredRun::applyInput(const Input& input)
     m_laterPart = m_laterPart || std::holds_alternative<PartBegan>(input.what);
     m_log->append(input);
     m_world.applyInput(input, m_trace.get());
+    m_losses.observe(m_world, *m_trace, input);
     markLanes(m_lanes, *m_trace, m_world, input, before);
     if (m_world.last() != before) {
         keepFrames();
@@ -320,6 +321,7 @@ void Transcript::applyInput(const Input& input, trace::StateRecorder& states,
         states.recordCluster(m_world.state());
     }
     m_world.applyInput(input, &m_trace, lender);
+    m_losses.observe(m_world, m_trace, input);
     markLanes(m_lanes, m_trace, m_world, input, before);
     if (m_world.last() != before) {
         tellChanges(states, m_trace, m_world, input, EventId(before.value + 1), m_world.last());

@@ -126,7 +126,7 @@ public:
             }
         }
         if (m_cluster.detectsSilenceLate()) {
-            std::erase_if(list, isRoutineStall);
+            dropRoutineStalls(list);
         }
         nestCosts(list);
         std::ranges::move(m_changes, std::back_inserter(list));

@@ -321,7 +321,8 @@ private:
         } else if (event.kind == trace::Kind::Violation
                    || (trace::isNotChecked(event) && m_cluster.capabilities().readsLines)) {
             handleVerdict(id, event);
-        } else if (event.kind == trace::Kind::Note || event.kind == trace::Kind::Deliver) {
+        } else if (event.kind == trace::Kind::Note || event.kind == trace::Kind::Deliver
+                   || event.kind == trace::Kind::Drop) {
             m_symptoms.handleEvent(id, event);
         } else if (event.kind == trace::Kind::Say && m_isSummarised) {
             if (auto episode = storedEpisodeOf(*m_trace, id)) {

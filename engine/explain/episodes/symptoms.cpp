@@ -1,5 +1,6 @@
 #include "engine/explain/episodes/symptoms.h"
 
+#include "engine/trace/duration_text.h"
 #include "engine/trace/silence.h"
 #include "engine/trace/symptom_log.h"
 
@@ -180,6 +181,16 @@ std::vector<Episode> isolationsBetween(const ClusterTracker& cluster, EventId be
     return found;
 }
 
+void replaceFault(std::vector<Episode>& episodes, EventId before, EventId after)
+{
+    for (auto& each : episodes) {
+        each.follows = each.follows == before ? after : each.follows;
+        if (std::erase(each.faults, before) != 0) {
+            analysis::requests::addFaults(each.faults, {after});
+        }
+    }
+}
+
 } // namespace
 
 SymptomTracker::SymptomTracker(ClusterTracker& cluster, EpisodeCollector& findings)
@@ -219,15 +230,74 @@ void SymptomTracker::handleContactChange(EventId id, const trace::Event& event)
     }
 }
 
-void SymptomTracker::handleDelivery(const trace::Event& event)
+void SymptomTracker::handleDelivery(EventId id, const trace::Event& event)
 {
     const auto* sender = m_cluster->find(event.peer);
     if (sender == nullptr || !sender->contactLostNote) {
         return;
     }
     auto& times = m_heard[event.peer];
-    const bool goesOn = !times.empty() && event.at - times.rbegin()->second < trace::silentAfter;
-    times[goesOn ? times.rbegin()->first : event.at] = event.at;
+    const bool goesOn = !times.empty()
+        && event.at - m_cluster->trace()[times.rbegin()->second].at < trace::silentAfter;
+    times[goesOn ? times.rbegin()->first : event.at] = id;
+}
+
+void SymptomTracker::handleDrop(const trace::Event& event)
+{
+    const auto* receiver = m_cluster->find(event.peer);
+    if (receiver == nullptr || !receiver->contactLostNote
+        || event.detail != static_cast<std::uint8_t>(trace::DropReason::Down)) {
+        return;
+    }
+    const auto& heard = m_heard[event.peer];
+    const auto lastSign =
+        std::max(receiver->contactLostNote, heard.empty() ? EventId{} : heard.rbegin()->second);
+    auto& times = m_lostByPeers[event.peer];
+    if (times.empty() || *times.rbegin() < m_cluster->trace()[lastSign].at) {
+        times.insert(event.at);
+    }
+}
+
+/// A node can fail long after the observer's connection has stalled. The fault then begins between
+/// the node's last message to a peer and the moment at which a peer had lost its connection.
+void SymptomTracker::dateSilences(std::vector<Episode>& episodes) const
+{
+    const auto& trace = m_cluster->trace();
+    const auto stalls = silencesIn(episodes, EpisodeType::HeardLate);
+    std::vector<Episode> lostContacts;
+    for (auto* silence : silencesIn(episodes)) {
+        const auto heard =
+            silence->nodes.empty() ? m_heard.end() : m_heard.find(silence->nodes.front());
+        if (silence->kind != EpisodeKind::Fault || !silence->values.empty()
+            || heard == m_heard.end()) {
+            continue;
+        }
+        const auto later = heard->second.lower_bound(silence->to);
+        const auto last = later == heard->second.begin() ? EventId{} : std::prev(later)->second;
+        const auto beganWithIt = [&](const Episode* stall) {
+            return std::chrono::abs(stall->from - silence->from) <= 1s;
+        };
+        if (last && trace[last].at - silence->from > 1s && trace[last].at < silence->to) {
+            auto& contact = lostContacts.emplace_back(*silence);
+            contact.kind = EpisodeKind::OfProtocol;
+            contact.text = heardByPeers;
+            contact.open = false;
+            contact.to = silence->from = trace[last].at;
+            silence->text.clear();
+            silence->evidence = {last};
+            analysis::requests::addFaults(silence->parts, {last});
+            replaceFault(episodes, std::exchange(silence->event, last), last);
+        } else if (std::ranges::none_of(stalls, beganWithIt)) {
+            continue;
+        }
+        auto latest = silence->to;
+        if (const auto lost = m_lostByPeers.find(heard->first); lost != m_lostByPeers.end()) {
+            const auto first = lost->second.lower_bound(silence->from);
+            latest = first != lost->second.end() ? std::min(*first, latest) : latest;
+        }
+        silence->values = {{"within", trace::durationText(latest - silence->from)}};
+    }
+    std::ranges::move(lostContacts, std::back_inserter(episodes));
 }
 
 bool SymptomTracker::wasHeardIn(const Episode& silence) const
@@ -240,14 +310,18 @@ bool SymptomTracker::wasHeardIn(const Episode& silence) const
     if (later == known->second.begin()) {
         return false;
     }
-    const auto [from, to] = *std::prev(later);
+    const auto [from, last] = *std::prev(later);
+    const auto to = m_cluster->trace()[last].at;
     return to - std::max(from, silence.from) > 1s && silence.to - to < trace::silentAfter;
 }
 
 void SymptomTracker::handleEvent(EventId id, const trace::Event& event)
 {
     if (event.kind == trace::Kind::Deliver && m_cluster->detectsSilenceLate()) {
-        return handleDelivery(event);
+        return handleDelivery(id, event);
+    }
+    if (event.kind == trace::Kind::Drop && m_cluster->detectsSilenceLate()) {
+        return handleDrop(event);
     }
     if (trace::contactOf(m_cluster->about(), event)) {
         return handleContactChange(id, event);
@@ -353,6 +427,7 @@ void SymptomTracker::appendOpenEpisodes(Instant now, std::vector<Episode>& episo
             }
         }
     }
+    dateSilences(episodes);
     for (const auto& each : m_recent) {
         episodes.emplace_back(each).to = each.open ? now : each.to;
     }
@@ -385,6 +460,23 @@ bool isRoutineStall(const Episode& episode)
                       EpisodeType::Lag)
         && (episode.is(EpisodeType::Slow) ? episode.impact.latency : episode.to - episode.from)
         < maxRoutineStall;
+}
+
+void dropRoutineStalls(std::vector<Episode>& episodes)
+{
+    std::vector<std::pair<Instant, Instant>> elections;
+    for (const auto& each : episodes) {
+        if (each.kind == EpisodeKind::Election) {
+            elections.emplace_back(each.from, each.to);
+        }
+    }
+    std::erase_if(episodes, [&](const Episode& each) {
+        const auto overlaps = [&](const auto& election) {
+            return election.first <= each.to && each.from <= election.second;
+        };
+        return isRoutineStall(each)
+            && (each.is(EpisodeType::Lag) || std::ranges::none_of(elections, overlaps));
+    });
 }
 
 void explainByLateFaults(std::vector<Episode>& findings, Instant now)

@@ -25,8 +25,10 @@ public:
 private:
     [[nodiscard]] bool isAbsent(const trace::Symptom&) const;
     void handleContactChange(EventId, const trace::Event&);
-    void handleDelivery(const trace::Event&);
+    void handleDelivery(EventId, const trace::Event&);
     [[nodiscard]] bool wasHeardIn(const Episode& silence) const;
+    void handleDrop(const trace::Event&);
+    void dateSilences(std::vector<Episode>&) const;
     Episode& add(Episode, const trace::Symptom&);
     void endSymptom(EventId, const trace::Symptom&, bool isSeen);
 
@@ -35,9 +37,11 @@ private:
     std::vector<Episode> m_recent; ///< episodes that are open, or that more symptoms may join
     std::set<EventId> m_reported; ///< the active symptoms that have an episode
 
-    /// The intervals (start to end) in which peers received messages from a node that was silent to
-    /// the observer.
-    std::map<NodeId, std::map<Instant, Instant>> m_heard;
+    /// The intervals (start to last Deliver) in which peers received messages from a node that was
+    /// silent to the observer.
+    std::map<NodeId, std::map<Instant, EventId>> m_heard;
+    /// The times at which a peer first had no connection to a node that was silent to the observer.
+    std::map<NodeId, std::set<Instant>> m_lostByPeers;
     /// For each node, the note from which its records arrived late.
     std::map<NodeId, EventId> m_heardLate;
 };
@@ -46,6 +50,9 @@ private:
 /// is routine.
 constexpr Duration maxRoutineStall = std::chrono::seconds(1);
 bool isRoutineStall(const Episode&);
+
+/// Removes the routine stalls from a list. A stall during a change of leader is not routine.
+void dropRoutineStalls(std::vector<Episode>&);
 
 /// An external fault is detected seconds after its first effects, so those effects initially have
 /// no cause. Nests the effects under the fault if they involve its nodes and begin with it. Also

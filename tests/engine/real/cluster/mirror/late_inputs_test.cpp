@@ -144,6 +144,26 @@ TEST_F(LateInputs, ACrashStandsAtTheLastSignOfLifeAndHasAnInterval)
                                  Not(HasSubstr("filled in"))));
 }
 
+TEST_F(LateInputs, ANodeThatDiesInAStallFailsWhenItsPeersLastHeardIt)
+{
+    using explain::episodes::Episode;
+    begin();
+    stallAll(true);
+    run.pass(4s);
+    run.cluster.nodes[leader]->crash();
+    run.pass(2s);
+    stallAll(false);
+    run.pass(3s);
+    const auto episodes = run.story().episodes;
+    const auto fault =
+        std::ranges::find(episodes, explain::episodes::EpisodeKind::Fault, &Episode::kind);
+    ASSERT_NE(fault, episodes.end());
+    EXPECT_LT(std::chrono::abs(fault->from - Instant(6s)), 200ms);
+    EXPECT_EQ(run.shown()[fault->event].at, fault->from);
+    EXPECT_FALSE(fault->consequences.empty());
+    EXPECT_THAT(run.narration(), HasSubstr("may be up to"));
+}
+
 TEST_F(LateInputs, StoppedNodesOfAnEarlierReleaseReturnWhenTheyRunAgain)
 {
     run.watcher.wire = cluster::adjustingWire;

@@ -135,7 +135,7 @@ private:
                                           std::vector<RootCause> rootCauses) const
     {
         if (rootCauses.size() == 1 && rootCauses.front().kind == RootCause::Kind::FullQueue
-            && rootCauses.front().evidence) {
+            && rootCauses.front().evidence && trace::capabilitiesOf(m_trace.about()).seesStart) {
             return ofOverflow(rootCauses.front());
         }
         CauseChain cause{{}, std::move(rootCauses)};
@@ -147,7 +147,8 @@ private:
             Bottleneck::Kind::RootCauses, {}, {}, std::make_shared<CauseChain>(std::move(cause))};
     }
 
-    /// A node drops new work if its CPU or its uplink is behind.
+    /// A simulated node drops new work if its CPU or its uplink is behind. A real node does not
+    /// report which resource has filled its queue.
     [[nodiscard]] Bottleneck ofOverflow(const RootCause& overflow) const
     {
         const auto node = overflow.node;

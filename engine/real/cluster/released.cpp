@@ -21,6 +21,7 @@ struct ReleasedProtocol
     std::uint32_t behaviour;
     std::size_t parameters;
     std::string_view lastField; ///< of the state
+    bool hasReleaseParameter = false; ///< if true, that parameter follows the counted ones
 };
 constexpr ReleasedProtocol releasedProtocols[] = {
     // Release 0.2
@@ -48,13 +49,13 @@ constexpr ReleasedProtocol releasedProtocols[] = {
     {"saga", 2, 13, "accepted"},
     {"two_phase_commit", 4, 17, "forgettable"},
     // Release 0.6. The parameter `release` is not counted, because it is only encoded if it is set.
-    {"load_balancer", 4, 46, "openLimit"},
-    {"partitioning", 7, 24, "probes"},
-    {"paxos", 11, 27, "waiting"},
-    {"raft", 10, 20, "pace"},
-    {"replication", 16, 37, "congestedAt"},
-    {"saga", 3, 13, "repeats"},
-    {"two_phase_commit", 5, 17, "repeats"},
+    {"load_balancer", 4, 46, "openLimit", true},
+    {"partitioning", 7, 24, "probes", true},
+    {"paxos", 11, 27, "waiting", true},
+    {"raft", 10, 20, "pace", true},
+    {"replication", 16, 37, "congestedAt", true},
+    {"saga", 3, 13, "repeats", true},
+    {"two_phase_commit", 5, 17, "repeats", true},
 };
 
 using Undo = node::StepChange::Undo;
@@ -90,7 +91,14 @@ ReplayParameters repetitionOfRelease(const node::Card& card, const ReleasedProto
     if (changes.empty()) {
         return {parameters};
     }
-    const auto release = newestReleaseLike(card, released);
+    auto release = newestReleaseLike(card, released);
+    if (released.hasReleaseParameter) { // The node may itself take the steps of an earlier release.
+        const auto all = node::knownReleases();
+        release = *std::min(
+            std::ranges::find(all, release),
+            std::ranges::find(all,
+                              std::string_view(parameters.find(node::releaseParameter)->asText())));
+    }
     const auto& fields = parameters.shape()->fields;
     auto values = parameters.children();
     for (auto i = released.parameters; i < values.size(); ++i) {
@@ -211,11 +219,13 @@ std::uint64_t announcedShapes(const node::Card& card, const describe::Value& par
     return watchedShapes(card);
 }
 
-std::optional<LegacyNodeFormat> legacyFormatOf(const node::Card& card,
-                                               const describe::Value& parameters)
+std::optional<LegacyNodeFormat>
+legacyFormatOf(const node::Card& card, const describe::Value& parameters, std::uint32_t wire)
 {
     for (const auto& released : releasedProtocols) {
-        if (released.id != card.id || changesAfter(card, released, parameters).empty()) {
+        // Release 0.6 brought both wire 4 and the parameter `release`.
+        if (released.id != card.id || released.hasReleaseParameter != (wire >= deadlineWire)
+            || changesAfter(card, released, parameters).empty()) {
             continue;
         }
         const auto repetition = repetitionOfRelease(card, released, parameters);
@@ -223,7 +233,10 @@ std::optional<LegacyNodeFormat> legacyFormatOf(const node::Card& card,
             continue;
         }
         LegacyNodeFormat form{shapesInRelease(card, released)};
-        for (std::size_t i = 0; i < released.parameters; ++i) {
+        const bool namesEarlierRelease = released.hasReleaseParameter
+            && parameters.find(node::releaseParameter)->asText()
+                != newestReleaseLike(card, released);
+        for (std::size_t i = 0; i < released.parameters + (namesEarlierRelease ? 1 : 0); ++i) {
             describe::encode(parameters.children()[i], form.parameters);
         }
         const auto& fields = card.state->fields;

@@ -52,9 +52,9 @@ struct LegacyNodeFormat
 };
 
 /// Returns the format of an earlier release if the parameter `release` makes the node take exactly
-/// the steps of that release. Otherwise returns nullopt.
-std::optional<LegacyNodeFormat> legacyFormatOf(const node::Card&,
-                                               const describe::Value& parameters);
+/// the steps of a release that explorers with this wire version know. Otherwise returns nullopt.
+std::optional<LegacyNodeFormat> legacyFormatOf(const node::Card&, const describe::Value& parameters,
+                                               std::uint32_t wire);
 
 /// The parameters with which this build replays a node's steps.
 struct ReplayParameters

@@ -2,6 +2,7 @@
 
 #include "engine/core/check.h"
 #include "engine/describe/described.h"
+#include "engine/real/cluster/clocks.h"
 #include "engine/trace/duration_text.h"
 
 #include <boost/asio/post.hpp>
@@ -235,8 +236,11 @@ private:
         return {};
     }
 
-    Result<void> handle(Submit& submit)
+    Result<void> handle(Submit& submit) { return handle(TimedSubmit{std::move(submit)}); }
+
+    Result<void> handle(const TimedSubmit& timed)
     {
+        const auto& submit = timed.submit;
         if (const auto why = whyNoRequests(); !why.empty()) {
             send(CommandRejected{submit.id, why});
             return {};
@@ -251,7 +255,11 @@ private:
                 conversation->send(RequestReply{id, answer, std::move(body)});
             }
         };
-        if (auto done = m_watched->submit(submit.request, submit.body, answered); !done) {
+        m_watched->tick();
+        const auto times =
+            m_ages.timesOf({submit.request, timed.timeLeft, timed.age, timed.sincePrevious},
+                           steadyNow(), m_watched->interruption(), *m_connection);
+        if (auto done = m_watched->submit(submit.request, submit.body, answered, times); !done) {
             send(CommandRejected{submit.id, done.error().message});
         }
         return {};
@@ -318,8 +326,8 @@ private:
                 return true; // wait until the explorer has read some of this
             }
             InputBatch reported{feed.read(m_next, m_limits.perFrame)};
-            if (m_wire < deadlineWire) { // It can only repeat steps that read no deadline.
-                rewriteForWire3(reported.stretch);
+            if (m_wire < newestWire) {
+                rewriteForWire(reported.stretch, m_wire);
             }
             m_next += reported.stretch.count;
             news = true;
@@ -378,6 +386,7 @@ private:
     std::uint32_t m_wire;
     std::optional<LegacyNodeFormat> m_form;
     ConnectionPtr m_connection;
+    RequestAges m_ages{steadyNow()};
     struct PendingCheckpoint
     {
         std::uint64_t id = 0;

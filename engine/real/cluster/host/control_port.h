@@ -6,6 +6,7 @@
 #include "engine/real/cluster/released.h"
 #include "engine/real/cluster/wire/connection.h"
 #include "engine/real/cluster/wire/control.h"
+#include "engine/real/cluster/wire/request_ages.h"
 
 #include <chrono>
 #include <cstddef>
@@ -40,7 +41,7 @@ public:
     [[nodiscard]] virtual Bytes parameters() const = 0;
 
     /// Returns the format in which explorers of earlier releases see this node, if there is one.
-    [[nodiscard]] virtual std::optional<LegacyNodeFormat> legacyFormat() const
+    [[nodiscard]] virtual std::optional<LegacyNodeFormat> legacyFormat(std::uint32_t /*wire*/) const
     {
         return std::nullopt;
     }
@@ -67,7 +68,11 @@ public:
     /// Sends a request to the node, as a client would. `done` is called at most once, on the same
     /// thread, and never if the protocol does not respond. Fails if the body is not a request of
     /// the protocol.
-    virtual Result<void> submit(RequestId request, BytesView body, OnResponse done) = 0;
+    virtual Result<void> submit(RequestId request, BytesView body, OnResponse done,
+                                const RequestTimes&) = 0;
+
+    /// Returns the newest pause or stall that the node had noticed at the last tick().
+    [[nodiscard]] virtual Interruption interruption() const { return {}; }
 };
 
 struct ControlLimits
@@ -85,7 +90,7 @@ struct ControlLimits
 };
 
 /// The control port of a node, which serves any number of explorers. The class has no socket and no
-/// clock: the host passes connections in and calls flush() every few milliseconds. The node never
+/// timer: the host passes connections in and calls flush() every few milliseconds. The node never
 /// waits for an explorer; a slow explorer is disconnected and told the reason.
 class ControlPort
 {
@@ -105,7 +110,7 @@ public:
     /// sees the node unchanged.
     [[nodiscard]] std::optional<LegacyNodeFormat> legacyFormatFor(std::uint32_t wire) const
     {
-        return wire < deadlineWire ? m_watched.legacyFormat() : std::nullopt;
+        return wire < newestWire ? m_watched.legacyFormat(wire) : std::nullopt;
     }
 
     /// Returns why this role may not use the control port, or an empty string if it may.

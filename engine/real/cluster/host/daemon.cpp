@@ -244,9 +244,9 @@ public:
     {
         return encodeParameters(m_plan.protocol->card(), m_plan.setup->parameters);
     }
-    [[nodiscard]] std::optional<LegacyNodeFormat> legacyFormat() const override
+    [[nodiscard]] std::optional<LegacyNodeFormat> legacyFormat(std::uint32_t wire) const override
     {
-        return legacyFormatOf(m_plan.protocol->card(), m_plan.setup->parameters);
+        return legacyFormatOf(m_plan.protocol->card(), m_plan.setup->parameters, wire);
     }
     [[nodiscard]] std::string configuration() const override;
     [[nodiscard]] bool allowsFaults() const override { return m_plan.allowFaults; }
@@ -255,11 +255,12 @@ public:
     {
         return m_host->injectFault(fault, by, line);
     }
-    Result<void> submit(RequestId request, BytesView body, OnResponse done) override
+    Result<void> submit(RequestId request, BytesView body, OnResponse done,
+                        const RequestTimes& times) override
     {
-        return m_host->submitOrQueue(request, body, std::move(done));
+        return m_host->submitOrQueue(request, body, std::move(done), times);
     }
-
+    [[nodiscard]] Interruption interruption() const override { return m_host->lastInterruption(); }
     Result<void> changeRoster(const Roster&) override;
 
     [[nodiscard]] NodeStatus status() const;

@@ -2,23 +2,19 @@
 
 #include "engine/describe/naming.h"
 #include "engine/real/cluster/clocks.h"
-#include "engine/real/cluster/wire/link.h"
+#include "engine/real/cluster/round_trip.h"
 
 #include <algorithm>
 #include <utility>
 
 /// How a node boots, makes steps and stops. host_effects.cpp performs the effects of steps;
-/// host_faults.cpp injects faults; host_rejoin.cpp guards a node that has lost data.
+/// host_requests.cpp admits requests; host_faults.cpp injects faults; host_rejoin.cpp guards a node
+/// that has lost data.
 namespace lightcone::real::cluster {
 
 namespace {
 
 constexpr std::uint64_t faultsPurpose = 1;
-constexpr std::size_t maxQueuedRequests = 1024;
-constexpr std::size_t maxResponseHandlers = 4096;
-
-// A protocol passes a request on to other nodes, and its message must fit into a frame.
-constexpr std::size_t maxRequestBytes = LinkSettings{}.maxFrameBytes - 4096;
 
 // The last free bytes of the log are reserved for elections.
 constexpr std::uint64_t electionReserve = std::uint64_t{128} << 10;
@@ -40,6 +36,9 @@ Host::Host(const boost::asio::any_io_executor& executor, HostPlan plan,
     , m_inputLog(
           storage->incarnation(), [this] { return snapshot(); }, m_plan.inputLogLimits,
           [this] { return m_committer->checkpointBytes(); })
+    , m_admission(
+          clientSettingsFor(roundTripOf(m_plan.protocol->card(), m_plan.setup->parameters), {})
+              .timeout)
     , m_timer(executor)
     , m_clockTimer(executor)
     , m_self(std::make_shared<Host*>(this))
@@ -80,35 +79,6 @@ void Host::setPeerReport(NodeId peer, const PeerReport& report)
     } else {
         m_fullPeers.erase(peer);
     }
-}
-
-std::string Host::whyRefused(const node::Payload& request, std::size_t bytes) const
-{
-    if (bytes > maxRequestBytes) {
-        return fmt::format("the request has {} bytes, expected at most {}", bytes, maxRequestBytes);
-    }
-    if (m_alarm.empty() && m_fullPeers.empty()) {
-        return {};
-    }
-    const auto* card = node::cardOfRequest(m_plan.protocol->card(), request);
-    const bool writes = card == nullptr || !card->readOnly;
-    // The others can remove a full member without it. A full follower sends the operator on.
-    const bool frees =
-        card != nullptr && (card->name == "removeServer" || card->name == "transferLeadership");
-    if (frees && !(report().logFull && m_roles.leads(node()))) {
-        return {};
-    }
-    auto reports = m_fullPeers;
-    reports[m_plan.self] = report();
-    for (const auto& [id, each] : reports) {
-        if (each.logFull || (each.diskFull && writes)) {
-            return refusalText(RefusalCause::DiskFull,
-                               fmt::format("the cluster takes no {} until {} has room again",
-                                           each.logFull ? "requests" : "writes",
-                                           m_plan.setup->member(id)->name));
-        }
-    }
-    return {};
 }
 
 Result<void> Host::addMembers(node::SetupPtr setup)
@@ -289,125 +259,15 @@ void Host::deliver(const MessageName& name, const MessageHeader& header,
          });
 }
 
-std::string Host::whyNotForClients(const node::Payload& request) const
+void Host::stepOnRequest(IncomingRequest request)
 {
-    const auto* card = node::cardOfRequest(m_plan.protocol->card(), request);
-    return card != nullptr && card->needsOperator
-        ? fmt::format("clients cannot send '{}': this needs an operator's certificate", card->name)
-        : std::string();
-}
-
-Result<void> Host::handleRequest(RequestId id, BytesView body,
-                                 const std::shared_ptr<Requester>& asker, Duration timeLeft,
-                                 Duration age)
-{
-    auto payload = m_plan.protocol->payload(node::PayloadRole::Request, body);
-    if (!payload) {
-        return fail("expected a request of " + m_plan.protocol->card().id + ": "
-                    + payload.error().message);
-    }
-    ++m_counters.requests;
-    auto why = asker && asker->isOperator() ? std::string() : whyNotForClients(**payload);
-    if (why.empty()) {
-        why = whyRefused(**payload, body.size());
-    }
-    if (!why.empty()) {
-        ++m_counters.refused;
-        asker->onAnswer(id, node::Answer::Refused,
-                        node::makePayload(node::Refusal{std::move(why)}));
-        return {};
-    }
-    m_requesters[id.client] = asker;
-    pruneRequesters();
-    executeRequest(id, *payload, Bytes(body), timeLeft, age);
-    return {};
-}
-
-Result<void> Host::submitOrQueue(RequestId id, BytesView body,
-                                 std::function<void(node::Answer, Bytes body)> answered)
-{
-    auto payload = m_plan.protocol->payload(node::PayloadRole::Request, body);
-    if (!payload) {
-        return fail("expected a request of " + m_plan.protocol->card().id + ": "
-                    + payload.error().message);
-    }
-    ++m_counters.requests;
-    if (auto why = whyRefused(**payload, body.size()); !why.empty()) {
-        ++m_counters.refused;
-        return fail(std::move(why));
-    }
-    if (m_parked.size() >= maxQueuedRequests) {
-        return fail("the node is paused, and " + std::to_string(maxQueuedRequests)
-                    + " requests wait already");
-    }
-    // A protocol may never answer a request, so the oldest waiting requests are dropped.
-    m_responseHandlers[id] = std::move(answered);
-    m_handlerOrder.push_back(id);
-    while (!m_handlerOrder.empty()
-           && (m_responseHandlers.size() > maxResponseHandlers
-               || m_responseHandlers.count(m_handlerOrder.front()) == 0)) {
-        m_responseHandlers.erase(m_handlerOrder.front());
-        m_handlerOrder.pop_front();
-    }
-    if (m_paused) {
-        m_parked.push_back({id, *payload, steadyNow()});
-    } else {
-        executeRequest(id, *payload);
-    }
-    return {};
-}
-
-void Host::executeRequest(RequestId id, const node::PayloadPtr& body, Duration age)
-{
-    Bytes encoded;
-    body->encode(encoded);
-    executeRequest(id, body, std::move(encoded), {}, age);
-}
-
-void Host::executeRequest(RequestId id, const node::PayloadPtr& body, Bytes encoded,
-                          Duration timeLeft, Duration age)
-{
-    if (m_over) {
-        return;
-    }
-    // Work that needs an ignored member could not end, and would keep both from changing back.
-    const auto isNeeded = [&](const auto& peer) {
-        const auto* card = node::cardOfRequest(m_plan.protocol->card(), *body);
-        return peer.second == Distrust::Messages && card != nullptr && !card->readOnly
-            && node::rescueOf(*m_plan.protocol).replacement(*m_plan.setup, peer.first).kind
-            == node::Replacement::Kind::Breaks;
-    };
-    if (redirectsClients() || std::ranges::any_of(m_distrusted, isNeeded)) {
-        sendResponse(
-            {0, {}, {}, node::makePayload(node::Redirect{}), id, node::Answer::Redirected});
-        return;
-    }
-    if (!m_fence.admitsRequest(node(), id, *body)) {
-        // Only the leader is sure that the restore has not just ended.
-        if (m_roles.leads(node())) {
-            ++m_counters.refused;
-            const auto refusal = node::makePayload(node::Refusal{whyRestoreIsUnfinished()});
-            sendResponse({0, {}, {}, refusal, id, node::Answer::Refused});
-        } else {
-            sendResponse(
-                {0, {}, {}, node::makePayload(node::Redirect{}), id, node::Answer::Redirected});
-        }
-        return;
-    }
-    step(withTimeLeft(RequestReceived{id, std::move(encoded)}, timeLeft, age), tick(),
+    const auto id = request.id;
+    const auto body = std::move(request.body);
+    auto timed = inputOf(std::move(request));
+    step(withTimeLeft(std::move(timed.input), timed.timeLeft, timed.age), m_clock.tick(m_wall),
          [&](node::Node& node, const node::Moment& moment, node::Effects& effects) {
              node.onRequest(moment, id, *body, effects);
          });
-}
-
-/// Removes requesters that have disconnected, whenever their number has doubled.
-void Host::pruneRequesters()
-{
-    constexpr std::size_t minimum = 4096;
-    if (m_requesters.size() > std::max(minimum, 2 * m_requestersChecked)) {
-        std::erase_if(m_requesters, [](const auto& each) { return each.second.expired(); });
-        m_requestersChecked = m_requesters.size();
-    }
 }
 
 void Host::onContactChanged(NodeId peer, bool up, const std::string& why)
@@ -491,6 +351,9 @@ void Host::scheduleWake()
     if (!m_delayed.empty() && (!due || m_delayed.begin()->first < *due)) {
         due = m_delayed.begin()->first;
     }
+    if (const auto shedding = m_admission.nextDue()) {
+        due = std::min(*shedding, due.value_or(*shedding));
+    }
     // An earlier timer stays armed: when it fires, it checks again and waits for the rest.
     if (!due || m_over || m_paused || (m_timerAt && *m_timerAt <= *due)) {
         return;
@@ -534,7 +397,7 @@ void Host::onWake()
         }
         fireTimer(*timer);
     }
-    scheduleWake();
+    admitWaitingRequests();
 }
 
 void Host::fireTimer(node::TimerId timer)

@@ -4,6 +4,7 @@
 #include "engine/node/node.h"
 #include "engine/node/protocol.h"
 #include "engine/node/rescue.h"
+#include "engine/real/cluster/host/admission_queue.h"
 #include "engine/real/cluster/host/armed_timers.h"
 #include "engine/real/cluster/host/faults.h"
 #include "engine/real/cluster/host/injected/ledger.h"
@@ -160,14 +161,16 @@ public:
     Result<void> deliver(NodeId from, std::uint64_t incarnation, const MessageHeader&,
                          BytesView body);
 
-    /// Passes a client's request to the node. Fails if the body is not a request of this protocol.
+    /// Passes a client's request to the node, unless the host refuses or sheds the request. Fails
+    /// if the body is not a request of this protocol.
     Result<void> handleRequest(RequestId, BytesView body, const std::shared_ptr<Requester>&,
-                               Duration timeLeft = {}, Duration age = {});
+                               const RequestTimes& = {});
 
     /// Like handleRequest(), but also allowed while the node is paused, in which case the request
     /// is queued.
     Result<void> submitOrQueue(RequestId, BytesView body,
-                               std::function<void(node::Answer, Bytes body)> answered);
+                               std::function<void(node::Answer, Bytes body)> answered,
+                               const RequestTimes& = {});
 
     /// Call this when the connection to a peer has opened or closed.
     void onContactChanged(NodeId peer, bool up, const std::string& why);
@@ -205,10 +208,15 @@ public:
     {
         std::int64_t requests = 0;
         std::int64_t refused = 0; ///< requests that the host refused, e.g. for a full disk
+        std::int64_t shed = 0; ///< requests that were dropped under overload, or had expired
         std::int64_t messages = 0; ///< messages received
         std::int64_t commits = 0;
     };
     [[nodiscard]] const Counters& counters() const { return m_counters; }
+    [[nodiscard]] std::size_t pendingRequests() const { return m_admission.pendingCount(); }
+
+    /// Returns true if the host has shed load within the last `stallSeconds`.
+    [[nodiscard]] bool isOverloaded() const;
     [[nodiscard]] const RoleChangeLogger& roles() const { return m_roles; }
 
     /// Returns why the disk needs an operator's attention, or an empty string if it does not.
@@ -239,13 +247,6 @@ private:
         std::uint32_t heldBy = 0;
     };
 
-    struct QueuedRequest
-    {
-        RequestId request;
-        node::PayloadPtr body;
-        Instant since;
-    };
-
     struct SelfMessage
     {
         MessageHeader header;
@@ -269,9 +270,16 @@ private:
     void onSynced(std::uint64_t upTo);
     void onDiskFailed(const Error&);
     void flushOutbox();
-    void executeRequest(RequestId, const node::PayloadPtr&, Duration age = {});
-    void executeRequest(RequestId, const node::PayloadPtr& body, Bytes encoded, Duration timeLeft,
-                        Duration age);
+    Result<IncomingRequest> decodeRequest(RequestId, BytesView body, const RequestTimes&);
+    void offerRequest(IncomingRequest);
+    void admitWaitingRequests();
+    void recordAnswer(const OutgoingMessage&);
+    void performDecision(AdmissionQueue::Decision);
+    void executeRequest(IncomingRequest);
+    void stepOnRequest(IncomingRequest);
+    void decline(IncomingRequest, node::Answer, const std::string& why = {});
+    void recordDeclined(IncomingRequest, node::Answer, std::string why = {});
+    [[nodiscard]] TimedRequest inputOf(IncomingRequest) const;
     [[nodiscard]] std::string whyNotForClients(const node::Payload& request) const;
     [[nodiscard]] std::string whyRefused(const node::Payload& request, std::size_t bytes) const;
     void readClockRegularly();
@@ -350,7 +358,10 @@ private:
     std::map<RequestId, std::function<void(node::Answer, Bytes)>> m_responseHandlers;
     /// The keys of m_responseHandlers, oldest first. Some may already have been removed.
     std::deque<RequestId> m_handlerOrder;
-    std::deque<QueuedRequest> m_parked;
+    AdmissionQueue m_admission;
+    bool m_isAdmissionDeferred = false;
+    Instant m_overloadedUntil{};
+    std::deque<IncomingRequest> m_parked;
     std::deque<SelfMessage> m_toSelf; ///< the node's messages to itself, queued during a pause
     boost::asio::steady_timer m_timer;
     std::optional<Instant> m_timerAt;

@@ -189,6 +189,7 @@ void Host::recordDrop(const OutgoingMessage& outgoing, trace::DropReason reason)
 
 void Host::sendResponse(const OutgoingMessage& outgoing)
 {
+    recordAnswer(outgoing);
     if (outgoing.answer == node::Answer::Done && !m_fence.admitsReply(node(), outgoing.request)) {
         return; // A refusal would deny that the request was executed.
     }

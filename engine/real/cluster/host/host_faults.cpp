@@ -112,13 +112,13 @@ void Host::resume()
     if (const auto upTo = std::exchange(m_syncedWhilePaused, 0); upTo != 0) {
         onSynced(upTo);
     }
-    for (const auto& each : std::exchange(m_parked, {})) {
-        executeRequest(each.request, each.body, m_now - each.since);
+    for (auto& each : std::exchange(m_parked, {})) {
+        offerRequest(std::move(each));
     }
     for (const auto& each : std::exchange(m_toSelf, {})) {
         deliverToSelf(each.header, each.body);
     }
-    scheduleWake();
+    admitWaitingRequests();
     if (onResumed) {
         onResumed();
     }

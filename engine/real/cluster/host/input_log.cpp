@@ -37,13 +37,13 @@ Result<std::vector<Entry>> entriesOf(const EncodedEntries& interval)
     return entries;
 }
 
-void rewriteForWire3(EncodedEntries& interval)
+void rewriteForWire(EncodedEntries& interval, std::uint32_t wire)
 {
     auto entries = entriesOf(interval).value();
     interval.entries.clear();
     ByteWriter writer(interval.entries);
     for (auto& entry : entries) {
-        entry.what = forWire3(std::move(entry.what));
+        entry.what = forWire(std::move(entry.what), wire);
         describe::encode(entry, writer);
     }
 }

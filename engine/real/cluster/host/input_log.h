@@ -79,8 +79,8 @@ BOOST_DESCRIBE_STRUCT(EncodedEntries, (), (first, count, entries))
 /// encoding.
 Result<std::vector<Entry>> entriesOf(const EncodedEntries&);
 
-/// Rewrites this build's entries for an explorer with wire version 3 or earlier.
-void rewriteForWire3(EncodedEntries&);
+/// Rewrites this build's entries for an explorer with an earlier wire version.
+void rewriteForWire(EncodedEntries&, std::uint32_t wire);
 
 /// The input log of one incarnation of a node. The host appends entries, and any number of
 /// subscribers read at their own positions. The log's size is limited, and the oldest entries are

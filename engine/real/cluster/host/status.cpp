@@ -194,6 +194,9 @@ std::string metricsText(const NodeStatus& status, const std::string& software)
     add("requests_total", status.requests, "Client requests received.");
     add("requests_refused_total", status.refused,
         "Requests refused because of a full disk or their size.");
+    add("requests_shed_total", status.shed,
+        "Requests dropped under overload or after their deadline.");
+    add("requests_pending", status.pendingRequests, "Requests that await admission or a reply.");
     add("messages_received_total", status.messages, "Protocol messages received.");
     add("disk_commits_total", status.commits, "Batches of writes made durable.");
     add("data_bytes", status.dataBytes, "The size of the data directory.");

@@ -80,6 +80,9 @@ struct NodeStatus
     std::vector<std::string> cutTo{}; ///< the peers in `cutFrom` to which the node cannot send
     std::int64_t inputs = -1; ///< the number of the newest entry in the node's input log
     std::int64_t copiedBytes = -1; ///< the bytes that the node's thread would copy for an observer
+
+    std::int64_t shed = -1; ///< requests dropped since the start, under overload or as expired
+    std::int64_t pendingRequests = -1; ///< requests with a deadline that await admission or a reply
 };
 BOOST_DESCRIBE_STRUCT(NodeStatus, (),
                       (role, leads, roleSeconds, term, termNumber, committed, committedBefore,
@@ -87,7 +90,7 @@ BOOST_DESCRIBE_STRUCT(NodeStatus, (),
                        certificateExpires, alarms, conditions, upSeconds, leaderChanges, requests,
                        refused, messages, commits, roundTripMicroseconds, roundTripWarning,
                        comparison, equalTo, equalAt, stateBytes, faults, cutFrom, cutTo, inputs,
-                       copiedBytes))
+                       copiedBytes, shed, pendingRequests))
 
 /// Adds a condition to the status. An alarm's text is also added to NodeStatus::alarms, where
 /// earlier releases look for it.

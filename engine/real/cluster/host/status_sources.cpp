@@ -77,9 +77,16 @@ void addHostStatus(const Host& host, NodeStatus& status)
         // Releases up to 0.4 read only these, and would call a paused leader healthy.
         status.alarms.push_back(status.conditions.back().text);
     }
+    if (host.isOverloaded()) {
+        addCondition(
+            status,
+            {.name = "overloaded", .text = "the node is overloaded, and sheds new requests"});
+    }
+    status.pendingRequests = static_cast<std::int64_t>(host.pendingRequests());
     const auto& counters = host.counters();
     status.requests = counters.requests;
     status.refused = counters.refused;
+    status.shed = counters.shed;
     status.messages = counters.messages;
     status.commits = counters.commits;
 }

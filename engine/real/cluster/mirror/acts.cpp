@@ -145,26 +145,4 @@ void ClusterMirror::applyInput(const UserActed& acted, trace::EventSink* sink)
     }
 }
 
-void ClusterMirror::applyInput(const RequestTimedOut& gaveUp, trace::EventSink* sink)
-{
-    const auto operation = m_operations.find(gaveUp.request);
-    if (operation == m_operations.end()) {
-        return;
-    }
-    const auto begun = operation->second.request;
-    if (begun) {
-        record(sink, [&] {
-            Event event{begun, m_now, gaveUp.request.client, {}, Kind::Reply};
-            event.detail = static_cast<std::uint8_t>(node::Answer::Unknown);
-            event.request = gaveUp.request;
-            return event;
-        });
-    } else {
-        recordNote({}, operation->second.act, "no node could be asked", sink);
-    }
-    m_operations.erase(operation);
-    auto& newest = m_finished[gaveUp.request.client];
-    newest = std::max(newest, gaveUp.request.sequence);
-}
-
 } // namespace lightcone::real::cluster::mirror

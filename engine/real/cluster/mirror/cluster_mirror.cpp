@@ -76,6 +76,7 @@ void ClusterMirror::applyInput(const Input& input, trace::EventSink* sink)
         return;
     }
     check(input.at >= inputTime(), "inputs in the order of their times");
+    recordTimeoutsBefore(input.at - m_origin, sink);
     m_now = input.at - m_origin;
     m_past = input.past;
     m_incompleteNodes = input.untold;
@@ -187,6 +188,7 @@ void ClusterMirror::applyInput(Member& member, const NodeJoined& joined, trace::
                       seenBefore ? "is reachable again in the middle of its run"
                                  : "was already running, and its run so far is unknown",
                       sink);
+    noteBlindSpot(); // A checkpoint lacks the replies that wait for the disk.
     const auto was = member.life;
     member.anchor = record(sink, [&] {
         Event event{member.act, m_now, member.id, {}, Kind::Note};
@@ -319,7 +321,7 @@ void ClusterMirror::applyInput(Member& member, const InputRecorded& happened,
     const auto done = std::visit(
         [&](const auto& what) {
             if constexpr (requires { what.age; }) {
-                return applyEntry(member, what.input, sink, what.age);
+                return applyEntry(member, what.input, sink, what.timeLeft, what.age);
             } else if constexpr (requires { what.timeLeft; }) {
                 return applyEntry(member, what.input, sink);
             } else {
@@ -349,6 +351,7 @@ void ClusterMirror::markAheadOfLog(Member& member, const cluster::MessageName& n
     if (name.incarnation < member.incarnation) {
         return;
     }
+    noteBlindSpot();
     member.ahead = std::max(member.ahead, {name.incarnation, name.step});
     const auto held = std::ranges::find(member.outbox, name, &OutgoingMessage::name);
     if (held != member.outbox.end()) {
@@ -432,6 +435,7 @@ void ClusterMirror::applyInput(Member& member, const InputsLost& missed, trace::
 
 void ClusterMirror::recordGap(Member& member, const std::string& why, trace::EventSink* sink)
 {
+    noteBlindSpot();
     member.known = false;
     member.ownActs.clear();
     member.outbox.clear();
@@ -476,6 +480,7 @@ void ClusterMirror::crash(Member& member, trace::EventSink* sink)
     member.stopping = false;
     member.anchor = event;
     if (reason != trace::CrashReason::Stopped) {
+        noteBlindSpot();
         suspendInvariants(member, "was killed, and its last inputs may be missing", sink);
     }
     m_sights[slotOf(member.id)].up = false;
@@ -523,6 +528,9 @@ void ClusterMirror::applyInput(Member& member, const ReachabilityChanged& heard,
 {
     if (!heard.heard && member.whyUnreachable == heard.why) {
         return; // a part repeats it, and this world has seen the part before
+    }
+    if (!heard.heard) {
+        noteBlindSpot();
     }
     member.whyUnreachable = heard.heard ? std::nullopt : std::optional(heard.why);
     recordNote(member.id, {}, trace::contactNoteText(heard.heard, heard.why), sink);

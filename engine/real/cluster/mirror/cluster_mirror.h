@@ -137,7 +137,7 @@ public:
     [[nodiscard]] Input partStartWithStates() const;
 
     /// Returns the inputs that must follow the first input of a part. They carry over silent and
-    /// removed nodes, node settings, and ongoing symptoms.
+    /// removed nodes, node settings, ongoing symptoms, and the deadlines of requests.
     [[nodiscard]] std::vector<Input> carriedOverInputs() const;
 
 private:
@@ -226,7 +226,19 @@ private:
         NodeId knownAs{}; ///< the explorer's newest client id, if it has renewed its session
         std::optional<Instant> heard{}; ///< when a node last received the request, in this part
         Instant begun{}; ///< when the operation began, as far as the events show
+        node::Deadline deadline{};
+        bool wasRetried = false;
     };
+    using Operations = std::map<RequestId, AwaitedReply>;
+
+    struct FinishedOperation
+    {
+        std::uint32_t sequence = 0;
+        std::uint32_t blindSpots = 0; ///< m_blindSpots when the operation ended
+    };
+
+    /// A client that waits tries again. After this time without an attempt, it may have vanished.
+    static constexpr Duration maxClientSilence = std::chrono::seconds(10);
 
     struct RecentAct
     {
@@ -285,7 +297,7 @@ private:
     Result<void> applyEntry(Member&, const cluster::MessageDelivered&, trace::EventSink*);
     Result<void> applyEntry(Member&, const cluster::TimerFired&, trace::EventSink*);
     Result<void> applyEntry(Member&, const cluster::RequestReceived&, trace::EventSink*,
-                            Duration age = {});
+                            Duration timeLeft = {}, Duration age = {});
     Result<void> applyEntry(Member&, const cluster::WritesSynced&, trace::EventSink*);
     Result<void> applyEntry(Member&, const cluster::MessageDropped&, trace::EventSink*);
     Result<void> applyEntry(Member&, const cluster::ContactChanged&, trace::EventSink*);
@@ -315,14 +327,27 @@ private:
     void restartInvariants();
     void suspendInvariants(const Member&, std::string_view why, trace::EventSink*);
 
-    // Clients: steps.cpp
-    EventId findOrRecordRequest(NodeId at, RequestId, const node::PayloadPtr&, Duration age,
-                                trace::EventSink*);
+    // The operations of clients: clients.cpp
+    Result<void> applyEntry(Member&, const cluster::RequestDeclined&, trace::EventSink*);
+    void applyInput(const RequestTimedOut&, trace::EventSink*);
+    [[nodiscard]] Result<node::PayloadPtr> bodyOf(const Member&,
+                                                  const cluster::RequestReceived&) const;
+    EventId findOrRecordRequest(NodeId at, RequestId, const node::PayloadPtr&, Duration timeLeft,
+                                Duration age, trace::EventSink*);
+    EventId recordArrival(EventId send, NodeId at, RequestId, const node::PayloadPtr&,
+                          trace::EventSink*);
     void finishOperation(const OutgoingMessage&, NodeId by, trace::EventSink*);
+    void closeOperation(Operations::iterator);
+    void timeOut(Operations::iterator, trace::EventSink*);
+    void scheduleTimeout(Operations::value_type&, Duration timeLeft);
+    void cancelTimeout(const Operations::value_type&);
+    void recordTimeoutsBefore(Instant, trace::EventSink*);
+    void noteBlindSpot();
+    [[nodiscard]] std::string timeoutsText() const;
+    void restoreTimeouts(std::string_view text);
 
     // User actions: acts.cpp
     void applyInput(const UserActed&, trace::EventSink*);
-    void applyInput(const RequestTimedOut&, trace::EventSink*);
     EventId findOrRecordAct(const std::string& line, NodeId reporter, trace::EventSink*);
     EventId recordAct(const std::string& line, bool isOwn, trace::EventSink*);
     void recordActConsequences(const std::string& line, EventId act, trace::EventSink*);
@@ -348,8 +373,13 @@ private:
     std::map<cluster::MessageName, EventId>
         m_copied; ///< messages delivered while a rule duplicates messages
     std::set<cluster::MessageName> m_early; ///< messages that arrived before their Send was known
-    std::map<RequestId, AwaitedReply> m_operations; ///< the operations in progress
-    std::map<NodeId, std::uint32_t> m_finished; ///< each client's newest completed operation
+    Operations m_operations; ///< the operations in progress
+    /// The deadlines of the operations whose clients are known to be waiting.
+    std::set<std::pair<Instant, RequestId>> m_timeouts;
+    std::map<NodeId, FinishedOperation> m_finished; ///< each client's newest completed operation
+    /// Unanswered operations before those in m_finished. They may wait in a frozen node's socket.
+    std::set<RequestId> m_skipped;
+    std::uint32_t m_blindSpots = 0; ///< counts the calls of noteBlindSpot()
     std::map<NodeId, NodeId> m_firstIds; ///< maps the explorer's later client ids to its first
     std::vector<RecentAct> m_acts; ///< the actions of the last few seconds
     Instant m_entryNow{}; ///< Entry::now of the current entry

@@ -11,8 +11,8 @@ namespace lightcone::real::cluster::mirror {
 
 namespace {
 
-constexpr std::array<std::string_view, 5> hintKindNames{
-    "settings:", "process:", "earlier:", "own:", "removed:"};
+constexpr std::array<std::string_view, 6> hintKindNames{
+    "settings:", "process:", "earlier:", "own:", "removed:", "timeouts:"};
 
 } // namespace
 
@@ -45,6 +45,8 @@ void ClusterMirror::applyInput(Member& member, const NodeHint& hint, trace::Even
         return;
     case NodeHint::Kind::Removed:
         return remove(member, sink);
+    case NodeHint::Kind::Timeouts:
+        return restoreTimeouts(hint.text);
     case NodeHint::Kind::OwnAct:
         member.ownActs.push_back(hint.text);
         return;

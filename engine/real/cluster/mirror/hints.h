@@ -19,6 +19,7 @@ struct NodeHint
         EarlierAct, ///< `text` is the line of an action that preceded the node's checkpoint
         OwnAct, ///< `text` is the line of a fault that the explorer has sent to the node
         Removed, ///< the node's peers report that an operator has removed the node
+        Timeouts, ///< `text` has the deadlines of PartBegan::requests; the node is arbitrary
     };
     Kind kind = Kind::Settings;
     std::string text{};

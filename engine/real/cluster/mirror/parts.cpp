@@ -25,6 +25,7 @@ ClusterMirror ClusterMirror::withoutPast() const
     world.m_faults.clear();
     world.m_symptoms.clear();
     world.m_operations.clear();
+    world.m_timeouts.clear();
     world.m_firstIds.clear();
     world.m_network = ClusterMirror(m_plan).m_network;
     for (auto& member : world.m_members) {
@@ -124,6 +125,12 @@ std::vector<Input> ClusterMirror::carriedOverInputs() const
     }
     for (const auto& symptom : m_symptoms) {
         inputs.push_back({.at = inputTime(), .what = Remarked{trace::SymptomNote{symptom}.text()}});
+    }
+    const auto present = std::ranges::find(m_members, false, &Member::isRemoved);
+    if (!m_timeouts.empty() && present != m_members.end()) {
+        inputs.push_back({.node = present->id,
+                          .at = inputTime(),
+                          .what = NodeHint{NodeHint::Kind::Timeouts, timeoutsText()}.toRemark()});
     }
     return inputs;
 }

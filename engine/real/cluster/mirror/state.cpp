@@ -86,11 +86,9 @@ ClusterState ClusterMirror::state(Detail detail) const
             node.state = abridges ? abridged(member.node->object()) : member.node->describe();
         }
     }
-    // A client that waits tries again. Nobody sees one give up, unless it is the explorer.
-    constexpr Duration longestSilence = std::chrono::seconds(10);
     std::set<NodeId> clients;
     for (const auto& [request, operation] : m_operations) {
-        if (operation.act || (operation.heard && m_now - *operation.heard < longestSilence)) {
+        if (operation.act || (operation.heard && m_now - *operation.heard < maxClientSilence)) {
             clients.insert(request.client);
         }
     }

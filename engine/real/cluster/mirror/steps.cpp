@@ -27,10 +27,6 @@ constexpr Duration longestOvertaking = std::chrono::seconds(10);
 /// sender is unreachable.
 constexpr std::size_t maxEarlyMessages = 65536;
 
-/// Beyond this number, operations without an answer are dropped.
-constexpr std::size_t maxOperations = 16384;
-constexpr std::size_t maxFinishedClients = 1 << 20;
-
 } // namespace
 
 template <class Handler>
@@ -202,72 +198,10 @@ Result<void> ClusterMirror::applyEntry(Member& member, const cluster::TimerFired
     return {};
 }
 
-RequestId ClusterMirror::displayedRequestId(RequestId request) const
-{
-    const auto first = m_firstIds.find(request.client);
-    return first == m_firstIds.end() ? request : RequestId{first->second, request.sequence};
-}
-
-/// A client is not observed, so its Request stands where a node first receives it, and a note tells
-/// of an earlier beginning. Returns the event of the message that carried it.
-EventId ClusterMirror::findOrRecordRequest(NodeId at, RequestId id, const node::PayloadPtr& body,
-                                           Duration age, trace::EventSink* sink)
-{
-    age = std::chrono::floor<std::chrono::milliseconds>(std::max(age, Duration::zero()));
-    bool isAgeNews = age > Duration::zero();
-    EventId cause{};
-    const auto finished = m_finished.find(id.client);
-    const bool over = finished != m_finished.end() && id.sequence <= finished->second;
-    if (!over) {
-        if (m_operations.size() >= maxOperations && !m_operations.contains(id)) {
-            m_operations.erase(m_operations.begin());
-        }
-        auto& operation = m_operations[id];
-        operation.heard = m_now;
-        if (!operation.request) {
-            operation.at = at;
-            operation.begun = m_now;
-            operation.body = body;
-            operation.request = record(sink, [&] {
-                Event event{operation.act, m_now, id.client, at, Kind::Request};
-                event.tag = body->tag();
-                event.request = id;
-                event.payload = body;
-                return event;
-            });
-        }
-        cause = operation.request;
-        isAgeNews = age >= m_now - operation.begun + std::chrono::milliseconds(1);
-        operation.begun = std::clamp(m_now - age, Instant{}, operation.begun);
-    }
-    if (isAgeNews) {
-        record(sink, [&] {
-            Event event{cause, m_now, id.client, {}, Kind::Note};
-            event.request = id;
-            event.payload = node::makePayload(node::Text{trace::ageNoteText(age)});
-            return event;
-        });
-    }
-    return record(sink, [&] {
-        Event event{cause, m_now, id.client, at, Kind::Send};
-        event.detail = static_cast<std::uint8_t>(Channel::Request);
-        event.tag = body->tag();
-        event.request = id;
-        event.payload = body;
-        return event;
-    });
-}
-
 Result<void> ClusterMirror::applyEntry(Member& member, const cluster::RequestReceived& asked,
-                                       trace::EventSink* sink, Duration age)
+                                       trace::EventSink* sink, Duration timeLeft, Duration age)
 {
-    if (!member.node) {
-        return fail("a request arrived before the boot");
-    }
-    if (!isClient(asked.request.client)) {
-        return fail("a request came from a node that is not a client");
-    }
-    const auto body = m_plan->protocol->payload(node::PayloadRole::Request, BytesView(asked.body));
+    const auto body = bodyOf(member, asked);
     if (!body) {
         return body.error();
     }
@@ -275,15 +209,8 @@ Result<void> ClusterMirror::applyEntry(Member& member, const cluster::RequestRec
         suspendInvariants(member, "received a request while some nodes were unreachable", sink);
     }
     const auto request = displayedRequestId(asked.request);
-    const auto send = findOrRecordRequest(member.id, request, *body, age, sink);
-    const auto event = record(sink, [&] {
-        Event made{send, m_now, member.id, request.client, Kind::Deliver};
-        made.detail = static_cast<std::uint8_t>(Channel::Request);
-        made.tag = (*body)->tag();
-        made.request = request;
-        made.payload = *body;
-        return made;
-    });
+    const auto send = findOrRecordRequest(member.id, request, *body, timeLeft, age, sink);
+    const auto event = recordArrival(send, member.id, request, *body, sink);
     makeStep(member, event, false, sink, [&](node::Node& node, const node::Moment& moment) {
         node.onRequest(moment, asked.request, **body, m_effects);
     });
@@ -476,40 +403,6 @@ void ClusterMirror::recordSend(Member& member, const OutgoingMessage& outgoing,
     } else {
         m_flights[outgoing.name] = {send, outgoing.to, outgoing.payload, m_now};
     }
-}
-
-/// An operation ends when its answer leaves the node. After a redirect the client continues. A lost
-/// session leaves the outcome unknown, unless the explorer repeats its own request under a new id.
-/// It has said so by then, because its client gets the answer before the node's entry is sent.
-void ClusterMirror::finishOperation(const OutgoingMessage& outgoing, NodeId by,
-                                    trace::EventSink* sink)
-{
-    const auto request = displayedRequestId(outgoing.request);
-    const auto operation = m_operations.find(request);
-    if (outgoing.answer == node::Answer::Redirected || operation == m_operations.end()) {
-        return;
-    }
-    const auto knownAs = operation->second.knownAs;
-    if (knownAs && knownAs != outgoing.request.client) {
-        return; // the client no longer listens to answers for that id
-    }
-    const bool isLost = m_plan->protocol->saysSessionIsLost(*outgoing.payload);
-    record(sink, [&] {
-        Event event{operation->second.request, m_now, request.client, by, Kind::Reply};
-        event.detail = static_cast<std::uint8_t>(isLost ? node::Answer::Unknown : outgoing.answer);
-        event.request = request;
-        if (!isLost) {
-            event.tag = outgoing.payload->tag();
-            event.payload = outgoing.payload;
-        }
-        return event;
-    });
-    m_operations.erase(operation);
-    if (m_finished.size() >= maxFinishedClients) {
-        m_finished.clear();
-    }
-    auto& newest = m_finished[request.client];
-    newest = std::max(newest, request.sequence);
 }
 
 void ClusterMirror::armTimer(Member& member, node::TimerId id, Duration after, EventId cause)

@@ -38,8 +38,8 @@ constexpr std::string_view flightMark("\x89LCFLT\r\n", 8);
 /// Far more than a recorder writes into two parts.
 constexpr std::uint64_t maxFlightEvents = 16'000'000;
 
-/// inputShape() of releases 0.2 to 0.5. They lack the last kinds of Input.
-constexpr std::uint64_t inputShapeWithoutDeadlines = 0x17315EB394E69FD4ULL;
+/// inputShape() of releases 0.2 to 0.5, and of release 0.6. They lack the last kinds of Input.
+constexpr std::uint64_t releasedInputShapes[] = {0x17315EB394E69FD4ULL, 0xE66E0F191D47B25DULL};
 
 std::uint64_t inputShape()
 {
@@ -228,7 +228,8 @@ session::Recording repeatFlight(const LivePlan& plan, FlightReader* before, Flig
 
 Result<LivePlan> planOfFlight(const FlightHead& head)
 {
-    if (head.inputShape != inputShape() && head.inputShape != inputShapeWithoutDeadlines) {
+    if (head.inputShape != inputShape()
+        && std::ranges::count(releasedInputShapes, head.inputShape) == 0) {
         return fail("the recording uses a different input format");
     }
     return livePlan(head.protocol, head.shapes, "as recorded", head.parameters);

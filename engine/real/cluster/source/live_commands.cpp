@@ -214,16 +214,20 @@ void LiveSource::performRequest(const NodeCommand& command, const std::string& l
 
 void LiveSource::performClientEffects(node::Client::Effects& effects)
 {
+    const Instant time(realTime());
     for (const auto& effect : effects) {
-        if (const auto* transmit = std::get_if<node::Client::Transmit>(&effect)) {
+        if (std::holds_alternative<node::Client::Begin>(effect)) {
+            m_operationBegun = time;
+        } else if (const auto* transmit = std::get_if<node::Client::Transmit>(&effect)) {
             if (const auto [client, sequence] = transmit->request; client != m_client.self()) {
                 m_merge.add(mirror::UserActed{{}, {m_client.self(), sequence}, client});
             }
-            auto* explorer = controlClientOf(transmit->to);
+            auto* connection = connectionOf(transmit->to);
             Bytes body;
             transmit->body->encode(body);
-            if (explorer != nullptr
-                && explorer->send(Submit{++m_ids, transmit->request, std::move(body)})) {
+            if (connection != nullptr
+                && connection->submit({++m_ids, transmit->request, std::move(body)},
+                                      m_client.timeLeft(time), time - m_operationBegun)) {
                 m_pending[m_ids] = {{}, transmit->to, transmit->request};
             } else {
                 m_client.onUnsent(transmit->request);

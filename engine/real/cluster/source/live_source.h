@@ -197,6 +197,7 @@ private:
     std::shared_ptr<std::atomic<Duration>> m_stateTime = std::make_shared<std::atomic<Duration>>();
 
     node::Client m_client;
+    Instant m_operationBegun{}; ///< when m_client began its current operation
     /// A load that the explorer generates. The explorer has a single client, so each request waits
     /// for the response to the previous request.
     struct Traffic

@@ -122,7 +122,7 @@ Result<ExplorerMessage> LiveSource::NodeConnection::onOpened(const Welcome& welc
     }
     m_welcome = welcome;
     m_wasHeard = true;
-    m_lastHeard = realTime();
+    m_lastHeard = m_submittedAt = realTime();
     return ExplorerMessage(m_subscription.onConnected(realTime(), welcome));
 }
 
@@ -187,6 +187,21 @@ bool LiveSource::NodeConnection::inject(InjectFault command)
         command.fault = adjust->toChangeLink();
     }
     return m_controlClient && m_controlClient->send(command);
+}
+
+bool LiveSource::NodeConnection::submit(Submit command, Duration timeLeft, Duration age)
+{
+    if (!m_controlClient) {
+        return false;
+    }
+    if (m_welcome.version < admissionWire) {
+        return m_controlClient->send(command);
+    }
+    const auto now = realTime();
+    const bool isSent =
+        m_controlClient->send(TimedSubmit{std::move(command), timeLeft, age, now - m_submittedAt});
+    m_submittedAt = isSent ? now : m_submittedAt;
+    return isSent;
 }
 
 void LiveSource::NodeConnection::onClosed(const std::string& why)

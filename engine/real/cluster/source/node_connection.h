@@ -24,6 +24,10 @@ public:
     /// is not connected.
     bool inject(InjectFault);
 
+    /// Sends a request, with its times if the node's wire version has them. Returns false if the
+    /// node is not connected.
+    bool submit(Submit, Duration timeLeft, Duration age);
+
     /// Marks the node as silent if nothing has arrived for a while, and reconnects if the node's
     /// steps can no longer be replayed.
     void checkFollowed();
@@ -65,6 +69,7 @@ private:
     Duration m_lastHeard = realTime();
     Duration m_checked = m_lastHeard;
     Duration m_beganAnew{};
+    Duration m_submittedAt{}; ///< the connection's newest request, or else its Welcome
     std::optional<ControlClient> m_controlClient;
 };
 

@@ -200,12 +200,14 @@ public:
         if (!request) {
             return request.error();
         }
+        if (!m_connection) {
+            return {}; // The connection is closing, so no reply could be sent.
+        }
         const auto now = host->readClock();
-        const auto age = m_ages.ageOf(request->header, now, host->lastInterruption(), [&] {
-            return m_connection ? now - m_connection->sinceLastArrival() : now;
-        });
+        auto times = m_ages.timesOf(request->header, now, host->lastInterruption(), *m_connection);
+        times.queueDelay += m_sendDelay.measure(now, m_connection->queued());
         return host->handleRequest(request->header.request, request->rest, shared_from_this(),
-                                   request->header.timeLeft, age);
+                                   times);
     }
 
     void onAnswer(RequestId request, node::Answer answer, const node::PayloadPtr& body) override
@@ -220,6 +222,7 @@ public:
         }
         m_head.clear();
         append(header, m_head);
+        m_sendDelay.addBytes(frameHeadBytes + m_head.size() + m_body.size());
         if (!m_connection->send(FrameKind::Reply, m_head, m_body)) {
             std::exchange(m_connection, nullptr)->close("too many replies are waiting to be read");
         }
@@ -258,6 +261,7 @@ private:
     bool m_isOperator; ///< without TLS, every user of the machine is
     ConnectionPtr m_connection;
     RequestAges m_ages{steadyNow()};
+    SendQueueDelay m_sendDelay;
     Bytes m_head; ///< kept to reuse its memory
     Bytes m_body;
 };

@@ -226,6 +226,12 @@ Duration SocketConnection::sinceLastArrival()
         : Duration();
 }
 
+std::size_t SocketConnection::unreadBytes()
+{
+    error_code ignored;
+    return m_socket.available(ignored);
+}
+
 bool SocketConnection::isSuspended() const
 {
     return m_receiver && m_link->phase() == LinkStateMachine::Phase::Open

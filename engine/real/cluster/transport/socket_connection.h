@@ -75,6 +75,7 @@ public:
     [[nodiscard]] std::size_t queued() const override;
     [[nodiscard]] Duration roundTrip() const override;
     [[nodiscard]] Duration sinceLastArrival() override;
+    [[nodiscard]] std::size_t unreadBytes() override;
     void close(std::string why) override;
     void wake() override;
 

@@ -62,6 +62,9 @@ public:
     /// they have been read. Returns 0 if unknown.
     [[nodiscard]] virtual Duration sinceLastArrival() { return {}; }
 
+    /// Returns the number of bytes that have reached this machine and wait to be read.
+    [[nodiscard]] virtual std::size_t unreadBytes() { return 0; }
+
     /// Sends Goodbye with the reason, flushes the queue for a short time, and closes the
     /// connection. FrameReceiver::onClosed() is called later.
     virtual void close(std::string why) = 0;

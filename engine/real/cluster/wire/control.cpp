@@ -19,7 +19,8 @@ struct InjectFault
 };
 BOOST_DESCRIBE_STRUCT(InjectFault, (), (id, fault, line))
 
-using ExplorerMessage = std::variant<Watch, Inspect, Submit, InjectFault, ChangeRoster>;
+using ExplorerMessage =
+    std::variant<Watch, Inspect, Submit, InjectFault, ChangeRoster, TimedSubmit>;
 
 } // namespace wire
 

@@ -76,7 +76,18 @@ struct ChangeRoster
 };
 BOOST_DESCRIBE_STRUCT(ChangeRoster, (), (id, roster))
 
-using ExplorerMessage = std::variant<Watch, Inspect, Submit, InjectFault, ChangeRoster>;
+/// A Submit with the times of a RequestHeader. Available from wire version 5 on.
+struct TimedSubmit
+{
+    Submit submit{};
+    Duration timeLeft{};
+    Duration age{};
+    Duration sincePrevious{};
+};
+BOOST_DESCRIBE_STRUCT(TimedSubmit, (), (submit, timeLeft, age, sincePrevious))
+
+using ExplorerMessage =
+    std::variant<Watch, Inspect, Submit, InjectFault, ChangeRoster, TimedSubmit>;
 
 // Messages from a node to an explorer
 

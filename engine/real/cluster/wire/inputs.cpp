@@ -1,8 +1,19 @@
 #include "engine/real/cluster/wire/inputs.h"
 
+#include "engine/real/cluster/wire/messages.h"
+
 #include <utility>
 
 namespace lightcone::real::cluster {
+
+node::PayloadPtr replyOfDeclined(node::Answer answer, const std::string& why)
+{
+    if (answer == node::Answer::Refused) {
+        return node::makePayload(node::Refusal{why});
+    }
+    return answer == node::Answer::Redirected ? node::makePayload(node::Redirect{})
+                                              : node::PayloadPtr();
+}
 
 const MessageDelivered* deliveryIn(const Input& input)
 {
@@ -35,8 +46,14 @@ Input withTimeLeft(RequestReceived input, Duration timeLeft, Duration age)
     return TimedRequest{std::move(input), timeLeft, age};
 }
 
-Input forWire3(Input input)
+Input forWire(Input input, std::uint32_t wire)
 {
+    if (wire < admissionWire && std::holds_alternative<RequestDeclined>(input)) {
+        return MessageDropped{}; // Entries have no gaps, and explorers ignore an unknown message.
+    }
+    if (wire >= deadlineWire) {
+        return input;
+    }
     if (const auto* life = std::get_if<LifeChanged>(&input);
         life != nullptr && life->pulse == LifeChange::StoodStill) {
         return LifeChanged{LifeChange::Paused, {}};

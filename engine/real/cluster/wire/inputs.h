@@ -139,9 +139,23 @@ struct TimedRequest
 };
 BOOST_DESCRIBE_STRUCT(TimedRequest, (), (input, timeLeft, age))
 
+/// The host has not passed a request to the protocol, so this is not a step. Available from wire
+/// version 5 on.
+struct RequestDeclined
+{
+    TimedRequest request{};
+    node::Answer answer =
+        node::Answer::Unknown; ///< Unknown if the request was shed without a reply
+    std::string why{}; ///< the reason of a refusal
+};
+BOOST_DESCRIBE_STRUCT(RequestDeclined, (), (request, answer, why))
+
+/// Returns the body of the host's reply to a declined request, or nullptr for a shed request.
+node::PayloadPtr replyOfDeclined(node::Answer, const std::string& why);
+
 using Input = std::variant<Booted, MessageDelivered, TimerFired, RequestReceived, WritesSynced,
                            MessageDropped, ContactChanged, FaultInjected, LifeChanged, TimedMessage,
-                           TimedRequest>;
+                           TimedRequest, RequestDeclined>;
 
 /// Returns the delivery in a MessageDelivered or TimedMessage input, and nullptr for other inputs.
 const MessageDelivered* deliveryIn(const Input&);
@@ -153,9 +167,10 @@ Duration timeLeftOf(const Input&);
 Input withTimeLeft(MessageDelivered, Duration timeLeft);
 Input withTimeLeft(RequestReceived, Duration timeLeft, Duration age = {});
 
-/// Converts an input for wire version 3: drops the deadline and the age, and turns StoodStill into
-/// Paused.
-Input forWire3(Input);
+/// Converts an input for an earlier wire version. Before version 5, a RequestDeclined becomes an
+/// entry without any effect. Before version 4, deadlines and ages are left out, and StoodStill
+/// becomes Paused.
+Input forWire(Input, std::uint32_t wire);
 
 /// One entry of a node's input log. Numbers start at 1 in each incarnation and have no gaps.
 struct Entry

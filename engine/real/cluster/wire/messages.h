@@ -23,7 +23,7 @@ namespace lightcone::real::cluster {
 /// The wire versions that this build speaks. A Hello offers a range; the newest common version is
 /// used.
 constexpr std::uint32_t oldestWire = 1;
-constexpr std::uint32_t newestWire = 4;
+constexpr std::uint32_t newestWire = 5;
 
 /// The first version that has PeerReport, Roster and ChangeRoster.
 constexpr std::uint32_t reportingWire = 2;
@@ -33,6 +33,9 @@ constexpr std::uint32_t adjustingWire = 3;
 
 /// The first version that has deadlines, request ages and LifeChange::StoodStill.
 constexpr std::uint32_t deadlineWire = 4;
+
+/// The first version that has RequestDeclined, and the times of a Submit.
+constexpr std::uint32_t admissionWire = 5;
 
 /// The type of a frame's content. The numbers never change. An unknown kind closes the connection.
 enum class FrameKind : std::uint8_t {

@@ -215,8 +215,9 @@ TEST(ReleasedSteps, OfRelease05AreRepeatedToo)
             << id;
 
         // Explorers of that release can watch a node that takes its steps, and no other.
-        EXPECT_FALSE(legacyFormatOf(protocol.card(), parameters)) << id;
-        const auto form = legacyFormatOf(protocol.card(), repetition.parameters).value();
+        EXPECT_FALSE(legacyFormatOf(protocol.card(), parameters, adjustingWire)) << id;
+        const auto form =
+            legacyFormatOf(protocol.card(), repetition.parameters, adjustingWire).value();
         EXPECT_EQ(form.shapes, announced) << id;
         EXPECT_EQ(form.parameters, bytes) << id;
         UnencodedCheckpoint kept;
@@ -256,6 +257,22 @@ TEST(ReleasedSteps, OfRelease06AreRepeatedToo)
         // A node of 0.6 can itself take the steps of an earlier release.
         const auto older = parametersOf(id, "release=0.3");
         EXPECT_TRUE(repeat(older, count + 1).parameters == older) << id;
+
+        // Explorers of 0.6 can watch a node that takes steps which they know, and no other.
+        const auto& card = protocol.card();
+        const auto same = parametersOf(id, "release=0.6");
+        EXPECT_TRUE(repeat(parametersOf(id, ""), count).parameters == same) << id;
+        for (const auto* settings : {"", "release=0.7"}) {
+            EXPECT_NE(announcedShapes(card, parametersOf(id, settings)), announced) << id;
+            EXPECT_FALSE(legacyFormatOf(card, parametersOf(id, settings), deadlineWire)) << id;
+        }
+        for (const auto& parameters : {same, older}) {
+            const auto form = legacyFormatOf(card, parameters, deadlineWire).value();
+            EXPECT_EQ(form.shapes, announced) << id;
+            EXPECT_TRUE(replayParametersOf(protocol, announced, form.parameters).value().parameters
+                        == parameters)
+                << id;
+        }
     }
 }
 

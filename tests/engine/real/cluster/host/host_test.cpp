@@ -1,6 +1,7 @@
 #include "engine/describe/described.h"
 #include "engine/real/cluster/clocks.h"
 #include "engine/real/cluster/host/host.h"
+#include "engine/real/cluster/host/status_sources.h"
 #include "tests/engine/real/cluster/gate.h"
 #include "tests/engine/real/cluster/loopback.h"
 #include "tests/engine/real/cluster/puppet.h"
@@ -86,11 +87,11 @@ protected:
         host->start();
     }
 
-    void ask(const std::string& script, std::uint32_t client = 0)
+    void ask(const std::string& script, std::uint32_t client = 0, const RequestTimes& times = {})
     {
         Bytes body;
         node::makePayload(Puppet::Request(test::puppet::Do{script}))->encode(body);
-        ASSERT_TRUE(host->handleRequest({clientId(client), ++sequence}, body, answers));
+        ASSERT_TRUE(host->handleRequest({clientId(client), ++sequence}, body, answers, times));
     }
 
     void tell(NodeId from, const std::string& text, HybridTime time = {})
@@ -145,7 +146,35 @@ TEST_F(HostTest, RefusesARequestThatNoMessageCouldPassOn)
 {
     ask(std::string((std::size_t{32} << 20) - 100, 'x'));
     EXPECT_THAT(answers->heard, ElementsAre(HasSubstr("the request has 33554337")));
-    EXPECT_THAT(log(), ElementsAre("Booted"));
+    EXPECT_THAT(log(), ElementsAre("Booted", "RequestDeclined"));
+    const auto entry = entriesOf(host->inputLog().read(2, 1)).value().at(0);
+    const auto& body = std::get<RequestDeclined>(entry.what).request.input.body;
+    EXPECT_LT(body.size(), 100U);
+    EXPECT_TRUE(test::puppet::protocol().payload(node::PayloadRole::Request, BytesView(body)));
+}
+
+TEST_F(HostTest, ShedsWithoutAStepOrAReplyAndReportsIt)
+{
+    ask("reply expired", 1, {.timeLeft = 1s, .age = 2s, .waited = 2s});
+    EXPECT_FALSE(host->isOverloaded());
+    ask("reply late", 2, {.timeLeft = 5s, .queueDelay = 1s});
+    NodeStatus status;
+    addHostStatus(*host, status);
+    EXPECT_THAT(answers->heard, IsEmpty());
+    EXPECT_THAT(log(), ElementsAre("Booted", "RequestDeclined", "RequestDeclined"));
+    EXPECT_THAT(metricsText(status, ""), HasSubstr("lightcone_requests_shed_total 2\n"));
+    EXPECT_THAT(metricsText(status, ""), HasSubstr("name=\"overloaded\""));
+}
+
+TEST_F(HostTest, AdmitsABurstAsRepliesLeaveEvenIfAPeersQueueIsFull)
+{
+    notes.full = true;
+    for (std::uint32_t client = 0; client < 300; ++client) {
+        ask("say 2 x; write x; reply done", client, {.timeLeft = 10h});
+    }
+    EXPECT_LT(std::ranges::count(log(), "TimedRequest"), 300);
+    EXPECT_TRUE(until([&] { return answers->heard.size() == 300; }));
+    EXPECT_EQ(host->pendingRequests(), 0U);
 }
 
 TEST_F(HostTest, MessagesWaitForTheDisk)

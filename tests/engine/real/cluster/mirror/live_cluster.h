@@ -57,6 +57,10 @@ public:
     void ask(RequestId, const Bytes& body, Duration timeLeft = {});
     void tick();
     void disturbed(const std::string& line);
+    void append(cluster::Input what)
+    {
+        m_feed->append(std::move(what), m_clock.tick(wall()), own());
+    }
 
     void setSkew(Duration skew) { m_skew = skew; }
     [[nodiscard]] std::int64_t wall() const;
@@ -95,10 +99,6 @@ private:
 
     [[nodiscard]] Instant own() const;
     cluster::NodeSnapshot stand() const;
-    void append(cluster::Input what)
-    {
-        m_feed->append(std::move(what), m_clock.tick(wall()), own());
-    }
     template <class Handler>
     void step(Handler handler);
     void leave(const Out& out);

@@ -101,7 +101,10 @@ private:
         {
             return {};
         }
-        Result<void> submit(RequestId, BytesView, OnResponse) override { return {}; }
+        Result<void> submit(RequestId, BytesView, OnResponse, const RequestTimes&) override
+        {
+            return {};
+        }
 
     private:
         ClusterNode* m_node;

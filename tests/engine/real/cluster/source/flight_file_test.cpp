@@ -367,6 +367,17 @@ TEST_F(FlightOfAnotherBuild, OfTheReleaseOpensWhole)
     EXPECT_TRUE(eventsOf(*opened.trace, trace::Kind::Gap).empty());
 }
 
+TEST_F(FlightOfAnotherBuild, OfRelease06IsRepeated)
+{
+    fly("raft nodes=3 release=0.6");
+    record.reset();
+    const auto asReleased = [](StoredFlightHead& head) {
+        head.inputShape = 0xE66E0F191D47B25D;
+        head.shapes = 0xAD1F379BA4856231;
+    };
+    expectTheWholeRun(openRecording(rewrite(asReleased, true)).value());
+}
+
 TEST_F(FlightOfAnotherBuild, OfTheReleaseIsRepeatedWithItsStep)
 {
     fly("raft nodes=3 readMode=lease mistake=leaseGuardsOnlyHigherTerms catchUpWindow=0");

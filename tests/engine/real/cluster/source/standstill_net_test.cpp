@@ -1,7 +1,7 @@
 /// What real nodes record of the times in which they do not run, and who can watch them.
 
 #include "engine/analysis/requests/requests.h"
-#include "engine/real/cluster/client/client.h"
+#include "engine/real/cluster/client/waiting_client.h"
 #include "engine/trace/measured.h"
 #include "tests/engine/real/cluster/puppet.h"
 #include "tests/engine/real/cluster/source/real_nodes.h"
@@ -75,6 +75,92 @@ TEST(Standstills, ReachTheTraceWithTheRequestThatWaited)
         return longest >= 600ms && requests.ended().size() == 2
             && requests.all().back().latency() >= 600ms;
     }));
+}
+
+TEST(Standstills, CountForTheExplorersOwnRequests)
+{
+    session::Nodes nodes({"raft", {{"nodes", "1"}}, false, [](DaemonPlan& plan) {
+                              plan.minStandstill = DaemonPlan().minStandstill;
+                          }});
+    const auto watch = connect(nodes.plan(), {}).value();
+    const auto last = [&] { return EventId(watch->snapshot().branch().events); };
+    const auto ended = [&] {
+        const auto branch = watch->snapshot().branch();
+        analysis::requests::RequestTracker requests(*branch.trace);
+        requests.readEvents(EventId(branch.events));
+        auto all = requests.all();
+        std::erase_if(all, [](const auto& each) { return each.isOpen(); });
+        return all;
+    };
+    ASSERT_TRUE(testing::eventually([&] { return last().value > 5; }));
+    ASSERT_TRUE(watch->act("load rate=50/s", last()));
+    ASSERT_TRUE(testing::eventually([&] { return ended().size() > 1; }));
+    const auto before = std::ssize(ended());
+    EXPECT_TRUE(testing::eventually([&] {
+        nodes.run([] { std::this_thread::sleep_for(700ms); });
+        const auto count = ended().size();
+        testing::eventually([&] { return ended().size() > count + 1; });
+        const auto all = ended();
+        const auto trace = watch->snapshot().branch().trace;
+        return std::any_of(all.begin() + before, all.end(), [&](const auto& each) {
+            return (*trace)[each.begin].at - each.submittedAt >= 400ms;
+        });
+    }));
+}
+
+TEST(Standstills, LeaveTheSameOutcomesInTheTraceAsInTheClientsLog)
+{
+    session::Nodes nodes({"raft", {{"nodes", "1"}}, false, [](DaemonPlan& plan) {
+                              plan.minStandstill = DaemonPlan().minStandstill;
+                          }});
+    const auto& protocol = *nodes.cluster.protocol;
+    boost::asio::io_context io;
+    const auto open = [&](Duration deadline) {
+        ClientPlan plan;
+        plan.addresses = {*parseAddress(nodes.cluster.members[0].peer)};
+        plan.findProtocol = [&](std::string_view) { return &protocol; };
+        plan.settings.timeout = plan.settings.patience = deadline;
+        std::unique_ptr<ClusterClient> client;
+        testing::eventually([&] {
+            auto opened = openCluster(io, plan);
+            client = opened ? std::move(*opened) : nullptr;
+            return client != nullptr;
+        });
+        return client;
+    };
+    const auto patient = open(120s);
+    const auto hasty = open(100ms);
+    ASSERT_TRUE(patient && hasty);
+    std::map<RequestId, node::Answer> logged;
+    const auto put = [&](ClusterClient& client, node::Answer expected, std::size_t length = 1) {
+        const auto body = Bytes(1, '\0') + describe::toBytes(std::string("x"))
+            + describe::toBytes(std::string(length, 'v'));
+        const auto result = submitAndWait(
+            io, client, protocol.payload(node::PayloadRole::Request, BytesView(body)).value());
+        EXPECT_EQ(result.answer, expected);
+        logged[result.request] = result.answer;
+    };
+    put(*patient, node::Answer::Done);
+    nodes.run([&] { // This blocks the node.
+        put(*hasty, node::Answer::Unknown);
+        put(*hasty, node::Answer::Unknown);
+        runLoopFor(io, 500ms);
+    });
+    put(*patient, node::Answer::Done);
+    put(*patient, node::Answer::Refused, (std::size_t{32} << 20) - 1000);
+
+    const auto watch = connect(nodes.plan(), {}).value();
+    std::map<RequestId, node::Answer> traced;
+    testing::eventually([&] {
+        const auto branch = watch->snapshot().branch();
+        analysis::requests::RequestTracker requests(*branch.trace);
+        requests.readEvents(EventId(branch.events));
+        for (const auto index : requests.ended()) {
+            traced[requests.all()[index].id] = requests.all()[index].answer;
+        }
+        return traced.size() >= logged.size();
+    });
+    EXPECT_EQ(traced, logged);
 }
 
 TEST(OlderExplorers, AreWelcomedAsByTheirReleaseIfTheNodeTakesItsSteps)

@@ -114,7 +114,8 @@ public:
         disturbed.push_back(by + ": " + line);
         return {};
     }
-    Result<void> submit(RequestId request, BytesView body, OnResponse done) override
+    Result<void> submit(RequestId request, BytesView body, OnResponse done,
+                        const RequestTimes&) override
     {
         if (body != "put") {
             return fail("the body is no request");
@@ -124,7 +125,10 @@ public:
         return {};
     }
 
-    [[nodiscard]] std::optional<LegacyNodeFormat> legacyFormat() const override { return form; }
+    [[nodiscard]] std::optional<LegacyNodeFormat> legacyFormat(std::uint32_t) const override
+    {
+        return form;
+    }
 
     std::optional<LegacyNodeFormat> form;
     std::int64_t time = 0;
@@ -192,6 +196,20 @@ TEST(ControlPort, LeavesOutDeadlinesForOlderExplorers)
     EXPECT_EQ(std::get<MessageDelivered>(entries.at(1).what).body, "work");
     EXPECT_EQ(timeLeftOf(newer.connection->entries().at(1).what), Duration(8));
     EXPECT_EQ(std::get<LifeChanged>(entries.at(2).what).pulse, LifeChange::Paused);
+}
+
+TEST(ControlPort, HidesDeclinedRequestsFromWire4AndKeepsTheNumbers)
+{
+    FakeNode node;
+    ControlPort port(node);
+    Visit older(port, Role::Observer, deadlineWire);
+    older.say(Watch{WatchFrom::Now});
+    node.log.append(RequestDeclined{}, node.tick(), {});
+    node.log.append(TimedMessage{{{}, "work"}, Duration(8)}, node.tick(), {});
+    port.flush(milliseconds(1));
+    const auto entries = older.connection->entries();
+    EXPECT_FALSE(std::get<MessageDropped>(entries.at(0).what).message.from);
+    EXPECT_EQ(timeLeftOf(entries.at(1).what), Duration(8));
 }
 
 TEST(ControlPort, ShowsOnlyOlderExplorersTheFormOfTheirRelease)

@@ -270,7 +270,7 @@ TEST(Link, AgreesOnAVersionOrGivesTheReason)
     const auto rejected = readRejected(answer.substr(frameHeadBytes));
     ASSERT_TRUE(rejected);
     EXPECT_EQ(rejected->code, Rejection::Version);
-    EXPECT_THAT(rejected->reason, HasSubstr("speaks versions 5 to 9 of the wire"));
+    EXPECT_THAT(rejected->reason, HasSubstr("speaks versions 6 to 10 of the wire"));
 }
 
 TEST(Link, FramesAreShortBeforeTheGreeting)

@@ -1,0 +1,260 @@
+#include "engine/describe/codec.h"
+#include "engine/real/cluster/clocks.h"
+#include "engine/real/cluster/host/host.h"
+#include "engine/real/cluster/wire/link.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <utility>
+
+/// What happens to a request before its step: the host admits, sheds, redirects or refuses it.
+namespace lightcone::real::cluster {
+
+namespace {
+
+constexpr std::size_t maxQueuedRequests = 1024;
+constexpr std::size_t maxResponseHandlers = 4096;
+
+// A protocol passes a request on to other nodes, and its message must fit into a frame.
+constexpr std::size_t maxRequestBytes = LinkSettings{}.maxFrameBytes - 4096;
+
+} // namespace
+
+std::string Host::whyRefused(const node::Payload& request, std::size_t bytes) const
+{
+    if (bytes > maxRequestBytes) {
+        return fmt::format("the request has {} bytes, expected at most {}", bytes, maxRequestBytes);
+    }
+    if (m_alarm.empty() && m_fullPeers.empty()) {
+        return {};
+    }
+    const auto* card = node::cardOfRequest(m_plan.protocol->card(), request);
+    const bool writes = card == nullptr || !card->readOnly;
+    // The others can remove a full member without it. A full follower sends the operator on.
+    const bool frees =
+        card != nullptr && (card->name == "removeServer" || card->name == "transferLeadership");
+    if (frees && !(report().logFull && m_roles.leads(node()))) {
+        return {};
+    }
+    auto reports = m_fullPeers;
+    reports[m_plan.self] = report();
+    for (const auto& [id, each] : reports) {
+        if (each.logFull || (each.diskFull && writes)) {
+            return refusalText(RefusalCause::DiskFull,
+                               fmt::format("the cluster takes no {} until {} has room again",
+                                           each.logFull ? "requests" : "writes",
+                                           m_plan.setup->member(id)->name));
+        }
+    }
+    return {};
+}
+
+std::string Host::whyNotForClients(const node::Payload& request) const
+{
+    const auto* card = node::cardOfRequest(m_plan.protocol->card(), request);
+    return card != nullptr && card->needsOperator
+        ? fmt::format("clients cannot send '{}': this needs an operator's certificate", card->name)
+        : std::string();
+}
+
+Result<IncomingRequest> Host::decodeRequest(RequestId id, BytesView body, const RequestTimes& times)
+{
+    auto payload = m_plan.protocol->payload(node::PayloadRole::Request, body);
+    if (!payload) {
+        return fail("expected a request of " + m_plan.protocol->card().id + ": "
+                    + payload.error().message);
+    }
+    ++m_counters.requests;
+    const auto now = readClock();
+    return IncomingRequest{.id = id,
+                           .body = std::move(*payload),
+                           .encoded = Bytes(body),
+                           .begun = now - times.age,
+                           .deadline = node::Deadline::after(now - times.waited, times.timeLeft),
+                           .queueDelay = times.queueDelay};
+}
+
+Result<void> Host::handleRequest(RequestId id, BytesView body,
+                                 const std::shared_ptr<Requester>& asker, const RequestTimes& times)
+{
+    auto request = decodeRequest(id, body, times);
+    if (!request) {
+        return request.error();
+    }
+    auto why = asker && asker->isOperator() ? std::string() : whyNotForClients(*request->body);
+    if (why.empty()) {
+        why = whyRefused(*request->body, body.size());
+    }
+    if (!why.empty()) {
+        recordDeclined(std::move(*request), node::Answer::Refused, why);
+        asker->onAnswer(id, node::Answer::Refused,
+                        node::makePayload(node::Refusal{std::move(why)}));
+        return {};
+    }
+    m_requesters[id.client] = asker;
+    pruneRequesters();
+    offerRequest(std::move(*request));
+    return {};
+}
+
+Result<void> Host::submitOrQueue(RequestId id, BytesView body,
+                                 std::function<void(node::Answer, Bytes body)> answered,
+                                 const RequestTimes& times)
+{
+    auto request = decodeRequest(id, body, times);
+    if (!request) {
+        return request.error();
+    }
+    if (auto why = whyRefused(*request->body, body.size()); !why.empty()) {
+        recordDeclined(std::move(*request), node::Answer::Refused, why);
+        return fail(std::move(why));
+    }
+    if (m_parked.size() >= maxQueuedRequests) {
+        return fail("the node is paused, and " + std::to_string(maxQueuedRequests)
+                    + " requests wait already");
+    }
+    // A protocol may never answer a request, so the oldest waiting requests are dropped.
+    m_responseHandlers[id] = std::move(answered);
+    m_handlerOrder.push_back(id);
+    while (!m_handlerOrder.empty()
+           && (m_responseHandlers.size() > maxResponseHandlers
+               || m_responseHandlers.count(m_handlerOrder.front()) == 0)) {
+        m_responseHandlers.erase(m_handlerOrder.front());
+        m_handlerOrder.pop_front();
+    }
+    if (m_paused) {
+        m_parked.push_back(std::move(*request));
+    } else {
+        offerRequest(std::move(*request));
+    }
+    return {};
+}
+
+void Host::offerRequest(IncomingRequest request)
+{
+    if (auto decision = m_admission.offer(m_now, std::move(request))) {
+        performDecision(std::move(*decision));
+    } else {
+        scheduleWake();
+    }
+}
+
+void Host::admitWaitingRequests()
+{
+    while (m_admission.nextDue() && !m_over && !m_paused) {
+        auto decision = m_admission.poll(readClock());
+        if (!decision) {
+            break;
+        }
+        performDecision(std::move(*decision));
+    }
+    scheduleWake();
+}
+
+/// A reply can leave in the middle of a step's effects, so the next request is admitted later.
+void Host::recordAnswer(const OutgoingMessage& reply)
+{
+    m_admission.recordAnswer(m_now, reply.request, reply.answer);
+    if (m_admission.nextDue() && !std::exchange(m_isAdmissionDeferred, true)) {
+        m_turn->defer([weak = std::weak_ptr(m_self)] {
+            if (const auto self = weak.lock()) {
+                (*self)->m_isAdmissionDeferred = false;
+                (*self)->admitWaitingRequests();
+            }
+        });
+    }
+}
+
+/// A shed request gets no reply: another node may have taken an earlier attempt, so a refusal could
+/// be false. Operators must be able to change an overloaded cluster, so their requests only expire.
+void Host::performDecision(AdmissionQueue::Decision decision)
+{
+    auto& request = decision.request;
+    const bool hasExpired = request.deadline.hasPassed(m_now);
+    if (decision.isAdmitted || (!hasExpired && !whyNotForClients(*request.body).empty())) {
+        executeRequest(std::move(request));
+        return;
+    }
+    if (!hasExpired) {
+        if (!isOverloaded()) {
+            m_log(LogLevel::Warning, "overloaded: shedding new requests",
+                  {{"pending", std::to_string(pendingRequests())}});
+        }
+        m_overloadedUntil = m_now + std::chrono::seconds(stallSeconds);
+    }
+    recordDeclined(std::move(request), node::Answer::Unknown);
+}
+
+bool Host::isOverloaded() const
+{
+    return steadyNow() < m_overloadedUntil;
+}
+
+void Host::executeRequest(IncomingRequest request)
+{
+    if (m_over) {
+        return;
+    }
+    // Work that needs an ignored member could not end, and would keep both from changing back.
+    const auto isNeeded = [&](const auto& peer) {
+        const auto* card = node::cardOfRequest(m_plan.protocol->card(), *request.body);
+        return peer.second == Distrust::Messages && card != nullptr && !card->readOnly
+            && node::rescueOf(*m_plan.protocol).replacement(*m_plan.setup, peer.first).kind
+            == node::Replacement::Kind::Breaks;
+    };
+    if (redirectsClients() || std::ranges::any_of(m_distrusted, isNeeded)) {
+        decline(std::move(request), node::Answer::Redirected);
+    } else if (m_fence.admitsRequest(node(), request.id, *request.body)) {
+        stepOnRequest(std::move(request));
+    } else if (m_roles.leads(node())) { // Only the leader is sure that the restore has not ended.
+        decline(std::move(request), node::Answer::Refused, whyRestoreIsUnfinished());
+    } else {
+        decline(std::move(request), node::Answer::Redirected);
+    }
+}
+
+void Host::decline(IncomingRequest request, node::Answer answer, const std::string& why)
+{
+    const auto id = request.id;
+    recordDeclined(std::move(request), answer, why);
+    sendResponse({.payload = replyOfDeclined(answer, why), .request = id, .answer = answer});
+}
+
+void Host::recordDeclined(IncomingRequest request, node::Answer answer, std::string why)
+{
+    m_counters.refused += answer == node::Answer::Refused ? 1 : 0;
+    m_counters.shed += answer == node::Answer::Unknown ? 1 : 0;
+    if (m_over || !m_node) {
+        return; // An input log begins with the boot.
+    }
+    if (request.encoded.size() > maxRequestBytes) { // The entry must fit into a frame.
+        request.encoded.clear();
+        ByteWriter(request.encoded).varint(request.body->tag());
+        const auto* card = node::cardOfRequest(m_plan.protocol->card(), *request.body);
+        if (card == nullptr) {
+            return;
+        }
+        describe::encode(card->byDefault, request.encoded);
+    }
+    append(RequestDeclined{inputOf(std::move(request)), answer, std::move(why)},
+           m_clock.tick(m_wall));
+}
+
+TimedRequest Host::inputOf(IncomingRequest request) const
+{
+    return {{request.id, std::move(request.encoded)},
+            request.deadline.timeLeft(m_now),
+            m_now - request.begun};
+}
+
+/// Removes requesters that have disconnected, whenever their number has doubled.
+void Host::pruneRequesters()
+{
+    constexpr std::size_t minimum = 4096;
+    if (m_requesters.size() > std::max(minimum, 2 * m_requestersChecked)) {
+        std::erase_if(m_requesters, [](const auto& each) { return each.second.expired(); });
+        m_requestersChecked = m_requesters.size();
+    }
+}
+
+} // namespace lightcone::real::cluster

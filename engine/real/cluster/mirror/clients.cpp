@@ -1,0 +1,296 @@
+#include "engine/real/cluster/mirror/cluster_mirror.h"
+#include "engine/trace/card_evaluator.h"
+#include "engine/trace/measured.h"
+#include "engine/trace/parsed_number.h"
+#include "engine/trace/queues.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <utility>
+
+/// Derives the operations of clients from what the nodes received and sent.
+namespace lightcone::real::cluster::mirror {
+
+using trace::Channel;
+using trace::Event;
+using trace::Kind;
+
+namespace {
+
+/// Beyond this number, operations without an answer are dropped.
+constexpr std::size_t maxOperations = 16384;
+constexpr std::size_t maxFinishedClients = 1 << 20;
+
+} // namespace
+
+RequestId ClusterMirror::displayedRequestId(RequestId request) const
+{
+    const auto first = m_firstIds.find(request.client);
+    return first == m_firstIds.end() ? request : RequestId{first->second, request.sequence};
+}
+
+/// A client is not observed, so its Request stands where a node first receives it, and a note tells
+/// of an earlier beginning. Returns the event of the message that carried it.
+EventId ClusterMirror::findOrRecordRequest(NodeId at, RequestId id, const node::PayloadPtr& body,
+                                           Duration timeLeft, Duration age, trace::EventSink* sink)
+{
+    age = std::chrono::floor<std::chrono::milliseconds>(std::max(age, Duration::zero()));
+    bool isAgeNews = age > Duration::zero();
+    EventId cause{};
+    const auto finished = m_finished.find(id.client);
+    const bool over = finished != m_finished.end() && id.sequence <= finished->second.sequence
+        && !m_operations.contains(id);
+    if (!over) {
+        if (m_operations.size() >= maxOperations && !m_operations.contains(id)) {
+            cancelTimeout(*m_operations.begin());
+            m_operations.erase(m_operations.begin());
+        }
+        auto& entry = *m_operations.try_emplace(id).first;
+        scheduleTimeout(entry, timeLeft);
+        auto& operation = entry.second;
+        operation.wasRetried = operation.heard.has_value();
+        operation.heard = m_now;
+        if (!operation.request) {
+            operation.at = at;
+            operation.begun = m_now;
+            operation.body = body;
+            operation.request = record(sink, [&] {
+                Event event{operation.act, m_now, id.client, at, Kind::Request};
+                event.tag = body->tag();
+                event.request = id;
+                event.payload = body;
+                return event;
+            });
+        }
+        cause = operation.request;
+        isAgeNews = age >= m_now - operation.begun + std::chrono::milliseconds(1);
+        operation.begun = std::clamp(m_now - age, Instant{}, operation.begun);
+    }
+    if (isAgeNews) {
+        record(sink, [&] {
+            Event event{cause, m_now, id.client, {}, Kind::Note};
+            event.request = id;
+            event.payload = node::makePayload(node::Text{trace::ageNoteText(age)});
+            return event;
+        });
+    }
+    return record(sink, [&] {
+        Event event{cause, m_now, id.client, at, Kind::Send};
+        event.detail = static_cast<std::uint8_t>(Channel::Request);
+        event.tag = body->tag();
+        event.request = id;
+        event.payload = body;
+        return event;
+    });
+}
+
+Result<node::PayloadPtr> ClusterMirror::bodyOf(const Member& member,
+                                               const cluster::RequestReceived& asked) const
+{
+    if (!member.node) {
+        return fail("a request arrived before the boot");
+    }
+    if (!isClient(asked.request.client)) {
+        return fail("a request came from a node that is not a client");
+    }
+    return m_plan->protocol->payload(node::PayloadRole::Request, BytesView(asked.body));
+}
+
+EventId ClusterMirror::recordArrival(EventId send, NodeId at, RequestId id,
+                                     const node::PayloadPtr& body, trace::EventSink* sink)
+{
+    return record(sink, [&] {
+        Event event{send, m_now, at, id.client, Kind::Deliver};
+        event.detail = static_cast<std::uint8_t>(Channel::Request);
+        event.tag = body->tag();
+        event.request = id;
+        event.payload = body;
+        return event;
+    });
+}
+
+Result<void> ClusterMirror::applyEntry(Member& member, const cluster::RequestDeclined& declined,
+                                       trace::EventSink* sink)
+{
+    const auto& timed = declined.request;
+    const auto body = bodyOf(member, timed.input);
+    if (!body) {
+        return body.error();
+    }
+    const auto id = displayedRequestId(timed.input.request);
+    const auto reply = cluster::replyOfDeclined(declined.answer, declined.why);
+    if (!reply && m_skipped.erase(id) != 0) {
+        m_operations.try_emplace(id);
+    }
+    const auto send = findOrRecordRequest(member.id, id, *body, timed.timeLeft, timed.age, sink);
+    if (reply) {
+        const auto arrival = recordArrival(send, member.id, id, *body, sink);
+        recordSend(member,
+                   {.payload = reply,
+                    .answer = declined.answer,
+                    .request = timed.input.request,
+                    .cause = arrival},
+                   sink);
+        return {};
+    }
+    record(sink, [&] {
+        Event event{send, m_now, id.client, member.id, Kind::Drop};
+        event.detail = trace::droppedByOverflow;
+        event.tag = (*body)->tag();
+        event.request = id;
+        event.payload = *body;
+        return event;
+    });
+    return {};
+}
+
+/// An operation ends when its answer leaves the node. After a redirect the client continues. A lost
+/// session leaves the outcome unknown, unless the explorer repeats its own request under a new id.
+/// It has said so by then, because its client gets the answer before the node's entry is sent.
+void ClusterMirror::finishOperation(const OutgoingMessage& outgoing, NodeId by,
+                                    trace::EventSink* sink)
+{
+    const auto request = displayedRequestId(outgoing.request);
+    const auto operation = m_operations.find(request);
+    if (operation == m_operations.end()) {
+        return;
+    }
+    if (outgoing.answer == node::Answer::Redirected) {
+        if (!operation->second.wasRetried) {
+            cancelTimeout(*operation); // The request may have been meant only for this node.
+        }
+        return;
+    }
+    if (operation->second.deadline.hasPassed(m_now)) {
+        timeOut(operation, sink);
+        return;
+    }
+    const auto knownAs = operation->second.knownAs;
+    if (knownAs && knownAs != outgoing.request.client) {
+        return; // the client no longer listens to answers for that id
+    }
+    const bool isLost = m_plan->protocol->saysSessionIsLost(*outgoing.payload);
+    record(sink, [&] {
+        Event event{operation->second.request, m_now, request.client, by, Kind::Reply};
+        event.detail = static_cast<std::uint8_t>(isLost ? node::Answer::Unknown : outgoing.answer);
+        event.request = request;
+        if (!isLost) {
+            event.tag = outgoing.payload->tag();
+            event.payload = outgoing.payload;
+        }
+        return event;
+    });
+    closeOperation(operation);
+}
+
+void ClusterMirror::closeOperation(Operations::iterator operation)
+{
+    const auto id = operation->first;
+    cancelTimeout(*operation);
+    m_operations.erase(operation);
+    if (m_finished.size() >= maxFinishedClients) {
+        m_finished.clear();
+    }
+    auto& newest = m_finished[id.client];
+    if (id.sequence <= newest.sequence) {
+        m_skipped.erase(id);
+        return;
+    }
+    if (newest.sequence != 0 && newest.blindSpots == m_blindSpots) {
+        for (auto skipped = newest.sequence + 1;
+             skipped < id.sequence && m_skipped.size() < maxOperations; ++skipped) {
+            m_skipped.insert({id.client, skipped});
+        }
+    }
+    newest = {id.sequence, m_blindSpots};
+}
+
+void ClusterMirror::timeOut(Operations::iterator operation, trace::EventSink* sink)
+{
+    record(sink, [&] {
+        Event event{operation->second.request, m_now, operation->first.client, {}, Kind::Reply};
+        event.detail = static_cast<std::uint8_t>(node::Answer::Unknown);
+        event.request = operation->first;
+        return event;
+    });
+    closeOperation(operation);
+}
+
+void ClusterMirror::applyInput(const RequestTimedOut& gaveUp, trace::EventSink* sink)
+{
+    const auto operation = m_operations.find(gaveUp.request);
+    if (operation == m_operations.end()) {
+        return;
+    }
+    if (operation->second.request) {
+        timeOut(operation, sink);
+    } else {
+        recordNote({}, operation->second.act, "no node could be asked", sink);
+        closeOperation(operation);
+    }
+}
+
+/// Each attempt was under way for an unknown time, so the earliest deadline is the most accurate.
+void ClusterMirror::scheduleTimeout(Operations::value_type& operation, Duration timeLeft)
+{
+    auto& deadline = operation.second.deadline.at;
+    if (const auto reported = node::Deadline::after(m_now, timeLeft).at) {
+        cancelTimeout(operation);
+        deadline = std::min(*reported, deadline.value_or(*reported));
+        if (*deadline - m_now <= maxClientSilence) {
+            m_timeouts.emplace(*deadline, operation.first);
+        }
+    }
+}
+
+void ClusterMirror::cancelTimeout(const Operations::value_type& operation)
+{
+    if (const auto deadline = operation.second.deadline.at) {
+        m_timeouts.erase({*deadline, operation.first});
+    }
+}
+
+void ClusterMirror::recordTimeoutsBefore(Instant time, trace::EventSink* sink)
+{
+    while (!m_timeouts.empty() && m_timeouts.begin()->first < time) {
+        m_now = std::max(m_now, m_timeouts.begin()->first);
+        timeOut(m_operations.find(m_timeouts.begin()->second), sink);
+    }
+}
+
+/// A node may have sent replies that the mirror does not know. Only a further attempt or a late
+/// reply shows that a client was still waiting.
+void ClusterMirror::noteBlindSpot()
+{
+    ++m_blindSpots;
+    m_timeouts.clear();
+    m_skipped.clear();
+}
+
+/// Returns the client, the sequence number and the remaining nanoseconds of each scheduled timeout.
+std::string ClusterMirror::timeoutsText() const
+{
+    std::string text;
+    for (const auto& [deadline, id] : m_timeouts) {
+        text += fmt::format("{} {} {} ", id.client.value, id.sequence,
+                            node::Deadline{deadline}.timeLeft(m_now).count());
+    }
+    return text;
+}
+
+void ClusterMirror::restoreTimeouts(std::string_view text)
+{
+    const auto next = [&] {
+        return trace::parsedNumber<std::int64_t>(trace::takeUpTo(text, " ")).value_or(0);
+    };
+    while (!text.empty()) {
+        const NodeId client(static_cast<std::uint32_t>(next()));
+        const auto operation = m_operations.find({client, static_cast<std::uint32_t>(next())});
+        const Duration timeLeft(next());
+        if (operation != m_operations.end() && operation->second.request) {
+            scheduleTimeout(*operation, timeLeft);
+        }
+    }
+}
+
+} // namespace lightcone::real::cluster::mirror

@@ -67,10 +67,10 @@ class Cluster:
         self.pids: dict[str, int] = {}
         self.parameters: dict[str, Any] = {}
 
-    def ask(self, verb: str, *arguments: object) -> Any:
+    def ask(self, verb: str, *arguments: object, check: bool = True) -> Any:
         return json.loads(output_of(self.options.bin / "lightcone-cli", verb,
                                     self.folder / "operator/cluster.toml", "--json", *arguments,
-                                    check=verb != "status") or "{}")
+                                    check=check and verb != "status") or "{}")
 
     def leader(self) -> Any:
         for _ in range(60):
@@ -101,12 +101,13 @@ class Cluster:
 
 
 @contextlib.contextmanager
-def started(options: argparse.Namespace, protocol: str, rate: int = 0) -> Iterator[Cluster]:
+def started(options: argparse.Namespace, protocol: str, rate: int = 0, round_trip: str = "150ms",
+            limits_clients: bool = True) -> Iterator[Cluster]:
     with tempfile.TemporaryDirectory() as top, contextlib.ExitStack() as stack:
         cluster = Cluster(options, Path(top) / "cluster")
         program = options.bin / "lightcone-node"
         output_of(program, "init", "--dir", cluster.folder, "--protocol", protocol, "--nodes", 3,
-                  "--host", HOST, "--base-port", options.port, "--round-trip", "150ms")
+                  "--host", HOST, "--base-port", options.port, "--round-trip", round_trip)
         for file in sorted(cluster.folder.glob("*/node.toml")):
             name = file.parent.name
             config = tomllib.loads(file.read_text())
@@ -114,12 +115,19 @@ def started(options: argparse.Namespace, protocol: str, rate: int = 0) -> Iterat
             if rate:
                 peer = next(each["peer"] for each in config["member"] if each["name"] == name)
                 port = int(peer.split(":")[1])
-                listen = f'\n[listen]\npeer = "{HOST}:{port + BEHIND_PROXY}"\n'
-                file.write_text(file.read_text() + listen)
-                server = stack.enter_context(socket.create_server((HOST, port)))
+                text = file.read_text()
+                if limits_clients:
+                    front, back = port, port + BEHIND_PROXY
+                    text += f'\n[listen]\npeer = "{HOST}:{back}"\n'
+                else:  # Clients prefer the addresses in their own file, which stay direct.
+                    front, back = port + BEHIND_PROXY, port
+                    for other in {each["peer"] for each in config["member"]} - {peer}:
+                        proxy = int(other.split(":")[1]) + BEHIND_PROXY
+                        text = text.replace(f'"{other}"', f'"{HOST}:{proxy}"')
+                file.write_text(text)
+                server = stack.enter_context(socket.create_server((HOST, front)))
                 stack.callback(server.shutdown, socket.SHUT_RDWR)
-                threading.Thread(target=serve_proxy, args=(server, port + BEHIND_PROXY, rate),
-                                 daemon=True).start()
+                threading.Thread(target=serve_proxy, args=(server, back, rate), daemon=True).start()
             log = stack.enter_context(open(Path(top) / f"{name}.log", "w"))
             node = stack.enter_context(
                 subprocess.Popen([program, "--config", file], stdout=log, stderr=log))

@@ -8,7 +8,7 @@
 #include <utility>
 
 /// How a node boots, makes steps and stops. host_effects.cpp performs the effects of steps;
-/// host_requests.cpp admits requests; host_faults.cpp injects faults; host_rejoin.cpp guards a node
+/// requests/ admits requests; host_faults.cpp injects faults; host_rejoin.cpp guards a node
 /// that has lost data.
 namespace lightcone::real::cluster {
 

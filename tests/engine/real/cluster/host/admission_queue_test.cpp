@@ -1,4 +1,4 @@
-#include "engine/real/cluster/host/admission_queue.h"
+#include "engine/real/cluster/host/requests/admission_queue.h"
 
 #include <gtest/gtest.h>
 

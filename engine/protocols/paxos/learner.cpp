@@ -1,4 +1,5 @@
 #include "engine/kv/batch.h"
+#include "engine/node/releases.h"
 #include "engine/protocols/paxos/paxos.h"
 
 #include <algorithm>
@@ -286,6 +287,12 @@ kv::Feed* Paxos::feedFor(const Moment& moment, NodeId asker, const Learn& questi
         feed->confirm(moment.now, feedLimits(), question.from);
     } else if (question.snapshot == *feed->snapshot) {
         feed->confirm(moment.now, feedLimits(), question.offset);
+    }
+    // Behind late proposals, the feed takes their queue for the round trip. Its messages would grow
+    // until each one holds the link for an election timeout.
+    if (m_pace.timed && moment.now - m_pace.timed->sentAt > parameters().electionTimeoutLow
+        && node::toleratesSlowNodes(parameters().release)) {
+        feed->window = std::min(feed->window, m_pace.maxBytes);
     }
     return feed;
 }

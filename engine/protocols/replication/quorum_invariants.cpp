@@ -110,11 +110,14 @@ private:
 
     static void forgetClosed(const Step& step, std::map<RequestId, OperationStart>& open)
     {
-        const auto& operations = step.machine().operations();
+        std::vector<RequestId> running;
+        running.reserve(step.machine().operations().size());
+        for (const auto& [number, operation] : step.machine().operations()) {
+            running.push_back(operation.request);
+        }
+        std::ranges::sort(running);
         std::erase_if(open, [&](const auto& each) {
-            return std::none_of(operations.begin(), operations.end(), [&](const auto& operation) {
-                return operation.second.request == each.first;
-            });
+            return !std::ranges::binary_search(running, each.first);
         });
     }
 

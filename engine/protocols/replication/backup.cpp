@@ -30,11 +30,22 @@ bool Backup::acceptsSender(NodeId from, const View& theirs, Out& out)
     return true;
 }
 
-/// Returns true if this node is deaf and outside the chain. It then ignores the tail, so the tail
-/// does not ask the monitor to admit it.
-bool Backup::staysOutOfChain() const
+/// Returns true if this node is outside the chain, and would get no lease in time as its tail. It
+/// then ignores the tail, so the tail does not ask the monitor to admit it.
+bool Backup::staysOutOfChain(const Moment& moment) const
 {
-    return m_untoldViews >= viewsUntilDeaf && !isMember(self());
+    const bool hearsLate =
+        m_lateLeaseAt && std::chrono::abs(moment.now - *m_lateLeaseAt) < stallTime(parameters());
+    return (m_untoldViews >= viewsUntilDeaf || hearsLate) && !isMember(self());
+}
+
+/// Returns true if a chain node acknowledges the entries before it passes them on. If its links
+/// share a queue, the acknowledgement would otherwise wait for the whole batch, and the predecessor
+/// would stay idle meanwhile.
+bool Backup::acknowledgesFirst(const Ship& ship) const
+{
+    return successor() && toleratesSlowNodes()
+        && kv::contentBytes(ship.entries, 0, ship.entries.size()) > kv::Feed::little;
 }
 
 void Backup::onMessage(const Moment& moment, NodeId from, const Ship& ship, Out& out)
@@ -46,7 +57,7 @@ void Backup::onMessage(const Moment& moment, NodeId from, const Ship& ship, Out&
     if (!acceptsSender(from, ship.view, out)) {
         return;
     }
-    if (staysOutOfChain()) {
+    if (staysOutOfChain(moment)) {
         out.ignoresBecause("it does not hear the monitor");
         return;
     }
@@ -74,6 +85,9 @@ void Backup::onMessage(const Moment& moment, NodeId from, const Ship& ship, Out&
     updateLag(moment, ship, out);
     m_agreed = std::max(m_agreed, match);
     out.send(from, Ack{m_epoch, match, m_commit, moment.now});
+    if (lastIndex() > known && acknowledgesFirst(ship)) {
+        Shipper(m_node).shipUpdatesToAll(moment, out);
+    }
     Membership(m_node).updateRole(moment, out);
 }
 
@@ -153,7 +167,7 @@ bool Backup::appendShipped(const Moment& moment, NodeId from, const Ship& ship, 
         LogStorage(m_node).append(
             first, fresh,
             hasBug(Mistake::AcknowledgesOnReceipt) ? node::Sync::Lazy : node::Sync::Forced, out);
-        if (isMember(self())) {
+        if (isMember(self()) && !acknowledgesFirst(ship)) {
             Shipper(m_node).shipUpdatesToAll(moment, out);
         }
     }

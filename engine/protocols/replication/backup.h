@@ -16,7 +16,8 @@ public:
 
 private:
     [[nodiscard]] bool acceptsSender(NodeId from, const View& theirs, Out&);
-    [[nodiscard]] bool staysOutOfChain() const;
+    [[nodiscard]] bool staysOutOfChain(const Moment&) const;
+    [[nodiscard]] bool acknowledgesFirst(const Ship&) const;
     [[nodiscard]] bool checkLogMatch(const Moment&, NodeId from, const Ship&, Out&);
     void requestEntries(const Moment&, NodeId from, Index index, Out&);
     [[nodiscard]] bool appendShipped(const Moment&, NodeId from, const Ship&, Out&);
@@ -35,6 +36,7 @@ private:
     Index& m_agreed = m_node.m_agreed;
     Index& m_partsAt = m_node.m_partsAt;
     std::uint32_t& m_untoldViews = m_node.m_untoldViews;
+    const std::optional<Instant>& m_lateLeaseAt = m_node.m_lateLeaseAt;
     const Epoch& m_epoch = m_node.m_epoch;
     const Index& m_commit = m_node.m_commit;
     const Index& m_applied = m_node.m_applied;

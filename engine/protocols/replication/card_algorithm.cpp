@@ -343,6 +343,9 @@ constexpr node::RuleRow viewRules[] = {
 };
 
 constexpr node::RuleRow catchUpRules[] = {
+    {"batchesWrites", "Acknowledgements are over a heartbeat late: send writes in batches.",
+     "Each message costs a busy node time, whatever its size.", "Common practice",
+     "{node} limits the messages in flight to {from}, and batches the writes that wait."},
     {"pacesFollowers",
      "The lease expires while shipped writes still arrive: limit the bytes in flight.",
      "Reports to the monitor may be queued behind those writes.", "Lightcone's addition",

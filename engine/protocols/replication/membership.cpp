@@ -159,6 +159,11 @@ void Membership::onMessage(const Moment& moment, NodeId from, const Lease& lease
     } else {
         out.applies("notesNoLease");
     }
+    if (lease.at && isChain() && toleratesSlowNodes()) {
+        // A lease must last until the next report.
+        const bool isLate = moment.now + parameters().heartbeat > *lease.at + parameters().lease;
+        m_lateLeaseAt = isLate ? std::optional(moment.now) : std::nullopt;
+    }
     updateRole(moment, out);
     Committer(m_node).advanceCommit(moment, out);
 }

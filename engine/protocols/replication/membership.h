@@ -37,6 +37,7 @@ private:
     NodeSet& m_admitting = m_node.m_admitting;
     Index& m_agreed = m_node.m_agreed;
     Index& m_partsAt = m_node.m_partsAt;
+    std::optional<Instant>& m_lateLeaseAt = m_node.m_lateLeaseAt;
     std::uint32_t& m_untoldViews = m_node.m_untoldViews;
     const std::map<NodeId, PendingRead>& m_reads = m_node.m_reads;
     const Instant& m_feederEcho = m_node.m_feederEcho;

@@ -35,7 +35,7 @@ BOOST_DESCRIBE_STRUCT(Alive, (), (epoch, at, last, lastEpoch, serves, lost))
 struct Lease
 {
     View view{};
-    std::optional<Instant> at{}; ///< Alive::at, echoed; nullopt: no lease is granted
+    std::optional<Instant> at{}; ///< Alive::at, echoed; grants a lease to a member of `view`
 };
 BOOST_DESCRIBE_STRUCT(Lease, (), (view, at))
 

@@ -42,6 +42,19 @@ bool Monitor::hasFailed(const Moment& moment, NodeId node) const
         || moment.now - leased->second > std::max(parameters().suspectAfter, lease);
 }
 
+/// Returns true if semiSync could not commit with the `remaining` members, and a silent backup has
+/// returned before, so that it may only be slow. Removing that backup would end no wait, and
+/// admitting it again takes round trips.
+bool Monitor::awaitsNeededBackup(const Moment& moment, std::size_t remaining) const
+{
+    const auto mayBeSlow = [&](NodeId node) {
+        return isMember(node) && hasFailed(moment, node)
+            && moment.now - m_watch->leasedAt.at(node) <= stallTime(parameters());
+    };
+    return isSemiSync(parameters()) && !parameters().fallBack && remaining <= parameters().k
+        && std::ranges::any_of(m_readmitted, mayBeSlow);
+}
+
 /// Returns true if the node has reported within the last two heartbeats.
 bool Monitor::isReporting(const Moment& moment, NodeId node) const
 {
@@ -76,7 +89,10 @@ void Monitor::onMessage(const Moment& moment, NodeId from, const Alive& alive, O
     } else {
         out.applies("withholdsLease", m_epoch);
     }
-    out.send(from, Lease{view(), leased ? std::optional(alive.at) : std::nullopt});
+    // A node that is not in the message's view takes no lease. The echo tells a former tail whether
+    // its leases would still arrive too late.
+    const bool echoes = !isMember(from) && m_barredUntil.contains(from) && toleratesSlowNodes();
+    out.send(from, Lease{view(), leased || echoes ? std::optional(alive.at) : std::nullopt});
     trackAvailability(moment, from, alive, out);
 }
 
@@ -138,6 +154,9 @@ void Monitor::onMessage(const Moment& moment, NodeId from, const Admit& admit, O
         && moment.now - report->second.heardAt < parameters().suspectAfter) {
         out.applies("admits", admit.node, next.epoch);
         next.members.push_back(admit.node);
+        if (toleratesSlowNodes()) {
+            m_readmitted.insert(admit.node);
+        }
         out.ends(subject::lease(admit.node));
         out.infers(subject::lease(admit.node), "caughtUp");
     } else {
@@ -238,6 +257,9 @@ void Monitor::checkMembers(const Moment& moment, Out& out)
             out.applies("beginsFailover", front());
         }
         beginSealing(moment, NodeSet(there.begin(), there.end()), out);
+        return;
+    }
+    if (awaitsNeededBackup(moment, there.size())) {
         return;
     }
     // The remaining members may have failed a moment later. A view of only failed nodes would shut

@@ -22,6 +22,7 @@ public:
 private:
     [[nodiscard]] Epoch nextEpoch() const;
     [[nodiscard]] bool hasFailed(const Moment&, NodeId node) const;
+    [[nodiscard]] bool awaitsNeededBackup(const Moment&, std::size_t remaining) const;
     [[nodiscard]] bool isReporting(const Moment&, NodeId node) const;
     void trackAvailability(const Moment&, NodeId from, const Alive& alive, Out&);
     void countOutage(Instant until);
@@ -51,6 +52,7 @@ private:
     Unacknowledged& m_unacknowledged = m_node.m_unacknowledged;
     PerNode<Instant>& m_idleSince = m_node.m_idleSince;
     PerNode<Epoch>& m_barredUntil = m_node.m_barredUntil;
+    NodeSet& m_readmitted = m_node.m_readmitted;
 };
 
 } // namespace lightcone::protocols::replication

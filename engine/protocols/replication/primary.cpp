@@ -113,7 +113,8 @@ void Primary::admitCaughtUpNodes(const Moment& moment, Out& out)
             || (!needsEachMember() && isAlmostCaughtUp(moment, node, follower));
         // A primary with too few backups can commit nothing until it has admitted more backups.
         const bool isReady = m_commit >= m_readyAt || async || waitsForMembers();
-        const bool caughtUp = isResponsive(moment, follower) && isClose && isReady;
+        const bool caughtUp =
+            isResponsive(moment, follower) && isClose && isReady && !wouldLeaveAgain(moment, node);
         const bool alone = !isChain() || m_admitting.empty();
         if (caughtUp && alone && m_admitting.insert(node).second) {
             out.write(Require{m_epoch, node});

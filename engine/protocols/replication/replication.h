@@ -1,8 +1,10 @@
 #pragma once
 
+#include "engine/kv/concurrency_limits.h"
 #include "engine/kv/image.h"
 #include "engine/node/hosted.h"
 #include "engine/protocols/replication/durable.h"
+#include "engine/protocols/replication/follower_flow.h"
 #include "engine/protocols/replication/merkle_trees.h"
 #include "engine/protocols/replication/subjects.h"
 
@@ -216,8 +218,14 @@ private:
     PerNode<PacedPeer> m_paced{};
     std::optional<Instant>
         m_congestedAt{}; ///< set while all followers are paced: when a write last waited to be sent
+    PerNode<FollowerFlow> m_flows{};
+    /// In a chain: when the monitor's newest response arrived, if that was too late for a lease.
+    std::optional<Instant> m_lateLeaseAt{};
+    kv::ConcurrencyLimits m_messageLimits{}; ///< quorum store: only paced peers have a limit
+    NodeSet m_readmitted{}; ///< monitor: the nodes that have left a view and returned
 
-    BOOST_DESCRIBE_CLASS(Replication, (), (), (),
+    // A list holds at most 52 names, so the fields fill two lists. Their access is not used.
+    BOOST_DESCRIBE_CLASS(Replication, (), (),
                          (m_role, m_epoch, m_members, m_waitsFor, m_log, m_commit, m_applied,
                           m_lagEntries, m_lagTime, m_store, m_logStart, m_starts, m_snapshot,
                           m_promised, m_leaseUntil, m_readyAt, m_confirmed, m_admitting,
@@ -226,7 +234,8 @@ private:
                           m_lost, m_watch, m_conflicts, m_versions, m_hints, m_issued, m_operations,
                           m_suspects, m_compared, m_repaired, m_agreed, m_partsAt, m_answered,
                           m_callers, m_feeds, m_unacknowledged, m_writer, m_idleSince,
-                          m_barredUntil, m_untoldViews, m_overdue, m_paced, m_congestedAt))
+                          m_barredUntil, m_untoldViews, m_overdue, m_paced, m_congestedAt),
+                         (m_flows, m_lateLeaseAt, m_messageLimits, m_readmitted))
 };
 
 constexpr auto facets(Tag<Replication>)
@@ -274,7 +283,11 @@ constexpr auto facets(Tag<Replication>)
                       FieldFacet{"untoldViews", Facet::Detail},
                       FieldFacet{"overdue", Facet::Detail},
                       FieldFacet{"paced", Facet::Detail},
-                      FieldFacet{"congestedAt", Facet::Detail}};
+                      FieldFacet{"congestedAt", Facet::Detail},
+                      FieldFacet{"flows", Facet::Detail},
+                      FieldFacet{"lateLeaseAt", Facet::Detail},
+                      FieldFacet{"messageLimits", Facet::Detail},
+                      FieldFacet{"readmitted", Facet::Detail}};
 }
 
 } // namespace lightcone::protocols::replication

@@ -73,10 +73,31 @@ bool LogRole::isResponsive(const Moment& moment, const Follower& follower) const
     return follower.heardAt && moment.now - *follower.heardAt < parameters().suspectAfter;
 }
 
-/// Returns true if all committed writes that the follower lacks are in flight to it. While clients
-/// write, a distant follower cannot get any closer than that by itself.
+/// Returns the measurements of a node that commits do not need, but would wait for after its
+/// admission. Otherwise returns nullptr.
+const FollowerFlow* LogRole::flowOfOptionalJoiner(NodeId node) const
+{
+    const auto flow = flows().find(node);
+    return flow != flows().end() && needsEachMember() && !waitsForMembers() ? &flow->second
+                                                                            : nullptr;
+}
+
+/// Returns true if the next write would stall until the node is removed again.
+bool LogRole::wouldLeaveAgain(const Moment& moment, NodeId node) const
+{
+    const auto* flow = flowOfOptionalJoiner(node);
+    return flow != nullptr && flow->keepsStalling(moment.now, parameters());
+}
+
+/// Returns true if all committed writes that the follower lacks are in flight to it, and it
+/// acknowledges writes in time. While clients write, a distant follower cannot get any closer than
+/// that by itself.
 bool LogRole::isAlmostCaughtUp(const Moment& moment, NodeId node, const Follower& follower) const
 {
+    if (const auto* flow = flowOfOptionalJoiner(node);
+        flow != nullptr && flow->hasStalled(moment.now, parameters())) {
+        return false;
+    }
     const auto feed = feeds().to.find(node);
     const bool getsSnapshot = feed != feeds().to.end() && feed->second.snapshot;
     return parameters().admitsUnderLoad && isResponsive(moment, follower) && follower.match != 0

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/node/releases.h"
 #include "engine/protocols/replication/replication.h"
 
 #include <boost/container/small_vector.hpp>
@@ -42,6 +43,10 @@ protected:
     [[nodiscard]] bool dropsDeaf() const
     {
         return parameters().dropsDeaf && parameters().dropAfter != Duration::zero();
+    }
+    [[nodiscard]] bool toleratesSlowNodes() const
+    {
+        return node::toleratesSlowNodes(parameters().release);
     }
     [[nodiscard]] NodeId monitor() const { return monitorOf(parameters()); }
     [[nodiscard]] std::vector<NodeId> allReplicas() const { return replicasOf(parameters()); }
@@ -88,11 +93,14 @@ protected:
     [[nodiscard]] bool needsEachMember() const;
     [[nodiscard]] bool isResponsive(const Moment&, const Follower&) const;
     [[nodiscard]] bool isAlmostCaughtUp(const Moment&, NodeId node, const Follower&) const;
+    [[nodiscard]] bool wouldLeaveAgain(const Moment&, NodeId node) const;
     void markNoLease(Out&) const;
     void markUnserved(const Moment&, RequestId, Out&) const;
     void markRedirect(const Moment&, RequestId, Out&) const;
 
 private:
+    [[nodiscard]] const FollowerFlow* flowOfOptionalJoiner(NodeId node) const;
+    [[nodiscard]] const PerNode<FollowerFlow>& flows() const { return m_node.m_flows; }
     [[nodiscard]] const std::optional<Instant>& leaseUntil() const { return m_node.m_leaseUntil; }
     [[nodiscard]] Index readyAt() const { return m_node.m_readyAt; }
     [[nodiscard]] Instant freshAsOf() const { return m_node.m_freshAsOf; }

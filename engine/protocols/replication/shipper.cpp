@@ -14,24 +14,44 @@ namespace lightcone::protocols::replication {
 
 void Shipper::beginShipping(const Moment& moment)
 {
-    m_followers.clear();
+    const auto former = std::exchange(m_followers, {});
     for (const auto node : currentFollowers()) {
         auto& follower = m_followers[node];
         follower.next = lastIndex() + 1;
         follower.resentAt = moment.now;
+        if (batchingOf(node) != nullptr && former.contains(node)) {
+            // Skipping the entries that wait for a batch would cause a gap.
+            follower.next = std::min(follower.next, former.at(node).next);
+        }
     }
     for (auto feed = m_feeds.to.begin(); feed != m_feeds.to.end();) {
         feed = m_followers.contains(feed->first) ? feed + 1 : m_feeds.to.erase(feed);
+    }
+    for (auto& [node, flow] : m_flows) {
+        flow.forgetMessages();
+        if (!m_followers.contains(node)) {
+            flow.timed.reset();
+            flow.heardAt.reset();
+        }
     }
     if (m_congestedAt) {
         openFeeds();
     }
 }
 
+/// Sends a heartbeat, which also carries the entries that wait for a batch. So batching delays a
+/// write by at most one heartbeat interval.
 void Shipper::shipToAll(const Moment& moment, Out& out)
 {
     for (auto& [node, follower] : m_followers) {
-        ship(moment, node, follower, out);
+        do {
+            ship(moment, node, follower, out);
+        } while (batchingOf(node) != nullptr && nextPortion(node, follower).count != 0);
+        // With batching, this is the only moment at which nothing is left to send.
+        if (const auto* feed = m_feeds.find(node); feed != nullptr && !feed->snapshot
+            && batchingOf(node) != nullptr && follower.next > lastIndex() && !m_congestedAt) {
+            m_feeds.to.erase(node);
+        }
     }
 }
 
@@ -42,10 +62,18 @@ void Shipper::shipUpdatesToAll(const Moment& moment, Out& out)
     }
 }
 
-/// Ships new entries. Skips a follower that is catching up and has a full window, so that it does
-/// not get an empty message for each write.
+/// Ships new entries. Skips a follower that is busy or catching up and has a full window, so that
+/// it does not get an empty message for each write.
 void Shipper::shipUpdates(const Moment& moment, NodeId to, Follower& follower, Out& out)
 {
+    if (batchingOf(to) != nullptr) {
+        auto& flow = m_flows.at(to);
+        while (flow.hasWindowSpace(parameters()) && nextPortion(to, follower).count != 0) {
+            ship(moment, to, follower, out);
+            flow.countMessage(moment.now, parameters(), follower.next);
+        }
+        return;
+    }
     const auto* feed = m_feeds.find(to);
     if (feed == nullptr || !feed->isBusy() || nextPortion(to, follower).count != 0) {
         ship(moment, to, follower, out);
@@ -60,7 +88,12 @@ kv::Portion Shipper::nextPortion(NodeId to, Follower& follower)
     const auto after = follower.next - 1;
     const auto ahead = after > follower.match ? after - follower.match : 0;
     const auto room = parameters().window > ahead ? parameters().window - ahead : 0;
-    const auto maximum = std::min(Index{parameters().maxBatch}, room);
+    auto maximum = std::min(Index{parameters().maxBatch}, room);
+    if (const auto* batching = batchingOf(to); batching != nullptr && maximum > 1) {
+        const auto fits =
+            kv::portionOf(m_log, after + 1 - m_logStart, maximum, batching->pace.maxBytes);
+        maximum = std::max<Index>(fits.count, 1);
+    }
     auto* feed = m_feeds.find(to);
     if (feed == nullptr) {
         return {kv::batchLength(m_log, after + 1 - m_logStart, maximum), 0};
@@ -96,6 +129,39 @@ void Shipper::ship(const Moment& moment, NodeId to, Follower& follower, Out& out
     if (auto* feed = m_feeds.find(to); feed != nullptr && count != 0) {
         feed->send(moment.now, follower.next, bytes);
     }
+    if (count != 0 && toleratesSlowNodes()) {
+        auto& flow = m_flows[to];
+        flow.send(moment.now, follower.next);
+        if (flow.batching && !flow.batching->pace.timed) {
+            flow.batching->pace.send(moment.now, follower.next, bytesInFlight(follower));
+        }
+    }
+}
+
+Batching* Shipper::batchingOf(NodeId follower)
+{
+    const auto flow = m_flows.find(follower);
+    return flow != m_flows.end() && flow->second.batching ? &*flow->second.batching : nullptr;
+}
+
+std::uint64_t Shipper::bytesInFlight(const Follower& follower) const
+{
+    const auto first = std::max(follower.match + 1, m_logStart);
+    const auto end = std::min(follower.next, lastIndex() + 1);
+    return first < end ? kv::contentBytes(m_log, first - m_logStart, end - first) : 0;
+}
+
+void Shipper::updateFlow(const Moment& moment, NodeId from, const Follower& follower, Out& out)
+{
+    if (!toleratesSlowNodes()) {
+        return;
+    }
+    auto& flow = m_flows[from];
+    const bool wasBatching = flow.batching.has_value();
+    flow.confirm(moment.now, parameters(), follower.match, follower.next);
+    if (flow.batching && !wasBatching) {
+        out.applies("batchesWrites");
+    }
 }
 
 void Shipper::onMessage(const Moment& moment, NodeId from, const Ack& ack, Out& out)
@@ -113,9 +179,10 @@ void Shipper::onMessage(const Moment& moment, NodeId from, const Ack& ack, Out& 
     if (follower.match > before) {
         watchCongestion(moment, follower, out);
     }
-    updateFeed(moment, from, follower);
-    follower.heardAt = moment.now;
     follower.echo = std::max(follower.echo, ack.at);
+    updateFeed(moment, from, follower);
+    updateFlow(moment, from, follower, out);
+    follower.heardAt = moment.now;
     if (from == successor()) {
         if (std::min(ack.commit, lastIndex()) > m_commit) {
             out.applies("executesCommitted", std::min(ack.commit, lastIndex()));
@@ -136,7 +203,6 @@ void Shipper::onMessage(const Moment& moment, NodeId from, const Ack& ack, Out& 
 /// then paces all followers with feeds, until no window has been full for a long time.
 void Shipper::watchCongestion(const Moment& moment, const Follower& follower, Out& out)
 {
-    constexpr int calmHeartbeats = 100;
     if (m_congestedAt && follower.next <= lastIndex()) {
         m_congestedAt = moment.now;
     } else if (m_congestedAt
@@ -147,10 +213,7 @@ void Shipper::watchCongestion(const Moment& moment, const Follower& follower, Ou
     if (m_congestedAt || holdsLease(moment) || !node::recoversFromOverload(parameters().release)) {
         return;
     }
-    const auto first = std::max(follower.match + 1, m_logStart);
-    const auto end = std::min(follower.next, lastIndex() + 1);
-    if (first < end
-        && kv::contentBytes(m_log, first - m_logStart, end - first) > kv::Feed::leastWindow) {
+    if (bytesInFlight(follower) > kv::Feed::leastWindow) {
         out.applies("pacesFollowers");
         m_congestedAt = moment.now;
         openFeeds();
@@ -170,7 +233,9 @@ void Shipper::updateFeed(const Moment& moment, NodeId from, const Follower& foll
 {
     const bool wasAway =
         follower.heardAt && moment.now - *follower.heardAt > parameters().suspectAfter;
-    auto* feed = wasAway ? m_feeds.open(from, feedLimits()) : m_feeds.find(from);
+    const bool onlyLacksBatch =
+        batchingOf(from) != nullptr && lastIndex() < follower.next + parameters().maxBatch;
+    auto* feed = wasAway && !onlyLacksBatch ? m_feeds.open(from, feedLimits()) : m_feeds.find(from);
     if (feed == nullptr) {
         return;
     }
@@ -182,7 +247,14 @@ void Shipper::updateFeed(const Moment& moment, NodeId from, const Follower& foll
         feed->turnTo(std::nullopt);
     }
     feed->hear(moment.now, feedLimits(), follower.match + 1);
-    feed->confirm(moment.now, feedLimits(), follower.match + 1);
+    // The wait for a slow disk is no queue on the link, and must not keep the window small.
+    auto* batching = batchingOf(from);
+    const bool confirms =
+        !feed->unanswered.empty() && feed->unanswered.front().end <= follower.match + 1;
+    const auto arrival = batching != nullptr && confirms
+        ? batching->undelayedArrival(moment.now, feed->unanswered.front().sentAt, follower.echo)
+        : moment.now;
+    feed->confirm(arrival, feedLimits(), follower.match + 1);
 }
 
 void Shipper::onMessage(const Moment& moment, NodeId from, const Missing& missing, Out& out)
@@ -195,6 +267,9 @@ void Shipper::onMessage(const Moment& moment, NodeId from, const Missing& missin
     auto& follower = found->second;
     follower.heardAt = moment.now;
     follower.echo = std::max(follower.echo, missing.at);
+    if (toleratesSlowNodes()) {
+        m_flows[from].recordGap(moment.now, parameters());
+    }
     if (missing.from == 1) {
         // An operator may have replaced the follower's disk. Forgetting a match is always safe.
         follower.match = 0;

@@ -21,6 +21,9 @@ private:
     void shipUpdates(const Moment&, NodeId to, Follower&, Out&);
     [[nodiscard]] kv::Portion nextPortion(NodeId to, Follower&);
     void ship(const Moment&, NodeId to, Follower&, Out&);
+    [[nodiscard]] Batching* batchingOf(NodeId follower);
+    [[nodiscard]] std::uint64_t bytesInFlight(const Follower&) const;
+    void updateFlow(const Moment&, NodeId from, const Follower&, Out&);
     void watchCongestion(const Moment&, const Follower&, Out&);
     void openFeeds();
     void updateFeed(const Moment&, NodeId from, const Follower&);
@@ -33,6 +36,7 @@ private:
     SnapshotImagePtr& m_image = m_node.m_image;
     kv::Feeds& m_feeds = m_node.m_feeds;
     std::optional<Instant>& m_congestedAt = m_node.m_congestedAt;
+    PerNode<FollowerFlow>& m_flows = m_node.m_flows;
     const Epoch& m_epoch = m_node.m_epoch;
     const Log& m_log = m_node.m_log;
     const Index& m_commit = m_node.m_commit;

@@ -45,8 +45,12 @@ void AntiEntropy::onMessage(const Moment& moment, NodeId from, const Compare& co
     }
     if (!m_trees.isLeaf(place)) {
         out.applies("narrowsDown");
+        // A busy peer gets one random child. Later comparisons cover the rest of the tree.
+        const auto skipped = Pacer(m_node).isBusy(from) ? 2 * place + moment.dice.next() % 2 : 0;
         for (const auto child : {2 * place, 2 * place + 1}) {
-            out.send(from, Compare{range, child, m_trees.hashAt(m_versions, range, child)});
+            if (child != skipped) {
+                out.send(from, Compare{range, child, m_trees.hashAt(m_versions, range, child)});
+            }
         }
         return;
     }

@@ -50,7 +50,9 @@ kv::FeedLimits Pacer::limits() const
 bool Pacer::hasWindowSpace(NodeId peer) const
 {
     const auto found = m_paced.find(peer);
-    return found == m_paced.end() || found->second.feed.room(limits()) > 0;
+    return found == m_paced.end()
+        || (found->second.feed.room(limits()) > 0
+            && found->second.tags.size() < m_messageLimits.limitOf(peer).value_or(UINT64_MAX));
 }
 
 void Pacer::beginPacing(const Moment& moment, NodeId peer, Out& out)
@@ -75,6 +77,26 @@ void Pacer::recordTimeout(NodeId peer, const Coordination& operation)
 {
     if (!isPaced(peer) && node::recoversFromOverload(parameters().release)) {
         m_overdue[peer] += bytesOfKey(operation.key, operation.versions);
+    }
+    if (!operation.answered && toleratesSlowNodes()) {
+        m_messageLimits.recordTimeout(peer, m_operations.size());
+    }
+}
+
+/// Limits the number of messages to a peer that responds late after an operation has failed without
+/// it. Even a small message costs the peer a step.
+void Pacer::detectBusyPeer(const Moment& moment, NodeId from, std::uint64_t operation, Out& out)
+{
+    if (const auto found = m_operations.find(operation); found != m_operations.end()) {
+        if (!isPaced(from)) {
+            m_messageLimits.recordResponse(from, moment.now - found->second.begunAt,
+                                           limits().timeout, m_operations.size());
+        }
+    } else if (!isProbe(Fetch{operation, {}})) {
+        m_messageLimits.recordLate(from);
+    }
+    if (isBusy(from)) {
+        beginPacing(moment, from, out);
     }
 }
 
@@ -156,8 +178,10 @@ bool Pacer::hear(const Moment& moment, NodeId from, const Message& message, Out&
     const auto* fetched = std::get_if<Fetched>(&message);
     if (stored != nullptr) {
         detectCongestion(moment, from, stored->operation, 0, out);
+        detectBusyPeer(moment, from, stored->operation, out);
     } else if (fetched != nullptr) {
         detectCongestion(moment, from, fetched->operation, bytesOfKey({}, fetched->versions), out);
+        detectBusyPeer(moment, from, fetched->operation, out);
     } else if (!std::holds_alternative<HandedOff>(message)) {
         return false;
     }
@@ -166,6 +190,9 @@ bool Pacer::hear(const Moment& moment, NodeId from, const Message& message, Out&
     }
     auto& peer = m_paced.at(from);
     out.applies("notesRoom", from);
+    if (areMessagesCheap(moment, peer)) {
+        m_messageLimits.of.erase(from);
+    }
     peer.feed.hear(moment.now, limits(), 0);
     const auto tag = std::ranges::find(peer.tags, answerTagOf(message));
     if (tag == peer.tags.end()) { // The response is to a message that was sent before pacing began.
@@ -176,15 +203,59 @@ bool Pacer::hear(const Moment& moment, NodeId from, const Message& message, Out&
     for (std::size_t i = 0; i < index; ++i) {
         peer.feed.unanswered.at(i).isTimed = peer.tags[i] == 0;
     }
+    if (isBusy(from)) {
+        adaptMessageLimit(moment, from, peer.feed.unanswered.at(index));
+    }
     peer.feed.confirm(moment.now, limits(), peer.feed.unanswered.at(index).end);
     peer.tags.erase(peer.tags.begin(), tag + 1);
     peer.probes.repeats = 0;
     return true;
 }
 
+/// Takes one sample in each round trip, because a limit that doubles would overshoot.
+void Pacer::adaptMessageLimit(const Moment& moment, NodeId from, const kv::Unanswered& answered)
+{
+    auto& peer = m_paced.at(from);
+    peer.probes.repeatedAt = moment.now; // A peer that responds needs no probe.
+    if (answered.isTimed && answered.end % *m_messageLimits.limitOf(from) == 0) {
+        const auto phaseTimeout = limits().timeout / 2;
+        m_messageLimits.recordResponse(from, moment.now - answered.sentAt, phaseTimeout,
+                                       peer.tags.size());
+    }
+}
+
+/// Returns true if the time since the peer's previous response is so short that a min window of
+/// small messages would cause no queue. A delay then has another cause, such as a slow disk that
+/// syncs many writes at once.
+bool Pacer::areMessagesCheap(const Moment& moment, const PacedPeer& peer) const
+{
+    const auto messages = static_cast<std::int64_t>(kv::Feed::leastWindow / estimateBytes({}, {}));
+    return peer.feed.heardAt && moment.now - *peer.feed.heardAt < limits().heartbeat / messages;
+}
+
+/// Spends a busy peer's steps on operations that can still finish. Drops the reads that have waited
+/// for too long, and moves the writes whose read is done to the end, where sending begins.
+void Pacer::prioritizeAsks(const Moment& moment, PacedPeer& peer) const
+{
+    const auto maxWait = limits().heartbeat;
+    std::erase_if(peer.asks, [&](const DeferredAsk& ask) {
+        return !isStillNeeded(ask)
+            || (ask.phase == Phase::Reading
+                && moment.now - m_operations.at(ask.operation).begunAt > maxWait);
+    });
+    std::ranges::stable_partition(peer.asks, [&](const DeferredAsk& ask) {
+        const auto& operation = m_operations.at(ask.operation);
+        return ask.phase == Phase::Reading || !operation.looksFirst || operation.answered;
+    });
+}
+
 void Pacer::flush(const Moment& moment, NodeId to, Out& out)
 {
     auto& peer = m_paced.at(to);
+    if (isBusy(to) && !peer.asks.empty()) {
+        out.applies("notesRoom", to);
+        prioritizeAsks(moment, peer);
+    }
     while (hasWork(to, peer) && hasWindowSpace(to) && sendNext(moment, to, peer, out)) {
         out.applies("notesRoom", to);
     }
@@ -283,6 +354,7 @@ void Pacer::reviewPacing(const Moment& moment, Out& out)
             std::chrono::abs(moment.now - peer.fullAt) > calmTimeouts * limits().timeout;
         if ((isCalm && !hasWork(to, peer)) || peer.probes.repeats > maxProbes) {
             out.applies("endsPacing", to);
+            m_messageLimits.of.erase(to);
             each = m_paced.erase(each);
         } else {
             flush(moment, to, out);

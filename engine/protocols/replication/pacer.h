@@ -4,9 +4,9 @@
 
 namespace lightcone::protocols::replication {
 
-/// Limits the bytes that a node of a quorum store has in flight to a slow peer. To the rest of the
-/// protocol, a message that the pacer defers or drops looks like one that the network has delayed
-/// or lost.
+/// Limits the bytes and messages that a node of a quorum store has in flight to a slow peer. To the
+/// rest of the protocol, a message that the pacer defers or drops looks like one that the network
+/// has delayed or lost.
 class Pacer : public RoleView
 {
 public:
@@ -16,6 +16,11 @@ public:
     static std::uint64_t estimateBytes(const std::string& key, const Siblings& versions);
 
     [[nodiscard]] bool isPaced(NodeId peer) const { return m_paced.contains(peer); }
+    /// Returns true if the number of messages in flight to the peer is limited, too.
+    [[nodiscard]] bool isBusy(NodeId peer) const
+    {
+        return m_messageLimits.limitOf(peer).has_value();
+    }
     [[nodiscard]] bool hasWindowSpace(NodeId peer) const;
     void beginPacing(const Moment&, NodeId peer, Out&);
 
@@ -56,6 +61,10 @@ public:
 private:
     void detectCongestion(const Moment&, NodeId from, std::uint64_t operation, std::uint64_t bytes,
                           Out&);
+    void detectBusyPeer(const Moment&, NodeId from, std::uint64_t operation, Out&);
+    void adaptMessageLimit(const Moment&, NodeId from, const kv::Unanswered& answered);
+    [[nodiscard]] bool areMessagesCheap(const Moment&, const PacedPeer&) const;
+    void prioritizeAsks(const Moment&, PacedPeer&) const;
     void countSent(const Moment&, PacedPeer&, const Message&) const;
     [[nodiscard]] bool sendNext(const Moment&, NodeId to, PacedPeer&, Out&);
     void sendProbe(const Moment&, NodeId to, PacedPeer&, Out&) const;
@@ -65,6 +74,7 @@ private:
 
     PerNode<std::uint64_t>& m_overdue = m_node.m_overdue;
     PerNode<PacedPeer>& m_paced = m_node.m_paced;
+    kv::ConcurrencyLimits& m_messageLimits = m_node.m_messageLimits;
     const Hints& m_hints = m_node.m_hints;
     const std::map<std::uint64_t, Coordination>& m_operations = m_node.m_operations;
 };

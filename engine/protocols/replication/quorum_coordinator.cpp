@@ -64,6 +64,10 @@ void QuorumCoordinator::coordinate(const Moment& moment, Coordination operation,
         return;
     }
     caller.sequence = operation.request.sequence;
+    // A retry sends its first version again, whatever it reads. Under overload it skips the read,
+    // so that the write has the whole timeout.
+    const bool resumesWrite =
+        caller.written.request == operation.request && !m_paced.empty() && toleratesSlowNodes();
     forgetCallers();
     const auto number = std::max<std::uint64_t>(moment.dice.next(), 1);
     operation.begunAt = moment.now;
@@ -72,7 +76,7 @@ void QuorumCoordinator::coordinate(const Moment& moment, Coordination operation,
     operation.looksFirst &= !operation.isRead && !hasBug(Mistake::TrustsClocks);
     auto& held = m_operations[number] = std::move(operation);
     out.arm(Timer::GiveUp, parameters().giveUpAfter, number);
-    if (held.isRead || held.looksFirst) {
+    if (held.isRead || (held.looksFirst && !resumesWrite)) {
         out.applies(held.isRead ? "asksReplicas" : "looksFirst");
         beginPhase(moment, number, held, out);
     } else {
@@ -92,7 +96,7 @@ void QuorumCoordinator::beginPhase(const Moment& moment, std::uint64_t number,
         ask(moment, number, operation, keeper, {}, out);
     }
     markQuorum(number, operation, out);
-    out.arm(Timer::Hint, parameters().hintAfter, number);
+    armHintTimer(number, out);
     const bool seemsGone = std::any_of(keepers.begin(), keepers.end(),
                                        [&](NodeId each) { return m_suspects.contains(each); });
     if (parameters().sloppy && seemsGone) {
@@ -100,6 +104,15 @@ void QuorumCoordinator::beginPhase(const Moment& moment, std::uint64_t number,
     }
     if (keepsIt && m_operations.contains(number)) {
         executeLocally(moment, number, {}, out);
+    }
+}
+
+/// Without fallback nodes, the timer only names the silent replicas. Under overload, its steps
+/// would cost more than the operation itself.
+void QuorumCoordinator::armHintTimer(std::uint64_t number, Out& out) const
+{
+    if (parameters().sloppy || m_paced.empty() || !toleratesSlowNodes()) {
+        out.arm(Timer::Hint, parameters().hintAfter, number);
     }
 }
 
@@ -188,7 +201,7 @@ void QuorumCoordinator::askFallbackNodes(const Moment& moment, std::uint64_t num
         ask(moment, number, operation, *next, keeper, out);
         markQuorum(number, operation, out);
     }
-    out.arm(Timer::Hint, parameters().hintAfter, number);
+    armHintTimer(number, out);
     if (mine) {
         executeLocally(moment, number, mine, out);
     }

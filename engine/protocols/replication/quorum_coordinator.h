@@ -24,6 +24,7 @@ public:
 private:
     void coordinate(const Moment&, Coordination, Out&);
     void beginPhase(const Moment&, std::uint64_t number, Coordination&, Out&);
+    void armHintTimer(std::uint64_t number, Out&) const;
     void ask(const Moment&, std::uint64_t number, Coordination&, NodeId node, NodeId owner, Out&);
     void executeLocally(const Moment&, std::uint64_t number, NodeId owner, Out&);
     void endOperation(const Moment&, std::uint64_t number, Out&);
@@ -46,6 +47,7 @@ private:
     kv::SharedMap<NodeId, Caller>& m_callers = m_node.m_callers;
     const HashRing& m_ring = m_node.m_ring;
     const Versions& m_versions = m_node.m_versions;
+    const PerNode<PacedPeer>& m_paced = m_node.m_paced;
     const Hints& m_hints = m_node.m_hints;
 };
 

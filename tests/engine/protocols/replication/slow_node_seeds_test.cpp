@@ -21,6 +21,11 @@ TEST(ReplicationSlowNode, ThePrimary)
     test::expectNoCollapse({"replication", "n1"});
 }
 
+TEST(ReplicationSlowNode, TheMonitor)
+{
+    test::expectNoCollapse({"replication", "monitor"});
+}
+
 TEST(ReplicationSlowNode, ASpareSemiSynchronousBackup)
 {
     test::expectNoWorseThanCrash({"replication acknowledge=semiSync", "n2"});
@@ -34,6 +39,11 @@ TEST(ReplicationSlowNode, TheLastSemiSynchronousBackup)
 TEST(ReplicationSlowNode, AnAsynchronousBackup)
 {
     test::expectNoWorseThanCrash({"replication acknowledge=async", "n2"});
+}
+
+TEST(ReplicationSlowNode, TheHeadOfAChain)
+{
+    test::expectNoCollapse({"replication strategy=chain", "n1"});
 }
 
 TEST(ReplicationSlowNode, TheMiddleOfAChain)

@@ -13,6 +13,12 @@ using namespace lightcone::real::cluster;
 
 namespace {
 
+struct IdleSocket
+{
+    [[nodiscard]] lightcone::Duration sinceLastArrival() const { return {}; }
+    [[nodiscard]] std::size_t unreadBytes() const { return 0; }
+};
+
 template <class Read>
 void greeting(BytesView body, Read read)
 {
@@ -58,9 +64,10 @@ void timed(BytesView body, Read read, FrameKind kind)
               "a deadline that comes back");
         if constexpr (requires { value->header.age; }) {
             const Instant now(std::chrono::seconds(9));
+            const IdleSocket socket;
             RequestAges ages(Instant{});
             check(again->header.age == value->header.age
-                      && ages.ageOf(value->header, now, {{}, now}, [&] { return now; })
+                      && ages.timesOf(value->header, now, {{}, now}, socket).age
                           >= Duration::zero(),
                   "an age that comes back");
         }

@@ -21,6 +21,7 @@ public:
         const Entry entry{m_lastNumber + 1, now, deadline, std::ssize(m_entries) + 1};
         if (m_entries.try_emplace(keyOf(id), entry).second) {
             m_order.push_back({keyOf(id), ++m_lastNumber});
+            m_admittedAt = now;
         }
     }
 
@@ -28,6 +29,12 @@ public:
     {
         const auto found = m_entries.find(keyOf(id));
         if (found == m_entries.end()) {
+            const auto forgotten = m_forgotten.find(id.client.value);
+            if (isDone && forgotten != m_forgotten.end() && id.sequence <= forgotten->second) {
+                m_worksOnExpired = true;
+                m_latency = now - m_newestForgottenAt;
+                m_answeredAt = now;
+            }
             return;
         }
         const auto entry = found->second;
@@ -38,13 +45,20 @@ public:
             m_serviceTimes[m_samples++ % m_serviceTimes.size()] = m_latency / entry.position;
             m_answeredAt = now;
             m_isSlowAlone = (m_isSlowAlone || entry.position == 1) && !entry.deadline.hasPassed(now)
-                && m_latency > entry.deadline.timeLeft(entry.admittedAt) / 4;
+                && m_latency > entry.slowLatency();
+            m_worksOnExpired = false;
+            if (!m_forgotten.empty()) {
+                m_forgotten = ForgottenRequests();
+            }
             m_newestAnswered = std::max(m_newestAnswered, entry.number);
         }
     }
 
     [[nodiscard]] std::optional<bool> fits(Duration timeLeft) const
     {
+        if (m_worksOnExpired) {
+            return m_entries.empty();
+        }
         if (m_samples == 0) {
             return std::nullopt;
         }
@@ -57,8 +71,11 @@ public:
 
     [[nodiscard]] bool isSlow(Instant now, Duration timeout) const
     {
-        return m_samples >= m_serviceTimes.size() && !m_entries.empty() && isAnswering(now)
-            && now - oldest().admittedAt > timeout;
+        // The protocol may have dropped the rest of the backlog. The reply to a probe shows that.
+        const bool needsProbe = now - std::max(m_admittedAt, m_answeredAt) > timeout;
+        return !needsProbe && (m_samples >= m_serviceTimes.size() || m_worksOnExpired)
+            && !m_entries.empty() && isAnswering(now)
+            && now - oldest().admittedAt > std::min(timeout, oldest().slowLatency());
     }
 
     [[nodiscard]] bool contains(RequestId id) const { return m_entries.contains(keyOf(id)); }
@@ -71,7 +88,13 @@ private:
         Instant admittedAt;
         Deadline deadline;
         std::int64_t position; ///< the size of the backlog at admission, including this request
+
+        /// Half of the latency that fits(), so that a backlog at its limit always counts as slow.
+        [[nodiscard]] Duration slowLatency() const { return deadline.timeLeft(admittedAt) / 4; }
     };
+
+    /// For each client, the sequence number of its newest request that has expired in an outage.
+    using ForgottenRequests = boost::unordered_flat_map<std::uint32_t, std::uint32_t>;
 
     struct OrderedKey
     {
@@ -112,6 +135,12 @@ private:
                 || (number > m_newestAnswered && isAnswering(now))) {
                 return;
             }
+            constexpr std::size_t maxClients = 1 << 16;
+            if (number > m_newestAnswered && m_forgotten.size() < maxClients) {
+                m_newestForgottenAt = oldest().admittedAt;
+                m_forgotten[static_cast<std::uint32_t>(key >> 32U)] =
+                    static_cast<std::uint32_t>(key);
+            }
             m_entries.erase(key);
             trimOrder(number);
         }
@@ -120,6 +149,10 @@ private:
     boost::unordered_flat_map<std::uint64_t, Entry> m_entries; ///< used only for look-ups
     /// In the order of admission. Answered requests may remain, but not at the front.
     std::deque<OrderedKey> m_order;
+    ForgottenRequests m_forgotten;
+    Instant m_newestForgottenAt{}; ///< when the newest of those requests was admitted
+    Instant m_admittedAt{}; ///< of the newest request
+    bool m_worksOnExpired = false; ///< true if the newest reply was for a forgotten request
     std::uint64_t m_lastNumber = 0;
     std::uint64_t m_newestAnswered = 0;
     /// Latency divided by position, for the newest replies. The smallest value decides, so single

@@ -60,10 +60,12 @@ TEST(Backlog, ShedsNothingForLatencyAlone)
 
 TEST(Backlog, RecoversFromAnOutageUnderOverload)
 {
-    BackloggedServer server{30ms};
-    server.freeAt = Instant(3s);
-    server.run(40s);
-    EXPECT_NEAR(server.run(30s), 1000, 10);
+    for (const auto outage : {3s, 10s}) { // The deadline is 5 s.
+        BackloggedServer server{30ms};
+        server.freeAt = Instant(outage);
+        server.run(50s);
+        EXPECT_NEAR(server.run(30s), 1000, 10) << outage.count();
+    }
 }
 
 TEST(Backlog, ShedsOnlyNewRequestsOfTheSlowKind)

@@ -53,5 +53,11 @@ TEST(RaftSlowNode, TheLeaderBesideACrashedFollower)
     test::expectNoCollapse({"raft nodes=3", "leader", "(role == follower and id != sick)"});
 }
 
+TEST(RaftSlowNode, TheLeaderOfClientsWithShortDeadlines)
+{
+    test::expectNoCollapse(
+        {"raft nodes=3 clientPatience=1s", "leader", "", "mix=put:1 keys=200 length=400"});
+}
+
 } // namespace
 } // namespace lightcone::protocols::raft

@@ -1,7 +1,6 @@
 #include "engine/kv/concurrency_limits.h"
 
 #include <algorithm>
-#include <utility>
 
 namespace lightcone::kv {
 
@@ -12,11 +11,16 @@ void ConcurrencyLimits::recordTimeout(NodeId peer, std::uint64_t inFlight)
     }
 }
 
-void ConcurrencyLimits::recordLate(NodeId peer)
+void ConcurrencyLimits::recordLate(NodeId peer, std::uint32_t inRow)
 {
     const auto found = of.find(peer);
-    if (found != of.end() && std::exchange(found->second.hasTimedOut, false)) {
-        found->second.max = std::max<std::uint64_t>(found->second.max / 2, 1);
+    if (found == of.end() || !found->second.hasTimedOut) {
+        return;
+    }
+    auto& limit = found->second;
+    limit.hasTimedOut = false; // Responses that one delay has held up count once.
+    if (limit.max != 0 || ++limit.responses >= inRow) {
+        limit = {std::max<std::uint64_t>(limit.max / 2, 1), false, limit.quickest};
     }
 }
 
@@ -41,9 +45,11 @@ void ConcurrencyLimits::recordResponse(NodeId peer, Duration took, Duration time
     const auto waited = took - *limit.quickest;
     const auto slack = timeout - *limit.quickest;
     constexpr std::uint64_t burst = 16;
-    if (waited > slack / 2) {
-        --limit.max;
-    } else if (waited <= slack / 4 && ++limit.max > 2 * inFlight + burst) {
+    if (waited > slack / 4 && ++limit.responses < burst) {
+        return;
+    }
+    limit.responses = 0;
+    if (++limit.max > 2 * inFlight + burst) {
         of.erase(found);
     }
 }

@@ -26,7 +26,8 @@ void Health::sendProbes(const Moment& moment, Out& out)
     for (const auto backend : m_topology.backends) {
         if (m_round != firstProbeRound() && m_backends[backend].probe != m_round) {
             recordProbeResult(moment, backend, false, out);
-            if (limitsBackends()) {
+            // A single late check may be jitter.
+            if (limitsBackends() && (m_backends[backend].down || m_limits.limitOf(backend))) {
                 m_limits.recordTimeout(backend, m_backends[backend].inFlight);
             }
         }
@@ -47,7 +48,10 @@ void Health::onMessage(const Moment& moment, NodeId from, const ProbeAnswer& ans
 {
     auto& upstream = m_backends[from];
     if (answer.round != m_round || upstream.probe == m_round) {
-        m_limits.recordLate(from);
+        if (m_limits.of.contains(from)) {
+            out.applies("notesLateProbe");
+            m_limits.recordLate(from);
+        }
         out.ignoresBecause("this check is over already");
         return;
     }

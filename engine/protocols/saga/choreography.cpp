@@ -333,7 +333,7 @@ void Saga::onMessage(const Moment&, NodeId from, const Heard& message, Out& out)
         out.write(heard, node::Sync::Lazy);
         out.disarm(Timer::Resend, message.post);
     } else {
-        recordDuplicate(from);
+        recordDuplicate(from, out);
     }
 }
 

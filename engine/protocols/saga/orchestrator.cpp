@@ -115,7 +115,7 @@ void Saga::onMessage(const Moment& moment, NodeId from, const Done& message, Out
     const bool waits =
         run != nullptr && run->state == SagaState::Running && stepOf(*run).name == message.step;
     if (!waits) {
-        recordDuplicate(from);
+        recordDuplicate(from, out);
         out.ignoresBecause("it no longer waits for this answer");
         return;
     }
@@ -188,7 +188,7 @@ void Saga::onMessage(const Moment&, NodeId from, const Confirmed& message, Out& 
 {
     auto* run = findRun(m_runs, message.saga);
     if (run == nullptr || run->unsettled.erase(from) == 0) {
-        recordDuplicate(from);
+        recordDuplicate(from, out);
         out.ignoresBecause("it no longer waits for this answer");
         return;
     }

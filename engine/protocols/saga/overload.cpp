@@ -8,10 +8,13 @@ namespace lightcone::protocols::saga {
 
 /// Records a response to a message that was needlessly repeated. If other messages still wait, the
 /// service has a queue, and m_repeats holds their repeats back, however small they are.
-void Saga::recordDuplicate(NodeId service)
+void Saga::recordDuplicate(NodeId service, Out& out)
 {
     const auto waiting = m_plan->isOrchestrated() ? unsettledRuns() : m_outbox.size();
     if (waiting > 2 && node::toleratesSlowNodes(parameters().release)) {
+        if (!m_repeats.to.contains(service)) {
+            out.applies("notesBusy");
+        }
         m_repeats.hearDuplicate(service, kv::Feed::leastWindow);
     }
 }

@@ -42,7 +42,9 @@ void Saga::onStart(const Moment& moment, const Durable& disk, Out& out)
 
 void Saga::onMessage(const Moment& moment, NodeId from, const Message& message, Out& out)
 {
-    if (isOrchestrator() || std::holds_alternative<Heard>(message)) {
+    if ((isOrchestrator() || std::holds_alternative<Heard>(message))
+        && m_repeats.to.contains(from)) {
+        out.applies("notesBusy");
         m_repeats.hear(from, moment.now);
     }
     std::visit([&](const auto& held) { onMessage(moment, from, held, out); }, message);

@@ -210,7 +210,7 @@ private:
     void resumeChoreography(const Moment&, Out&);
 
     // overload.cpp
-    void recordDuplicate(NodeId service);
+    void recordDuplicate(NodeId service, Out&);
     bool waitsForAbandoned(RequestId, const SagaPlan&, Out&) const;
 
     // requests.cpp

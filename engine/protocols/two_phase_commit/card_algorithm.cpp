@@ -233,6 +233,9 @@ constexpr node::RuleRow lossRules[] = {
      "One lost message must not decide the transaction.", "Common practice",
      "{node} asks again about transaction {1}. Not every participant has responded within "
      "{parameters.retry}."},
+    {"notesBusy", "A busy or overdue participant responds: note that it is alive.",
+     "A slow participant needs less work, and no duplicates.", "Common practice",
+     "{node} notes that {from} is still responding."},
     {"limitsTransactions", "A participant responds late: refuse transactions beyond its limit.",
      "In a longer queue, every transaction would time out.", "Common practice",
      "{node} refuses a transaction from {from}. {1} has reached its concurrency limit: {2}."},

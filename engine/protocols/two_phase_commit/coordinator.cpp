@@ -104,7 +104,7 @@ void TwoPhaseCommit::countVote(const Moment& moment, NodeId from, TransactionId 
 {
     auto* transaction = findInPhase(id, {Phase::Collecting});
     if (transaction == nullptr) {
-        m_limits.recordLate(from);
+        recordLate(from);
         out.ignoresBecause("it collects no votes on transaction {}", id);
         return;
     }
@@ -115,10 +115,7 @@ void TwoPhaseCommit::countVote(const Moment& moment, NodeId from, TransactionId 
     }
     part->second.vote = ballot;
     m_repeats.answer(id, from);
-    if (m_limits.of.contains(from)) {
-        m_limits.recordResponse(from, moment.now - transaction->since, parameters().voteTimeout,
-                                undecidedAt(from));
-    }
+    recordVote(from, moment.now - transaction->since);
     if (ballot == Ballot::No) {
         markReportedFailure(out, id);
         out.applies("abortsOnNo", id);

@@ -28,19 +28,48 @@ std::uint64_t TwoPhaseCommit::undecidedAt(NodeId participant) const
 }
 
 /// Records a timeout for each participant whose work or vote the transaction waits for.
-void TwoPhaseCommit::recordTimeouts(TransactionId id)
+void TwoPhaseCommit::recordTimeouts(TransactionId id, bool isAbort)
 {
     const auto* transaction = findInPhase(id, {Phase::Working, Phase::Collecting});
     if (transaction == nullptr || !node::toleratesSlowNodes(parameters().release)) {
         return;
     }
+    const bool isVoting = transaction->phase == Phase::Collecting;
     for (const auto& [node, part] : transaction->parts) {
-        const bool isAwaited = transaction->phase == Phase::Working
+        const bool isAwaited = !isVoting
             ? node == m_placement->ownerOf(keyOf(transaction->operations[transaction->done]))
             : part.vote == Ballot::None;
-        if (isAwaited) {
-            m_limits.recordTimeout(node, undecidedAt(node));
+        if (!isAwaited) {
+            continue;
         }
+        const auto undecided = undecidedAt(node);
+        if (isVoting && undecided == 1 && m_limits.limitOf(node) == 1U) {
+            // The work has passed the participant's queue, so no limit can make this vote timely.
+            m_limits.of.erase(node);
+            m_distant.insert(node);
+        } else if (!isVoting || m_limits.limitOf(node) || (isAbort && !m_distant.contains(node))) {
+            m_limits.recordTimeout(node, undecided);
+        }
+    }
+}
+
+/// Jitter makes single responses late, and a queue makes all of them late.
+void TwoPhaseCommit::recordLate(NodeId participant)
+{
+    constexpr std::uint32_t inRow = 8;
+    m_limits.recordLate(participant, inRow);
+}
+
+void TwoPhaseCommit::recordVote(NodeId participant, Duration took)
+{
+    if (took > parameters().voteTimeout) {
+        recordLate(participant);
+        return;
+    }
+    m_distant.erase(participant);
+    if (m_limits.of.contains(participant)) {
+        m_limits.recordResponse(participant, took, parameters().voteTimeout,
+                                undecidedAt(participant));
     }
 }
 

@@ -84,7 +84,9 @@ void TwoPhaseCommit::onStart(const Moment& moment, const Durable& disk, Out& out
 
 void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const Message& message, Out& out)
 {
-    if (!std::holds_alternative<AskDecision>(message)) {
+    if (!std::holds_alternative<AskDecision>(message)
+        && (m_repeats.to.contains(from) || m_limits.of.contains(from))) {
+        out.applies("notesBusy");
         m_repeats.hear(from, moment.now);
     }
     std::visit([&](const auto& held) { onMessage(moment, from, held, out); }, message);
@@ -93,10 +95,11 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const Message&
 
 void TwoPhaseCommit::onTimer(const Moment& moment, Timer timer, TransactionId about, Out& out)
 {
+    const bool isExtended = extendsTimeout(moment, timer, about, out);
     if (timer == Timer::Work || timer == Timer::Votes) {
-        recordTimeouts(about);
+        recordTimeouts(about, !isExtended);
     }
-    if (extendsTimeout(moment, timer, about, out)) {
+    if (isExtended) {
         return;
     }
     switch (timer) {

@@ -117,7 +117,9 @@ private:
 
     // overload.cpp
     [[nodiscard]] std::uint64_t undecidedAt(NodeId participant) const;
-    void recordTimeouts(TransactionId);
+    void recordTimeouts(TransactionId, bool isAbort);
+    void recordLate(NodeId participant);
+    void recordVote(NodeId participant, Duration took);
     bool refusesForOverload(RequestId, const Operations&, Out&) const;
     [[nodiscard]] std::uint64_t loadOn(NodeId participant) const;
 
@@ -212,12 +214,14 @@ private:
     std::uint32_t m_forgettable = 0; ///< the number of outcomes on disk that no node needs any more
     kv::Repeats m_repeats{};
     kv::ConcurrencyLimits m_limits{}; ///< of the undecided transactions at slow participants
+    NodeSet m_distant{}; ///< participants whose votes are late even without a queue
 
     BOOST_DESCRIBE_CLASS(TwoPhaseCommit, (), (), (),
                          (m_phase, m_transaction, m_votes, m_voters, m_progress, m_inDoubt,
                           m_waitingFor, m_locks, m_branches, m_transactions, m_store, m_reruns,
                           m_outcomes, m_damages, m_readOnly, m_below, m_terminations, m_sessions,
-                          m_newest, m_numbers, m_boot, m_round, m_forgettable, m_repeats, m_limits))
+                          m_newest, m_numbers, m_boot, m_round, m_forgettable, m_repeats, m_limits,
+                          m_distant))
 };
 
 constexpr auto facets(Tag<TwoPhaseCommit>)
@@ -241,7 +245,8 @@ constexpr auto facets(Tag<TwoPhaseCommit>)
                       FieldFacet{"round", Facet::Detail},
                       FieldFacet{"forgettable", Facet::Detail},
                       FieldFacet{"repeats", Facet::Detail},
-                      FieldFacet{"limits", Facet::Detail}};
+                      FieldFacet{"limits", Facet::Detail},
+                      FieldFacet{"distant", Facet::Detail}};
 }
 
 } // namespace lightcone::protocols::two_phase_commit

@@ -70,7 +70,7 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const Worked& 
     auto* transaction = findInPhase(message.transaction, {Phase::Working});
     if (transaction == nullptr || message.step != transaction->step) {
         out.ignoresBecause("it no longer waits for this work");
-        m_limits.recordLate(from);
+        recordLate(from);
         if (node::recoversFromOverload(parameters().release)) {
             std::uint64_t bytes = 0;
             for (const auto& [key, value] : message.values) {

@@ -32,16 +32,24 @@ TEST(ConcurrencyLimits, KeepAQueueWithinTheTimeoutAndEndAfterARepair)
     ConcurrencyLimits limits;
     limits.recordTimeout(peer, 50);
     limits.recordResponse(peer, 1s, 100ms, 50);
-    const auto limitWithServiceTime = [&](Duration each) {
-        for (int i = 0; i < 200; ++i) {
+    const auto timeoutsWithServiceTime = [&](Duration each) {
+        int timeouts = 0;
+        for (int i = 0; i < 1000; ++i) {
             const auto inFlight = std::min<std::uint64_t>(limits.limitOf(peer).value_or(50), 50);
-            limits.recordResponse(peer, each * static_cast<int>(inFlight), 100ms, inFlight);
+            const auto took = each * static_cast<int>(inFlight);
+            if (took > 100ms) {
+                ++timeouts;
+                limits.recordTimeout(peer, inFlight);
+            }
+            limits.recordResponse(peer, took, 100ms, inFlight);
         }
-        return limits.limitOf(peer);
+        return timeouts;
     };
-    EXPECT_EQ(limitWithServiceTime(5ms), 6U);
-    EXPECT_EQ(limitWithServiceTime(15ms), 3U);
-    EXPECT_FALSE(limitWithServiceTime(100us));
+    EXPECT_LT(timeoutsWithServiceTime(5ms), 10);
+    EXPECT_GE(limits.limitOf(peer), 10U);
+    EXPECT_LT(timeoutsWithServiceTime(15ms), 20);
+    EXPECT_EQ(timeoutsWithServiceTime(100us), 0);
+    EXPECT_FALSE(limits.limitOf(peer));
 }
 
 } // namespace

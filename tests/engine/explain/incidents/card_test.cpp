@@ -247,7 +247,7 @@ run 2s
 
 TEST(IncidentCard, ABackupReturnsBecauseItHasCaughtUp)
 {
-    const ReportedRun run(R"(cluster replication clients=300 cpuTime=100us
+    const ReportedRun run(R"(cluster replication clients=300 cpuTime=100us release=0.6
 load loop=open rate=200/s mix=put:1
 at 2s cpu n2 slow=10ms for 6s
 run 8s
@@ -260,7 +260,7 @@ run 8s
 
 TEST(IncidentCard, ARefusalNamesTheLimitOfItsNode)
 {
-    const ReportedRun run(R"(cluster load_balancer backends=3 clients=400 cpuTime=1ms
+    const ReportedRun run(R"(cluster load_balancer backends=3 clients=400 cpuTime=1ms release=0.6
 load loop=open rate=100/s
 at 2s load loop=open rate=600/s
 at 5s load loop=open rate=100/s

@@ -83,5 +83,10 @@ expect size(orchestrator.runs) <= 20
     EXPECT_THAT(failuresWith("release=0.6"), testing::SizeIs(1));
 }
 
+TEST(SagaSlowNode, AChoreographedPivotWithShortDeadlines)
+{
+    test::expectNoCollapse(sagaWithSlow("cards", "mode=choreographed clientPatience=1s"));
+}
+
 } // namespace
 } // namespace lightcone::protocols::saga

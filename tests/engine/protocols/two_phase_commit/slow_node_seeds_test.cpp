@@ -59,5 +59,20 @@ run 12s
     EXPECT_LT(rateWith("release=0.6"), 5);
 }
 
+TEST(CommitSlowNode, JitterAndDistanceAreNoOverload)
+{
+    for (const std::string latency : {"30ms..55ms", "\"exp 15ms\"", "70ms"}) {
+        const auto replies =
+            test::usefulRepliesOf("cluster two_phase_commit clients=150 latency=" + latency + R"(
+load loop=open arrivals=even rate=150/s mix="{transact [add a 1, add b 1]}:1" keys=50000
+at 1s pause p1 for 700ms
+at 9s stop
+)",
+                                  "Aborted");
+        EXPECT_GT(replies.perSecond(std::chrono::seconds(6), std::chrono::seconds(9)), 135)
+            << latency;
+    }
+}
+
 } // namespace
 } // namespace lightcone::protocols::two_phase_commit

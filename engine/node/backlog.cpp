@@ -50,6 +50,7 @@ public:
             if (!m_forgotten.empty()) {
                 m_forgotten = ForgottenRequests();
             }
+            trackStandingQueue(now, entry);
             m_newestAnswered = std::max(m_newestAnswered, entry.number);
         }
     }
@@ -73,9 +74,14 @@ public:
     {
         // The protocol may have dropped the rest of the backlog. The reply to a probe shows that.
         const bool needsProbe = now - std::max(m_admittedAt, m_answeredAt) > timeout;
-        return !needsProbe && (m_samples >= m_serviceTimes.size() || m_worksOnExpired)
-            && !m_entries.empty() && isAnswering(now)
-            && now - oldest().admittedAt > std::min(timeout, oldest().slowLatency());
+        if (needsProbe || m_entries.empty()
+            || (m_samples < m_serviceTimes.size() && !m_worksOnExpired)) {
+            return false;
+        }
+        const auto slow = oldest().slowLatency();
+        return now < m_standingUntil
+            || ((isAnswering(now) || m_latency > slow)
+                && now - oldest().admittedAt > std::min(timeout, slow));
     }
 
     [[nodiscard]] bool contains(RequestId id) const { return m_entries.contains(keyOf(id)); }
@@ -108,6 +114,19 @@ private:
     }
 
     [[nodiscard]] const Entry& oldest() const { return m_entries.at(m_order.front().key); }
+
+    /// The slow replies after an outage come at once, and those of an overload keep coming. Then
+    /// the backlog stays limited for one deadline, or each moment without one would admit a burst.
+    void trackStandingQueue(Instant now, const Entry& answered)
+    {
+        if (m_latency <= answered.slowLatency()) {
+            m_slowSince.reset();
+        } else if (!m_slowSince) {
+            m_slowSince = now;
+        } else if (now - *m_slowSince > answered.slowLatency()) {
+            m_standingUntil = now + answered.deadline.timeLeft(answered.admittedAt);
+        }
+    }
 
     void trimOrder(std::uint64_t removed)
     {
@@ -161,6 +180,8 @@ private:
     std::uint64_t m_samples = 0;
     Duration m_latency{}; ///< of the newest reply
     Instant m_answeredAt{};
+    std::optional<Instant> m_slowSince; ///< the first of the consecutive slow replies
+    Instant m_standingUntil{};
     /// True if a request was slow without a backlog, and all replies since were slow but in time.
     /// Shedding would not shorten such a latency.
     bool m_isSlowAlone = false;

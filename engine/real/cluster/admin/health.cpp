@@ -24,13 +24,19 @@ bool isStalled(const NodeStatus& status, std::int64_t othersBefore)
     return follows && status.committed == status.committedBefore && status.committed < othersBefore;
 }
 
-/// One warning is enough: the settings for the longest round trip fit all others.
+/// One warning is enough: the settings for the longest round trip fit all others. Under overload, a
+/// round trip is mostly queueing delay, and says nothing about the timeouts.
 void warnOfRoundTrip(ClusterHealth& health)
 {
     const auto& worst = *std::ranges::max_element(health.members, {}, [](const MemberHealth& each) {
         return std::pair(!each.status.roundTripWarning.empty(), each.status.roundTripMicroseconds);
     });
-    if (!worst.status.roundTripWarning.empty()) {
+    const bool isOverloaded = std::ranges::any_of(health.members, [](const MemberHealth& each) {
+        return std::ranges::any_of(each.status.conditions, [](const auto& condition) {
+            return condition.name == "overloaded";
+        });
+    });
+    if (!worst.status.roundTripWarning.empty() && !isOverloaded) {
         health.symptoms.push_back(
             {"roundTrip", "", "", worst.status.roundTripWarning, Symptom::Level::Warning});
     }

@@ -244,5 +244,21 @@ TEST(Health, ARefusalOfAnEarlierReleaseGetsTheCurrentAdvice)
                 ElementsAre(::testing::StartsWith("n2: it has 5; there may be two histories")));
 }
 
+TEST(Health, OverloadIsNoReasonToChangeTheTimeouts)
+{
+    for (const bool isOverloaded : {false, true}) {
+        ClusterHealth health;
+        health.members = {{.name = "n1", .status = {.leads = true, .upSeconds = 9}},
+                          {.name = "n2", .status = {.upSeconds = 9}}};
+        health.members[1].status.roundTripWarning = "too short";
+        if (isOverloaded) {
+            addCondition(health.members[0].status, {.name = "overloaded", .text = "sheds"});
+        }
+        evaluateHealth(health);
+        EXPECT_EQ(std::ranges::count(health.symptoms, "roundTrip", &trace::Symptom::name),
+                  isOverloaded ? 0 : 1);
+    }
+}
+
 } // namespace
 } // namespace lightcone::real::cluster

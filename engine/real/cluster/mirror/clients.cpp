@@ -41,6 +41,14 @@ EventId ClusterMirror::findOrRecordRequest(NodeId at, RequestId id, const node::
     const bool over = finished != m_finished.end() && id.sequence <= finished->second.sequence
         && !m_operations.contains(id);
     if (!over) {
+        // A client that moves on only after the deadline has followed a redirect to a node that
+        // never read the request.
+        const auto previous = m_operations.lower_bound({id.client, 0});
+        if (previous != m_operations.end() && previous->first < id && !previous->second.act
+            && previous->second.deadline.hasPassed(m_now) && finished != m_finished.end()
+            && finished->second.blindSpots == m_blindSpots) {
+            timeOut(previous, sink);
+        }
         if (m_operations.size() >= maxOperations && !m_operations.contains(id)) {
             cancelTimeout(*m_operations.begin());
             m_operations.erase(m_operations.begin());

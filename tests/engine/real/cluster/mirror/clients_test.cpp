@@ -97,6 +97,16 @@ TEST_F(ClientOutcomes, AreNotGuessedIfTheClientMayHaveItsResponse)
     EXPECT_EQ(outcomeOf(2), Outcome::Succeeded);
 }
 
+TEST_F(ClientOutcomes, ARedirectedRequestTimesOutWhenItsClientMovesOn)
+{
+    leader().ask(idOf(1), put, 500ms);
+    EXPECT_EQ(outcomeOf(1), Outcome::Succeeded);
+    follower().ask(idOf(2), put, 500ms);
+    EXPECT_EQ(outcomeOf(2), Outcome::Pending);
+    leader().ask(idOf(3), put, 500ms);
+    EXPECT_EQ(outcomeOf(2), Outcome::Unknown);
+}
+
 TEST_F(ClientOutcomes, KeepTheirDeadlinesInTheNextPart)
 {
     decline(1, node::Answer::Unknown, 1500ms);

@@ -3,9 +3,9 @@
 
 #include <algorithm>
 
-// An acceptor is busy if it acknowledges heartbeats only after an election timeout. It then
-// gets its proposals through a kv::Feed, which bounds the bytes in flight. Proposals
-// that do not fit wait for the next batch. If they are chosen first, the acceptor learns them.
+// An acceptor is busy if it keeps acknowledging heartbeats only after an election timeout. It then
+// gets its proposals through a kv::Feed, which bounds the bytes in flight. Proposals that do not
+// fit wait for the next batch. If they are chosen first, the acceptor learns them.
 namespace lightcone::protocols::paxos {
 namespace {
 
@@ -23,8 +23,17 @@ void Paxos::updateBusy(const Moment& moment, NodeId acceptor, const Peer& peer)
     if (!node::toleratesSlowNodes(parameters().release) || parameters().catchUpWindow == 0) {
         return;
     }
+    // As in CoDel, only a lasting delay is a queue. Jitter delays single acknowledgements.
+    const auto timeout = parameters().electionTimeoutLow;
+    bool hasQueue = false;
+    if (lagOf(peer) < timeout) {
+        m_lateSince.erase(acceptor);
+    } else {
+        hasQueue =
+            moment.now - m_lateSince.try_emplace(acceptor, moment.now).first->second >= timeout;
+    }
     const auto found = m_busy.find(acceptor);
-    if (lagOf(peer) >= parameters().electionTimeoutLow) {
+    if (hasQueue) {
         const auto [entry, isNew] =
             m_busy.try_emplace(acceptor, BusyAcceptor{{.round = m_round}, m_nextSlot});
         entry->second.laggedAt = entry->second.heldAt = moment.now;

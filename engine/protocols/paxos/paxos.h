@@ -297,6 +297,8 @@ private:
     std::uint32_t m_largeBallots = 0;
     std::vector<WaitingWant> m_waiting{};
     PerNode<BusyAcceptor> m_busy{};
+    PerNode<Instant>
+        m_lateSince{}; ///< the first of an acceptor's consecutive late acknowledgements
 
     BOOST_DESCRIBE_CLASS(Paxos, (), (), (),
                          (m_role, m_ballot, m_leader, m_votes, m_log, m_chosenIndex, m_lastApplied,
@@ -305,7 +307,7 @@ private:
                           m_snapshot, m_receiving, m_image, m_refusals, m_peers, m_rounds, m_round,
                           m_leaseUntil, m_heardLeaderAt, m_onRecord, m_wantsAtBallot, m_readKey,
                           m_feeds, m_heardChosen, m_leaderless, m_pace, m_overdue, m_backlogs,
-                          m_backoffs, m_largeBallots, m_waiting, m_busy))
+                          m_backoffs, m_largeBallots, m_waiting, m_busy, m_lateSince))
 };
 
 constexpr auto facets(Tag<Paxos>)
@@ -342,7 +344,8 @@ constexpr auto facets(Tag<Paxos>)
                       FieldFacet{"backoffs", Facet::Detail},
                       FieldFacet{"largeBallots", Facet::Detail},
                       FieldFacet{"waiting", Facet::Detail},
-                      FieldFacet{"busy", Facet::Detail}};
+                      FieldFacet{"busy", Facet::Detail},
+                      FieldFacet{"lateSince", Facet::Detail}};
 }
 
 } // namespace lightcone::protocols::paxos

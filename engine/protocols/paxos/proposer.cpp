@@ -286,6 +286,7 @@ void Paxos::stepDown(const Moment& moment, Ballot higher, Out& out)
     m_overdue.clear();
     m_backlogs.clear();
     m_busy.clear();
+    m_lateSince.clear();
     m_waiting.clear();
     out.disarm(Timer::Retry);
     if (isSingleDecree()) {

@@ -73,5 +73,13 @@ run 60s
     EXPECT_LT(repliesWith("release=0.6").perSecond(seconds(40), seconds(60)), 10);
 }
 
+TEST(PaxosSlowNode, JitterIsNoQueue)
+{
+    const auto replies =
+        test::usefulRepliesOf("cluster paxos nodes=3 preVote=true clients=300 latency=20ms..80ms\n"
+                              "load loop=open rate=120/s mix=put:1 length=2000\nat 15s stop\n");
+    EXPECT_GT(replies.perSecond(std::chrono::seconds(3), std::chrono::seconds(15)), 108);
+}
+
 } // namespace
 } // namespace lightcone::protocols::paxos

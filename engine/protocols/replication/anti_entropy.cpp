@@ -9,6 +9,27 @@
 #include <utility>
 
 namespace lightcone::protocols::replication {
+namespace {
+
+/// Returns the keys that fit into a min window, from a random key on. A whole leaf could hold the
+/// link to a busy peer for longer than an operation may take. Later comparisons cover the rest.
+Exchange sampleOf(const node::Moment& moment, const Exchange& whole)
+{
+    Exchange sample{whole.range, whole.place, {}, false};
+    auto next = std::next(whole.keys.begin(),
+                          static_cast<std::ptrdiff_t>(moment.dice.next() % whole.keys.size()));
+    for (std::uint64_t bytes = 0; sample.keys.size() < whole.keys.size();) {
+        bytes += Pacer::estimateBytes(next->first, next->second);
+        if (bytes > kv::Feed::leastWindow && !sample.keys.empty()) {
+            break;
+        }
+        sample.keys[next->first] = next->second;
+        next = std::next(next) == whole.keys.end() ? whole.keys.begin() : std::next(next);
+    }
+    return sample;
+}
+
+} // namespace
 
 /// Starts to compare one range with one of its other replicas. Successive calls cycle through all
 /// pairs of range and replica.
@@ -73,6 +94,12 @@ void AntiEntropy::sendLeaf(const Moment& moment, NodeId to, const MerkleLeaf& le
 /// in the opposite direction.
 void AntiEntropy::sendInParts(const Moment& moment, NodeId to, const Exchange& whole, Out& out)
 {
+    if (Pacer(m_node).failsOperations(to) && !whole.keys.empty()) {
+        if (auto sample = sampleOf(moment, whole); sample.keys.size() < whole.keys.size()) {
+            Pacer(m_node).send(moment, to, std::move(sample), out);
+            return;
+        }
+    }
     auto next = whole.keys.begin();
     do {
         kv::Batch batch(std::numeric_limits<std::size_t>::max());

@@ -21,6 +21,11 @@ public:
     {
         return m_messageLimits.limitOf(peer).has_value();
     }
+    /// Returns true if operations have failed while they waited for the paced peer.
+    [[nodiscard]] bool failsOperations(NodeId peer) const
+    {
+        return isPaced(peer) && m_messageLimits.of.contains(peer);
+    }
     [[nodiscard]] bool hasWindowSpace(NodeId peer) const;
     void beginPacing(const Moment&, NodeId peer, Out&);
 

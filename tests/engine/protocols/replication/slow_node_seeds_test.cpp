@@ -1,3 +1,4 @@
+#include "tests/support/recovery.h"
 #include "tests/support/slow_nodes.h"
 
 #include <gmock/gmock.h>
@@ -66,6 +67,19 @@ TEST(ReplicationSlowNode, ASpareReplicaOfAQuorum)
 TEST(ReplicationSlowNode, ANeededReplicaOfAQuorum)
 {
     test::expectNoCollapse({"replication strategy=quorum", "n2", "n3"});
+}
+
+TEST(ReplicationSlowNode, MerkleLeavesDoNotBlockTheLinkOfANeededReplica)
+{
+    for (const int seed : {1, 2, 3}) {
+        const auto replies = test::usefulRepliesOf(
+            "cluster replication strategy=quorum w=3 r=1 clients=200 seed=" + std::to_string(seed)
+            + "\nrun 1s\nlink n2 bandwidth=10kB/s\n"
+              "load loop=open rate=200/s mix=put:1 keys=500 length=200\nat 21s stop\n");
+        // Half of what succeeds at an offered load of 45 a second.
+        EXPECT_GT(replies.perSecond(std::chrono::seconds(13), std::chrono::seconds(21)), 13)
+            << seed;
+    }
 }
 
 TEST(ReplicationSlowNode, TheCoordinatorOfAQuorum)

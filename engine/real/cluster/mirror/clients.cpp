@@ -41,14 +41,6 @@ EventId ClusterMirror::findOrRecordRequest(NodeId at, RequestId id, const node::
     const bool over = finished != m_finished.end() && id.sequence <= finished->second.sequence
         && !m_operations.contains(id);
     if (!over) {
-        // A client that moves on only after the deadline has followed a redirect to a node that
-        // never read the request.
-        const auto previous = m_operations.lower_bound({id.client, 0});
-        if (previous != m_operations.end() && previous->first < id && !previous->second.act
-            && previous->second.deadline.hasPassed(m_now) && finished != m_finished.end()
-            && finished->second.blindSpots == m_blindSpots) {
-            timeOut(previous, sink);
-        }
         if (m_operations.size() >= maxOperations && !m_operations.contains(id)) {
             cancelTimeout(*m_operations.begin());
             m_operations.erase(m_operations.begin());
@@ -164,8 +156,8 @@ void ClusterMirror::finishOperation(const OutgoingMessage& outgoing, NodeId by,
         return;
     }
     if (outgoing.answer == node::Answer::Redirected) {
-        if (!operation->second.wasRetried) {
-            cancelTimeout(*operation); // The request may have been meant only for this node.
+        if (operation->second.act && !operation->second.wasRetried) {
+            cancelTimeout(*operation); // An explorer may have meant its request only for this node.
         }
         return;
     }
@@ -177,12 +169,17 @@ void ClusterMirror::finishOperation(const OutgoingMessage& outgoing, NodeId by,
     if (knownAs && knownAs != outgoing.request.client) {
         return; // the client no longer listens to answers for that id
     }
-    const bool isLost = m_plan->protocol->saysSessionIsLost(*outgoing.payload);
+    // A full disk refuses only this attempt, and an earlier one may still take effect.
+    const auto* refusal = node::payloadIf<node::Refusal>(outgoing.payload.get());
+    const bool isUnknown = m_plan->protocol->saysSessionIsLost(*outgoing.payload)
+        || (refusal != nullptr && operation->second.wasRetried
+            && causeOfRefusal(refusal->reason) == RefusalCause::DiskFull);
     record(sink, [&] {
         Event event{operation->second.request, m_now, request.client, by, Kind::Reply};
-        event.detail = static_cast<std::uint8_t>(isLost ? node::Answer::Unknown : outgoing.answer);
+        event.detail =
+            static_cast<std::uint8_t>(isUnknown ? node::Answer::Unknown : outgoing.answer);
         event.request = request;
-        if (!isLost) {
+        if (!isUnknown) {
             event.tag = outgoing.payload->tag();
             event.payload = outgoing.payload;
         }

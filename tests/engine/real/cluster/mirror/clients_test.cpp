@@ -85,8 +85,6 @@ TEST_F(ClientOutcomes, IncludeWhatTheHostRefusedOrShed)
 
 TEST_F(ClientOutcomes, AreNotGuessedIfTheClientMayHaveItsResponse)
 {
-    follower().ask(idOf(1), put, 500ms);
-    EXPECT_EQ(outcomeOf(1), Outcome::Pending) << "it may have asked only that node";
     run.watcher.setStalled(run.leader(), true);
     run.pass(3s);
     for (auto* node : {&follower(), &follower(), &leader()}) {
@@ -97,13 +95,20 @@ TEST_F(ClientOutcomes, AreNotGuessedIfTheClientMayHaveItsResponse)
     EXPECT_EQ(outcomeOf(2), Outcome::Succeeded);
 }
 
-TEST_F(ClientOutcomes, ARedirectedRequestTimesOutWhenItsClientMovesOn)
+TEST_F(ClientOutcomes, ARedirectedRequestTimesOutIfNoOtherNodeReadsIt)
 {
-    leader().ask(idOf(1), put, 500ms);
-    EXPECT_EQ(outcomeOf(1), Outcome::Succeeded);
-    follower().ask(idOf(2), put, 500ms);
-    EXPECT_EQ(outcomeOf(2), Outcome::Pending);
-    leader().ask(idOf(3), put, 500ms);
+    follower().ask(idOf(1), put, 500ms);
+    EXPECT_EQ(outcomeOf(1), Outcome::Unknown);
+}
+
+TEST_F(ClientOutcomes, AFullDiskRefusesOnlyTheLastAttempt)
+{
+    const auto full = refusalText(RefusalCause::DiskFull, "no room");
+    decline(2, node::Answer::Unknown, 5s);
+    for (const auto sequence : {1U, 2U}) {
+        leader().append(RequestDeclined{{{idOf(sequence), put}, 5s}, node::Answer::Refused, full});
+    }
+    EXPECT_EQ(outcomeOf(1), Outcome::Refused);
     EXPECT_EQ(outcomeOf(2), Outcome::Unknown);
 }
 

@@ -28,7 +28,7 @@ std::optional<AdmissionQueue::Decision> AdmissionQueue::offer(Instant now, Incom
     const auto due =
         std::min(*request.deadline.at,
                  now - request.queueDelay + m_admission.maxDelay(now, timeoutOf(request)));
-    if ((now < due && hasRoomFor(now, request)) || m_backlog.contains(request.id)) {
+    if ((now < due && hasRoomFor(now, request)) || isNeededRetry(now, request)) {
         return admit(now, std::move(request));
     }
     if (now >= due) {
@@ -45,7 +45,7 @@ std::optional<AdmissionQueue::Decision> AdmissionQueue::poll(Instant now)
     }
     const auto first = m_waiting.begin();
     const bool passes = (!first->second.deadline.hasPassed(now) && hasRoomFor(now, first->second))
-        || m_backlog.contains(first->second.id);
+        || isNeededRetry(now, first->second);
     if (!passes && now < first->first) {
         return std::nullopt;
     }
@@ -63,10 +63,31 @@ void AdmissionQueue::recordAnswer(Instant now, RequestId id, node::Answer answer
 {
     m_backlog.answer(now, id, answer == node::Answer::Done);
     advancePeriod(now);
-    m_completed += answer == node::Answer::Done ? 1 : 0;
+    if (answer == node::Answer::Done) {
+        constexpr std::size_t maxClients = 1 << 16;
+        if (m_newestCompleted.size() >= maxClients) {
+            m_newestCompleted.clear();
+        }
+        m_newestCompleted[id.client.value] = id.sequence;
+        ++m_completed;
+    }
     if (answer == node::Answer::Redirected) {
         m_nextProbe = now; // The backlog of a former leader must not delay its redirects.
     }
+}
+
+bool AdmissionQueue::hasStarted(RequestId id) const
+{
+    const auto completed = m_newestCompleted.find(id.client.value);
+    return (completed != m_newestCompleted.end() && completed->second == id.sequence)
+        || m_backlog.contains(id);
+}
+
+/// The reply to a completed request may have been lost with the client's connection.
+bool AdmissionQueue::isNeededRetry(Instant now, const IncomingRequest& request) const
+{
+    return request.deadline.hasPassed(now) ? m_backlog.contains(request.id)
+                                           : hasStarted(request.id);
 }
 
 /// Two periods are half of a default deadline, which is the longest backlog that fits.

@@ -7,6 +7,8 @@
 #include "engine/node/effects.h"
 #include "engine/node/payload.h"
 
+#include <boost/unordered/unordered_flat_map.hpp>
+
 #include <map>
 #include <optional>
 
@@ -55,12 +57,17 @@ public:
     /// Call this when a reply leaves.
     void recordAnswer(Instant now, RequestId, node::Answer);
 
+    /// Returns true if the protocol works on the request, or has completed it. The node's memory of
+    /// that is bounded, and ends with a restart.
+    [[nodiscard]] bool hasStarted(RequestId) const;
+
     /// Returns the number of requests that wait here or are in the protocol's backlog.
     [[nodiscard]] std::size_t pendingCount() const { return m_waiting.size() + m_backlog.size(); }
 
 private:
     [[nodiscard]] Duration timeoutOf(const IncomingRequest&) const;
     [[nodiscard]] bool hasRoomFor(Instant now, const IncomingRequest&) const;
+    [[nodiscard]] bool isNeededRetry(Instant now, const IncomingRequest&) const;
     void advancePeriod(Instant now);
     Decision admit(Instant now, IncomingRequest);
     Decision shed(Instant now, IncomingRequest);
@@ -69,6 +76,8 @@ private:
     node::Admission m_admission;
     node::Backlog m_backlog;
     std::multimap<Instant, IncomingRequest> m_waiting; ///< by the time at which each is shed
+    /// For each client, the sequence number of its newest completed request.
+    boost::unordered_flat_map<std::uint32_t, std::uint32_t> m_newestCompleted;
     Instant m_nextProbe{};
     // The completed requests of the current period and of the period before it:
     Instant m_periodEnd{};

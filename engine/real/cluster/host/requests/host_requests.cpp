@@ -85,6 +85,11 @@ Result<void> Host::handleRequest(RequestId id, BytesView body,
     if (why.empty()) {
         why = whyRefused(*request->body, body.size());
     }
+    if (causeOfRefusal(why) == RefusalCause::DiskFull && m_admission.hasStarted(id)) {
+        m_requesters[id.client] = asker; // A refusal would be false, and a reply may still come.
+        pruneRequesters();
+        return {};
+    }
     if (!why.empty()) {
         recordDeclined(std::move(*request), node::Answer::Refused, why);
         asker->onAnswer(id, node::Answer::Refused,

@@ -88,6 +88,14 @@ TEST_F(AdmissionControl, NeverShedsTheRetryOfStartedWork)
     EXPECT_FALSE(queue.offer(now, retry).value().isAdmitted);
 }
 
+TEST_F(AdmissionControl, NeverShedsTheRetryOfCompletedWork)
+{
+    burst(100);
+    queue.recordAnswer(now, admitted.front().id, node::Answer::Done);
+    EXPECT_TRUE(queue.offer(now, requestOf(1, 900ms)).value().isAdmitted);
+    EXPECT_FALSE(queue.offer(now, requestOf(200, 900ms)).value().isAdmitted);
+}
+
 TEST_F(AdmissionControl, RecoversIfTheProtocolHasDroppedItsRequests)
 {
     burst(100);

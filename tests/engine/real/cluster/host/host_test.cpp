@@ -166,6 +166,21 @@ TEST_F(HostTest, ShedsWithoutAStepOrAReplyAndReportsIt)
     EXPECT_THAT(metricsText(status, ""), HasSubstr("name=\"overloaded\""));
 }
 
+TEST_F(HostTest, AFullDiskDoesNotRefuseTheRetryOfStartedWork)
+{
+    disk.shut();
+    ask("write x; reply done", 1, {.timeLeft = 10h});
+    host->setPeerReport(n2, {.diskFull = true});
+    --sequence;
+    ask("write x; reply done", 1, {.timeLeft = 10h});
+    EXPECT_THAT(answers->heard, IsEmpty());
+    ask("write y; reply done", 2, {.timeLeft = 10h});
+    EXPECT_THAT(answers->heard, ElementsAre(HasSubstr("no disk space")));
+    disk.open();
+    ASSERT_TRUE(until([&] { return answers->heard.size() == 2; }));
+    EXPECT_THAT(answers->heard.back(), HasSubstr("done"));
+}
+
 TEST_F(HostTest, AdmitsABurstAsRepliesLeaveEvenIfAPeersQueueIsFull)
 {
     notes.full = true;

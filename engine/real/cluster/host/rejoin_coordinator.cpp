@@ -431,7 +431,7 @@ void RejoinCoordinator::addTo(NodeStatus& status) const
              .text = why + ", so it takes no more part"
                  + (hasKeys
                         ? "; if no other member has the data, do not stop it before 'lightcone-cli "
-                          "snapshot --from "
+                          "snapshot CLUSTER FILE --from "
                             + nameOf(m_host->self()) + "' has saved the keys in its memory"
                         : "")});
         return;

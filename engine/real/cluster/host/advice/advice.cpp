@@ -47,15 +47,17 @@ RepairAbilities repairAbilitiesOf(const node::Protocol& protocol, const node::Se
     const node::SetupPtr borrowed(node::SetupPtr(), &setup);
     for (const auto& each : setup.members) {
         const auto empty = node::nodeOnDisk(protocol, each.id, borrowed, *protocol.makeDisk());
-        if (each.id == member && replicated != nullptr) {
-            can.hasReplica = replicated->replicaOf(*empty).kind != node::Replica::Kind::None;
-        }
+        const bool hasReplica = replicated != nullptr
+            && replicated->replicaOf(*empty).kind != node::Replica::Kind::None;
+        can.hasReplica = each.id == member ? hasReplica : can.hasReplica;
         if (rescue.found(*empty, false) || rescue.found(*empty, true)) {
             can.hasSurvivor = true;
             can.canRecover =
                 can.canRecover || std::ranges::all_of(setup.members, [&](const auto& other) {
                     return other.id == each.id || isReplaceable(other.id);
                 });
+        } else {
+            can.hasOtherReplicas = can.hasOtherReplicas || hasReplica;
         }
     }
     return can;
@@ -81,10 +83,13 @@ std::string adviceFor(Diagnosis diagnosis, const RepairAbilities& can)
             ? "start those members, or remove them with 'lightcone-cli member remove'"
             : adviceFor(Diagnosis::PeersLackData, can);
     case Diagnosis::PeersLackData:
-        return can.canRecover
-            ? "start those members with their data; if that data is lost, stop all nodes, find the "
-              "latest data with 'lightcone-node inspect', and run 'lightcone-node recover' there"
-            : "start those members with their data, or with a backup of it";
+        if (!can.canRecover) {
+            return "start those members with their data, or with a backup of it";
+        }
+        return std::string("start those members with their data; if that data is lost, stop all "
+                           "nodes, find the latest data with 'lightcone-node inspect', and ")
+            + (can.hasOtherReplicas ? "follow its advice there"
+                                    : "run 'lightcone-node recover' there");
     case Diagnosis::Refused:
         break;
     }

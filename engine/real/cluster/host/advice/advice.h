@@ -17,6 +17,7 @@ struct RepairAbilities
     bool hasReplica = false; ///< true if `snapshot` saves a copy of the cluster's keys
     bool hasSurvivor = false; ///< true if some member has all data, so that `recover` accepts it
     bool canRecover = false; ///< true if all other members can then be replaced, too
+    bool hasOtherReplicas = false; ///< true if `recover` refuses some member that has keys
     bool canRemoveMembers = false;
 };
 RepairAbilities repairAbilitiesOf(const node::Protocol&, const node::Setup&, NodeId member);

@@ -40,6 +40,16 @@ TEST(Advice, NamesOnlyCommandsThatWorkForTheProtocolAndRole)
     EXPECT_EQ(advisedCommands("two_phase_commit", "p1"), "");
 }
 
+TEST(Advice, DoesNotSendAnAcceptorToRecover)
+{
+    const auto plan =
+        preparePlan(scenario::parser::parseScenario("cluster paxos nodes=3 proposers=n1\n").value())
+            .value();
+    const auto can = repairAbilitiesOf(*plan->protocol, *plan->setup, plan->setup->members[0].id);
+    EXPECT_THAT(adviceFor(Diagnosis::PeersLackData, can),
+                ::testing::EndsWith("'lightcone-node inspect', and follow its advice there"));
+}
+
 TEST(Advice, IsNotPartOfARefusal)
 {
     using faults::disk_guard::Ancestry;

@@ -15,6 +15,7 @@
 #include "engine/explain/episodes/episode_text.h"
 #include "engine/explain/episodes/request/request_explanation.h"
 #include "engine/session/runner/runner.h"
+#include "engine/trace/capabilities.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -48,6 +49,12 @@ void printEpisodeLog(const explain::episodes::EpisodeLog& episodeLog,
         const auto when = explain::episodes::instantText(episodeLog.now, about);
         std::cout << fmt::format("\nAt the end{}{}: {}\n", when.empty() ? "" : ", at ", when,
                                  fmt::join(present, " "));
+    } else if (trace::capabilitiesOf(about).readsLines && about.clients.empty()
+               && std::ranges::all_of(episodeLog.episodes, [](const auto& each) {
+                      return each.is(explain::episodes::EpisodeType::Start);
+                  })) {
+        std::cout << "\nLightcone recognised no election, shutdown or crash. The lines may still "
+                     "report one; 'show' prints them.\n";
     }
 }
 

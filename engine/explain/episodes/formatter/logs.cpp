@@ -1,6 +1,7 @@
 /// The words of the episodes that an import has found in logs.
 
 #include "engine/explain/episodes/formatter/episode_formatter.h"
+#include "engine/trace/capabilities.h"
 
 namespace lightcone::explain::episodes {
 
@@ -143,6 +144,12 @@ EpisodeText EpisodeFormatter::formatLoggedEpisode() const
                 ? "The log of {who}, as far as it was read, ends at {time}."
                 : "The log of {who} continues with a restart at {time}.",
             {{"who", m_about.nameOf(logged.gapOf)}, {"time", logged.gapTime}}));
+    }
+    if ((logged.kind == LoggedKind::Stop || logged.kind == LoggedKind::Crash)
+        && !logged.quotes.empty() && logged.quotes.back().time.empty()
+        && trace::capabilitiesOf(m_about).seesTimes) {
+        lines.push_back(
+            formatPattern("Its line has no timestamp, so this may have happened later."));
     }
     if (logged.skipsTerms) {
         lines.push_back(formatPattern("Lightcone recognised no leader for the terms in between."));

@@ -100,6 +100,44 @@ bool takeComposePrefix(TextLine& line)
     return true;
 }
 
+/// Compose may put the project's name before the name that the prefixes in `head` have.
+std::string_view containerInPrefixes(std::string_view name, std::string_view head)
+{
+    for (auto rest = name;;) {
+        const auto prefix = std::string("\n").append(rest).append(" ");
+        for (auto at = head.starts_with(prefix.substr(1)) ? 0 : head.find(prefix); at != noPosition;
+             at = head.find(prefix, at + 1)) {
+            const auto bar = head.find_first_not_of(' ', at + prefix.size() - 1);
+            if (bar != noPosition && head[bar] == '|') {
+                return rest;
+            }
+        }
+        const auto separator = rest.find_first_of("-_");
+        if (separator == noPosition) {
+            return name;
+        }
+        rest.remove_prefix(separator + 1);
+    }
+}
+
+/// Reads "db-1 exited with code 137".
+void takeComposeExit(TextLine& line, std::string_view input)
+{
+    constexpr std::string_view words = " exited with code ";
+    constexpr std::size_t longestName = 128;
+    constexpr std::size_t headBytes = 16 << 10;
+    const auto name = line.text.substr(0, line.text.substr(0, longestName).find(' '));
+    const auto rest = line.text.substr(name.size());
+    int code = 0;
+    if (!name.empty() && rest.starts_with(words) && std::ranges::all_of(name, isOfServiceName)
+        && std::from_chars(rest.data() + words.size(), rest.data() + rest.size(), code).ec
+            == std::errc()) {
+        line.source = containerInPrefixes(name, input.substr(0, headBytes));
+        line.text = rest.substr(1);
+        line.exitCode = code;
+    }
+}
+
 bool takePodPrefix(TextLine& line)
 {
     const auto end = line.text.starts_with("[pod/") ? line.text.find(']') : noPosition;
@@ -223,8 +261,9 @@ bool LineIterator::next(TextLine& line)
             continue;
         }
         line = {++m_number, whole, whole, {}, {}, end == m_text.size()};
-        if (m_prefixes != 0) {
-            takePrefixes(line, m_prefixes);
+        if (m_prefixes != 0 && takePrefixes(line, m_prefixes) == 0
+            && (m_prefixes & composePrefix) != 0) {
+            takeComposeExit(line, m_text);
         }
         if (!isBlankLine(line.text)) {
             return true;

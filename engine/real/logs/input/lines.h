@@ -20,6 +20,8 @@ struct TextLine
     std::optional<Timestamp> stamp{}; ///< the prefix's time
     bool isTruncated = false; ///< true if the input ends in this line, without a newline
     std::string_view program{}; ///< the program that the journal's prefix names
+    /// Set for the line in which Compose reports that the container `source` has exited.
+    std::optional<int> exitCode{};
 };
 
 /// Iterates over the lines of an input.
@@ -72,6 +74,12 @@ constexpr bool isTruncatedNumber(std::uint64_t last, std::uint64_t highestBefore
 
 /// Returns the report's remark for an input whose last line is truncated.
 std::string truncationRemark(const InputFile&);
+
+/// Returns true for the exit codes of success, and of a program that exits on SIGINT or SIGTERM.
+constexpr bool isOrderlyExit(int code)
+{
+    return code == 0 || code == 130 || code == 143;
+}
 
 /// Returns true if the line reports that the program dies: a panic, a failed assertion or a signal.
 bool isFatalLine(std::string_view text);

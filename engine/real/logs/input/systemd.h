@@ -6,7 +6,7 @@
 #include <map>
 #include <string>
 
-/// Reads the lines in which systemd reports the start and the end of a service.
+/// Reads the lines in which systemd or Compose reports the start and the end of a service.
 namespace lightcone::real::logs {
 
 struct UnitChange
@@ -45,6 +45,14 @@ inline ElectionClue clueOf(const UnitChange& change)
     return change.kind == UnitChange::Kind::Failed  ? ElectionClue::Fatal
         : change.kind == UnitChange::Kind::Stopping ? ElectionClue::Shutdown
                                                     : ElectionClue::None;
+}
+
+/// Returns the clue for the line in which Compose reports an exit, and None for other lines.
+inline ElectionClue clueOfExit(const TextLine& line)
+{
+    return !line.exitCode               ? ElectionClue::None
+        : isOrderlyExit(*line.exitCode) ? ElectionClue::Shutdown
+                                        : ElectionClue::Fatal;
 }
 
 /// Converts the journal's timestamps to the clock of the program. The journal prints local time,

@@ -1,6 +1,7 @@
 #include "engine/real/logs/members/member_log.h"
 
 #include "engine/real/logs/input/node_names.h"
+#include "engine/real/logs/input/systemd.h"
 #include "engine/real/logs/input/zones.h"
 #include "engine/real/logs/members/clusters.h"
 #include "engine/real/logs/members/format_scanner.h"
@@ -103,7 +104,8 @@ void MemberLogImporter::readLine(const TextLine& written, LineStartFinder beginn
         given.text.remove_prefix(begin);
     }
     const bool isDead = at.follows && m_lines.back().clue() == ElectionClue::Fatal;
-    if ((at.followsMember && !isDead && readFatalLine(given, line)) || reader(given, line)) {
+    if (readExitLine(given, line) || (at.followsMember && !isDead && readFatalLine(given, line))
+        || reader(given, line)) {
         auto& stream = m_streams[line.stream];
         stream.program = line.isForeign ? stream.program : given.program;
         checkTruncation(given, line);
@@ -142,6 +144,19 @@ bool MemberLogImporter::readFatalLine(const TextLine& given, MemberLine& line)
     line.text = given.text;
     line.meaning = &newMeaning();
     line.meaning->facts.clue = ElectionClue::Fatal;
+    return true;
+}
+
+bool MemberLogImporter::readExitLine(const TextLine& given, MemberLine& line)
+{
+    if (!given.exitCode) {
+        return false;
+    }
+    line.stream = m_streams[line.stream].current;
+    line.text = given.text;
+    line.isForeign = true; // The container may run no member.
+    line.meaning = &newMeaning();
+    line.meaning->facts.clue = clueOfExit(given);
     return true;
 }
 

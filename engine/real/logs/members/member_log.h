@@ -164,6 +164,7 @@ private:
                            std::optional<std::uint32_t> parent);
     void readLine(const TextLine&, LineStartFinder, const Reader&, ReadState&);
     bool readFatalLine(const TextLine&, MemberLine&);
+    bool readExitLine(const TextLine&, MemberLine&);
     void checkTruncation(const TextLine&, MemberLine&);
     void findMembers();
     void nameMembers();

@@ -77,6 +77,7 @@ private:
     static constexpr std::chrono::seconds maxBackoff{30};
     /// A command prints its old lines at once, so a pause of this length ends them.
     static constexpr std::chrono::seconds replayPause{2};
+    static constexpr std::size_t tailBytes = 200;
 
     Activity readMore() override
     {
@@ -91,6 +92,8 @@ private:
         feed(bytes);
         if (!bytes.empty()) {
             m_lastOutput = Clock::now();
+            m_outputTail.append(bytes);
+            m_outputTail.erase(0, m_outputTail.size() - std::min(m_outputTail.size(), tailBytes));
         } else if (m_lastOutput && Clock::now() - *m_lastOutput > replayPause) {
             m_replays.flush();
         }
@@ -109,7 +112,11 @@ private:
     Activity handleExit(support::process::Process::ExitStatus ending)
     {
         const auto detail = m_stderr.empty() ? "" : " (" + m_stderr + ")";
-        if (!m_lastOutput && isRefusedLogin(m_stderr)) {
+        // Behind "2>&1", the last words of ssh are a part of the output.
+        constexpr int statusOfSsh = 255;
+        const bool endsWithRefusal =
+            ending.status == statusOfSsh && m_stderr.empty() && isRefusedLogin(m_outputTail);
+        if (endsWithRefusal || (!m_lastOutput && isRefusedLogin(m_stderr))) {
             setState(State::Refused);
             reportRemark("the login was refused, and is not tried again" + detail);
             return Activity::Ended;
@@ -148,6 +155,7 @@ private:
         }
         m_process = std::move(*started);
         m_stderr.clear();
+        m_outputTail.clear();
         m_lastOutput.reset();
         m_replays.restart();
         setState(State::Connecting);
@@ -169,6 +177,7 @@ private:
     const support::process::Watchdog& m_watchdog;
     std::unique_ptr<support::process::Process> m_process;
     std::string m_stderr; ///< its last line, or the line that refused the login
+    std::string m_outputTail; ///< the last bytes that the running process has printed
     Clock::time_point m_nextStart;
     std::chrono::seconds m_backoff = minBackoff;
     std::optional<Clock::time_point> m_lastOutput; ///< of the running process

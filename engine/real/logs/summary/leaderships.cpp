@@ -476,9 +476,12 @@ private:
     {
         if (const auto known = term ? m_byTerm.find(*term) : m_byTerm.end();
             known != m_byTerm.end()) {
-            // After a start, the same term is one of another cluster.
+            // After a start or a new campaign, the same term is one of another cluster.
             const auto& leadership = m_found.all[known->second];
-            const bool isAnew = isFirstHand && m_members[node].boot.rank > leadership.begin.rank;
+            const auto& member = m_members[node];
+            const bool isAnew = isFirstHand
+                && (member.boot.rank > leadership.begin.rank
+                    || (leadership.stepDown && member.role == RaftRole::Candidate));
             if (leadership.node == node && !isAnew) {
                 return known->second;
             }
@@ -653,6 +656,20 @@ bool mayPrecede(const CitedLine& one, const CitedLine& other)
     return one.node == other.node || other.resolution == Duration::zero()
         ? one.rank < other.rank
         : one.at < other.at + other.resolution;
+}
+
+CitedLine lineBefore(const RunBuilder& builder, NodeId node, const CitedLine& line)
+{
+    const auto event = builder.lineBefore(node, line.rank);
+    if (!event) {
+        return {};
+    }
+    const auto seen = builder.eventInfo(event);
+    return {.event = event,
+            .node = node,
+            .rank = seen.rank,
+            .at = seen.at,
+            .resolution = seen.resolution};
 }
 
 LeadershipHistory leadershipsOf(const RunBuilder& builder)

@@ -28,6 +28,9 @@ struct CitedLine
 /// definite order; lines of different nodes are compared within the resolution of their timestamps.
 bool mayPrecede(const CitedLine&, const CitedLine&);
 
+/// Returns the node's last line before `line`. The result converts to false if there is none.
+CitedLine lineBefore(const RunBuilder&, NodeId, const CitedLine& line);
+
 /// A node's first and last failure to reach a peer since its last contact with that peer.
 struct UnreachablePeer
 {

@@ -15,13 +15,14 @@ std::string_view firstSentenceOf(std::string_view text)
     return text.substr(0, 400).substr(0, text.find('\n'));
 }
 
-/// Returns true if the process was asked to end, by a signal or a command.
+/// Returns true if the process was asked to end, or says that it ends as a whole.
 bool mentionsStopRequest(std::string_view text)
 {
     thread_local auto words = compilePhrase(
         R"(\b(?:received|caught|got) (?:signal\W+)?(?:sigterm|sigint|shutdown signal|)"
         R"((?<=signal |signal: )(?:15|terminated|interrupt)\b|\w+ shutdown request)|)"
-        R"(\buser requested shutdown)");
+        R"(\buser requested shutdown|^\W*shut ?down (?:the )?(?:broker|server|node) because|)"
+        R"(\bdatabase system is shut down)");
     return words.search(firstSentenceOf(text));
 }
 
@@ -69,7 +70,8 @@ bool mentionsProcessShutdown(std::string_view text)
 bool mentionsLostQuorum(std::string_view text)
 {
     thread_local auto words =
-        compilePhrase(R"(\b(?:lost|no|without) (?:the |a |its )?(?:quorum|majority)|quorum lost)");
+        compilePhrase(R"(\b(?:lost|no|without|can(?:no|')t (?:see|reach)) (?:the |a |its )?)"
+                      R"((?:quorum|majority)|quorum lost)");
     return words.search(firstSentenceOf(text));
 }
 
@@ -84,7 +86,7 @@ bool mentionsProblem(std::string_view text)
 {
     thread_local auto words = compilePhrase(
         R"(error|exception|fail(?!over)|fatal|panic|\bwarn|timed[ _-]?out|expired|\blost\b|unreach|)"
-        R"(refused|cannot|can't|could ?n[o']t|unable|not (?:reach|respond|avail)|disconnect|)"
+        R"(refused|denied|cannot|can't|could ?n[o']t|unable|not (?:reach|respond|avail)|disconnect|)"
         R"(reset by peer|\b(?:down|dead|oom|slow|killed|stopping|stopped|exited|signal)\b|)"
         R"(out of memory|no space|失败|超时(?!时间))");
     return words.search(firstSentenceOf(text));

@@ -161,16 +161,7 @@ private:
 
     [[nodiscard]] CitedLine lineBefore(NodeId node, const CitedLine& line) const
     {
-        const auto mark = m_builder.lineBefore(node, line.rank);
-        if (!mark) {
-            return {};
-        }
-        const auto seen = m_builder.eventInfo(mark);
-        return {.event = mark,
-                .node = node,
-                .rank = seen.rank,
-                .at = seen.at,
-                .resolution = seen.resolution};
+        return logs::lineBefore(m_builder, node, line);
     }
 
     /// Where no reader knows the program's words, the leader's last lines may have the usual ones.

@@ -100,6 +100,9 @@ public:
 private:
     void addStepDowns()
     {
+        if (!m_found.all.empty()) {
+            addLastStepDown(m_found.all.back());
+        }
         for (const auto& leadership : m_found.all) {
             const auto clue = leadership.end.clue;
             if ((clue == ElectionClue::LostQuorum || clue == ElectionClue::LostLock
@@ -115,6 +118,54 @@ private:
         }
     }
 
+    /// Without a successor, no election reports that the leader has given up its role.
+    void addLastStepDown(const Leadership& leadership)
+    {
+        using explain::episodes::LoggedReason;
+        const auto& line = leadership.stepDown;
+        const auto isLater = [&](const Campaign& each) {
+            return each.line.rank > leadership.begin.rank;
+        };
+        if (!line || !leadership.isFirstHand || leadership.end || m_quoted.contains(line.event)
+            || std::ranges::any_of(m_found.campaigns, isLater)) {
+            return;
+        }
+        const auto text = m_builder.eventInfo(line.event).text;
+        const auto reason = mentionsLostQuorum(text)       ? LoggedReason::LostQuorum
+            : leadership.deposedBy || mentionsReason(text) ? LoggedReason::Stated
+                                                           : LoggedReason::Unknown;
+        auto context = problemsJustBefore(line);
+        if (leadership.deposedBy) {
+            context = {leadership.deposedBy};
+        } else if (const auto before = lineBefore(m_builder, line.node, line);
+                   reason == LoggedReason::Unknown && context.empty()
+                   && before.rank > leadership.begin.rank) {
+            context = {before};
+        }
+        addSummary({.kind = LoggedKind::StepDown,
+                    .node = leadership.node,
+                    .former = leadership.node,
+                    .formerTerm = leadership.term,
+                    .reason = reason},
+                   {line}, line, context);
+    }
+
+    /// Returns the newest of the node's few lines before `last` that reports a problem, if any.
+    [[nodiscard]] std::vector<CitedLine> problemsJustBefore(const CitedLine& last) const
+    {
+        constexpr std::size_t linesSearched = 3;
+        constexpr Duration reach = std::chrono::minutes(1);
+        auto line = lineBefore(m_builder, last.node, last);
+        for (std::size_t i = 0; i < linesSearched && line && last.at - line.at < reach
+             && !m_quoted.contains(line.event);
+             ++i, line = lineBefore(m_builder, line.node, line)) {
+            if (mentionsProblem(m_builder.eventInfo(line.event).text)) {
+                return {line};
+            }
+        }
+        return {};
+    }
+
     void addNotices()
     {
         for (const auto& line : m_found.notices) {
@@ -125,8 +176,10 @@ private:
                 : line.clue == ElectionClue::Removed              ? LoggedKind::Removed
                                                                   : LoggedKind::Full;
             const bool isOfPeer = kind == LoggedKind::Added || kind == LoggedKind::Removed;
+            const bool isEnd = kind == LoggedKind::Stop || kind == LoggedKind::Crash;
             if (!m_quoted.contains(line.event)) {
-                addSummary({.kind = kind, .node = isOfPeer ? line.peer : line.node}, {line}, line);
+                addSummary({.kind = kind, .node = isOfPeer ? line.peer : line.node}, {line}, line,
+                           isEnd ? problemsJustBefore(line) : std::vector<CitedLine>());
             }
         }
     }

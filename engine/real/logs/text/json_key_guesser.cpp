@@ -140,6 +140,10 @@ std::vector<MeaningAssignment> JsonKeyGuesser::allFields(bool needsNode) const
             if (usual.meaning == "time" && !m_dated.empty()) {
                 fields.push_back({"time", m_dated});
             }
+            // The severity of MongoDB. Other logs may use such a short key for anything.
+            if (usual.meaning == "topic" && m_keys.contains("s") && m_keys.contains("t.$date")) {
+                fields.push_back({"topic", m_keys.at("s").path});
+            }
             continue;
         }
         const bool holdsRoles = key->roles == key->values

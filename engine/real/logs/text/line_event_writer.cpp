@@ -338,7 +338,7 @@ void LineEventWriter::addRaft(const ParsedLine& line, EventRef eventRef, Author 
 void LineEventWriter::addEvidence(const ParsedLine& line, EventRef eventRef, NodeId writer,
                                   Scope scope)
 {
-    if (scope == Scope::None || !m_checksTerms || isSystemdLine(line.line)) {
+    if (scope == Scope::None || !m_checksTerms || isSystemdLine(line.line) || line.line.exitCode) {
         return;
     }
     const auto role =

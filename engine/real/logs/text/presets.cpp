@@ -353,6 +353,9 @@ std::vector<MappingRule> speculativePhrases(const std::string& node)
            R"((?: \w+){0,3} ?(?:(?:in)?to|-+>|=+>|→)))"
          + role},
         {R"((?i)(?:follower|candidate|leader)\W{0,3}(?:-+>|=+>|→|to)\W{0,2})" + role},
+        // The new role may have any name.
+        {own + R"(transition\w* to (?!leader)\w+(?:\(.*?\))? from leader(?=\(|\W*$))",
+         {{"role", "follower"}}},
         {own
              + R"(\b(?:(?:w[io]ns?|winning) (?:the |an )?(?:elect|vote\b|leader)|)"
                R"(election won\b(?! by|\W{1,3}false)))",
@@ -401,7 +404,8 @@ std::vector<MappingRule> primaryPhrases()
 
 MappingRule replicaPhrase()
 {
-    return {fmt::format(R"({}|\bnew_?(?:state|role)\W{{1,3}}(?:{})\b)",
+    return {fmt::format(R"({}|\bnew_?(?:state|role)\W{{1,3}}(?:{})\b|)"
+                        R"(\b(?:replica|slave) ?of \S+ enabled\b)",
                         ownClause(roleChangeVerbs, replicaRoles, false), replicaRoles),
             {{"role", "follower"}}};
 }

@@ -4,6 +4,7 @@
 #include "engine/real/logs/input/systemd.h"
 #include "engine/real/logs/text/inference_sample.h"
 #include "engine/real/logs/text/json_key_guesser.h"
+#include "engine/real/logs/text/node_column.h"
 #include "engine/real/logs/text/presets.h"
 #include "engine/real/logs/text/text_log.h"
 
@@ -56,7 +57,7 @@ LineTexts linesToSample(std::span<const InputFile> inputs, std::deque<std::strin
         LineIterator lines(input.binary ? ""
                                         : skipPreamble(input.text).substr(0, input.head().size()));
         for (TextLine line; texts.size() < end && lines.next(line);) {
-            if (isSystemdLine(line)) {
+            if (isSystemdLine(line) || line.exitCode) {
                 continue;
             }
             const auto inner = stripWrappers(line, rooms.emplace_back()).text;
@@ -268,7 +269,7 @@ private:
         }
         for (const auto* value :
              {R"([A-Za-z][\w.-]*\d)", R"([\w.]*:\d+|\d+(?:\.\d+){3})", R"([0-9a-f]{8,})",
-              R"((?i:raft|node|server|peer|replica) (?<node>\d+))", R"(\d{1,3})"}) {
+              R"((?i:raft|node|server|peer|replica) (?<node>\d+))", bareNumberColumn}) {
             const bool hasGroup =
                 std::string_view(value).find("(?<node>") != std::string_view::npos;
             auto node =
@@ -307,7 +308,8 @@ std::optional<Mapping> proposeForJson(std::span<const InputFile> inputs, bool ne
         for (TextLine line; left-- > 0 && lines.next(line);) {
             const bool isObject = keys.add(line.text);
             objects += isObject ? 1 : 0;
-            others += isObject || isContinuationLine(line.text) || isSystemdLine(line) ? 0 : 1;
+            const bool isOfSupervisor = isSystemdLine(line) || line.exitCode;
+            others += isObject || isContinuationLine(line.text) || isOfSupervisor ? 0 : 1;
         }
     }
     if (objects == 0 || objects < others) {
@@ -351,15 +353,20 @@ Mapping presetOrGuess(std::span<const InputFile> inputs)
                    std::ranges::count_if(lines, [&](auto line) { return pattern.search(line); }))
             / static_cast<double>(std::max<std::size_t>(lines.size(), 1));
     };
+    Mapping tests;
+    addGoTests(tests);
+    const bool hasTests = share(tests.run) > 0; // Each file may then have a whole cluster.
+    if (!hasTests && !guesser.nodes.empty() && isFalseNodeColumn(mapping.lines.front(), inputs)) {
+        guesser = LineFormatGuesser(lines, false);
+        mapping.lines = {guesser.form()};
+    }
     if (oneOrigin && mapping.lines.front().find("(?<node>") == std::string::npos
         && share(nodeNameRule().pattern) >= 0.3) {
         mapping.rules = {nodeNameRule()};
     }
     mapping.nodePrefix = prefixOfNodes(guesser.nodes.empty() ? nodes : guesser.nodes);
     mapping.oneClock = oneOrigin && mapping.lines.front().find("(?<time>") == std::string::npos;
-    Mapping tests;
-    addGoTests(tests);
-    if (share(tests.run) > 0) {
+    if (hasTests) {
         fitToGoTests(mapping, inputs.front());
     }
     return mapping;

@@ -42,7 +42,7 @@ void addStop(RunBuilder& builder, EventRef event, ElectionClue clue)
 
 bool isLifecycleLine(const TextLine& line)
 {
-    return isSystemdLine(line) || isFatalLine(line.text);
+    return isSystemdLine(line) || line.exitCode || isFatalLine(line.text);
 }
 
 void StopDetector::add(const ParsedLine& line, EventRef event, NodeId node)
@@ -55,6 +55,14 @@ void StopDetector::add(const ParsedLine& line, EventRef event, NodeId node)
         if (auto change = isRead ? std::nullopt : unitChangeIn(line.line)) {
             log.unitLines.push_back({event, std::move(*change), log.lines});
         }
+        return;
+    }
+    if (line.line.exitCode && line.clue == ElectionClue::None && !line.has(MeaningSlot::Crashed)) {
+        // The node's own line about its end says more, and has a timestamp.
+        const auto clue = clueOfExit(line.line);
+        const auto own =
+            std::exchange(clue == ElectionClue::Fatal ? log.fatalLine : log.possibleShutdown, {});
+        log.stops.emplace_back(own ? own : event, clue);
         return;
     }
     ++log.lines;

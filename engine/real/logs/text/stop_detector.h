@@ -8,16 +8,16 @@
 
 namespace lightcone::real::logs {
 
-/// Returns true for a line of systemd, and for the line with which a runtime aborts the program.
-/// Such a line is an event even if it matches no line format.
+/// Returns true for a line of systemd, for an exit that Compose reports, and for the line with
+/// which a runtime aborts the program. Such a line is an event even if it matches no line format.
 bool isLifecycleLine(const TextLine&);
 
 /// Finds the shutdowns, crashes and fatal errors in any text log, also in one without leaders.
 class StopDetector
 {
 public:
-    /// `usesPhrases` is false if the mapping has its own `cause` lines. Only the lines of systemd
-    /// and of runtimes then count.
+    /// `usesPhrases` is false if the mapping has its own `cause` lines. Only lifecycle lines
+    /// then count.
     explicit StopDetector(bool usesPhrases)
         : m_usesPhrases(usesPhrases)
     {

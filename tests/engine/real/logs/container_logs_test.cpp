@@ -263,5 +263,69 @@ TEST(Spans, BothGenerationsOfAttributesNameAnUntracedPeer)
     }
 }
 
+TEST(ContainerLogs, AProcessOrThreadNumberIsNoNode)
+{
+    const auto line = [](int second, int process, std::string_view text) {
+        return fmt::format("2026-03-01 10:00:0{}.000 INFO [{}] became {}\n", second, process, text);
+    };
+    const auto first = line(1, 1, "leader at term 5");
+    const auto second = line(2, 1, "leader at term 5");
+    const auto third = line(3, 7, "follower at term 6");
+    const std::string cri = "2026-03-01T14:00:01.000123456Z stderr F ";
+    for (const auto& files : std::vector<ForeignFiles>{
+             {{"up.log", "a  | " + first + "b  | " + second + "a  | " + third}},
+             {{"all.log", "[pod/a/c] " + first + "[pod/b/c] " + second + "[pod/a/c] " + third}},
+             {{"default_a_1/c/0.log", cri + first + cri + third},
+              {"default_b_2/c/0.log", cri + second}},
+             {{"a.log", first + third}, {"b.log", second}}}) {
+        const ForeignRun run(files);
+        EXPECT_THAT(nodesOfRun(run.run), ElementsAre("a", "b")) << files.front().second;
+        EXPECT_THAT(oneLeaderVerdict(run), HasSubstr("b leads in term 5, and so does a"));
+    }
+    const ForeignRun days({{"monday.log", first + line(2, 7, "follower at term 5")},
+                           {"tuesday.log", third + line(4, 1, "leader at term 6")}});
+    EXPECT_THAT(nodesOfRun(days.run), ElementsAre("n1", "n7"));
+    const ForeignRun postgres(
+        ForeignFiles{{"db.log",
+                      "2026-03-01 10:00:01.000 UTC [1] LOG:  listening\n"
+                      "2026-03-01 10:00:02.000 UTC [27] LOG:  shutting down\n"}});
+    EXPECT_THAT(nodesOfRun(postgres.run), ElementsAre("db"));
+}
+
+TEST(ContainerLogs, AnExitThatComposeReportsEndsTheNode)
+{
+    const auto after = [](const std::string& exit) {
+        return ForeignRun(prefixedWin("a-1  | ", 1, 2) + exit + "\nb-1  | " + goLine(9, "idle\n"));
+    };
+    for (const auto* exit :
+         {"a-1 exited with code 137", "shop-a-1 exited with code 1 (restarting)"}) {
+        const auto run = after(exit);
+        EXPECT_THAT(nodesOfRun(run.run), ElementsAre("a-1", "b-1"));
+        EXPECT_THAT(run.summaries().back(),
+                    testing::AllOf(testing::StartsWith("a-1 crashed"),
+                                   HasSubstr("may have happened later")))
+            << exit;
+        EXPECT_NE(run.last("a-1", "role"), "leader");
+    }
+    EXPECT_THAT(after("a-1 exited with code 0").summaries().back(),
+                testing::StartsWith("a-1 was shut down"));
+}
+
+TEST(ContainerLogs, AnExitExplainsAnElectionOfEtcd)
+{
+    const auto line = [](int member, int second, std::string_view text) {
+        return fmt::format(R"(e{0}-1  | {{"level":"info","ts":"2026-03-01T10:00:0{1}.000Z",)"
+                           R"("logger":"raft","msg":"aaaaaaaaaaaaaaa{0} became {2}"}})"
+                           "\n",
+                           member, second, text);
+    };
+    const ForeignRun run(line(1, 1, "leader at term 2") + "e1-1 exited with code 137\n"
+                         + "init-1 exited with code 0\n" + line(2, 5, "candidate at term 3")
+                         + line(2, 6, "leader at term 3"));
+    EXPECT_EQ(nodesOfRun(run.run).size(), 2U);
+    EXPECT_THAT(run.summaries().back(),
+                testing::AllOf(HasSubstr("of term 2, crashed"), HasSubstr("exited with code 137")));
+}
+
 } // namespace
 } // namespace lightcone::real::logs

@@ -150,5 +150,31 @@ TEST(LogClaims, AMembersNumberIsNotTheSizeOfItsCluster)
     EXPECT_EQ(ForeignRun(log).run.report.name, "cluster of member 7");
 }
 
+TEST(LogClaims, AStepDownWithoutASuccessorIsReported)
+{
+    for (const auto& lines : std::vector<Texts>{
+             {"INFO promoted to primary", "INFO disk error", "WARN demoted to standby"},
+             {"INFO MASTER MODE enabled", "INFO disk error", "INFO REPLICAOF db2:6379 enabled"},
+             {"INFO Completed transition to Leader(epoch=5) from CandidateState(epoch=5)",
+              "INFO disk error",
+              "INFO Completed transition to Unattached(epoch=6) from Leader(epoch=5)"}}) {
+        const ForeignRun run(ForeignFiles{{"a.log", everySecond(lines, "2026-03-01")}});
+        EXPECT_NE(run.last("a", "role"), "leader") << lines.back();
+        EXPECT_THAT(run.summaries(),
+                    ElementsAre(StartsWith("a leads"),
+                                AllOf(StartsWith("a stepped down"), HasSubstr("disk error"))));
+    }
+}
+
+TEST(LogClaims, ASecondWinOfOneTermIsNotDenied)
+{
+    const ForeignRun run(
+        ForeignFiles{{"a.log",
+                      everySecond({"became leader at term 5", "became candidate at term 5",
+                                   "became leader at term 5"})}});
+    EXPECT_THAT(run.summaries(), Not(Contains(HasSubstr("no known winner"))));
+    EXPECT_THAT(run.summaries(), Contains(HasSubstr("(a.log:3)")));
+}
+
 } // namespace
 } // namespace lightcone::real::logs

@@ -252,6 +252,15 @@ TEST_F(LogReaders, DoNotRetryARefusedLogin)
     EXPECT_THAT(reasons["n1"], HasSubstr("not tried again (me@a: Permission denied"));
 }
 
+TEST_F(LogReaders, DoNotRetryALoginWhoseRefusalIsInTheOutput)
+{
+    write("ssh", "echo try >> tries\necho 'me@a: Permission denied (publickey).' >&2\nexit 255\n");
+    follow("n1 = sh -c 'sh ssh a docker logs -f raft 2>&1'");
+    readToEnd();
+    EXPECT_EQ(std::filesystem::file_size(folder / "tries"), 4U);
+    EXPECT_EQ(states["n1"], State::Refused);
+}
+
 TEST_F(LogReaders, EndTheirCommands)
 {
     follow("n1=sh -c 'echo $$; exec sleep 600'");

@@ -149,5 +149,30 @@ TEST(LoggedStops, SystemdsLinesCountForTheRaftLibraries)
     EXPECT_THAT(embedded.summaries(), Contains(StartsWith("aaaaaaaaaaaa crashed")));
 }
 
+TEST(LoggedStops, AnEndQuotesTheProblemJustBeforeIt)
+{
+    EXPECT_THAT(stopsIn({"UTC [1] FATAL:  could not create any sockets",
+                         "UTC [1] LOG:  database system is shut down"}),
+                ElementsAre(AllOf(StartsWith("a was shut down"), HasSubstr("any sockets"))));
+    const ForeignRun run(journalOf(
+        {"01 h1 mkdir /data: permission denied",
+         "01 h1 systemd[1]: stored.service: Main process exited, code=exited, status=1"}));
+    EXPECT_THAT(run.summaries(),
+                ElementsAre(AllOf(StartsWith("h1 crashed"), HasSubstr("permission denied"))));
+}
+
+TEST(LoggedStops, HaveTheWordsOfKafkaAndTheSeverityOfMongoDb)
+{
+    EXPECT_THAT(stopsIn({"ERROR Shutdown broker because all log dirs have failed"}),
+                ElementsAre(StartsWith("a was shut down")));
+    const ForeignRun run(
+        ForeignFiles{{"db.log",
+                      R"({"t":{"$date":"2026-03-01T10:00:01.000+00:00"},"s":"I","msg":"Build"})"
+                      "\n"
+                      R"({"t":{"$date":"2026-03-01T10:00:02.000+00:00"},"s":"F","msg":"Ending."})"
+                      "\n"}});
+    EXPECT_THAT(run.summaries(), ElementsAre(StartsWith("db crashed")));
+}
+
 } // namespace
 } // namespace lightcone::real::logs

@@ -50,7 +50,7 @@ public:
             if (!m_forgotten.empty()) {
                 m_forgotten = ForgottenRequests();
             }
-            trackStandingQueue(now, entry);
+            trackLastingQueue(now, entry);
             m_newestAnswered = std::max(m_newestAnswered, entry.number);
         }
     }
@@ -79,7 +79,7 @@ public:
             return false;
         }
         const auto slow = oldest().slowLatency();
-        return now < m_standingUntil
+        return now < m_limitedUntil
             || ((isAnswering(now) || m_latency > slow)
                 && now - oldest().admittedAt > std::min(timeout, slow));
     }
@@ -117,14 +117,14 @@ private:
 
     /// The slow replies after an outage come at once, and those of an overload keep coming. Then
     /// the backlog stays limited for one deadline, or each moment without one would admit a burst.
-    void trackStandingQueue(Instant now, const Entry& answered)
+    void trackLastingQueue(Instant now, const Entry& answered)
     {
         if (m_latency <= answered.slowLatency()) {
             m_slowSince.reset();
         } else if (!m_slowSince) {
             m_slowSince = now;
         } else if (now - *m_slowSince > answered.slowLatency()) {
-            m_standingUntil = now + answered.deadline.timeLeft(answered.admittedAt);
+            m_limitedUntil = now + answered.deadline.timeLeft(answered.admittedAt);
         }
     }
 
@@ -181,7 +181,7 @@ private:
     Duration m_latency{}; ///< of the newest reply
     Instant m_answeredAt{};
     std::optional<Instant> m_slowSince; ///< the first of the consecutive slow replies
-    Instant m_standingUntil{};
+    Instant m_limitedUntil{};
     /// True if a request was slow without a backlog, and all replies since were slow but in time.
     /// Shedding would not shorten such a latency.
     bool m_isSlowAlone = false;

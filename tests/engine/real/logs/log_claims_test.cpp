@@ -171,7 +171,8 @@ TEST(LogClaims, ASecondWinOfOneTermIsNotDenied)
     const ForeignRun run(
         ForeignFiles{{"a.log",
                       everySecond({"became leader at term 5", "became candidate at term 5",
-                                   "became leader at term 5"})}});
+                                   "became leader at term 5"},
+                                  "2026-03-01")}});
     EXPECT_THAT(run.summaries(), Not(Contains(HasSubstr("no known winner"))));
     EXPECT_THAT(run.summaries(), Contains(HasSubstr("(a.log:3)")));
 }

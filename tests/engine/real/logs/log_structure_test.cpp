@@ -52,8 +52,9 @@ TEST(LogStructure, KeysGiveTermsAndRolesAndNoStampDoes)
          "2026-03-01T17:00:{0}Z n{1} until 2026-03-01T18:00:00Z became {4}, term={2}",
          "[17:00:{0}] [{1}] became {4} in term {2}"}) {
         const ForeignRun run(threeWins(form));
-        EXPECT_THAT(headlinesOf(run),
-                    ElementsAre("n1 won term 1", "n2 won term 2", "n3 won term 3"))
+        EXPECT_THAT(
+            headlinesOf(run),
+            ElementsAre("n1 won term 1", "n2 won term 2", "n3 won term 3", "n3 stepped down"))
             << form;
         EXPECT_THAT(nodesOfRun(run.run), ElementsAre("n1", "n2", "n3")) << form;
         EXPECT_FALSE(run.accuses()) << form;

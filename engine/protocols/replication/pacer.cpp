@@ -243,7 +243,7 @@ void Pacer::prioritizeAsks(const Moment& moment, PacedPeer& peer) const
             || (ask.phase == Phase::Reading
                 && moment.now - m_operations.at(ask.operation).begunAt > maxWait);
     });
-    std::ranges::stable_partition(peer.asks, [&](const DeferredAsk& ask) {
+    std::stable_partition(peer.asks.begin(), peer.asks.end(), [&](const DeferredAsk& ask) {
         const auto& operation = m_operations.at(ask.operation);
         return ask.phase == Phase::Reading || !operation.looksFirst || operation.answered;
     });

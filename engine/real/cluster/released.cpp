@@ -19,7 +19,7 @@ struct ReleasedProtocol
 {
     std::string_view id;
     std::uint32_t behaviour;
-    std::size_t parameters;
+    std::uint32_t parameters;
     std::string_view lastField; ///< of the state
     bool hasReleaseParameter = false; ///< if true, that parameter follows the counted ones
 };

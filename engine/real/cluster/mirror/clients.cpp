@@ -1,4 +1,5 @@
 #include "engine/real/cluster/mirror/cluster_mirror.h"
+#include "engine/real/cluster/wire/messages.h"
 #include "engine/trace/card_evaluator.h"
 #include "engine/trace/measured.h"
 #include "engine/trace/parsed_number.h"

@@ -66,7 +66,7 @@ def main() -> None:
     parser.add_argument("--bin", type=Path,
                         default=Path(__file__).resolve().parents[2] / "build/release/bin")
     parser.add_argument("--old", type=Path, help="the folder of an earlier release's programs")
-    parser.add_argument("--pairs", type=int, default=5, help="the runs of each build for --old")
+    parser.add_argument("--pairs", type=int, default=13, help="the runs of each build for --old")
     parser.add_argument("--port", type=int, default=7300, help="the base port")
     parser.add_argument("--rate", type=int, default=100_000, help="a link's bytes a second")
     parser.add_argument("--round-trip", default="50ms", help="what the timeouts are tuned for")

@@ -66,7 +66,8 @@ TEST_F(CausalQuestions, ACrashedLeaderLooksAliveToAFollower)
     EXPECT_THAT(textOf<panels::causes::PerspectiveLabel>(),
                 testing::AllOf(HasSubstr("could have told n2"), HasSubstr("by now: crashed")));
 
-    QTest::keyClick(&window().stage(), Qt::Key_Escape);
+    QTest::mouseClick(&nodes, Qt::LeftButton, {}, cardOf("n2"));
+    QTest::keyClick(&nodes, Qt::Key_Escape);
     EXPECT_THAT(nodes.accessibleText(idOf("n1")).toStdString(), HasSubstr("crashed"));
     EXPECT_FALSE(window().stage().panel(PanelId::Causes).offered);
 }

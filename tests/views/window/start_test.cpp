@@ -90,6 +90,7 @@ TEST_F(StartWindow, EscapeReturnsToTheOpenRun)
     QTest::keyClick(&start().page().lessons(), Qt::Key_Escape);
     EXPECT_FALSE(start().isShown());
     EXPECT_EQ(run.eventCount(), events);
+    EXPECT_TRUE(window->centralWidget()->isAncestorOf(window->focusWidget()));
 }
 
 TEST_F(StartWindow, RemembersFinishedLessons)

@@ -216,6 +216,9 @@ TEST_F(ManualStepping, KeysElectALeaderAndUndoTakesBackOneChoice)
         settle();
     }
     EXPECT_EQ(listedChoices(), before);
+    EXPECT_TRUE(std::ranges::any_of(window().findChildren<QLabel*>(), [](const QLabel* label) {
+        return label->isVisible() && label->text() == "Manual stepping: pick the next event";
+    }));
 }
 
 TEST_F(ManualStepping, HeartbeatsShareOneRow)

@@ -64,7 +64,7 @@ void ProgressDots::refresh()
     }
     m_current = now;
     m_reachedCount = reported;
-    setAccessibleName(over ? tr("Lesson finished").arg(count)
+    setAccessibleName(over ? tr("Lesson finished")
                            : tr("Step %1 of %2").arg(std::max(now, 0) + 1).arg(count));
     update();
 }

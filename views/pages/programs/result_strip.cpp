@@ -77,7 +77,8 @@ QWidget* ResultStrip::makeChip(const real::programs::TargetOutcome& target)
         "program", real::programs::targetDisplayText(target.target));
     const auto measured = common::run::ProtocolTranslations::text("program", target.measured);
     if (!target.violatedRule.empty()) {
-        text = measured;
+        text =
+            common::run::ProtocolTranslations::text("program", "violated: " + target.violatedRule);
     } else if (target.status != Is::Open && !target.isExtra) {
         text = tr("%1: %2").arg(text, measured);
     }

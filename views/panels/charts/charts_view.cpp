@@ -26,7 +26,7 @@ namespace {
 // Ten updates per second are enough for reading numbers.
 constexpr int interval = 100;
 constexpr int panelWidth = 330;
-constexpr int panelHeight = 200;
+constexpr int panelHeight = 188;
 
 } // namespace
 

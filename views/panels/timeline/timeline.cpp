@@ -539,6 +539,10 @@ void Timeline::showCounts()
     if (shown->found) {
         text = tr("%1 of %Ln events", nullptr, static_cast<int>(shown->events))
                    .arg(common::run::EventFormatter::countText(shown->matches));
+        if (m_counts->isVisible() && fontMetrics().horizontalAdvance(text) > m_counts->width()) {
+            m_counts->setToolTip(plainTooltip(text)); // A clipped total would be a wrong number.
+            text = common::run::EventFormatter::countText(shown->matches);
+        }
         if (shown->checked < shown->events) {
             text += QStringLiteral(" · ")
                 + tr("searching, %1 %")

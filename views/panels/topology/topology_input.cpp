@@ -294,7 +294,8 @@ void Topology::keyPressEvent(QKeyEvent* event)
             update();
             return;
         }
-        if ((node || m_cursor.message()) && !(isClient(node) && m_run.selection().request())) {
+        if ((node || m_cursor.message()) && !(isClient(node) && m_run.selection().request())
+            && !m_run.perspective().chosenObserver()) {
             m_cursor.setNode({});
             return;
         }

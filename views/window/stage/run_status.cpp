@@ -147,14 +147,18 @@ void RunStatus::showActivity()
             > 0;
     const auto alarms =
         std::ranges::count(snapshot.symptoms, trace::Symptom::Level::Alarm, &trace::Symptom::level);
-    m_activity->setText(
-        m_opening                           ? tr("Opening…")
-            : !run.isOpen() || !run.trace() ? tr("No run is open")
-            : playing && !snapshot.running  ? tr("Replaying recorded events")
-            : snapshot.question             ? tr("Waiting for your answer")
-            : alarms > 0
-            ? tr("%1 · alarms: %2").arg(EventFormatter::statusText(snapshot)).arg(alarms)
-            : EventFormatter::statusText(snapshot));
+    // An Undo or a change of branch pauses the session, but does not end manual stepping.
+    session::Snapshot manual;
+    manual.status.kind = session::Status::Kind::Manual;
+    const bool isManual =
+        snapshot.status.kind == session::Status::Kind::Paused && m_shared.playback.isManual();
+    const auto statusText = EventFormatter::statusText(isManual ? manual : snapshot);
+    m_activity->setText(m_opening                           ? tr("Opening…")
+                            : !run.isOpen() || !run.trace() ? tr("No run is open")
+                            : playing && !snapshot.running  ? tr("Replaying recorded events")
+                            : snapshot.question             ? tr("Waiting for your answer")
+                            : alarms > 0 ? tr("%1 · alarms: %2").arg(statusText).arg(alarms)
+                                         : statusText);
     pages::lesson::setStyleProperty(
         *m_activity, "tone",
         QString::fromLatin1(alarms > 0 || (playing && reachesNone) ? "bad"

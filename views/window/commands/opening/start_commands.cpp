@@ -119,7 +119,11 @@ void StartCommands::hide()
 {
     m_shown = false;
     m_window.menuBar()->cornerWidget()->setFocusPolicy(Qt::TabFocus);
-    m_window.centralWidget()->setEnabled(true);
+    auto* central = m_window.centralWidget();
+    central->setEnabled(true);
+    if (m_page->isAncestorOf(m_window.focusWidget())) { // Qt would pass the focus to the menu bar.
+        (central->focusWidget() != nullptr ? central->focusWidget() : central)->setFocus();
+    }
     m_page->hide();
 }
 

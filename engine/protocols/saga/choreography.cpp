@@ -186,7 +186,8 @@ void Saga::retryLater(const Moment& moment, const Attempt& attempt, std::uint32_
         kept->from = from;
         kept->post = post;
     }
-    const auto& step = callOf(attempt).stepPlan();
+    const auto call = callOf(attempt);
+    const auto& step = call.stepPlan();
     out.infers(subjectOf(attempt.saga), "", forwardOf(attempt.saga));
     out.sleeps(subjectOf(attempt.saga), attempt.undo ? "undoAgain" : "again");
     out.arm(Timer::Retry, backOffDelay(m_plan->policyOf(step), count, moment.dice),

@@ -253,8 +253,7 @@ bool followsRequest(const Request& request, const Message& sent)
     if (ship == nullptr || ship->entries.empty()) {
         return isOneOf<Follow>(request) && isOneOf<Login>(sent);
     }
-    const auto& key = std::visit([](const auto& each) -> const std::string& { return each.key; },
-                                 ship->entries[0]);
+    const auto key = std::visit([](const auto& each) { return each.key; }, ship->entries[0]);
     return std::visit(
         [&](const auto& each) {
             if constexpr (requires { each.key; }) {

@@ -24,13 +24,15 @@ struct OutputSignature
     std::string_view signature;
 };
 
-/// The signature of a trace is its RunInfo::origin.
+/// The signature of a trace without a creator is its RunInfo::origin. `import` names itself as the
+/// creator, because the traces of `watch` and of the window have the same origins, and can be the
+/// only copy of their lines.
 constexpr OutputSignature traceSignatures[]{
     {"run", "simulated"},
     {"run", trace::realSystemOrigin},
     {"run host test challenge find", trace::programsOrigin},
-    {"import watch", trace::importedOrigin},
-    {"import watch", trace::importedWithoutTimes},
+    {"watch", trace::importedOrigin},
+    {"watch", trace::importedWithoutTimes},
     {"watch", trace::realNodesOrigin},
     {"watch", trace::watchedOrigin},
 };
@@ -69,6 +71,9 @@ constexpr OutputSignature textSignatures[]{
 bool isOwnTrace(std::string_view verb, const std::string& path)
 {
     const auto summary = trace::formats::readSummary(path);
+    if (summary && !summary->creator.empty()) {
+        return summary->creator == verb;
+    }
     return summary && std::ranges::any_of(traceSignatures, [&](const OutputSignature& row) {
                return listsWord(row.verbs, verb) && row.signature == summary->about.origin;
            });

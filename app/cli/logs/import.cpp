@@ -15,6 +15,7 @@
 #include "engine/scenario/interpreter/finished_run.h"
 #include "engine/trace/capabilities.h"
 #include "engine/trace/event_text.h"
+#include "engine/trace/formats/lightcone_file.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -301,7 +302,11 @@ void writeWorstLog(const std::vector<CheckedLog>& logs, const std::string& path,
     const auto& worst = std::ranges::max_element(logs, {}, badness)->numbered;
     const session::Recording recording{worst.run.trace, worst.run.states};
     if (!exportIfPicture(recording, path, given)) {
-        required(session::saveRecording(recording, path, ProgressLine(path).progress()));
+        required(trace::formats::saveLightcone(path, *recording.trace,
+                                               EventId(recording.trace->size()),
+                                               {.states = recording.states.get(),
+                                                .progress = ProgressLine(path).progress(),
+                                                .creator = given.verb()}));
     }
     if (logs.size() > 1) {
         std::cerr << fmt::format(

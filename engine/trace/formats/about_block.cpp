@@ -46,6 +46,7 @@ enum class AboutPart : std::uint8_t {
     RuleGroup,
     Rule,
     Meter,
+    Creator,
 };
 
 /// The lists of words, by their number in the file.
@@ -372,6 +373,9 @@ private:
         case AboutPart::Origin:
             whole.about.origin = bytes;
             break;
+        case AboutPart::Creator:
+            whole.creator = bytes;
+            break;
         default:
             break;
         }
@@ -583,13 +587,16 @@ private:
 
 } // namespace
 
-Bytes encodeAbout(const RunInfo& about, describe::ShapeTable& shapes)
+Bytes encodeAbout(const RunInfo& about, describe::ShapeTable& shapes, std::string_view creator)
 {
     AboutWriter parts(shapes);
     writeCard(parts, about.card);
     writePictures(parts, about.card.pictures);
     writeAlgorithm(parts, about.card.pictures);
     writeRun(parts, about);
+    if (!creator.empty()) {
+        parts.text(AboutPart::Creator, creator);
+    }
     AboutWriter out(shapes);
     out.text(AboutPart::Shapes, shapes.encode());
     return out.written + parts.written;

@@ -10,6 +10,7 @@
 #include <optional>
 #include <ostream>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace lightcone::trace::formats {
@@ -35,6 +36,7 @@ struct FileSummary
 {
     RunInfo about;
     std::optional<std::uint64_t> events; ///< nullopt if the file was not completed
+    std::string creator{}; ///< see SaveOptions::creator
 };
 Result<FileSummary> readSummary(const std::string& path);
 
@@ -45,8 +47,8 @@ class LightconeWriter
 public:
     LightconeWriter(std::ostream&, const Trace&);
 
-    /// Writes the given RunInfo instead of the trace's own.
-    LightconeWriter(std::ostream&, const Trace&, const RunInfo&);
+    /// Writes the given RunInfo instead of the trace's own. `creator` is SaveOptions::creator.
+    LightconeWriter(std::ostream&, const Trace&, const RunInfo&, std::string_view creator = {});
     ~LightconeWriter();
     LightconeWriter(const LightconeWriter&) = delete;
     LightconeWriter& operator=(const LightconeWriter&) = delete;
@@ -80,6 +82,9 @@ struct SaveOptions
     /// The scenario that replays the run, if it differs from the trace's scenario.
     std::optional<std::string> scenario{};
     Progress progress{};
+    /// The subcommand that writes the file, if RunInfo::origin does not identify it. It belongs to
+    /// the file, not to the run: a trace that is opened and saved again has no creator.
+    std::string creator{};
 };
 
 /// Writes the events 1 … last.

@@ -583,7 +583,7 @@ Result<FileSummary> readSummary(const std::string& path)
     if (!about) {
         return damaged();
     }
-    FileSummary summary{std::move(about->about), std::nullopt};
+    FileSummary summary{std::move(about->about), std::nullopt, std::move(about->creator)};
     in.clear();
     const auto trailer =
         size >= trailerSize ? readBytes(in, size - trailerSize, trailerSize) : std::nullopt;

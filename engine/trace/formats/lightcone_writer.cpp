@@ -24,13 +24,13 @@ constexpr std::size_t maxPayloadBytes = std::size_t{4} << 20;
 class LightconeWriter::Impl
 {
 public:
-    Impl(std::ostream& out, const Trace& trace, const RunInfo& about)
+    Impl(std::ostream& out, const Trace& trace, const RunInfo& about, std::string_view creator)
         : m_out(&out)
         , m_trace(&trace)
         , m_events(trace, m_shapes)
         , m_states(trace, m_shapes)
     {
-        const auto encoded = encodeAbout(about, m_shapes);
+        const auto encoded = encodeAbout(about, m_shapes, creator);
         m_written = m_shapes.shapes().size();
         put(preamble());
         putBlock(BlockKind::About, {}, 0, encoded);
@@ -182,8 +182,9 @@ LightconeWriter::LightconeWriter(std::ostream& out, const Trace& trace)
 {
 }
 
-LightconeWriter::LightconeWriter(std::ostream& out, const Trace& trace, const RunInfo& about)
-    : m_impl(std::make_unique<Impl>(out, trace, about))
+LightconeWriter::LightconeWriter(std::ostream& out, const Trace& trace, const RunInfo& about,
+                                 std::string_view creator)
+    : m_impl(std::make_unique<Impl>(out, trace, about, creator))
 {
 }
 
@@ -220,7 +221,7 @@ Result<void> saveLightcone(std::ostream& out, const Trace& trace, EventId last,
     constexpr std::uint64_t slice = 65536;
     auto about = trace.about();
     about.scenario = options.scenario.value_or(about.scenario);
-    LightconeWriter writer(out, trace, about);
+    LightconeWriter writer(out, trace, about, options.creator);
     for (std::uint64_t first = 1; first <= last.value; first += slice) {
         if (options.progress.cancelled()) {
             return fail("saving was cancelled");

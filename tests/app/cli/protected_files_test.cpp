@@ -199,6 +199,16 @@ TEST_F(ProtectedFiles, ASubcommandReplacesItsOwnTracesAndScenarios)
     expectKept("export election.scenario -o out.scenario", "out.scenario");
 }
 
+// A recording of a stream is the only copy of its lines.
+TEST_F(ProtectedFiles, ImportAndWatchDoNotReplaceEachOthersTraces)
+{
+    ASSERT_EQ(cli("watch --logs - --record watched.lightcone <n1.log").status, 0);
+    expectKept("import n2.log -o watched.lightcone", "watched.lightcone");
+
+    ASSERT_EQ(cli("import n2.log -o imported.lightcone").status, 0);
+    expectKept("watch --logs - --record imported.lightcone <n1.log", "imported.lightcone");
+}
+
 TEST_F(ProtectedFiles, TheRecordingBesideAShrunkScenarioReplacesNoOtherTrace)
 {
     ASSERT_EQ(cli("import n1.log -o small.scenario.lightcone").status, 0);

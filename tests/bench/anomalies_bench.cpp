@@ -62,10 +62,9 @@ void kafka(benchmark::State& state)
         state, [](std::size_t size) { return logHistory(size, 1); }, {}, true);
 }
 
-void once(benchmark::internal::Benchmark* each)
-{
+constexpr auto once = [](auto* each) {
     each->Arg(20'000)->Iterations(1)->Unit(benchmark::kSecond);
-}
+};
 
 using enum Isolation;
 BENCHMARK_CAPTURE(transactions, listsStrict, ObjectKind::Lists, StrictSerializable)->Apply(once);

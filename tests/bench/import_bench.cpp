@@ -119,11 +119,10 @@ void importLog(benchmark::State& state, const std::string& mapping)
     std::filesystem::remove(path);
 }
 
-void withSizes(benchmark::internal::Benchmark* each)
-{
+constexpr auto withSizes = [](auto* each) {
     each->Arg(100'000)->Arg(1'000'000)->Iterations(7)->UseManualTime()->Unit(
         benchmark::kMillisecond);
-}
+};
 
 BENCHMARK_CAPTURE(importLog, onePattern, fmt::format("line {}\nclocks one", form))
     ->Apply(withSizes);

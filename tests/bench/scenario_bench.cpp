@@ -25,10 +25,9 @@ void runLines(benchmark::State& state, const char* pattern)
     }
 }
 
-void lineCounts(benchmark::internal::Benchmark* each)
-{
+constexpr auto lineCounts = [](auto* each) {
     each->Arg(2'000)->Arg(20'000)->Unit(benchmark::kMillisecond);
-}
+};
 
 BENCHMARK_CAPTURE(runLines, texts, "say \"text {}\"\nrun 10ms\n")->Apply(lineCounts);
 BENCHMARK_CAPTURE(runLines, queuedRequests, "request put k{} 1\n")->Apply(lineCounts);

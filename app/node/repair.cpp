@@ -82,7 +82,7 @@ std::string footingText(node::Footing footing)
 {
     switch (footing) {
     case node::Footing::Blank:
-        return "replacement for a lost directory, still empty";
+        return "still empty: a replacement for a lost directory, or a new member";
     case node::Footing::CatchingUp:
         return "replacement for a lost directory, not yet caught up";
     case node::Footing::Restored:

@@ -251,6 +251,35 @@ TEST_F(BadDay, ARaftMemberGoesOnAloneAndGrowsAgain)
     EXPECT_THAT(ask("get x"), HasSubstr("value 1"));
 }
 
+TEST_F(BadDay, ANewMemberJoinsAClusterThatWasRecovered)
+{
+    beginWithData("");
+    killAll();
+    follow("Go on alone");
+    const auto add = fmt::format("lightcone-cli member add {} 127.0.0.1:{} --timeout 30s --wait ",
+                                 operatorFile, nodes->addresses.back().port + 1);
+    EXPECT_THAT(type(add + "1ms").output, HasSubstr("Waiting for n4"));
+    const auto startNewMember = [&](const char* log) {
+        return std::make_unique<test::Process>(
+            std::vector<std::string>{LIGHTCONE_NODE_PATH, "--config", at("demo/n4/node.toml")},
+            at(log));
+    };
+
+    // The new member's first boot ends before it has met a peer.
+    nodes->kill(1);
+    auto member = startNewMember("first.log");
+    ASSERT_TRUE(real::cluster::testing::eventually(
+        [&] { return member->output().find("cannot reach a peer") != std::string::npos; }));
+    member.reset();
+
+    nodes->start(1);
+    member = startNewMember("second.log");
+    untilHealthy();
+    succeed(add + "30s");
+    ask("put y 2");
+    untilStatus("n1 and n4 had the same data");
+}
+
 TEST_F(BadDay, AMemberAheadOfItsLeaderKeepsItsDataAndIsAnAlarm)
 {
     beginWithData("");

@@ -120,8 +120,11 @@ public:
     /// Boots the node from its disk.
     void start();
 
-    /// Call this instead of start() for a rejoining node. The node boots only at startAfter(). The
-    /// given rules then restrict the node's steps until endRejoin().
+    /// Call this instead of start() for a node that boots only at startAfter().
+    void deferBoot();
+
+    /// Like deferBoot(), for a rejoining node. The given rules restrict the node's steps until
+    /// endRejoin().
     void beginRejoin(node::Rejoin&);
     void startAfter(const std::vector<node::PayloadPtr>& writes);
     void endRejoin() { m_rejoin = nullptr; }

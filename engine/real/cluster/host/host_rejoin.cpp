@@ -10,6 +10,11 @@ namespace lightcone::real::cluster {
 void Host::beginRejoin(node::Rejoin& rejoin)
 {
     m_rejoin = &rejoin;
+    deferBoot();
+}
+
+void Host::deferBoot()
+{
     m_stored = node::nodeOnDisk(*m_plan.protocol, m_plan.self, m_plan.setup, m_committer->disk());
     m_roles.begin(*m_stored);
 }

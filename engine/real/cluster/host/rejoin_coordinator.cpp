@@ -45,11 +45,15 @@ RejoinCoordinator::open(Filesystem& files, const Storage& storage, const node::S
         new RejoinCoordinator(files, storage, std::move(news), std::move(log)));
     coordinator->m_abilities = repairAbilitiesOf(storage.protocol(), setup, self);
     coordinator->m_footing = stored->value_or(FolderFooting{});
-    // Release 0.2 prepares a replacement without that file.
-    if (!*stored && coordinator->m_declared != 0 && storage.incarnation() == 1
+    const bool isReplaced = coordinator->m_declared != 0;
+    const bool mayBeAdded =
+        supportsMembershipChanges(storage.protocol().card()) && setup.member(self)->spare;
+    // A new spare has no footing yet, and neither has a replacement that release 0.2 prepared.
+    if (!*stored && (isReplaced || mayBeAdded) && storage.incarnation() == 1
         && !coordinator->storeFooting(node::Footing::Blank)) {
         return fail(coordinator->m_storeError);
     }
+    coordinator->m_isNewSpare = mayBeAdded && !isReplaced && coordinator->origin().blank;
     auto guard = DiskGuard::open(files, storage, setup, coordinator->m_footing, self, boot,
                                  coordinator->m_log);
     if (!guard) {
@@ -72,7 +76,7 @@ void RejoinCoordinator::begin(Host& host, const Membership& membership)
             advance();
         }
     };
-    if (!node::Position{m_footing.footing}.isWhole()) {
+    if (!node::Position{m_footing.footing}.isWhole() && !m_isNewSpare) {
         const bool restored = m_footing.footing == node::Footing::Restored;
         m_rejoin = m_rescue->rejoin({restored, Duration(m_declared), &m_peers});
         m_hasCaughtUp = !m_rejoin;
@@ -80,6 +84,8 @@ void RejoinCoordinator::begin(Host& host, const Membership& membership)
     if (m_rejoin) {
         m_log(LogLevel::Warning, "not participating until caught up");
         host.beginRejoin(*m_rejoin);
+    } else if (m_isNewSpare) {
+        host.deferBoot();
     } else {
         m_mayBoot = true;
         host.start();
@@ -290,7 +296,9 @@ void RejoinCoordinator::retry()
 
 void RejoinCoordinator::advance()
 {
-    if (!m_mayBoot) {
+    if (m_isNewSpare) {
+        tryToBootNewSpare();
+    } else if (!m_mayBoot) {
         tryToBoot();
     }
     const auto footing = m_footing.footing;
@@ -326,6 +334,23 @@ void RejoinCoordinator::tryToBoot()
     }
     m_mayBoot = true;
     m_host->startAfter(m_opening.writes);
+}
+
+void RejoinCoordinator::tryToBootNewSpare()
+{
+    const bool knowsLineage = std::ranges::any_of(m_peers.byNode, [](const auto& each) {
+        return each.second.footing != node::Footing::Blank;
+    });
+    if (!knowsLineage || !storeFooting(node::Footing::Whole)) {
+        return;
+    }
+    if (m_footing.lineage != 0) {
+        onLineage();
+    }
+    m_isNewSpare = false;
+    m_mayBoot = true;
+    m_host->startAfter({});
+    onReportChanged();
 }
 
 /// If the node's files are gone, the directory of that name may be another node's.
@@ -451,7 +476,7 @@ void RejoinCoordinator::addTo(NodeStatus& status) const
                       .text = "the cluster starts again from its data: move the other members' "
                               "data directories away and keep them, run 'lightcone-node replace' "
                               "for those members, and start them"});
-    } else if (footing != node::Footing::Whole) {
+    } else if (footing != node::Footing::Whole && !m_isNewSpare) {
         addCondition(status,
                      {.name = "rejoining",
                       .text = fmt::format(

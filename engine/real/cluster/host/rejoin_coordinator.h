@@ -106,6 +106,7 @@ private:
     Result<void> handleKnownDisks(NodeId peer, BytesView, const node::Position&);
     void addPeerAlarms(NodeStatus&) const;
     void tryToBoot();
+    void tryToBootNewSpare();
     bool storeFooting(node::Footing);
     Result<void> store(const FolderFooting&);
     [[nodiscard]] std::string nameOf(NodeId) const;
@@ -126,6 +127,10 @@ private:
     node::Positions m_peers; ///< the positions of the peers in this node's lineage
     std::unique_ptr<node::Rejoin> m_rejoin;
     node::Opening m_opening; ///< the latest result from m_rejoin
+    /// True while a spare that has never had data waits to learn its cluster's lineage. Its footing
+    /// is Blank until then, like that of a replaced node. But it has lost nothing, so it does not
+    /// rejoin.
+    bool m_isNewSpare = false;
     bool m_mayBoot = false;
     bool m_wasAccepted = false; ///< true once any peer has accepted the data in this boot
     bool m_hasCaughtUp = false;

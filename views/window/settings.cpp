@@ -14,6 +14,12 @@ namespace {
 constexpr int maxRecentFiles = 10;
 constexpr int maxRecentQueries = 20;
 
+/// The next window may start in another folder. An empty path stays empty.
+QString absolutePathOf(const QString& path)
+{
+    return path.isEmpty() ? path : QFileInfo(path).absoluteFilePath();
+}
+
 /// "lesson/finished/raft/an_election": the same wherever the program is installed.
 QString finishedKey(const QString& lesson)
 {
@@ -235,9 +241,9 @@ void Settings::setConnection(const dialogs::connect::ConnectionSettings& connect
         m_settings.beginGroup(QStringLiteral("watch/") + system);
         m_settings.setValue(QStringLiteral("addresses"), watch.addresses);
         m_settings.setValue(QStringLiteral("user"), watch.user);
-        m_settings.setValue(QStringLiteral("authority"), watch.caCertificate);
-        m_settings.setValue(QStringLiteral("certificate"), watch.certificate);
-        m_settings.setValue(QStringLiteral("key"), watch.key);
+        m_settings.setValue(QStringLiteral("authority"), absolutePathOf(watch.caCertificate));
+        m_settings.setValue(QStringLiteral("certificate"), absolutePathOf(watch.certificate));
+        m_settings.setValue(QStringLiteral("key"), absolutePathOf(watch.key));
         m_settings.setValue(QStringLiteral("serverName"), watch.serverName);
         m_settings.setValue(QStringLiteral("group"), watch.group);
         m_settings.setValue(QStringLiteral("findsMembers"), watch.findsMembers);
@@ -246,11 +252,11 @@ void Settings::setConnection(const dialogs::connect::ConnectionSettings& connect
     if (!connection.system.isEmpty()) {
         return;
     }
-    put("file", connection.file);
+    put("file", absolutePathOf(connection.file));
     put("addresses", connection.addresses);
-    put("authority", connection.caCertificate);
-    put("certificate", connection.certificate);
-    put("key", connection.key);
+    put("authority", absolutePathOf(connection.caCertificate));
+    put("certificate", absolutePathOf(connection.certificate));
+    put("key", absolutePathOf(connection.key));
     put("fromOldest", connection.fromOldest);
 }
 

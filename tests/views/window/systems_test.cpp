@@ -14,6 +14,7 @@
 #include "views/window/stage/run_heading.h"
 
 #include <QApplication>
+#include <QDir>
 #include <QDirIterator>
 #include <QMessageBox>
 #include <QPointer>
@@ -251,7 +252,8 @@ TEST_F(SystemsInTheWindow, TheEnvironmentFillsTheFormAndNoSecretIsRemembered)
     const auto last = settings.connection();
     EXPECT_EQ(last.watches.at("etcd").addresses, "http://127.0.0.1:1");
     EXPECT_EQ(last.watches.at("etcd").user, "bob");
-    EXPECT_EQ(last.file, "cluster.toml");
+    EXPECT_EQ(last.file, QDir::current().filePath("cluster.toml"));
+    EXPECT_EQ(last.key, "");
     fieldOf(dialog, "etcd", "watchKey").setText("/nowhere/own.key");
     EXPECT_TRUE(dialog.inputError().contains("Enter both"));
 }

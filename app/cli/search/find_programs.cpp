@@ -9,6 +9,9 @@
 #include "engine/real/programs/search/run_schedule.h"
 #include "engine/real/support/hosting/saving.h"
 
+#include <boost/algorithm/string/replace.hpp>
+
+#include <filesystem>
 #include <fmt/format.h>
 #include <iostream>
 
@@ -78,8 +81,35 @@ std::string recordingOf(const real::programs::ShrinkResult& shrunk, const std::s
     return shrunk.failing ? recordingBeside(file) : "";
 }
 
-Result<void> writeShrunk(const real::programs::ShrinkResult& shrunk, const std::string& file)
+/// A scenario within the program's folder names that folder relatively, so that a copy of the
+/// project runs its own program.
+std::string withRelativeFolder(const std::string& text, const std::string& file)
 {
+    auto scenario = scenario::parser::parseScenario(text);
+    if (!scenario || isWrittenDirectly(file)) {
+        return text;
+    }
+    std::error_code ignored;
+    const auto parent =
+        std::filesystem::canonical(std::filesystem::absolute(file, ignored).parent_path(), ignored);
+    const auto before = toText(scenario->cluster);
+    for (auto& setting : scenario->cluster.settings) {
+        if (setting.key != "folder") {
+            continue;
+        }
+        const auto below = parent.lexically_relative(setting.value);
+        if (!below.empty() && *below.begin() != "..") {
+            setting.value =
+                std::filesystem::path(setting.value).lexically_relative(parent).string();
+        }
+    }
+    return boost::replace_first_copy(text, before, toText(scenario->cluster));
+}
+
+/// Also updates the scenario in `shrunk` to the written text.
+Result<void> writeShrunk(real::programs::ShrinkResult& shrunk, const std::string& file)
+{
+    shrunk.scenario = withRelativeFolder(shrunk.scenario, file);
     const auto written = writeFile(file, shrunk.scenario);
     const auto recording = recordingOf(shrunk, file);
     if (!written || recording.empty()) {
@@ -192,9 +222,9 @@ int findInPrograms(scenario::parser::Scenario scenario, const Options& given)
         refuseIfOutputIsScenario(output, "-o", file);
         checkShrinkOutput(given, output, settings.program, "-o");
     }
-    const auto seeds = required(
+    auto seeds = required(
         real::programs::searchSeeds(settings, options, InterruptibleWork{ProgressLine(file)}.work));
-    const auto& found = seeds.found;
+    auto& found = seeds.found;
     if (!found && options.keepsSeed) {
         refuse(fmt::format("no check failed in {}: expected a scenario that fails, or --broken to "
                            "try other seeds",

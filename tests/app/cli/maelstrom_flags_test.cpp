@@ -91,6 +91,21 @@ TEST_F(MaelstromFlags, HaveItsDefaults)
     EXPECT_THAT(read("small.scenario"), HasSubstr("timeout=5s asMaelstrom=true"));
 }
 
+TEST_F(MaelstromFlags, AShrunkScenarioMovesWithItsProject)
+{
+    std::filesystem::create_directories("project/tests");
+    std::filesystem::rename("node.py", "project/node.py");
+    std::filesystem::current_path("project");
+    test("-w echo --node-count 1 --shrink tests/small.scenario shouts");
+    test("-w echo --node-count 1 --shrink ../outside.scenario shouts");
+    std::filesystem::current_path(folder);
+    EXPECT_THAT(read("outside.scenario"), testing::ContainsRegex("folder=\"?/"));
+
+    std::filesystem::rename("project", "moved");
+    const auto outcome = cli("run moved/tests/small.scenario --allow-program");
+    EXPECT_EQ(outcome.status, 1) << outcome.out << outcome.err;
+}
+
 TEST_F(MaelstromFlags, HaveItsExitStatuses)
 {
     EXPECT_EQ(test("-w echo --node-count 1 shouts").status, 1);

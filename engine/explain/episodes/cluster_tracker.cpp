@@ -254,12 +254,14 @@ TriggerWithCause ClusterTracker::causeOfSilence(NodeId sender, NodeId receiver, 
     using By = analysis::requests::RootCause::Kind;
     using Why = Trigger::Kind;
     constexpr Duration usualGap = std::chrono::milliseconds(100); // between two messages
-    const auto heard = m_lastDeliveries[*link];
+    auto heard = m_lastDeliveries[*link];
     const auto& to = *find(receiver);
     auto since = heard ? std::max(trace()[heard].at, to.listensSince) : to.listensSince;
     if (isLeader(sender)
         && hasFacet(describe::Facet::Votes)) { // as a follower it had nothing to say
-        since = std::max(since, trace()[find(sender)->lane.event].at);
+        const auto elected = find(sender)->lane.event;
+        since = std::max(since, trace()[elected].at);
+        heard = heard > elected ? heard : EventId{};
     }
     const auto cause =
         since < now && !to.inGap ? m_analysis->whySilent(receiver, {sender}, since, now) : nullptr;

@@ -131,6 +131,22 @@ TEST(FigureOfEpisode, ShowsFromWhomANodeCatchesUp)
                 testing::ContainsRegex("caught up.*: restarts.*append.*ok, up to"));
 }
 
+// The cut-off nodes miss the new leader, from which they last heard in the previous election.
+TEST(FigureOfEpisode, HasNoMessageOfAnEarlierIncident)
+{
+    const ExplainedRun run(
+        "cluster raft nodes=5 seed=1\nload rate=30/s\nat 5s crash leader for 2.5s\n"
+        "at 10.9s let old = leader\nlet other = follower\n"
+        "partition {old other}\nat 14s heal\nrun 1s\n");
+    const auto figure = figuresOfRun(run).figuresByName("", "10.9s").value().at(0);
+    ASSERT_TRUE(figure.hasMessages());
+    for (const auto& row : figure.diagram.rows) {
+        if (row.event) {
+            EXPECT_GT(run.trace()[row.event].at, Instant(std::chrono::seconds(10)));
+        }
+    }
+}
+
 TEST(FigureOfRequest, NamesTheCutsThatBeganBeforeIt)
 {
     for (const auto& [cuts, bars] : std::map<std::string, std::vector<std::string>>{

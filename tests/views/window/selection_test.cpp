@@ -156,6 +156,16 @@ TEST_F(OneSelection, APathShowsItAndEscAndBackLeaveItLevelByLevel)
     EXPECT_EQ(run().cursor().event().value, run().eventCount());
 }
 
+TEST_F(OneSelection, AnEpisodeEndsWithItsIncidentWhenTheCursorFollowsTheEnd)
+{
+    open(commits);
+    clickLine(explain::episodes::EpisodeType::Crash);
+    EXPECT_THAT(path(), testing::StartsWith("Run › incident at 1.0 s › "));
+    run().cursor().setFollowsEnd(true);
+    settle();
+    EXPECT_EQ(path(), "Whole run");
+}
+
 TEST_F(OneSelection, ARangeRulesNodesTimelineChartsAndExport)
 {
     open(commits);

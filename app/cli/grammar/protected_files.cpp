@@ -87,8 +87,16 @@ bool isOwnText(std::string_view verb, std::string_view text)
     });
 }
 
-bool hasTimestampedLine(std::string_view text)
+bool hasLogLine(std::string_view text)
 {
+    // A date and time anywhere, the kernel's uptime, a leading level, or a JSON logger's keys.
+    constexpr std::string_view sign =
+        R"((?m)\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d|^\[ *\d+\.\d+\] |)"
+        R"(^\W?(TRACE|DEBUG|INFO|NOTICE|WARN|WARNING|ERROR|ALERT|FATAL)\b|)"
+        R"x(^\{.*"(level|msg|message)": ?".*\}\r?$)x";
+    if (required(real::logs::Pattern::compile(sign)).search(text)) {
+        return true;
+    }
     real::logs::LineIterator lines(text);
     for (real::logs::TextLine line; lines.next(line);) {
         if (line.stamp || real::logs::findTimestamp(line.text)) {
@@ -131,7 +139,7 @@ bool readsAsLog(const Options& given, const real::logs::InputFile& input)
     const auto status = real::logs::recognise({&input, 1}).status;
     return status == Status::Known
         || (status == Status::Unknown
-            && (hasTimestampedLine(input.text) || isSiblingOfInput(given, input.name)));
+            && (hasLogLine(input.text) || isSiblingOfInput(given, input.name)));
 }
 
 /// Returns why the subcommand may not replace the file, in words that continue the file's name.

@@ -113,14 +113,21 @@ TEST_F(ProtectedFiles, ALogIsKnownByItsFormatItsTimestampsOrItsName)
 {
     put("counted", "000100 VOTE S0|T1 votes for S0\n000200 LEAD S0|T1 becomes leader\n");
     put("stamped", "welcome\nMay  4 09:00:01 db sshd[7]: session opened\n");
+    put("late-stamp", "a line whose rather long message precedes its time=2026-05-04T09:00:01Z\n");
+    put("kernel", "[   12.345678] Out of memory: Killed process 12\n");
+    put("levels", "[NOTICE]   (19) : New worker (23) forked\n");
+    put("records",
+        R"({"msg":"started","ts":1777885201.5})"
+        "\n");
     put("plain.log", "started\n");
     put("plain.log.2.zst", std::string("\x28\xb5\x2f\xfd\0\0", 6));
     put("unfinished.scenario", "crash n1\n");
     put("damaged", "\x89LCONE\r\n");
     ASSERT_EQ(std::system("gzip <n1.log >packed"), 0);
     std::filesystem::create_symlink("n1.log", "link");
-    for (const std::string file : {"counted", "stamped", "plain.log", "plain.log.2.zst",
-                                   "unfinished.scenario", "damaged", "packed", "link"}) {
+    for (const std::string file :
+         {"counted", "stamped", "late-stamp", "kernel", "levels", "records", "plain.log",
+          "plain.log.2.zst", "unfinished.scenario", "damaged", "packed", "link"}) {
         expectKept("stats election.scenario -o " + file, file);
         expectKept("run election.scenario --record " + file, file);
     }

@@ -47,10 +47,14 @@ Trigger triggerOfTry(const analysis::requests::RequestTracker& requests, const t
 std::string reasonOfRefusal(const trace::Event& reply)
 {
     const auto body = reply.payload ? reply.payload->describe() : describe::Value();
-    const auto* reason = body.exists() ? body.find("reason") : nullptr;
-    return reason != nullptr && reason->exists() && reason->kind() == describe::ShapeKind::Text
-        ? reason->asText()
-        : "";
+    // A failed operation of a Jepsen history has an error.
+    for (const auto* name : {"reason", "error"}) {
+        const auto* field = body.exists() ? body.find(name) : nullptr;
+        if (field != nullptr && field->exists() && field->kind() == describe::ShapeKind::Text) {
+            return field->asText();
+        }
+    }
+    return "";
 }
 
 RequestTracker::RequestTracker(const ClusterTracker& cluster, EpisodeCollector& findings)

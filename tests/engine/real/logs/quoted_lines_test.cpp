@@ -178,7 +178,11 @@ std::string partitionIncident(std::string_view failure, bool worse)
     for (const auto& entry : explain::incidents::outlineOf(finder, finder.episodeLog({})).entries) {
         if (const auto* incident = std::get_if<explain::incidents::Incident>(&entry)) {
             const auto text = explain::incidents::textOf(*incident, trace->about(), {});
-            return fmt::format("{}\n{}", text.headline, fmt::join(text.summary, "\n"));
+            auto lines = text.summary;
+            for (const auto& share : incident->breakdown.failures) {
+                lines.push_back(explain::incidents::textOf(share, trace->about(), {}));
+            }
+            return fmt::format("{}\n{}", text.headline, fmt::join(lines, "\n"));
         }
     }
     return {};
@@ -196,7 +200,8 @@ TEST(JepsenImpact, RefusalsCountOnlyAboveTheirEarlierRate)
 {
     EXPECT_THAT(partitionIncident(":fail, :error :no-leader", false),
                 "Errors were not significantly more frequent than before\n"
-                "20 requests were refused, of 60 (before any fault: 20 of 60).");
+                "20 requests were refused, of 60 (before any fault: 20 of 60).\n"
+                "refused: the response was “no-leader”");
     EXPECT_THAT(partitionIncident(":fail, :error :no-leader", true),
                 StartsWith("40 requests were refused, of 60 (before any fault: 20 of 60)"));
 }

@@ -4,12 +4,22 @@
 #include <cerrno>
 #include <cstring>
 #include <fcntl.h>
+#include <filesystem>
 #include <fmt/format.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 namespace lightcone::real::logs {
 namespace {
+
+/// Returns true for a.log.1 and a.log-20260301. Compressing a copy may change its time, so
+/// a.log.1.gz does not count.
+bool isNumberedCopy(std::string_view copy, std::string_view original)
+{
+    return copy.size() > original.size() + 1 && copy.starts_with(original)
+        && (copy[original.size()] == '.' || copy[original.size()] == '-')
+        && copy.find_first_not_of("0123456789.-", original.size()) == copy.npos;
+}
 
 /// Follows a path, like `tail -F`.
 class GrowingFileReader final : public LogReader
@@ -83,14 +93,46 @@ private:
         report(State::Connected, {});
         // rsync and editors replace a file with a longer copy, which is no rotation.
         if (bytesAt(m_offset - std::ssize(m_tail), m_tail.size()) != m_tail) {
+            const bool hasSkipped = !m_inFolder && hasRotatedCopyNewerThan(file);
+            if (hasSkipped) {
+                dropSplitLines();
+            }
             if (!m_isIgnored) {
                 m_rotated = {std::move(file), m_offset, lineCount()};
             }
-            rewind(fmt::format("the file was rotated after line {}", lineCount()));
+            rewind(hasSkipped ? fmt::format("the file was rotated more than once after line {}, so "
+                                            "lines may be missing",
+                                            lineCount())
+                              : fmt::format("the file was rotated after line {}", lineCount()));
         } else if (m_offset > 0 && !m_isIgnored) {
             remember(bytesAt(0, fingerprintBytes));
         }
         return Activity::Busy;
+    }
+
+    /// Returns true if a file such as a.log.1 was written after `previous`. That file came and went
+    /// between two looks at the path.
+    [[nodiscard]] bool hasRotatedCopyNewerThan(const support::process::Descriptor& previous) const
+    {
+        const auto modifiedAt = [](const FileStatus& status) {
+            return std::pair(status.st_mtim.tv_sec, status.st_mtim.tv_nsec);
+        };
+        FileStatus old{};
+        if (::fstat(previous.number(), &old) != 0) {
+            return false;
+        }
+        std::error_code error;
+        const auto path = std::filesystem::absolute(name(), error);
+        for (std::filesystem::directory_iterator entry(path.parent_path(), error), end;
+             !error && entry != end; entry.increment(error)) {
+            const auto copy = entry->path().string();
+            FileStatus status{};
+            if (isNumberedCopy(copy, path.string()) && ::stat(copy.c_str(), &status) == 0
+                && status.st_size > 0 && modifiedAt(status) > modifiedAt(old)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// A second writer may still append to the rotated file. Its lines are not read, because they

@@ -154,6 +154,28 @@ TEST_F(LogReaders, ReportLinesThatGoToARotatedFile)
     EXPECT_EQ(lines["a.log"], "one\ntwo\n");
 }
 
+TEST_F(LogReaders, ReportAFileThatCameAndWentBetweenTwoLooks)
+{
+    write("a.log", "one\n");
+    std::filesystem::last_write_time(folder / "a.log",
+                                     std::filesystem::last_write_time(folder / "a.log")
+                                         - std::chrono::seconds(1));
+    follow("a.log");
+    readUntil(lines["a.log"], "one");
+    rename("a.log", "a.log.2");
+    write("a.log.1", "two\n");
+    write("a.log", "three\n");
+    readUntil(lines["a.log"], "three");
+    EXPECT_THAT(remarks, HasSubstr("more than once after line 1, so lines may be missing"));
+
+    remarks.clear();
+    rename("a.log.1", "a.log.2");
+    rename("a.log", "a.log.1");
+    write("a.log", "four\n");
+    readUntil(lines["a.log"], "four");
+    EXPECT_THAT(remarks, testing::EndsWith("the file was rotated after line 2."));
+}
+
 TEST_F(LogReaders, JoinASplitLineAcrossARotationButNotAcrossAGap)
 {
     const std::string record = "2026-03-01T14:00:01Z stderr ";

@@ -295,7 +295,7 @@ TextLine stripWrappers(TextLine line, std::string& room)
 
 std::string_view skipBanner(std::string_view text)
 {
-    constexpr std::size_t longestBanner = 60;
+    constexpr std::size_t longestBanner = 60; // in lines, unless the rest of the text is longer
     constexpr std::size_t minStamped = 3;
     constexpr std::array<std::string_view, 6> ofLog{"eader", "EADER", "andidate",
                                                     "erm ",  "Test",  "{\""};
@@ -306,13 +306,15 @@ std::string_view skipBanner(std::string_view text)
         const auto has = [&](auto word) { return line.text.find(word) != noPosition; };
         if (line.stamp || line.text.starts_with('{') || findTimestamp(line.text)) {
             ++stamped;
-        } else if (line.number > longestBanner || stamped > 1 || std::ranges::any_of(ofLog, has)) {
+        } else if ((line.number > longestBanner && lines.offset() > text.size() / 2) || stamped > 1
+                   || std::ranges::any_of(ofLog, has)) {
             return text;
         } else {
             end = lines.offset();
         }
     }
-    return text.substr(stamped == minStamped ? end : 0);
+    // A short log may end after two lines with timestamps.
+    return text.substr(stamped > 1 ? end : 0);
 }
 
 std::string_view sourceInPrefix(std::string_view prefix)

@@ -261,6 +261,11 @@ private:
             m_form += topic.first;
             return true;
         }
+        // A counter takes few values too, and belongs to the line's text.
+        if (linesThatFit(R"((?i:\w*(?:term|epoch|ballot|view|round|index))=)").size() * 2
+            > m_lines.size()) {
+            return false;
+        }
         // A number before a place in the source code is that of a thread.
         if (const auto thread = find("", R"(\d+ +[\w./@-]+\.[a-z]{1,4}:\d+\]?)").first;
             !thread.empty()) {

@@ -117,6 +117,34 @@ TEST(LogClaims, StampsAreFoundAmongManySettings)
     EXPECT_THAT(formWith("became leader\n"), Not(HasSubstr("<time>")));
 }
 
+TEST(LogClaims, ALeadingTermIsNoNode)
+{
+    const auto win = [](const std::string& term) {
+        return "2026-05-01 10:00:01.000 INFO term=" + term + " became leader\n";
+    };
+    const auto run =
+        runsOfText(logFiles({"a.log", win("3"), "b.log", win("4"), "c.log", win("4")})).front();
+    EXPECT_THAT(nodesOfRun(run), ElementsAre("a", "b", "c"));
+    EXPECT_THAT(accusationsOf(run), ElementsAre(HasSubstr("One leader a term")));
+}
+
+TEST(LogClaims, ABannerOfAnyLengthHidesNoElection)
+{
+    for (const auto& [banner, routine] : {std::pair(3, 0), std::pair(3'500, 5'000)}) {
+        std::string log;
+        for (int i = 0; i < banner; ++i) {
+            log += fmt::format("preflight: checking segment {} ok\n", i);
+        }
+        for (int i = 0; i < routine; ++i) {
+            log += fmt::format("2026-05-01 10:00:00.000 INFO [n{}] served a request\n", 1 + i % 2);
+        }
+        log += "2026-05-01 10:05:00.000 INFO [n1] became leader term=7\n"
+               "2026-05-01 10:05:01.000 INFO [n2] became leader term=7\n";
+        EXPECT_THAT(accusationsOf(runOfText(log)), ElementsAre(HasSubstr("One leader a term")))
+            << banner;
+    }
+}
+
 TEST(LogClaims, ATimeoutThatIsStartedHasNotRunOut)
 {
     Texts lines{"node 1 election timeout started", "node 1 became candidate",

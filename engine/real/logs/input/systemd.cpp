@@ -58,11 +58,14 @@ std::optional<UnitChange> unitChangeIn(const TextLine& line)
     thread_local auto ending =
         Pattern::compile(
             R"(^(?!user[@-])(?<unit>\S+\.service): (?:Deactivated successfully|Succeeded|)"
+            R"((?<result>Failed with result)|)"
             R"([Mm]ain process exited(?:.*status=(?:0|130|143|2/INT|15/TERM)\b|(?<failure>.))))",
             Pattern::Anchors::Text)
             .value();
     if (ending.search(line.text)) {
-        return UnitChange{ending.group("failure").empty() ? Kind::Stopped : Kind::Failed,
+        return UnitChange{!ending.group("result").empty()        ? Kind::GivenUp
+                              : !ending.group("failure").empty() ? Kind::Failed
+                                                                 : Kind::Stopped,
                           std::string(ending.group("unit"))};
     }
     if (!job.search(line.text)) {
@@ -71,7 +74,7 @@ std::optional<UnitChange> unitChangeIn(const TextLine& line)
     const auto verb = job.group("verb");
     return UnitChange{verb == "Stopping"               ? Kind::Stopping
                           : verb == "Stopped"          ? Kind::Stopped
-                          : verb.starts_with("Failed") ? Kind::NotStarted
+                          : verb.starts_with("Failed") ? Kind::GivenUp
                                                        : Kind::Start,
                       std::string(job.group("unit")), std::string(job.group("description"))};
 }

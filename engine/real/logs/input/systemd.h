@@ -16,7 +16,7 @@ struct UnitChange
         Stopping, ///< systemd begins to stop the service
         Stopped, ///< the service has ended in an orderly way
         Failed, ///< the main process was killed, or has exited with an error
-        NotStarted, ///< the start has failed
+        GivenUp, ///< systemd marks the unit or its start as failed, for whatever reason
     };
 
     Kind kind = Kind::Start;

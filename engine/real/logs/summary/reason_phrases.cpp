@@ -22,7 +22,7 @@ bool mentionsStopRequest(std::string_view text)
         R"(\b(?:received|caught|got) (?:signal\W+)?(?:sigterm|sigint|shutdown signal|)"
         R"((?<=signal |signal: )(?:15|terminated|interrupt)\b|\w+ shutdown request)|)"
         R"(\buser requested shutdown|^\W*shut ?down (?:the )?(?:broker|server|node) because|)"
-        R"(\bdatabase system is shut down)");
+        R"(\bdatabase system is shut down|\bexiting master process\b)");
     return words.search(firstSentenceOf(text));
 }
 
@@ -48,6 +48,13 @@ bool mentionsTimerExpiry(std::string_view text, bool isCampaign)
     }
     const bool isSetting = sets.search(text) && sets.group(0U).data() < ranOut.group(0U).data();
     return !isSetting && (isCampaign || ofElection.search(text));
+}
+
+bool mentionsAbort(std::string_view text)
+{
+    thread_local auto words =
+        compilePhrase(R"(\baborting now\b|\bprocess \(PID \d+\) was terminated by signal\b)");
+    return words.search(firstSentenceOf(text));
 }
 
 bool mentionsShutdown(std::string_view text)

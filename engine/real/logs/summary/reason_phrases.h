@@ -17,6 +17,10 @@ bool mentionsShutdown(std::string_view text);
 /// For a line that mentions a shutdown: returns true if the whole process is meant.
 bool mentionsProcessShutdown(std::string_view text);
 
+/// Returns true if the line says that its program aborts, or that a signal has killed one of the
+/// program's processes.
+bool mentionsAbort(std::string_view text);
+
 /// For the line in which a leader steps down.
 bool mentionsLostQuorum(std::string_view text);
 

@@ -396,7 +396,7 @@ std::vector<MappingRule> primaryPhrases()
          {leads}},
         {ownClause(
              R"(no longer|(?:stepp(?:ed|ing) down|demot(?:ed|ing)(?: self| myself)?) (?:from|as)|)"
-             R"(relinquish(?:ed|ing)|transition(?:ed|ing)?(?: to \w+)? from)",
+             R"(relinquish(?:ed|ing)|lost|leaving|left|transition(?:ed|ing)?(?: to \w+)? from)",
              primaryRoles, false),
          {follows}},
     };

@@ -88,12 +88,14 @@ void StopDetector::addPhrases(const ParsedLine& line, EventRef event, NodeLog& l
 {
     // Most lines fail this test, which is quick.
     thread_local auto cue =
-        Pattern::compile("(?i)shut|sig|fatal|panic|LOG: ", Pattern::Anchors::Text).value();
+        Pattern::compile("(?i)shut|sig|fatal|panic|abort|exiting|LOG: ", Pattern::Anchors::Text)
+            .value();
     const auto text = line.has(MeaningSlot::Text) ? line[MeaningSlot::Text] : line.searched;
     const bool hasCue = cue.search(line.searched) || line[MeaningSlot::Topic] == "F";
     log.hasPostgresLevels =
         log.hasPostgresLevels || (hasCue && line.searched.find(" LOG: ") != std::string_view::npos);
-    if (hasCue && hasFatalLevel(line, text, log.hasPostgresLevels)) {
+    if (isFatalLine(text)
+        || (hasCue && (hasFatalLevel(line, text, log.hasPostgresLevels) || mentionsAbort(text)))) {
         log.fatalLine = log.fatalLine ? log.fatalLine : event;
         return;
     }
@@ -154,7 +156,7 @@ void StopDetector::reportUnits(const NodeLog& log, NodeId node, RunBuilder& buil
         const bool isOwn = isOnlyUnit || change.isNamedAfter(program);
         const bool wasDown = std::exchange(isOwn ? isDown : isOtherDown, change.leavesDown());
         // systemd also reports a failed unit as not started, and as stopped before it restarts it.
-        if (change.kind == Kind::NotStarted ? !wasDown : change.kind == Kind::Failed && !isOwn) {
+        if (change.kind == Kind::GivenUp ? !wasDown : change.kind == Kind::Failed && !isOwn) {
             builder.knownEpisodes().push_back(
                 {event,
                  {.kind = explain::episodes::LoggedKind::UnitFailed,

@@ -146,7 +146,8 @@ TEST(PrimaryRoles, ANodeTakesAndLeavesTheRole)
     }
     for (const std::string leaves :
          {"transition to SECONDARY from PRIMARY", "transition from PRIMARY to RECOVERING",
-          "no longer the primary", "Entering BACKUP STATE", "demoted to replica"}) {
+          "no longer the primary", "Entering BACKUP STATE", "demoted to replica",
+          "lost master role", "Leaving MASTER state"}) {
         EXPECT_EQ(besideAnIdleNode({"INFO became primary", "INFO " + leaves}).last("db1", "role"),
                   "follower")
             << leaves;
@@ -159,7 +160,8 @@ TEST(PrimaryRoles, OtherUsesOfTheWordsAreNoRole)
          {"not becoming primary, too few votes", "Connecting to MASTER 10.0.0.2:6379",
           "Member db2:27017 is now in state PRIMARY", "column id is now the primary key",
           "switched to master", "failed to become primary", "MASTER <-> REPLICA sync started",
-          "waiting for the peer to become master", "entering primary loop"}) {
+          "waiting for the peer to become master", "entering primary loop",
+          "lost master connection"}) {
         EXPECT_THAT(besideAnIdleNode({"INFO " + line}).summaries(), IsEmpty()) << line;
     }
     for (const std::string line : {"db2 is now the primary", "node 2 became master"}) {

@@ -58,6 +58,20 @@ TEST(LoggedStops, ALogWithoutLeadersReportsItsFatalLines)
     EXPECT_THAT(stopsIn({"INFO the level FATAL is enabled"}), IsEmpty());
 }
 
+TEST(LoggedStops, AnAbortCountsAlsoWithoutAFatalLevel)
+{
+    for (const std::string line :
+         {"ERROR panic: index out of range", "WARN Unrecoverable error, aborting now.",
+          "LOG:  server process (PID 77) was terminated by signal 9: Killed"}) {
+        EXPECT_THAT(stopsIn({line}), ElementsAre(StartsWith("a crashed\n"))) << line;
+        EXPECT_THAT(stopsIn({line, "INFO job done"}),
+                    ElementsAre(StartsWith("a logged a fatal error\n")))
+            << line;
+    }
+    EXPECT_THAT(stopsIn({"WARN Exiting Master process..."}),
+                ElementsAre(StartsWith("a was shut down")));
+}
+
 TEST(LoggedStops, AFatalLineOfPostgresEndsOnlyASession)
 {
     EXPECT_THAT(stopsIn({"UTC [7] FATAL:  role \"x\" does not exist"}), IsEmpty());
@@ -119,6 +133,18 @@ TEST(LoggedStops, AServiceThatFailsToStartWasNotShutDown)
         {"01 h1 systemd[1]: Starting Store...", "01 h1 checks its settings",
          "02 h1 systemd[1]: Failed to start Store.", "03 h1 systemd[1]: Stopped Store."}));
     EXPECT_THAT(run.summaries(), ElementsAre(StartsWith("The service Store failed on h1\n")));
+}
+
+TEST(LoggedStops, AUnitsResultIsReportedUnlessItsExitWas)
+{
+    const std::string result = "02 h1 systemd[1]: stored.service: Failed with result 'oom-kill'.";
+    EXPECT_THAT(ForeignRun(journalOf({"01 h1 ready", result, "03 h1 systemd[1]: Stopped Store."}))
+                    .summaries(),
+                ElementsAre(StartsWith("The service stored.service failed on h1\n")));
+    const std::string exit =
+        "02 h1 systemd[1]: stored.service: Main process exited, code=killed, status=9/KILL";
+    EXPECT_THAT(ForeignRun(journalOf({"01 h1 ready", exit, result})).summaries(),
+                ElementsAre(StartsWith("h1 crashed\n")));
 }
 
 TEST(LoggedStops, AnotherUnitsStopIsNotTheNodes)

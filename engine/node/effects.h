@@ -144,6 +144,17 @@ void addReply(Effects&, RequestId, Answer, PayloadPtr body, Leaves);
 void addNote(Effects&, Notes, fmt::string_view format, fmt::format_args);
 void addReason(Effects&, Notes, Reason::Kind, fmt::string_view format, fmt::format_args);
 
+/// Returns the text of a fmt::format_string. fmt 9 has only the conversion, which 12.2 deprecates.
+template <class FormatString>
+fmt::string_view formatText(const FormatString& format)
+{
+#if FMT_VERSION >= 100000
+    return format.get();
+#else
+    return format;
+#endif
+}
+
 extern template class TypedPayload<Redirect>;
 extern template class TypedPayload<Refusal>;
 extern template class TypedPayload<Text>;

@@ -90,14 +90,14 @@ public:
     template <class... Args>
     void note(fmt::format_string<Args...> format, Args&&... args)
     {
-        addNote(*m_effects, m_notes, format, fmt::make_format_args(args...));
+        addNote(*m_effects, m_notes, formatText(format), fmt::make_format_args(args...));
     }
 
     /// Records why this step refuses another node's message: "its log is longer". See node::Reason.
     template <class... Args>
     void refusesBecause(fmt::format_string<Args...> format, Args&&... args)
     {
-        addReason(*m_effects, m_notes, Reason::Kind::Refuses, format,
+        addReason(*m_effects, m_notes, Reason::Kind::Refuses, formatText(format),
                   fmt::make_format_args(args...));
     }
 
@@ -105,7 +105,7 @@ public:
     template <class... Args>
     void ignoresBecause(fmt::format_string<Args...> format, Args&&... args)
     {
-        addReason(*m_effects, m_notes, Reason::Kind::Ignores, format,
+        addReason(*m_effects, m_notes, Reason::Kind::Ignores, formatText(format),
                   fmt::make_format_args(args...));
     }
 

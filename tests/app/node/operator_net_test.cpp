@@ -167,7 +167,7 @@ TEST_F(Operator, IsWarnedOfASlowNetwork)
     const auto token = real::cluster::readClusterFile(where)->token;
     ASSERT_TRUE(eventually([&] {
         return test::injectFault(io, far.controls.front(), token, slow, "network").empty()
-            && cli({"status", where}).output.find("\nwarning: the time-outs of ")
+            && cli({"status", where}).output.find("\nwarning: the timeouts of ")
             != std::string::npos;
     }));
     EXPECT_THAT(succeed({"status", where}), HasSubstr("\nwarning: 'network' was injected"));

@@ -52,7 +52,7 @@ void addRoundTripStatus(const node::Card& card, const node::Setup& setup, NodeId
     if (const auto settings = longerTimeouts(card, setup.parameters, roundTrip);
         !settings.empty()) {
         status.roundTripWarning = fmt::format(
-            "the time-outs of {} are too short for its round trip of {} to {}: stop all nodes, and "
+            "the timeouts of {} are too short for its round trip of {} to {}: stop all nodes, and "
             "set {} under [parameters] in each node.toml",
             setup.member(self)->name,
             toText(std::chrono::round<std::chrono::milliseconds>(roundTrip)), farthest, settings);

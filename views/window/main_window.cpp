@@ -1,5 +1,6 @@
 #include "views/window/main_window.h"
 
+#include "engine/trace/formats/lightcone_file.h"
 #include "views/common/run/event_formatter.h"
 #include "views/common/run/files/file_set.h"
 #include "views/common/theme/text.h"
@@ -50,6 +51,8 @@ MainWindow::MainWindow(const WindowContext& shared, QWidget* parent)
     setWindowTitle(QStringLiteral("Lightcone"));
     setWindowIcon(QIcon(QStringLiteral(":/icons/lightcone.svg")));
     setAcceptDrops(true);
+    // No subcommand may take a trace that the user saved for its own output, and replace it.
+    trace::formats::setCreator("window");
 
     m_pages = new QStackedWidget(this);
     m_stage = new Stage(shared.theme, m_pages);

@@ -24,9 +24,8 @@ struct OutputSignature
     std::string_view signature;
 };
 
-/// The signature of a trace without a creator is its RunInfo::origin. `import` names itself as the
-/// creator, because the traces of `watch` and of the window have the same origins, and can be the
-/// only copy of their lines.
+/// The signature of a trace without a creator is its RunInfo::origin. `import` and the window name
+/// themselves as creators, because their traces have the same origins as those of these verbs.
 constexpr OutputSignature traceSignatures[]{
     {"run", "simulated"},
     {"run", trace::realSystemOrigin},

@@ -302,11 +302,8 @@ void writeWorstLog(const std::vector<CheckedLog>& logs, const std::string& path,
     const auto& worst = std::ranges::max_element(logs, {}, badness)->numbered;
     const session::Recording recording{worst.run.trace, worst.run.states};
     if (!exportIfPicture(recording, path, given)) {
-        required(trace::formats::saveLightcone(path, *recording.trace,
-                                               EventId(recording.trace->size()),
-                                               {.states = recording.states.get(),
-                                                .progress = ProgressLine(path).progress(),
-                                                .creator = given.verb()}));
+        trace::formats::setCreator("import");
+        required(session::saveRecording(recording, path, ProgressLine(path).progress()));
     }
     if (logs.size() > 1) {
         std::cerr << fmt::format(

@@ -11,7 +11,7 @@
 namespace lightcone::trace::formats {
 
 /// Encodes a RunInfo as an About block, and adds the types that it uses to the shape table.
-/// `creator` is SaveOptions::creator.
+/// For `creator`, see setCreator().
 Bytes encodeAbout(const RunInfo&, describe::ShapeTable&, std::string_view creator = {});
 
 struct DecodedAbout

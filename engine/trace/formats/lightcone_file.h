@@ -10,7 +10,6 @@
 #include <optional>
 #include <ostream>
 #include <string>
-#include <string_view>
 #include <vector>
 
 namespace lightcone::trace::formats {
@@ -31,12 +30,17 @@ Result<LoadedTrace> openLightcone(const std::string& path, const Progress& = {})
 /// Like openLightcone(), but reads a file's bytes from memory. `name` is used in error messages.
 Result<LoadedTrace> readLightcone(Bytes file, const std::string& name, const Progress& = {});
 
+/// Sets the name that this process writes into its .lightcone files as their creator, such as
+/// "import". The creator belongs to the file, not to the run: whoever saves a trace again replaces
+/// it. `name` must be a string literal.
+void setCreator(const char* name);
+
 /// The information that a file list shows, without reading the whole file.
 struct FileSummary
 {
     RunInfo about;
     std::optional<std::uint64_t> events; ///< nullopt if the file was not completed
-    std::string creator{}; ///< see SaveOptions::creator
+    std::string creator{}; ///< see setCreator(); empty if the writer set none
 };
 Result<FileSummary> readSummary(const std::string& path);
 
@@ -47,8 +51,8 @@ class LightconeWriter
 public:
     LightconeWriter(std::ostream&, const Trace&);
 
-    /// Writes the given RunInfo instead of the trace's own. `creator` is SaveOptions::creator.
-    LightconeWriter(std::ostream&, const Trace&, const RunInfo&, std::string_view creator = {});
+    /// Writes the given RunInfo instead of the trace's own.
+    LightconeWriter(std::ostream&, const Trace&, const RunInfo&);
     ~LightconeWriter();
     LightconeWriter(const LightconeWriter&) = delete;
     LightconeWriter& operator=(const LightconeWriter&) = delete;
@@ -82,9 +86,6 @@ struct SaveOptions
     /// The scenario that replays the run, if it differs from the trace's scenario.
     std::optional<std::string> scenario{};
     Progress progress{};
-    /// The subcommand that writes the file, if RunInfo::origin does not identify it. It belongs to
-    /// the file, not to the run: a trace that is opened and saved again has no creator.
-    std::string creator{};
 };
 
 /// Writes the events 1 … last.

@@ -10,6 +10,7 @@
 #include "engine/trace/marks.h"
 
 #include <algorithm>
+#include <atomic>
 #include <utility>
 
 namespace lightcone::trace::formats {
@@ -19,18 +20,29 @@ namespace {
 constexpr std::uint32_t eventsPerBlock = 16384;
 constexpr std::size_t maxPayloadBytes = std::size_t{4} << 20;
 
+std::atomic<const char*>& creatorOfProcess()
+{
+    static std::atomic<const char*> name{""};
+    return name;
+}
+
 } // namespace
+
+void setCreator(const char* name)
+{
+    creatorOfProcess() = name;
+}
 
 class LightconeWriter::Impl
 {
 public:
-    Impl(std::ostream& out, const Trace& trace, const RunInfo& about, std::string_view creator)
+    Impl(std::ostream& out, const Trace& trace, const RunInfo& about)
         : m_out(&out)
         , m_trace(&trace)
         , m_events(trace, m_shapes)
         , m_states(trace, m_shapes)
     {
-        const auto encoded = encodeAbout(about, m_shapes, creator);
+        const auto encoded = encodeAbout(about, m_shapes, creatorOfProcess().load());
         m_written = m_shapes.shapes().size();
         put(preamble());
         putBlock(BlockKind::About, {}, 0, encoded);
@@ -182,9 +194,8 @@ LightconeWriter::LightconeWriter(std::ostream& out, const Trace& trace)
 {
 }
 
-LightconeWriter::LightconeWriter(std::ostream& out, const Trace& trace, const RunInfo& about,
-                                 std::string_view creator)
-    : m_impl(std::make_unique<Impl>(out, trace, about, creator))
+LightconeWriter::LightconeWriter(std::ostream& out, const Trace& trace, const RunInfo& about)
+    : m_impl(std::make_unique<Impl>(out, trace, about))
 {
 }
 
@@ -221,7 +232,7 @@ Result<void> saveLightcone(std::ostream& out, const Trace& trace, EventId last,
     constexpr std::uint64_t slice = 65536;
     auto about = trace.about();
     about.scenario = options.scenario.value_or(about.scenario);
-    LightconeWriter writer(out, trace, about, options.creator);
+    LightconeWriter writer(out, trace, about);
     for (std::uint64_t first = 1; first <= last.value; first += slice) {
         if (options.progress.cancelled()) {
             return fail("saving was cancelled");

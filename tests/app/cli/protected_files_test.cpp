@@ -1,3 +1,4 @@
+#include "engine/trace/formats/lightcone_file.h"
 #include "tests/app/cli/program.h"
 
 #include <set>
@@ -204,6 +205,21 @@ TEST_F(ProtectedFiles, ASubcommandReplacesItsOwnTracesAndScenarios)
                          "out.scenario");
     }
     expectKept("export election.scenario -o out.scenario", "out.scenario");
+}
+
+TEST_F(ProtectedFiles, NoSubcommandReplacesATraceThatTheWindowSaved)
+{
+    for (const std::string words :
+         {"run election.scenario --record out.lightcone", "import n1.log -o out.lightcone",
+          "watch --logs - --record out.lightcone <n1.log"}) {
+        std::filesystem::remove("out.lightcone");
+        ASSERT_EQ(cli(words).status, 0) << words;
+        const auto trace = trace::formats::openLightcone("out.lightcone").value().trace;
+        trace::formats::setCreator("window");
+        ASSERT_TRUE(trace::formats::saveLightcone("out.lightcone", *trace, EventId(trace->size())));
+        trace::formats::setCreator("");
+        expectKept(words, "out.lightcone");
+    }
 }
 
 // A recording of a stream is the only copy of its lines.

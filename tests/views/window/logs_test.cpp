@@ -304,6 +304,7 @@ TEST_F(LogsInTheWindow, ASavedRunKeepsItsFindingsAndLines)
     answering<QFileDialog>([&] { trigger("saveRun"); },
                            [&](QFileDialog& dialog) { chooseFile(dialog, saved); });
     ASSERT_TRUE(waitUntil([&] { return QFile::exists(saved); }));
+    EXPECT_EQ(trace::formats::readSummary(saved.toStdString()).value().creator, "window");
     QFile::remove(folder.filePath("raft.log"));
     open(saved);
     EXPECT_THAT(found(), HasSubstr(": violated · raft.log, line 8"));

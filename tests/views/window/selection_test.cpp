@@ -156,14 +156,22 @@ TEST_F(OneSelection, APathShowsItAndEscAndBackLeaveItLevelByLevel)
     EXPECT_EQ(run().cursor().event().value, run().eventCount());
 }
 
-TEST_F(OneSelection, AnEpisodeEndsWithItsIncidentWhenTheCursorFollowsTheEnd)
+TEST_F(OneSelection, TheListKeepsHighlightingTheIncidentOfTheSelectedEpisode)
 {
-    open(commits);
+    open("cluster raft nodes=3\nload rate=20/s\nat 1s crash leader for 1s\n"
+         "at 10s crash leader\n",
+         4s);
     clickLine(explain::episodes::EpisodeType::Crash);
-    EXPECT_THAT(path(), testing::StartsWith("Run › incident at 1.0 s › "));
+    const auto& list = the<panels::episodes::EpisodeList>();
+    const auto selected = list.rows().size() - 1;
+    runFor(8s);
     run().cursor().setFollowsEnd(true);
     settle();
-    EXPECT_EQ(path(), "Whole run");
+    ASSERT_TRUE(run().selection().episode());
+    ASSERT_GT(list.rows().size(), selected + 1);
+    // Only the highlighted row has this button.
+    EXPECT_FALSE(list.rows()[selected]->findChild<QToolButton*>("copyEpisode")->isHidden());
+    EXPECT_TRUE(lastRow().findChild<QToolButton*>("copyEpisode")->isHidden());
 }
 
 TEST_F(OneSelection, ARangeRulesNodesTimelineChartsAndExport)

@@ -345,10 +345,6 @@ bool Selection::containsCursor() const
 void Selection::followCursor()
 {
     if ((m_range || m_incident) && m_run.cursor().followsEnd()) {
-        // The list highlights an incident's episode only through that incident.
-        if (m_incident && m_episode) {
-            resetFigure();
-        }
         m_range.reset();
         m_incident = {};
         emit m_run.selectionChanged();

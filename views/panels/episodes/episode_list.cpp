@@ -44,6 +44,15 @@ EventId identityOf(const explain::incidents::RunOutline::Entry& entry)
                               : episode->event;
 }
 
+/// Returns true if the entry is an incident with a line for the episode that begins at this event.
+bool hasLine(const explain::incidents::RunOutline::Entry& entry, EventId episode)
+{
+    const auto* incident = std::get_if<explain::incidents::Incident>(&entry);
+    return incident != nullptr && std::ranges::any_of(incident->lines, [&](const auto& line) {
+               return line.episode.event == episode;
+           });
+}
+
 void presentEntry(EpisodeRow& row, const explain::incidents::RunOutline::Entry& entry,
                   const trace::Trace& trace, const render::Vocabulary& vocabulary)
 {
@@ -391,7 +400,10 @@ std::size_t EpisodeList::currentRow() const
     const auto chosen = incident != nullptr ? incident->event
         : selection.episode()               ? selection.episode()->event
                                             : EventId{};
-    const auto found = chosen ? std::ranges::find(all, chosen, identityOf) : all.end();
+    auto found = chosen ? std::ranges::find(all, chosen, identityOf) : all.end();
+    if (chosen && found == all.end()) {
+        found = std::ranges::find_if(all, [&](const auto& each) { return hasLine(each, chosen); });
+    }
     return found != all.end() ? static_cast<std::size_t>(found - all.begin()) : all.size() - 1;
 }
 

@@ -79,7 +79,7 @@ public:
             return false;
         }
         const auto slow = oldest().slowLatency();
-        return now < m_limitedUntil
+        return m_hasLastingQueue || now < m_limitedUntil
             || ((isAnswering(now) || m_latency > slow)
                 && now - oldest().admittedAt > std::min(timeout, slow));
     }
@@ -116,14 +116,17 @@ private:
     [[nodiscard]] const Entry& oldest() const { return m_entries.at(m_order.front().key); }
 
     /// The slow replies after an outage come at once, and those of an overload keep coming. Then
-    /// the backlog stays limited for one deadline, or each moment without one would admit a burst.
+    /// the backlog stays limited until a reply is quick, and for at least one deadline. Otherwise
+    /// each moment without a backlog or without replies would admit a burst.
     void trackLastingQueue(Instant now, const Entry& answered)
     {
         if (m_latency <= answered.slowLatency()) {
             m_slowSince.reset();
+            m_hasLastingQueue = false;
         } else if (!m_slowSince) {
             m_slowSince = now;
         } else if (now - *m_slowSince > answered.slowLatency()) {
+            m_hasLastingQueue = true;
             m_limitedUntil = now + answered.deadline.timeLeft(answered.admittedAt);
         }
     }
@@ -181,6 +184,7 @@ private:
     Duration m_latency{}; ///< of the newest reply
     Instant m_answeredAt{};
     std::optional<Instant> m_slowSince; ///< the first of the consecutive slow replies
+    bool m_hasLastingQueue = false;
     Instant m_limitedUntil{};
     /// True if a request was slow without a backlog, and all replies since were slow but in time.
     /// Shedding would not shorten such a latency.

@@ -88,5 +88,19 @@ TEST(SagaSlowNode, AChoreographedPivotWithShortDeadlines)
     test::expectNoCollapse(sagaWithSlow("cards", "mode=choreographed clientPatience=1s"));
 }
 
+// Compensations send no replies. Such a pause must not admit the next burst of sagas.
+TEST(SagaSlowNode, ALimitOutlastsAPauseOfTheReplies)
+{
+    const auto replies = test::usefulRepliesOf(
+        "cluster " + sagaWithSlow("", "mode=choreographed clientPatience=1s").cluster
+            + R"( clients=200 seed=9 cpuTime=100us sync=400us latency=1ms bandwidth=10MB/s
+at 1s load loop=open rate=512/s mix="{start trip}:1"
+at 1500ms cpu cards slow=200
+at 32s stop
+)",
+        "compensated");
+    EXPECT_GT(replies.perSecond(std::chrono::seconds(24), std::chrono::seconds(32)), 6);
+}
+
 } // namespace
 } // namespace lightcone::protocols::saga

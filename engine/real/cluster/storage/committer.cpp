@@ -192,7 +192,7 @@ private:
         const bool disturbed =
             m_fault.full || m_fault.factor > 1 || m_fault.latency > Duration::zero();
         if (m_storageTaken || !m_queue.empty() || m_failed || disturbed || m_lastTook >= m_quick
-            || m_storage->wantsCheckpoint()) {
+            || m_storage->wantsCheckpoint() || m_storage->isOutOfSegments()) {
             return false;
         }
         m_storageTaken = true;
@@ -224,6 +224,7 @@ private:
     void commitUntilStopped()
     {
         while (auto batch = nextBatch()) {
+            waitForSegment();
             auto done = commit(std::move(*batch));
             const auto witnessed = done ? m_storage->updateWitness() : done.error();
             if (!witnessed) {
@@ -265,6 +266,16 @@ private:
         }
         m_forced = false;
         return std::exchange(m_queue, takeSpareBatch());
+    }
+
+    /// A log that outran the maintenance thread would leave no room for the checkpoint that frees
+    /// its space. If no segment fits, the node refuses writes, and the few others go on.
+    void waitForSegment()
+    {
+        std::unique_lock lock(m_mutex);
+        m_queued.wait(lock, [this] {
+            return m_stopping || m_failed || m_maintenanceFailed || !m_storage->isOutOfSegments();
+        });
     }
 
     [[nodiscard]] bool isIdle() const
@@ -473,6 +484,7 @@ private:
             const auto done = checkpoint
                 ? m_storage->writeCheckpoint(checkpoint->plan, *checkpoint->disk)
                 : m_storage->prepareSegment([this] { return pauseBetweenPortions(); });
+            endMaintenance(done);
             if (!done || !m_storage->wantsSegment()) {
                 reportDiskSpace(done ? std::string() : done.error().text());
             }
@@ -480,6 +492,15 @@ private:
                 return;
             }
         }
+    }
+
+    void endMaintenance(const Result<void>& done)
+    {
+        {
+            const std::lock_guard guard(m_mutex);
+            m_maintenanceFailed = !done;
+        }
+        m_queued.notify_all();
     }
 
     /// The log holds all acknowledged writes, so the node can continue when the disk has no space
@@ -545,6 +566,7 @@ private:
     bool m_forced = false; ///< the queue contains a forced write
     bool m_waits = false; ///< the committing thread is idle
     bool m_keeperWaits = false; ///< the maintenance thread is idle
+    bool m_maintenanceFailed = false; ///< the last segment or checkpoint could not be written
     bool m_storageTaken = false; ///< a thread is writing to the log
     bool m_marked = true; ///< a new log needs no mark
     SteadyClock::time_point m_lastCommit{};

@@ -508,6 +508,12 @@ bool Storage::wantsSegment() const
     return m_spares.empty() && !(checkpointFirst && m_checkpointing);
 }
 
+bool Storage::isOutOfSegments() const
+{
+    const std::lock_guard guard(m_shared);
+    return m_isLowOnSpace && m_spares.empty() && m_reserve == 0;
+}
+
 std::uint64_t Storage::smallSegmentBytes() const
 {
     return std::max(m_limits.segmentBytes / 4,

@@ -144,6 +144,10 @@ public:
     /// Returns true if the log needs another prepared segment.
     [[nodiscard]] bool wantsSegment() const;
 
+    /// Returns true if a commit would extend a full segment on a nearly full disk, and so use the
+    /// space that is kept for a checkpoint.
+    [[nodiscard]] bool isOutOfSegments() const;
+
     /// Called after each portion of a long task. The callback may block to give commits priority,
     /// and returns false to stop the task.
     using ShouldContinue = std::function<bool()>;

@@ -24,8 +24,12 @@ public:
     /// The disk size from which availableBytes() is computed; 0 if unknown.
     std::atomic<std::uint64_t> capacity = 0;
 
+    /// While this is true, availableBytes() blocks, and with it new segments and checkpoints.
+    std::atomic<bool> holdsMaintenance = false;
+
     std::optional<std::uint64_t> availableBytes(const std::string& directory) override
     {
+        holdsMaintenance.wait(true);
         std::uint64_t left = capacity;
         if (left == 0) {
             return std::nullopt;

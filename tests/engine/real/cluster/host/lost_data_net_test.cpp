@@ -159,7 +159,9 @@ TEST_P(DiskTrouble, ASmallDiskTakesMoreWritesThanItsSize)
     constexpr std::int64_t capacity = 3 << 20;
     disks[victim].capacity = capacity;
     for (int i = 0; i < 500; ++i) {
-        ASSERT_TRUE(cluster.runUntil([&] { return ask(large).answer == node::Answer::Done; })) << i;
+        ASSERT_TRUE(cluster.runUntil([&] { return ask(large).answer == node::Answer::Done; }))
+            << i << "\n"
+            << cluster.journals[victim].text();
     }
     EXPECT_LT(cluster.daemons.at(victim)->status().dataBytes, capacity);
 }

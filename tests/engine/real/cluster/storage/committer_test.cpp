@@ -106,6 +106,20 @@ protected:
         until([&] { return committer->synced() >= number || failure; });
     }
 
+    void untilSpareIsPrepared()
+    {
+        const auto isPrepared = [&] {
+            for (const auto& entry : std::filesystem::directory_iterator(directory)) {
+                const auto name = entry.path().filename().string();
+                if (name.starts_with("spare-") && !name.ends_with(".new")) {
+                    return true;
+                }
+            }
+            return false;
+        };
+        until(isPrepared);
+    }
+
     /// Whether a copy of the log with a flipped bit in that text is rejected.
     bool isWitnessed(const std::string& text)
     {
@@ -209,16 +223,7 @@ TEST_P(CommitterTest, FileSizeLimitStopsIt)
     start();
     committer->write(line("good"), Sync::Forced);
     untilSynced(1);
-    const auto isPrepared = [&] {
-        for (const auto& entry : std::filesystem::directory_iterator(directory)) {
-            const auto name = entry.path().filename().string();
-            if (name.starts_with("spare-") && !name.ends_with(".new")) {
-                return true;
-            }
-        }
-        return false;
-    };
-    until(isPrepared);
+    untilSpareIsPrepared();
     rlimit before{};
     ASSERT_EQ(::getrlimit(RLIMIT_FSIZE, &before), 0);
     auto limited = before;
@@ -255,6 +260,26 @@ TEST_P(CommitterTest, ASegmentThatDoesNotFitIsTriedAgain)
     until([&] { return reasons.size() == 2; });
     EXPECT_THAT(reasons[0], HasSubstr("File too large"));
     EXPECT_EQ(reasons[1], "");
+    EXPECT_FALSE(failure);
+}
+
+TEST_P(CommitterTest, OnANearlyFullDiskCommitsWaitForTheNextSegment)
+{
+    gate.capacity = 280 << 10;
+    start();
+    untilSpareIsPrepared();
+    gate.holdsMaintenance = true;
+    while (committer->reservedBytes() > 0 && !HasFailure()) {
+        untilSynced(committer->write(line(std::string(1000, 'x')), Sync::Forced));
+    }
+    const auto waiting = committer->write(line("waits"), Sync::Forced);
+    context.restart();
+    context.run_for(std::chrono::milliseconds(200));
+    EXPECT_LT(committer->synced(), waiting);
+
+    gate.holdsMaintenance = false;
+    gate.holdsMaintenance.notify_all();
+    untilSynced(waiting);
     EXPECT_FALSE(failure);
 }
 

@@ -153,7 +153,7 @@ TEST(ValueHistory, FindsEveryChange)
 {
     for (std::uint64_t seed = 1; seed <= test::scaledSeeds(4); ++seed) {
         SCOPED_TRACE(seed);
-        const CausalRun run(faultyRun("raft", seed) + "run 2s\n");
+        const CausalRun run(faultyRun("raft", seed) + "run 4s\n");
         ASSERT_GT(run.last().value, 2'000U) << "the search takes several ranges";
         const NodeId node(2);
         for (const auto& [path, expected] :

@@ -245,7 +245,7 @@ TEST_F(ManualStepping, APendingEventIsChosenOnTheTimeline)
             return target.kind == render::HitTarget::Kind::Choice && target.node == idOf(node)
                 && (target.event || run().state()->flights.empty());
         });
-        QTest::mouseClick(&canvas, Qt::LeftButton, {}, point - QPoint(12, -8));
+        QTest::mouseClick(&canvas, Qt::LeftButton, {}, point);
         settle();
     };
     clickMarkOn("n3");
@@ -271,7 +271,7 @@ TEST_F(ManualStepping, AnArrowInThePastBeginsABranch)
     QContextMenuEvent click(QContextMenuEvent::Mouse, point, canvas.mapToGlobal(point));
     QCoreApplication::sendEvent(&canvas, &click);
     settle();
-    EXPECT_EQ(run().snapshot().branches.size(), 2U);
+    ASSERT_EQ(run().snapshot().branches.size(), 2U);
     EXPECT_EQ(field("n1", "role"), "candidate");
     EXPECT_EQ((*run().trace())[lastEventOf(trace::Kind::Drop)].cause, vote);
 }

@@ -9,6 +9,7 @@
 #include "views/panels/topology/topology.h"
 
 #include <QMenu>
+#include <QMouseEvent>
 #include <QRegularExpression>
 #include <QTest>
 #include <QToolButton>
@@ -121,11 +122,19 @@ protected:
         clickButton(child<panels::topology::NodeActionBar>(), button);
     }
 
+    /// Moves the mouse along the entry, and clicks. Qt 6.8 closes a menu at a click, without
+    /// triggering the entry, unless the mouse has moved since the menu opened.
     void clickInMenu(QMenu& menu, const QString& text)
     {
         for (auto* action : menu.actions()) {
             if (action->text() == text && action->isEnabled()) {
-                QTest::mouseClick(&menu, Qt::LeftButton, {}, menu.actionGeometry(action).center());
+                const auto entry = menu.actionGeometry(action);
+                for (QPoint at(entry.left(), entry.center().y()); at != entry.center(); ++at.rx()) {
+                    QMouseEvent move(QEvent::MouseMove, at, menu.mapToGlobal(at), Qt::NoButton, {},
+                                     {});
+                    QCoreApplication::sendEvent(&menu, &move);
+                }
+                QTest::mouseClick(&menu, Qt::LeftButton, {}, entry.center());
                 return settle();
             }
         }

@@ -1,6 +1,7 @@
 #include "engine/analysis/checkers/raft/raft_rule_checker.h"
 
 #include "engine/real/logs/run/builder.h"
+#include "engine/real/logs/run/shared_lanes.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -137,6 +138,9 @@ public:
             if (verdict.isVacuous()) {
                 verdict.text = missingEvidence.at(i);
             }
+            if (auto why = whyLinesAreOfTwoNodes(verdicts.at(i)); !why.empty()) {
+                verdict = analysis::checkers::Verdict::notChecked(std::move(why));
+            }
             if (options.mayHaveOldNodes
                 && verdict.status() > analysis::checkers::VerdictStatus::Holds) {
                 verdict = analysis::checkers::Verdict::notChecked(
@@ -227,6 +231,21 @@ private:
     [[nodiscard]] const RunBuilder::EventFacts& factsAt(EventId place) const
     {
         return m_builder.facts()[place.value - 1];
+    }
+
+    /// A finding about one node needs two lines of that node. Returns the reason why the two lines
+    /// may only share a lane, or an empty string.
+    [[nodiscard]] std::string
+    whyLinesAreOfTwoNodes(const analysis::checkers::Verdict& verdict) const
+    {
+        if (!verdict.event || !verdict.earlier) {
+            return {};
+        }
+        const auto first = m_builder.eventInfo(factsAt(verdict.earlier).event);
+        const auto second = m_builder.eventInfo(factsAt(verdict.event).event);
+        return first.node == second.node && first.location.input != second.location.input
+            ? whyFilesAreOfSeveralNodes(m_builder, first.node)
+            : "";
     }
 
     /// A folder may still hold a node's file from an earlier run.

@@ -8,16 +8,22 @@
 namespace lightcone::real::logs {
 namespace {
 
-/// Searches the facts of one lane for a sequence that a single node cannot have written.
-class SharedLaneDetector
+/// True if the importer knows the member, and has found another excerpt of its log.
+bool beginsExcerpt(const RaftFacts& facts)
+{
+    return facts.seam != analysis::checkers::raft::Action::None;
+}
+
+/// Searches the facts of one lane for two files that were written at the same time.
+class OverlapDetector
 {
 public:
-    /// Returns the reason why the lane seems to have several writers, or an empty string.
+    /// Returns the evidence, or an empty string.
     std::string add(const RunBuilder& builder, const RunBuilder::EventInfo& line,
                     const RaftFacts& facts)
     {
-        if (facts.seam != analysis::checkers::raft::Action::None) {
-            *this = {}; // The importer knows the member, and has found another excerpt of its log.
+        if (beginsExcerpt(facts)) {
+            m_last.reset();
         }
         if (const auto before =
                 line.resolution > Duration{} ? std::exchange(m_last, line) : std::nullopt;
@@ -25,6 +31,23 @@ public:
             && line.at + line.resolution <= before->at) {
             return fmt::format("{} and {} overlap in time", builder.fileOf(before->location),
                                builder.fileOf(line.location));
+        }
+        return {};
+    }
+
+private:
+    std::optional<RunBuilder::EventInfo> m_last; ///< the last line with a timestamp
+};
+
+/// Searches the facts of one lane for two won campaigns with the same term.
+class DoubleWinDetector
+{
+public:
+    /// Returns the evidence, or an empty string.
+    std::string add(const RaftFacts& facts)
+    {
+        if (beginsExcerpt(facts)) {
+            *this = {};
         }
         if (facts.role == RaftRole::Candidate) {
             m_campaigns = true;
@@ -40,11 +63,18 @@ public:
     }
 
 private:
-    std::optional<RunBuilder::EventInfo> m_last; ///< the last line with a timestamp
     bool m_campaigns = false;
     std::optional<std::uint64_t> m_campaignTerm;
     std::set<std::uint64_t> m_ledTerms;
 };
+
+/// Returns an empty string if `evidence` is empty.
+std::string describeSharedLane(const RunBuilder& builder, NodeId lane, const std::string& evidence)
+{
+    return evidence.empty() ? evidence
+                            : fmt::format("lane {} may hold the lines of several nodes: {}",
+                                          builder.nameOf(lane), evidence);
+}
 
 /// Returns true if a node other than `node` has written a line.
 bool hasOtherWriter(const RunBuilder& builder, NodeId node)
@@ -61,16 +91,17 @@ bool hasOtherWriter(const RunBuilder& builder, NodeId node)
 /// Returns an empty string if the nodes can be told apart, or if no node says that it leads.
 std::string whyLanesAreShared(const RunBuilder& builder)
 {
-    std::map<NodeId, SharedLaneDetector> lanes;
+    std::map<NodeId, std::pair<OverlapDetector, DoubleWinDetector>> lanes;
     std::string why;
     NodeId leader;
     for (const auto& [event, facts] : builder.facts()) {
         const auto line = builder.eventInfo(event);
         leader = facts.role == RaftRole::Leader ? line.node : leader;
-        if (const auto sign = why.empty() ? lanes[line.node].add(builder, line, facts) : "";
-            !sign.empty()) {
-            why = fmt::format("lane {} may hold the lines of several nodes: {}",
-                              builder.nameOf(line.node), sign);
+        if (why.empty()) {
+            auto& [overlaps, wins] = lanes[line.node];
+            const auto overlap = overlaps.add(builder, line, facts);
+            why =
+                describeSharedLane(builder, line.node, overlap.empty() ? wins.add(facts) : overlap);
         }
     }
     if (leader && !hasOtherWriter(builder, leader)) {
@@ -89,6 +120,19 @@ void doubtSharedLanes(RunBuilder& builder)
     if (auto why = mayHold ? whyLanesAreShared(builder) : ""; !why.empty()) {
         verdict = analysis::checkers::Verdict::notChecked(std::move(why));
     }
+}
+
+std::string whyFilesAreOfSeveralNodes(const RunBuilder& builder, NodeId lane)
+{
+    OverlapDetector overlaps;
+    for (const auto& [event, facts] : builder.facts()) {
+        const auto line = builder.eventInfo(event);
+        if (const auto overlap = line.node == lane ? overlaps.add(builder, line, facts) : "";
+            !overlap.empty()) {
+            return describeSharedLane(builder, lane, overlap);
+        }
+    }
+    return {};
 }
 
 } // namespace lightcone::real::logs

@@ -9,4 +9,7 @@ namespace lightcone::real::logs {
 /// Call this before checkRaftRules().
 void doubtSharedLanes(RunBuilder&);
 
+/// Returns the reason why the files of a lane seem to come from several nodes, or an empty string.
+std::string whyFilesAreOfSeveralNodes(const RunBuilder&, NodeId lane);
+
 } // namespace lightcone::real::logs

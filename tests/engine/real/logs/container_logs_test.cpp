@@ -142,6 +142,31 @@ TEST(ContainerLogs, OneLeaderIsNotCheckedIfNodesCannotBeToldApart)
                 testing::StartsWith("holds"));
 }
 
+TEST(ContainerLogs, ATermDoesNotFallBetweenTwoNodesThatShareALane)
+{
+    const auto line = [](int second, int term) {
+        return fmt::format(R"(app-1  | {{"time": "2026-03-01T14:00:{:02}.000Z", )"
+                           R"("role": "{}", "term": {}, "msg": "role changed"}})"
+                           "\n",
+                           second, second % 2 == 0 ? "follower" : "leader", term);
+    };
+    const auto termVerdict = [](const ForeignFiles& files) {
+        const auto verdict =
+            analysis::checkers::checksOf(*ForeignRun(files).run.trace).at(2).verdict;
+        return fmt::format("{}: {}", nameOf(verdict.status()), verdict.text);
+    };
+    const auto first = std::pair("x", line(2, 1) + line(7, 3));
+    EXPECT_EQ(
+        termVerdict({first, {"y", line(4, 1) + line(9, 4)}}),
+        "not judged: lane app-1 may hold the lines of several nodes: x and y overlap in time");
+    // The second file continues the first.
+    EXPECT_THAT(termVerdict({first, {"y", line(10, 1) + line(11, 4)}}),
+                HasSubstr("suspect: the term of app-1 fell from 3 to 1"));
+    // The term falls within one file.
+    EXPECT_THAT(termVerdict({{"x", first.second + line(8, 2)}, {"y", line(5, 4)}}),
+                HasSubstr("suspect: the term of app-1 fell from 3 to 2"));
+}
+
 TEST(ContainerLogs, SplitLinesAreJoinedForEachStream)
 {
     const auto input = makeInput("0.log",

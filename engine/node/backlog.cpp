@@ -115,9 +115,10 @@ private:
 
     [[nodiscard]] const Entry& oldest() const { return m_entries.at(m_order.front().key); }
 
-    /// The slow replies after an outage come at once, and those of an overload keep coming. Then
-    /// the backlog stays limited until a reply is quick, and for at least one deadline. Otherwise
-    /// each moment without a backlog or without replies would admit a burst.
+    /// Tells an overload from the end of an outage. After an outage, the slow replies arrive in one
+    /// burst. Under overload, they keep arriving for longer than the latency that counts as slow.
+    /// An overloaded backlog stays limited until a reply is quick, and for at least one deadline.
+    /// Otherwise a short pause in the replies would admit a burst of requests.
     void trackLastingQueue(Instant now, const Entry& answered)
     {
         if (m_latency <= answered.slowLatency()) {

@@ -51,7 +51,7 @@ MainWindow::MainWindow(const WindowContext& shared, QWidget* parent)
     setWindowTitle(QStringLiteral("Lightcone"));
     setWindowIcon(QIcon(QStringLiteral(":/icons/lightcone.svg")));
     setAcceptDrops(true);
-    // No subcommand may take a trace that the user saved for its own output, and replace it.
+    // Without a creator, a subcommand could mistake a saved trace for its output and replace it.
     trace::formats::setCreator("window");
 
     m_pages = new QStackedWidget(this);

@@ -24,8 +24,8 @@ struct OutputSignature
     std::string_view signature;
 };
 
-/// The signature of a trace without a creator is its RunInfo::origin. `import` and the window name
-/// themselves as creators, because their traces have the same origins as those of these verbs.
+/// A trace without a creator belongs to the subcommands that are listed for its RunInfo::origin.
+/// `import` and the window write the same origins, so both record themselves as the creator.
 constexpr OutputSignature traceSignatures[]{
     {"run", "simulated"},
     {"run", trace::realSystemOrigin},

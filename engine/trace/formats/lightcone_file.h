@@ -30,9 +30,9 @@ Result<LoadedTrace> openLightcone(const std::string& path, const Progress& = {})
 /// Like openLightcone(), but reads a file's bytes from memory. `name` is used in error messages.
 Result<LoadedTrace> readLightcone(Bytes file, const std::string& name, const Progress& = {});
 
-/// Sets the name that this process writes into its .lightcone files as their creator, such as
-/// "import". The creator belongs to the file, not to the run: whoever saves a trace again replaces
-/// it. `name` must be a string literal.
+/// Sets the creator, such as "import", for all .lightcone files that this process writes. A
+/// subcommand reads the creator to recognise its own earlier output. Saving a loaded trace does not
+/// keep the earlier creator. `name` must be a string literal.
 void setCreator(const char* name);
 
 /// The information that a file list shows, without reading the whole file.

@@ -268,8 +268,9 @@ private:
         return std::exchange(m_queue, takeSpareBatch());
     }
 
-    /// A log that outran the maintenance thread would leave no room for the checkpoint that frees
-    /// its space. If no segment fits, the node refuses writes, and the few others go on.
+    /// Waits until the maintenance thread has prepared the next segment. A log that grew without
+    /// one could fill the disk, and leave no room for the checkpoint that frees space. If no
+    /// segment fits on the disk, the wait ends, and the node refuses its clients' writes.
     void waitForSegment()
     {
         std::unique_lock lock(m_mutex);

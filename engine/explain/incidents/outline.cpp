@@ -83,11 +83,16 @@ public:
     }
 
 private:
-    /// Episodes leave out what is routine, such as the wait for the first leader.
+    /// Episodes leave out what is routine, such as the wait for the first leader. An impact can be
+    /// nested in a fault outside the interval: nodes notice a lost connection only after seconds.
     [[nodiscard]] bool hasCostEpisode(const IncidentInterval& interval) const
     {
-        return std::ranges::any_of(m_episodeLog.episodes, [&](const Episode& each) {
+        const auto isCost = [&](const Episode& each) {
             return isClientImpact(each) && each.from <= interval.to && each.to >= interval.from;
+        };
+        return std::ranges::any_of(m_episodeLog.episodes, [&](const Episode& each) {
+            return isCost(each) || std::ranges::any_of(each.consequences, isCost)
+                || std::ranges::any_of(each.shared, isCost);
         });
     }
 

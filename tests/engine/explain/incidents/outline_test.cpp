@@ -1,3 +1,4 @@
+#include "tests/engine/explain/episodes/written_run.h"
 #include "tests/engine/explain/incidents/explained_run.h"
 
 namespace lightcone::explain::incidents {
@@ -219,6 +220,43 @@ TEST(Incidents, NoConclusionIsAboutALesserMetric)
                            "at 500ms load rate=40/s duration=8s\nat 2s clock lb1 drift=10\n"
                            "at 3s link a1 lb1 loss=25%\nat 5s link a1 lb1 reset\nat 10s stop\n"),
                 AllOf(StartsWith("53 requests were refused"), Not(HasSubstr("Cause of"))));
+}
+
+TEST(Incidents, AnOutageIsListedIfNodesNoticeItsCauseOnlySecondsLater)
+{
+    episodes::WrittenRun run(trace::realNodesOrigin);
+    const auto serve = [&](Duration from, Duration to) {
+        for (auto at = from; at < to; at += 2s) {
+            run.serve(at);
+        }
+    };
+    run.begin();
+    serve(1s, 21s);
+    const auto request = run.add(21s, trace::Kind::Request, clientId(1).value);
+    run.report(22s, 2, true, 5);
+    run.add(22990ms, trace::Kind::Reply, clientId(1).value, {}, request);
+    serve(23s, 29s);
+    const auto* lost = trace::disconnectedSymptom;
+    run.find(29s, {{lost, "n2", "n1"}, {lost, "n1", "n2"}, {lost, "n1", "n3"}, {lost, "n3", "n1"}});
+    serve(29s, 35s);
+
+    episodes::EpisodeFinder finder(run.trace, nullptr);
+    finder.grow(EventId(run.trace->size()));
+    std::string listed;
+    for (const auto& entry : outlineOf(finder, finder.episodeLog(Instant(35s))).entries) {
+        if (const auto* incident = std::get_if<Incident>(&entry)) {
+            const auto text = textOf(*incident, run.trace->about(), {});
+            listed += titleOf(text) + "\n";
+            for (const auto& line : text.lines) {
+                listed += line.text + "\n";
+            }
+        }
+    }
+    EXPECT_THAT(listed,
+                AllOf(StartsWith("No responses were seen for 1.99 s"),
+                      HasSubstr("n2 took over in term 5"),
+                      HasSubstr("n1 has no connection to n2 and n3")))
+        << run.narration(35s);
 }
 
 TEST(Incidents, AFoldedOneSaysHowManyLinesItHides)

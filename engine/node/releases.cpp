@@ -11,7 +11,7 @@ namespace lightcone::node {
 
 namespace {
 
-constexpr std::string_view allReleases[] = {"0.2", "0.3", "0.4", "0.5", "0.6", "0.7"};
+constexpr std::string_view allReleases[] = {"0.2", "0.3", "0.4", "0.5", "0.6", "0.7", "0.8"};
 
 struct FirstBehaviour
 {

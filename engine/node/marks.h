@@ -50,7 +50,16 @@ enum class MarkKind : std::uint8_t {
     Misses,
     Learns,
     Infers,
+    BeginsRound,
+    CountsReply,
+    WinsRound,
+    AbandonsRound,
 };
+
+constexpr bool isAboutRound(MarkKind kind)
+{
+    return kind >= MarkKind::BeginsRound;
+}
 
 struct Mark
 {
@@ -220,6 +229,32 @@ public:
     {
         mark(MarkKind::Infers, subject, what, other);
     }
+
+    // The following functions record a *round*: one attempt to get replies from several peers. A
+    // round's subject has the name of a RoundCard and a number, as in {"votes", term}.
+
+    /// Marks that the round needs `quorum` of the voters. If this node is a voter, it counts at
+    /// once. Pass a quorum of 0 if no number describes the quorum, as in a grid.
+    template <class Nodes>
+    void beginsRound(Subject round, const Nodes& voters, std::size_t quorum)
+    {
+        if (isMarking()) {
+            markWith(voters, {MarkKind::BeginsRound, round, {}, {}, {}, quorum});
+        }
+    }
+
+    /// Marks that the peer's reply counts for the round. Mark the deciding reply too.
+    void countsReply(Subject round, NodeId peer)
+    {
+        if (isMarking()) {
+            m_sink->add({MarkKind::CountsReply, round, {}, {}, {&peer, 1}});
+        }
+    }
+
+    void winsRound(Subject round) { mark(MarkKind::WinsRound, round); }
+
+    /// Marks that the node no longer waits for the round, if the round is still open.
+    void abandonsRound(Subject round) { mark(MarkKind::AbandonsRound, round); }
 
 private:
     void mark(MarkKind kind, Subject subject, std::string_view what = {}, Subject other = {})

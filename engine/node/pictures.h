@@ -119,6 +119,26 @@ struct WaitCard
     bool isLock = false; ///< true if waitsBehind() means a lock; false for a queue
 };
 
+/// Describes one kind of round, such as Raft's election. See Marker::beginsRound().
+struct RoundCard
+{
+    std::string name; ///< the name of the marks' subject: "votes"
+    std::string request; ///< the type of the message that asks the peers: "RequestVote"
+    /// The path of the round's number in a request: "term". If the request carries several
+    /// entries, this is the number of the first entry. "prevLogIndex+1" adds one to the field.
+    std::string number;
+    /// The round's name above the lanes: "RequestVote, term {1}". The placeholders are the number
+    /// {1}, paths that start with "message", and the round's {entry}.
+    std::string title;
+    /// Says how many voters have replied, {1}, of how many, {2}: "{1} of {2} votes".
+    std::string tally;
+    std::string entries{}; ///< the path of a request's entries, if each entry has its own round
+    std::string when{}; ///< a condition on the parameters; the first matching row wins
+    /// True if a mark also applies to all open rounds with a lower number, as in a log.
+    bool isCumulative = false;
+    bool endsWithRole = false; ///< true if a node that changes its role abandons the round
+};
+
 /// One rule of the algorithm. The protocol calls Marker::applies() with the rule's name wherever
 /// the code follows the rule.
 struct RuleCard
@@ -194,14 +214,17 @@ struct Pictures
     /// The protocol's parser for the `plan` text of its board "steps". The parser must accept any
     /// text. Trace files do not store this.
     StepPlans (*parseStepPlans)(const std::string& text) = nullptr;
-    /// The votes, decisions and similar steps that the timeline marks on a node's lane. `name` is
-    /// a rule's name, `when` a condition on the parameters, and `words` a short template like
-    /// RuleCard::told: {"grantsVote", "", "vote: {from}"}.
+    /// The names of votes, decisions and similar steps in the message diagram. `name` is a rule's
+    /// name, `when` a condition on the parameters, and `words` a short template like
+    /// RuleCard::told: {"grantsVote", "", "votes {from}"}. The template may also contain the log
+    /// {entry} that the step changed, and paths that start with "write". A step gets the first row
+    /// whose rule it applies and whose values are all known.
     std::vector<WordsCard> milestones{};
     /// The requests that menus offer first. `name` is a request's name, `when` a condition on the
     /// parameters, and `words` the request as in a scenario: {"propose", "mode=single", "propose
     /// blue"}. A request that has rows is offered only where one of its rows matches.
     std::vector<WordsCard> examples{};
+    std::vector<RoundCard> rounds{};
 
     [[nodiscard]] bool empty() const
     {

@@ -169,7 +169,8 @@ bool MarkLog::decode(BytesView bytes)
             return false;
         }
         entry.step += static_cast<std::uint32_t>(after);
-        if (kind <= static_cast<std::uint8_t>(node::MarkKind::Infers)) { // else of a newer build
+        // A later kind comes from a newer build.
+        if (kind <= static_cast<std::uint8_t>(node::MarkKind::AbandonsRound)) {
             entry.kind = static_cast<node::MarkKind>(kind);
             entry.peers = numberOf(peers);
             push(entry);

@@ -137,10 +137,12 @@ node::MarkSink* Trace::markerOf(EventId step)
 std::shared_ptr<void> Trace::sharedModel(std::shared_ptr<void> (*make)(const Trace&)) const
 {
     const std::lock_guard lock(m_ownersMutex);
-    if (!m_model) {
-        m_model = make(*this);
+    for (const auto& [maker, model] : m_models) {
+        if (maker == make) {
+            return model;
+        }
     }
-    return m_model;
+    return m_models.emplace_back(make, make(*this)).second;
 }
 
 std::span<const Event> Trace::contiguousEvents(EventId first, EventId last) const

@@ -106,8 +106,8 @@ public:
     /// Returns the users' notes and arrows. They can be changed even through a const Trace.
     [[nodiscard]] Annotations& annotations() const { return m_annotations; }
 
-    /// Returns the state that all analysis::requests::RequestModel objects of this trace share. The
-    /// first call creates it with `make`. A fork has its own state.
+    /// Returns state that all readers of this trace share, such as its requests or its rounds. The
+    /// first call with each function `make` creates that state. A fork has its own state.
     [[nodiscard]] std::shared_ptr<void>
         sharedModel(std::shared_ptr<void> (*make)(const Trace&)) const;
 
@@ -143,7 +143,9 @@ private:
     std::unique_ptr<MarkLog> m_marks;
     std::unique_ptr<WriteLosses> m_losses;
     mutable Annotations m_annotations;
-    mutable std::shared_ptr<void> m_model; ///< guarded by m_ownersMutex
+    /// By the function that made the model; guarded by m_ownersMutex.
+    mutable std::vector<std::pair<std::shared_ptr<void> (*)(const Trace&), std::shared_ptr<void>>>
+        m_models;
 };
 
 using TracePtr = std::shared_ptr<const Trace>;

@@ -22,7 +22,7 @@ const std::vector<std::vector<std::string_view>> engineLayers{
     {"trace", "protocols", "modules"},
     {"faults/network", "analysis/history"},
     {"faults/actions"},
-    {"analysis/requests"},
+    {"analysis/requests", "analysis/rounds"},
     {"sim", "analysis/query", "analysis/checkers", "analysis/metrics", "render"},
     {"scenario/parser", "scenario/pacing"},
     {"scenario/interpreter"},

@@ -66,7 +66,7 @@ void MarkIndex::readEvents(EventId last)
     for (const auto count = marks.size(); m_size < count && marks[m_size].step <= last.value;
          ++m_size) {
         const auto& mark = marks[m_size];
-        if (mark.kind == MarkKind::Works && isQueueMark(marks, mark)) {
+        if (isAboutRound(mark.kind) || (mark.kind == MarkKind::Works && isQueueMark(marks, mark))) {
             continue;
         }
         while (m_waitInfos.size() <= std::max(mark.what, mark.subjectName)) {

@@ -26,7 +26,7 @@ constexpr bool beginsWait(node::MarkKind kind)
 
 constexpr bool isReason(node::MarkKind kind)
 {
-    return kind >= node::MarkKind::GivesUp;
+    return kind >= node::MarkKind::GivesUp && !isAboutRound(kind);
 }
 
 /// Maps the id by which nodes know a request to its id in the trace. The two can differ, because a

@@ -33,6 +33,14 @@ void describeNodes(node::Pictures& pictures)
                             {"newRun.far.upstreamTimeout", "", "600ms"},
                             {"newRun.far.deadline", "", "2s"},
                             {"newRun.far.probeEvery", "", "400ms"}});
+    for (const auto* rule :
+         {"picksAtRandom", "picksInTurn", "picksByWeight", "picksSmoothly", "picksLeastLoaded",
+          "picksBetterOfTwo", "picksOnRing", "picksFromTable"}) {
+        pictures.milestones.push_back({rule, "", "picks {1}"});
+    }
+    pictures.milestones.insert(
+        pictures.milestones.end(),
+        {{"serves", "", "starts serving"}, {"queues", "", "queues the request"}});
     pictures.traffic = {{"", "Clients fetch 64 keys at random times, so that requests queue up.",
                          "keys=64", 240, "clientTimeout=1s clientPatience=1s"}};
     pictures.meters = {{"queue", "member=backend", "waiting", {"queue"}}};

@@ -42,7 +42,41 @@ void describeNodes(node::Pictures& pictures)
                             {"newRun.far.electionTimeoutHigh", "", "1200ms"},
                             {"newRun.far.heartbeat", "", "100ms"},
                             {"newRun.far.retry", "", "400ms"}});
-    pictures.milestones = {{"promises", "", "promised {message.ballot}"}};
+    pictures.milestones = {
+        {"proposesFound", "", "adopts {write.entries}"},
+        {"proposesFound", "", "adopts a value"},
+        {"proposesOwn", "", "proposes {write.entries}"},
+        {"proposesOwn", "", "proposes its value"},
+        {"prepares", "", "prepares {1}"},
+        {"promises", "", "promises {message.ballot}"},
+        {"accepts", "mode=single", "accepts {message.ballot}: {message.entries}"},
+        {"accepts", "", "accepts {message.entries}"},
+        {"seesChosen", "", "learns {entry}", node::Voice::Consent},
+        {"seesChosen", "", "learns the value", node::Voice::Consent},
+        {"learnsChosen", "", "learns {message.entries}", node::Voice::Consent},
+        {"yields", "", "abandons {1}", node::Voice::Refusal},
+    };
+    pictures.rounds = {
+        {.name = "preVotes",
+         .request = "Prepare",
+         .number = "ballot",
+         .title = "Pre-vote",
+         .tally = "{1} of {2} pre-votes"},
+        {.name = "promises",
+         .request = "Prepare",
+         .number = "ballot",
+         .title = "Prepare {1}",
+         .tally = "{1} of {2} promise",
+         .isCumulative = true,
+         .endsWithRole = true},
+        {.name = "acceptances",
+         .request = "Accept",
+         .number = "first",
+         .title = "Accept {message.ballot}: {entry}",
+         .tally = "{1} of {2} accept",
+         .entries = "entries",
+         .endsWithRole = true},
+    };
     pictures.examples = {
         {"propose", "mode=single", "propose blue"}, {"propose", "mode=single", "propose green"},
         {"inquire", "mode=single", "inquire"},      {"put", "mode=multi", "put x 1"},

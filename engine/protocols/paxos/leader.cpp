@@ -273,6 +273,7 @@ void Paxos::followLeader(const Moment& moment, NodeId leader, Out& out)
     m_largeBallots = 0;
     if (m_leader != leader) {
         m_leader = leader;
+        out.abandonsRound(rounds::preVotes);
         out.ends(subjects::leader);
         out.note("follows n{} with ballot {}", leader.value, m_ballot);
     }

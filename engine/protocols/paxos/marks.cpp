@@ -62,6 +62,7 @@ void Paxos::markLeaderless(std::string_view learned, Out& out) const
     if (!out.isMarking() || isSingleDecree()) {
         return;
     }
+    out.abandonsRound(rounds::preVotes);
     if (!learned.empty()) {
         out.learns(subjects::leader, learned);
     }
@@ -78,20 +79,29 @@ void Paxos::markLeaderless(std::string_view learned, Out& out) const
     }
 }
 
-void Paxos::markPhase1(std::string_view what, Out& out) const
+/// Marks a round of pre-votes or promises, and a wait of the same name. A new ballot abandons all
+/// earlier rounds.
+void Paxos::markPhase1(node::Subject round, Out& out) const
 {
     if (out.isMarking()) {
-        const auto lack = shortfallOf(*m_topology, m_topology->quorums.phase1Size(),
+        const auto& quorums = m_topology->quorums;
+        const auto lack = shortfallOf(*m_topology, quorums.phase1Size(),
                                       [&](NodeId acceptor) { return acceptor == self(); });
-        out.waits(subjectOfBallot(), what, lack.peers, lack.needed, subjects::answer);
+        out.waits(subjectOfBallot(), round.name, lack.peers, lack.needed, subjects::answer);
+        out.abandonsRound(rounds::preVotes);
+        out.abandonsRound(rounds::promises(round.number));
+        out.beginsRound(round, m_topology->acceptors, quorums.isGrid() ? 0 : quorums.phase1Size());
     }
 }
 
 void Paxos::markPhase2(Slot first, Slot last, Out& out) const
 {
-    const auto lack = shortfallOf(*m_topology, m_topology->quorums.phase2Size(),
+    const auto& quorums = m_topology->quorums;
+    const auto lack = shortfallOf(*m_topology, quorums.phase2Size(),
                                   [&](NodeId acceptor) { return acceptor == self(); });
     for (auto slot = first; slot <= last; ++slot) {
+        out.beginsRound(rounds::acceptances(slot), m_topology->acceptors,
+                        quorums.isGrid() ? 0 : quorums.phase2Size());
         out.waits(subjectOf(slot), "accept", lack.peers, lack.needed, subjects::answer);
     }
 }
@@ -100,12 +110,16 @@ void Paxos::markPhase2(Slot first, Slot last, Out& out) const
 /// turn waits behind the next open slot once it is chosen.
 void Paxos::markAcceptance(Slot slot, NodeId acceptor, const Tally& tally, Out& out) const
 {
+    if (acceptor != self()) {
+        out.countsReply(rounds::acceptances(slot), acceptor);
+    }
     if (!m_topology->quorums.isPhase2Quorum(tally.acceptors)) {
         if (acceptor != self()) {
             out.hears(subjectOf(slot), acceptor);
         }
         return;
     }
+    out.winsRound(rounds::acceptances(slot));
     for (auto open = slot; open > m_chosenIndex + 1;) {
         if (!isChosen(--open)) {
             out.waitsBehind(subjectOf(slot), "order", subjectOf(open));

@@ -38,6 +38,19 @@ constexpr node::Subject decree{"decree", 0}; ///< the ballots for a single decre
 constexpr node::Subject answer{"answer", 0};
 } // namespace subjects
 
+/// The subjects of the rounds that the card describes.
+namespace rounds {
+constexpr node::Subject preVotes{"preVotes", 0};
+constexpr node::Subject promises(Ballot ballot)
+{
+    return {"promises", ballot};
+}
+constexpr node::Subject acceptances(Slot slot)
+{
+    return {"acceptances", slot};
+}
+} // namespace rounds
+
 /// A process of Lamport's consensus algorithm, for a single decree or a log of decrees. The
 /// Topology says whether it is a proposer, an acceptor and a learner. Sections refer to "Paxos Made
 /// Simple" (2001) unless they name "The Part-Time Parliament" (1998). Each part of the protocol has
@@ -217,7 +230,7 @@ private:
     [[nodiscard]] node::Subject subjectOf(Slot) const;
     void markTimeout(const Moment&, Out&) const;
     void markLeaderless(std::string_view learned, Out&) const;
-    void markPhase1(std::string_view what, Out&) const;
+    void markPhase1(node::Subject round, Out&) const;
     void markPhase2(Slot first, Slot last, Out&) const;
     void markAcceptance(Slot, NodeId acceptor, const Tally&, Out&) const;
     void markSilence(const NodeSet& heard, Out&) const;

@@ -16,7 +16,7 @@ void Paxos::suspectLeader(const Moment& moment, Out& out)
     m_leader = {};
     m_leaderless.emplace();
     out.note("asks whether the others hear a leader");
-    markPhase1("preVotes", out);
+    markPhase1(rounds::preVotes, out);
     out.applies("asksPreVotes");
     out.broadcast(otherAcceptors(), Prepare{preVoteBallot, m_chosenIndex + 1});
     resetElectionTimer(moment, out);
@@ -67,8 +67,10 @@ void Paxos::countPreVote(const Moment& moment, NodeId acceptor, Out& out)
     m_leaderless->insert(acceptor);
     if (acceptor != self()) {
         out.applies("countsPreVote", acceptor, m_leaderless->size());
+        out.countsReply(rounds::preVotes, acceptor);
     }
     if (m_topology->quorums.isPhase1Quorum(*m_leaderless)) {
+        out.winsRound(rounds::preVotes);
         beginBallot(moment, out);
     } else {
         out.hears(subjects::leader, acceptor);

@@ -38,7 +38,7 @@ void Paxos::beginBallot(const Moment& moment, Out& out)
     m_backoffs.clear();
     m_wantsAtBallot = m_wants.size();
     out.note("prepares ballot {}", m_ballot);
-    markPhase1("promises", out);
+    markPhase1(rounds::promises(m_ballot), out);
     if (!hasBug(Mistake::SharedBallots)) {
         out.applies("prepares", m_ballot);
     }
@@ -113,6 +113,7 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Promise& message,
     mergePromisedValues(message.first, message.entries);
     m_votes.insert(from);
     out.applies("countsPromise", m_ballot, m_votes.size());
+    out.countsReply(rounds::promises(m_ballot), from);
     beginPhase2IfQuorum(moment, out);
     if (m_role == Role::Preparing && message.ballot == m_ballot) {
         out.hears(subjectOfBallot(), from);
@@ -169,6 +170,7 @@ void Paxos::beginPhase2IfQuorum(const Moment& moment, Out& out)
     if (!hasBug(Mistake::DisjointQuorums)) {
         out.applies("winsBallot", m_ballot);
     }
+    out.winsRound(rounds::promises(m_ballot));
     m_promisedBy = m_votes;
     out.disarm(Timer::Retry);
     if (hasBug(Mistake::IgnoresAccepted)) {

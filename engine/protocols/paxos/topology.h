@@ -21,6 +21,9 @@ public:
     [[nodiscard]] std::uint32_t phase1Size() const { return m_phase1; }
     [[nodiscard]] std::uint32_t phase2Size() const { return m_phase2; }
 
+    /// Returns true if a quorum needs particular acceptors, so that its size does not describe it.
+    [[nodiscard]] bool isGrid() const { return m_columns > 0; }
+
     /// Returns the smallest number of failed acceptors that can block every quorum of `size`.
     [[nodiscard]] std::size_t fewestToBlock(std::uint32_t size) const;
 

@@ -60,6 +60,7 @@ void Raft::becomePreCandidate(const Moment& moment, Out& out)
     m_votes = {self()};
     markCampaign(out);
     m_preVoteTerm = std::max(m_preVoteTerm, m_term + 1);
+    markRound(rounds::preVotes(m_preVoteTerm), out);
     out.note("asks whether it could win term {}", m_term + 1);
     resetElectionTimer(moment, out);
     out.applies("asksPreVotes", m_term + 1);
@@ -76,6 +77,8 @@ void Raft::becomeCandidate(const Moment& moment, bool transfer, Out& out)
     m_votedFor = self();
     m_votes = {self()};
     markCampaign(out);
+    out.abandonsRound(rounds::votes(m_term - 1));
+    markRound(rounds::votes(m_term), out);
     persistHardState(out);
     out.note("becomes candidate of term {}", m_term);
     resetElectionTimer(moment, out);
@@ -180,8 +183,10 @@ void Raft::countVotes(const Moment& moment, Out& out)
         return;
     }
     if (m_role == Role::PreCandidate) {
+        out.winsRound(rounds::preVotes(m_preVoteTerm));
         becomeCandidate(moment, false, out);
     } else {
+        out.winsRound(rounds::votes(m_term));
         becomeLeader(moment, out);
     }
 }
@@ -224,6 +229,7 @@ void Raft::onMessage(const Moment& moment, NodeId from, const PreVote& message, 
     if (m_role == Role::PreCandidate && message.term == m_preVoteTerm) {
         m_votes.insert(from);
         out.applies("countsPreVote", m_votes.size(), m_quorum);
+        markReply(rounds::preVotes(m_preVoteTerm), from, out);
         markVote(from, out);
         countVotes(moment, out);
     } else {
@@ -296,6 +302,7 @@ void Raft::onMessage(const Moment& moment, NodeId from, const Vote& message, Out
     } else if (message.term == m_term && message.granted && m_role == Role::Candidate) {
         m_votes.insert(from);
         out.applies("countsVote", m_votes.size(), m_quorum);
+        markReply(rounds::votes(m_term), from, out);
         markVote(from, out);
         countVotes(moment, out);
     } else if (message.term < m_term) {

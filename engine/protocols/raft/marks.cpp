@@ -61,6 +61,32 @@ void Raft::markLeaderless(Out& out) const
     }
 }
 
+/// Marks the beginning of a round. No single number describes the two majorities of joint
+/// consensus.
+void Raft::markRound(node::Subject round, Out& out) const
+{
+    if (!out.isMarking()) {
+        return;
+    }
+    const auto& now = configuration();
+    if (!now.joint()) {
+        out.beginsRound(round, now.voters, now.voters.size() / 2 + 1);
+        return;
+    }
+    auto voters = now.voters;
+    voters.insert(now.oldVoters.begin(), now.oldVoters.end());
+    out.beginsRound(round, voters, 0);
+}
+
+/// The replies of learners count for no round.
+void Raft::markReply(node::Subject round, NodeId peer, Out& out) const
+{
+    if (out.isMarking()
+        && (configuration().voters.contains(peer) || configuration().oldVoters.contains(peer))) {
+        out.countsReply(round, peer);
+    }
+}
+
 void Raft::markCampaign(Out& out) const
 {
     if (!out.isMarking()) {

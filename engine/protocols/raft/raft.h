@@ -39,6 +39,26 @@ constexpr node::Subject change{"change", 0}; ///< who asked for the change of me
 constexpr node::Subject answer{"answer", 0};
 } // namespace subjects
 
+/// The subjects of the rounds that the card describes.
+namespace rounds {
+constexpr node::Subject preVotes(Term term)
+{
+    return {"preVotes", term};
+}
+constexpr node::Subject votes(Term term)
+{
+    return {"votes", term};
+}
+constexpr node::Subject entry(Index index)
+{
+    return {"entry", index};
+}
+constexpr node::Subject confirmation(std::uint64_t heartbeatRound)
+{
+    return {"confirmation", heartbeatRound};
+}
+} // namespace rounds
+
 /// A server of the Raft consensus algorithm (Ongaro, "Consensus: Bridging Theory and Practice",
 /// 2014). Section and figure numbers refer to that dissertation; "paper" means Ongaro and
 /// Ousterhout 2014. Each part of the protocol has its own source file: election, replication,
@@ -253,6 +273,8 @@ private:
     void markStart(Out&) const;
     void markTimeout(const Moment&, Out&) const;
     void markLeaderless(Out&) const;
+    void markRound(node::Subject round, Out&) const;
+    void markReply(node::Subject round, NodeId peer, Out&) const;
     void markCampaign(Out&) const;
     void markVote(NodeId voter, Out&) const;
     enum class Awaited : std::uint8_t { Commit, Confirmation };

@@ -28,6 +28,9 @@ void Raft::handleRead(const Moment& moment, RequestId id, const kv::Get& get, Ou
     confirmRounds(moment, out);
     // A heartbeat round that began before this read arrived cannot confirm the read.
     const bool idle = m_confirmedRound == m_round;
+    if (m_reads.empty() || m_reads.back().round <= m_round) {
+        markRound(rounds::confirmation(m_round + 1), out);
+    }
     m_reads.push_back({id, get.key, readIndex, m_round + 1});
     if (out.isMarking()) {
         out.applies("holdsRead");
@@ -59,6 +62,9 @@ void Raft::confirmRounds(const Moment& moment, Out& out)
         return;
     }
     m_confirmedRound = confirmed;
+    if (!m_reads.empty()) {
+        out.winsRound(rounds::confirmation(confirmed));
+    }
     auto round = m_rounds.begin();
     while (round != m_rounds.end() && round->number <= confirmed) {
         // §6.4.1: the followers promised not to vote after the round began, so the lease counts

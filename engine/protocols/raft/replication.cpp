@@ -169,6 +169,9 @@ void Raft::onMessage(const Moment& moment, NodeId from, const Appended& message,
     }
     updateFeed(moment, from, !message.success);
     const bool newRound = recordResponse(moment, found->second, message.round);
+    if (newRound && !m_reads.empty()) {
+        markReply(rounds::confirmation(message.round), from, out);
+    }
     if (message.success) {
         onAppendAccepted(moment, from, message.index, out);
     } else {
@@ -212,6 +215,9 @@ void Raft::onAppendAccepted(const Moment& moment, NodeId from, Index index, Out&
     match = std::max(match, index);
     next = std::max(next, match + 1);
     out.applies("notesMatch", match);
+    if (advanced && index > m_commitIndex) {
+        markReply(rounds::entry(index), from, out);
+    }
     if (auto* feed = m_feeds.find(from); feed != nullptr && progress.flow == Flow::Replicate) {
         feed->confirm(moment.now, feedLimits(), index + 1);
     }
@@ -302,6 +308,7 @@ void Raft::appendEntry(const Moment& moment, Entry&& entry, Out& out)
         adoptConfiguration(index, *change);
         refreshPeers(moment);
     }
+    markRound(rounds::entry(index), out);
     if (!parameters().grouped) {
         persistNewEntries(out);
     }
@@ -589,6 +596,7 @@ void Raft::advanceCommitIndex(const Moment& moment, Out& out)
         if (out.isMarking() && termAt(index) == m_term) {
             out.applies("commits", index, m_term);
         }
+        out.winsRound(rounds::entry(index));
         commitTo(moment, index, out);
     } else if (index > m_commitIndex) {
         out.applies("waitsForOwnTerm", index, termAt(index));

@@ -77,6 +77,9 @@ void Committer::advanceCommit(const Moment& moment, Out& out)
                             : when == Acknowledge::SemiSync ? "commitsWithSome"
                                                             : "commitsAlone",
                         safe);
+            if (!isChain()) {
+                out.winsRound(rounds::copies(safe));
+            }
             commitUpTo(moment, safe, out);
         }
     }

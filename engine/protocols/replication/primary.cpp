@@ -61,6 +61,7 @@ void Primary::appendWrite(const Moment& moment, RequestId id, Command command, O
                               node::Sync::Forced, out);
     out.applies("ordersWrite", lastIndex(), m_epoch);
     m_writes.push_back({id, lastIndex()});
+    WaitMarks(m_node).markRound(lastIndex(), out);
     Shipper(m_node).shipUpdatesToAll(moment, out);
     Committer(m_node).advanceCommit(moment, out);
     WaitMarks(m_node).markWait(moment, id, lastIndex(), out);
@@ -86,6 +87,7 @@ void Primary::forgetPendingWrites(Out& out)
         }
         out.infers(write.request, "viewChanged", subject::leader);
         out.backsOff(write.request, "unanswered");
+        out.abandonsRound(rounds::copies(write.index));
     }
     m_writes.clear();
 }

@@ -96,6 +96,11 @@ void QuorumCoordinator::beginPhase(const Moment& moment, std::uint64_t number,
         ask(moment, number, operation, keeper, {}, out);
     }
     markQuorum(number, operation, out);
+    if (operation.phase == Phase::Reading) {
+        out.beginsRound(rounds::read(number), keepers, readQuorum(parameters()));
+    } else {
+        out.beginsRound(rounds::write(number), keepers, parameters().w);
+    }
     armHintTimer(number, out);
     const bool seemsGone = std::any_of(keepers.begin(), keepers.end(),
                                        [&](NodeId each) { return m_suspects.contains(each); });
@@ -226,6 +231,7 @@ void QuorumCoordinator::onOperationTimeout(const Moment& moment, std::uint64_t n
                  reading ? readQuorum(parameters()) : parameters().w);
         out.applies("givesUp", reading ? operation.found.size() : operation.acks.size());
         out.givesUp(operation.request);
+        out.abandonsRound(reading ? rounds::read(number) : rounds::write(number));
         out.backsOff(operation.request, "unanswered");
     } else {
         out.applies("closesRequest");
@@ -264,9 +270,11 @@ void QuorumCoordinator::onReadResponse(const Moment& moment, std::uint64_t numbe
         out.applies("notesLateAnswer", from);
     }
     operation.found[from] = versions;
+    out.countsReply(rounds::read(number), from);
     recordWriters(versions);
     mergeInto(operation.versions, versions, parameters().versions);
     if (!operation.answered && operation.found.size() >= readQuorum(parameters())) {
+        out.winsRound(rounds::read(number));
         if (!operation.isRead) {
             beginWriting(moment, number, operation, out);
             return;
@@ -438,11 +446,13 @@ void QuorumCoordinator::onWriteAck(std::uint64_t number, NodeId from, Out& out)
         out.applies("notesLateAnswer", from);
     }
     operation.acks.insert(from);
+    out.countsReply(rounds::write(number), from);
     if (!operation.answered && operation.acks.size() >= parameters().w) {
         operation.answered = operation.versions;
         Found reply;
         reply.context = contextOf(operation.versions);
         reply.written = operation.versions.front().dot;
+        out.winsRound(rounds::write(number));
         out.applies("confirmsWrite", operation.acks.size());
         out.reply(operation.request, std::move(reply));
     } else if (!operation.answered && from != self()) {

@@ -189,6 +189,9 @@ void Shipper::onMessage(const Moment& moment, NodeId from, const Ack& ack, Out& 
         }
         Committer(m_node).commitUpTo(moment, std::min(ack.commit, lastIndex()), out);
     }
+    if (ack.match > before && !isChain() && isMember(from)) {
+        out.countsReply(rounds::copies(ack.match), from);
+    }
     Committer(m_node).advanceCommit(moment, out);
     WaitMarks(m_node).markStored(from, before, ack.match, out);
     // A duplicate acknowledgement triggers no message. Otherwise, on a network that duplicates

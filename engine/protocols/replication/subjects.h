@@ -50,3 +50,23 @@ constexpr node::Subject operation(std::uint64_t number)
 }
 
 } // namespace lightcone::protocols::replication::subject
+
+/// The subjects of the rounds that the card describes.
+namespace lightcone::protocols::replication::rounds {
+
+constexpr node::Subject copies(Index index)
+{
+    return {"copies", index};
+}
+
+constexpr node::Subject read(std::uint64_t operation)
+{
+    return {"readQuorum", operation};
+}
+
+constexpr node::Subject write(std::uint64_t operation)
+{
+    return {"writeQuorum", operation};
+}
+
+} // namespace lightcone::protocols::replication::rounds

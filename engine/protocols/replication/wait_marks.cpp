@@ -50,6 +50,21 @@ void WaitMarks::markFollowers(const Moment& moment, node::Subject waiter, Index 
     }
 }
 
+/// Marks the round in which a primary waits for its backups to store a write. A chain and an
+/// asynchronous primary have no such round.
+void WaitMarks::markRound(Index index, Out& out) const
+{
+    const auto& view = members();
+    if (!out.isMarking() || isChain() || parameters().acknowledge == Acknowledge::Async
+        || view.size() < 2) {
+        return;
+    }
+    const auto backups = view.size() - 1;
+    out.beginsRound(
+        rounds::copies(index), view,
+        1 + (isSemiSync(parameters()) ? std::min<std::size_t>(parameters().k, backups) : backups));
+}
+
 /// Marks the waits of the writes after index `after`, on a chain node behind the head.
 void WaitMarks::markForwardedWrites(const Moment& moment, Index after, Out& out) const
 {

@@ -12,6 +12,7 @@ public:
     using LogRole::LogRole;
 
     void markWait(const Moment&, node::Subject waiter, Index index, Out&) const;
+    void markRound(Index, Out&) const;
     void markForwardedWrites(const Moment&, Index after, Out&) const;
     void markWaits(const Moment&, Out&) const;
     void markStored(NodeId follower, Index before, Index match, Out&) const;

@@ -25,6 +25,9 @@ void describeNodes(node::Pictures& pictures)
     pictures.lines = {{"member=orchestrator", "member=service", "mode=orchestrated"}};
     pictures.fields.insert(pictures.fields.end(), {{"newRun.far.timeout", "", "500ms"}});
     pictures.milestones = {
+        {"executes", "", "{message.step} done", Voice::Consent},
+        {"declines", "", "{message.step} declined", Voice::Refusal},
+        {"compensates", "", "{message.step} compensated"},
         {"executes", "", "step {2} done", Voice::Consent},
         {"declines", "", "step {2} declined", Voice::Refusal},
         {"compensates", "", "step {2} compensated"},

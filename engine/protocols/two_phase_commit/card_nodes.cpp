@@ -48,6 +48,12 @@ void describeNodes(node::Pictures& pictures)
           "abortsAlone", "abortsOrphan", "abortsWhenAsked", "dies", "endsLockWait"}) {
         pictures.milestones.push_back({rule, "", "T{1}: abort", Voice::Refusal});
     }
+    pictures.rounds = {
+        {"votes", "Prepare", "transaction", "Prepare T{1}", "{1} of {2} votes"},
+        {"preCommit", "PreCommit", "transaction", "PreCommit T{1}", "{1} of {2} acknowledge"},
+        {"commit", "Commit", "transaction", "Commit T{1}", "{1} of {2} acknowledge"},
+        {"abort", "Abort", "transaction", "Abort T{1}", "{1} of {2} acknowledge"},
+    };
     pictures.examples = {{"transact", "", "transact [write a 1, write b 1]"},
                          {"transact", "", "transact [write a 2, write b 2]"},
                          {"read", "", "read a"}};

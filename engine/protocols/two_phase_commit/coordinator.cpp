@@ -66,6 +66,7 @@ void TwoPhaseCommit::beginVoting(const Moment& moment, TransactionId id, Out& ou
     out.note("asks for votes on transaction {}", id);
     out.disarm(Timer::Work, id);
     markRound(out, id, "votes", transaction);
+    markRoundOfAll(out, rounds::votes(id), transaction);
     out.applies("asksForVotes", id);
     sendPrepare(id, transaction, out);
     out.arm(Timer::Votes, parameters().voteTimeout, id);
@@ -122,6 +123,7 @@ void TwoPhaseCommit::countVote(const Moment& moment, NodeId from, TransactionId 
         decideAbort(moment, id, Reason::VotedNo, out);
         return;
     }
+    out.countsReply(rounds::votes(id), from);
     const bool all = std::all_of(transaction->parts.begin(), transaction->parts.end(),
                                  [](const auto& each) { return each.second.vote != Ballot::None; });
     if (!all) {
@@ -129,6 +131,7 @@ void TwoPhaseCommit::countVote(const Moment& moment, NodeId from, TransactionId 
         out.hears(subjectOf(id), from);
         return;
     }
+    out.winsRound(rounds::votes(id));
     const bool hears =
         std::any_of(transaction->parts.begin(), transaction->parts.end(),
                     [](const auto& each) { return each.second.vote == Ballot::Yes; });
@@ -152,6 +155,7 @@ void TwoPhaseCommit::onMessage(const Moment&, NodeId from, const Ack& message, O
                  nameOf(from), message.transaction);
     }
     part.acknowledged = true;
+    out.countsReply(rounds::decision(message.transaction, *transaction), from);
     m_repeats.answer(message.transaction, from);
     endIfAcknowledged(message.transaction, out);
 }

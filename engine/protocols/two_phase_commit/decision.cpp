@@ -22,6 +22,9 @@ void TwoPhaseCommit::decideCommit(const Moment& moment, TransactionId id, Out& o
     auto& transaction = m_transactions.at(id);
     enterPhase(moment, transaction, Phase::Committing);
     out.ends(subjectOf(id));
+    if (isVariant(Variant::ThreePhase)) {
+        out.abandonsRound(rounds::preCommit(id));
+    }
     NodeSet hearers;
     for (auto& [node, part] : transaction.parts) {
         part.acknowledged = part.vote != Ballot::Yes;
@@ -52,6 +55,7 @@ void TwoPhaseCommit::decideCommit(const Moment& moment, TransactionId id, Out& o
         out.write(EndRecord{id}, node::Sync::Lazy);
         forgetTransaction(id, out);
     } else if (waits) {
+        markRoundOfAll(out, rounds::decision(id, transaction), transaction);
         awaitResponses(moment, id, out);
     } else {
         out.applies("forgetsCommit", id);
@@ -67,6 +71,10 @@ void TwoPhaseCommit::decideAbort(const Moment& moment, TransactionId id, Reason 
     const bool asked = transaction.phase != Phase::Working;
     enterPhase(moment, transaction, Phase::Aborting);
     transaction.reason = reason;
+    if (asked) {
+        out.abandonsRound(rounds::votes(id));
+        out.abandonsRound(rounds::preCommit(id));
+    }
     NodeSet hearers;
     for (auto& [node, part] : transaction.parts) {
         part.acknowledged = part.vote == Ballot::No || part.vote == Ballot::ReadOnly;
@@ -91,6 +99,7 @@ void TwoPhaseCommit::decideAbort(const Moment& moment, TransactionId id, Reason 
     replyAborted(moment, id, transaction, out);
     if (waits) {
         out.applies("savesAbort", id);
+        markRoundOfAll(out, rounds::decision(id, transaction), transaction);
         awaitResponses(moment, id, out);
     } else {
         out.applies("forgetsAbort", id);
@@ -123,6 +132,7 @@ void TwoPhaseCommit::endIfAcknowledged(TransactionId id, Out& out)
         }
     }
     out.applies("forgetsWhenConfirmed", id);
+    out.winsRound(rounds::decision(id, m_transactions.at(id)));
     out.write(EndRecord{id}, node::Sync::Lazy);
     forgetTransaction(id, out);
 }

@@ -19,6 +19,38 @@ constexpr node::Subject crashOf(std::uint64_t boot = 0)
     return {"crash", boot};
 }
 
+/// The subjects of the rounds that the card describes.
+namespace rounds {
+constexpr node::Subject votes(TransactionId id)
+{
+    return {"votes", id};
+}
+constexpr node::Subject preCommit(TransactionId id)
+{
+    return {"preCommit", id};
+}
+constexpr node::Subject decision(TransactionId id, const Transaction& transaction)
+{
+    return {transaction.phase == Phase::Committing ? "commit" : "abort", id};
+}
+} // namespace rounds
+
+/// Marks a round that needs the reply of every participant that has not acknowledged a decision,
+/// and has not left with a read-only vote.
+inline void markRoundOfAll(node::Marker& out, node::Subject round, const Transaction& transaction)
+{
+    if (!out.isMarking()) {
+        return;
+    }
+    std::vector<NodeId> asked;
+    for (const auto& [node, part] : transaction.parts) {
+        if (!part.acknowledged && part.vote != Ballot::ReadOnly) {
+            asked.push_back(node);
+        }
+    }
+    out.beginsRound(round, asked, asked.size());
+}
+
 /// Marks that the transaction fails because of `ground`, whatever it has waited for before.
 inline void markFailure(node::Marker& out, TransactionId id, std::string_view what,
                         node::Subject ground = {})

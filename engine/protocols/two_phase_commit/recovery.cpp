@@ -46,6 +46,8 @@ void TwoPhaseCommit::recoverCoordinator(const Moment& moment, const Durable& dis
         }
         if (pact.outcome) {
             out.note("has decided on transaction {}, and tells it again", id);
+            const auto& transaction = m_transactions.at(id);
+            markRoundOfAll(out, rounds::decision(id, transaction), transaction);
         } else {
             out.note("does not know how transaction {} ended, and asks", id);
             markRound(out, id, "outcome", m_transactions.at(id));

@@ -16,6 +16,7 @@ void TwoPhaseCommit::preCommit(const Moment& moment, TransactionId id, Out& out)
     enterPhase(moment, transaction, Phase::PreCommitting);
     out.note("all voted yes: transaction {} is going to be committed", id);
     markRound(out, id, "preCommit", transaction);
+    markRoundOfAll(out, rounds::preCommit(id), transaction);
     out.applies("preCommits", id);
     for (const auto& [node, part] : transaction.parts) {
         if (part.vote == Ballot::Yes) {
@@ -61,11 +62,13 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const PreCommi
         transaction->parts[from].ready = true;
         m_repeats.answer(id, from);
         out.hears(subjectOf(id), from);
+        out.countsReply(rounds::preCommit(id), from);
         const bool all =
             std::all_of(transaction->parts.begin(), transaction->parts.end(), [](const auto& each) {
                 return each.second.vote != Ballot::Yes || each.second.ready;
             });
         if (all) {
+            out.winsRound(rounds::preCommit(id));
             decideCommit(moment, id, out);
         }
         return;

@@ -80,6 +80,15 @@ public:
             m_where = "the wait '" + each.name + "'";
             std::ranges::for_each(each.messages, [this](const auto& type) { typesNamed(type); });
         }
+        for (const auto& each : pictures.rounds) {
+            m_where = "the round '" + each.name + "'";
+            const auto requests = typesNamed(each.request);
+            if (!requests.empty()) {
+                follow(each.number.substr(0, each.number.find('+')), requests);
+                follow(each.entries, requests);
+            }
+            checkParameters(each.when);
+        }
         m_where = "the label for a node";
         for (const auto* cards : {&pictures.roles, &pictures.fields, &pictures.facts}) {
             for (const auto& each : *cards) {

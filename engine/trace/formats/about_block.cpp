@@ -47,6 +47,7 @@ enum class AboutPart : std::uint8_t {
     Rule,
     Meter,
     Creator,
+    Round,
 };
 
 /// The lists of words, by their number in the file.
@@ -222,6 +223,16 @@ void writePictures(AboutWriter& out, const node::Pictures& pictures)
             for (const auto& name : meter.names) {
                 writer.text(name);
             }
+        });
+    }
+    for (const auto& round : pictures.rounds) {
+        out.record(AboutPart::Round, [&](ByteWriter& writer) {
+            for (const auto* text : {&round.name, &round.request, &round.number, &round.title,
+                                     &round.tally, &round.entries, &round.when}) {
+                writer.text(*text);
+            }
+            writer.byte(round.isCumulative ? 1 : 0);
+            writer.byte(round.endsWithRole ? 1 : 0);
         });
     }
     for (const auto& wait : pictures.waits) {
@@ -480,6 +491,9 @@ private:
                 meter.names.push_back(text());
             }
             pictures.meters.push_back(std::move(meter));
+        } else if (part == static_cast<std::uint64_t>(AboutPart::Round)) {
+            pictures.rounds.push_back({text(), text(), text(), text(), text(), text(), text(),
+                                       reader.byte() != 0, reader.byte() != 0});
         } else if (part == static_cast<std::uint64_t>(AboutPart::Wait)) {
             node::WaitCard wait{text(), text(), {}, reader.byte() != 0};
             while (reader.ok() && !reader.atEnd()) {

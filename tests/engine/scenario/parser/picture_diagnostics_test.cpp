@@ -46,6 +46,13 @@ TEST(PictureFlaws, WordsAndLinesAreCheckedAgainstTheirTypes)
                             EndsWith("'term'?"), EndsWith("'role'?")));
 }
 
+TEST(PictureFlaws, ARoundNamesItsRequestAndItsNumber)
+{
+    EXPECT_THAT(diagnosticsOfRaftWith({.rounds = {{"votes", "RequestVotes", "term", "", ""},
+                                                  {"votes", "RequestVote", "trem+1", "", ""}}}),
+                ElementsAre(EndsWith("'RequestVote'?"), EndsWith("'term'?")));
+}
+
 TEST(PictureFlaws, RulesAndMeaningsAreChecked)
 {
     const node::RuleCard rule{"votes",       "", "", "", "{nod} {1} {after.trem}", "preVot",

@@ -1,0 +1,200 @@
+#include "engine/analysis/rounds/round_messages.h"
+#include "tests/support/random_runs.h"
+#include "tests/support/seeds.h"
+
+#include <gmock/gmock.h>
+
+#include <set>
+
+namespace lightcone::analysis::rounds {
+namespace {
+
+std::uint64_t epochAt(const trace::Trace& trace, NodeId node, EventId event)
+{
+    std::uint64_t epoch = 0;
+    for (std::uint64_t i = 0; i < trace.lanes().size() && trace.lanes()[i].event <= event; ++i) {
+        epoch = trace.lanes()[i].node == node ? trace.lanes()[i].epoch : epoch;
+    }
+    return epoch;
+}
+
+/// The papers' rules for which message counts in which round. They read no marks.
+bool countsByPaper(const node::Payload& payload, const std::string& kind, std::uint64_t number,
+                   std::uint64_t epoch)
+{
+    const auto type = payload.name();
+    const auto message = payload.describe();
+    const auto field = [&](const char* name) { return message.find(name)->asUInt(); };
+    const auto flag = [&](const char* name) { return message.find(name)->asBool(); };
+    if (type == "Vote" || type == "PreVote") {
+        return kind == (type == "Vote" ? "votes" : "preVotes") && flag("granted")
+            && field("term") == number;
+    }
+    if (type == "Appended") {
+        return field("term") == epoch
+            && (kind == "entry" ? flag("success") && field("index") >= number
+                                : kind == "confirmation" && field("round") >= number);
+    }
+    if (type == "Promise" || type == "Nack") {
+        return type == "Promise"
+            ? kind == "promises" && field("ballot") == number
+            : kind == "preVotes" && field("ballot") == 0 && field("promised") <= epoch;
+    }
+    if (type == "Accepted") {
+        return kind == "acceptances" && field("ballot") == epoch && field("first") <= number
+            && number <= field("last");
+    }
+    if (kind == "copies") {
+        return type == "Ack" && field("match") >= number;
+    }
+    if (type == "Fetched" || type == "Stored") {
+        return kind == (type == "Fetched" ? "readQuorum" : "writeQuorum")
+            && field("operation") == number;
+    }
+    const bool isReply = ((type == "VoteYes" || type == "VoteReadOnly") && kind == "votes")
+        || (type == "PreCommitted" && kind == "preCommit")
+        || (type == "Ack" && (kind == "commit" || kind == "abort"));
+    return isReply && field("transaction") == number;
+}
+
+/// Returns how many rounds were checked.
+std::size_t expectCountsOfThePapers(const trace::Trace& trace)
+{
+    const EventId last(trace.size());
+    const auto all = markedRoundsBetween(trace, EventId(1), last);
+    for (const auto& round : all) {
+        const bool isWon = round.outcome == RoundOutcome::Won;
+        const auto epoch = epochAt(trace, round.node, round.begin);
+        std::set<NodeId> recount;
+        // The message that begins a round, or that makes the node abandon it, does not count.
+        const auto end = !round.end ? last : EventId(round.end.value - (isWon ? 0 : 1));
+        trace::forEach(
+            trace, EventId(round.begin.value + 1), end, [&](EventId, const trace::Event& event) {
+                if (event.kind == trace::Kind::Deliver && event.node == round.node
+                    && event.peer != round.node && !isClient(event.peer)
+                    && countsByPaper(*event.payload, round.card->name, round.number, epoch)) {
+                    recount.insert(event.peer);
+                }
+            });
+        std::set<NodeId> counted;
+        for (const auto& reply : round.replies) {
+            counted.insert(reply.peer);
+        }
+        EXPECT_EQ(counted, recount) << round.card->name << " from #" << round.begin.value;
+        // A primary no longer needs a backup that has left its view.
+        EXPECT_TRUE(!isWon || round.card->name == "copies" || round.countAt(last) >= round.quorum)
+            << round.card->name << " from #" << round.begin.value;
+    }
+    return all.size();
+}
+
+class RoundsOfEachProtocol : public testing::TestWithParam<test::SizedCluster>
+{
+};
+
+TEST_P(RoundsOfEachProtocol, HaveTheCountsOfARecount)
+{
+    std::size_t checked = 0;
+    bool hasRounds = false;
+    for (std::uint64_t seed = 1; seed <= test::scaledSeeds(8); ++seed) {
+        SCOPED_TRACE(seed);
+        const auto timed = test::randomTimedRun(GetParam(), seed).trace;
+        hasRounds = !roundCardsOf(timed->about()).empty();
+        checked += expectCountsOfThePapers(*timed);
+        checked +=
+            expectCountsOfThePapers(*test::randomManualRun(GetParam(), seed, 60).back().trace);
+    }
+    EXPECT_EQ(checked > 0, hasRounds);
+}
+
+INSTANTIATE_TEST_SUITE_P(Sizes, RoundsOfEachProtocol, testing::ValuesIn(test::sizedClusters()),
+                         testing::PrintToStringParamName());
+
+struct RoundsOfRun
+{
+    explicit RoundsOfRun(const std::string& scenario)
+        : trace(test::recordText(scenario).trace)
+    {
+        for (std::uint64_t number = 1; number <= trace->size(); ++number) {
+            events.emplace_back(number);
+        }
+    }
+
+    [[nodiscard]] RoundMessages messages() const
+    {
+        return {*trace, events, events.back(), [](EventId) { return true; }};
+    }
+
+    [[nodiscard]] std::vector<RoundOutcome> outcomesOf(const std::string& kind) const
+    {
+        std::vector<RoundOutcome> outcomes;
+        const auto all = messages();
+        for (const auto& round : all.rounds()) {
+            if (round.card != nullptr && round.card->name == kind) {
+                outcomes.push_back(round.outcome);
+            }
+        }
+        return outcomes;
+    }
+
+    trace::TracePtr trace;
+    std::vector<EventId> events;
+};
+
+TEST(Rounds, AreOpenWonRefusedOrAbandoned)
+{
+    using testing::ElementsAre;
+    const std::string cluster =
+        "cluster two_phase_commit clients=1 data=\"p1: a=100; p2: b=100\"\n";
+    const std::string held =
+        cluster + "rule hold VoteYes from p2\nrequest transfer a b 10\nrun 60ms\n";
+    EXPECT_THAT(RoundsOfRun(cluster + "request transfer a b 10\nrun 60ms\n").outcomesOf("votes"),
+                ElementsAre(RoundOutcome::Won));
+    EXPECT_THAT(RoundsOfRun(held).outcomesOf("votes"), ElementsAre(RoundOutcome::Open));
+    EXPECT_THAT(RoundsOfRun(held + "crash tm1\n").outcomesOf("votes"),
+                ElementsAre(RoundOutcome::Abandoned));
+    EXPECT_THAT(RoundsOfRun(cluster + "request transfer a b 500\nrun 60ms\n").outcomesOf("votes"),
+                ElementsAre(RoundOutcome::Refused));
+}
+
+TEST(Rounds, EndWhenTheirLeaderStepsDown)
+{
+    const RoundsOfRun run(
+        "cluster raft nodes=3 clients=1 clientTimeout=10s\nrequest campaign to n1\nrun 100ms\n"
+        "crash n2\ncrash n3\nrequest put x 1 to n1\nrun 1s\n");
+    EXPECT_THAT(run.outcomesOf("entry"),
+                testing::ElementsAre(RoundOutcome::Won, RoundOutcome::Abandoned));
+}
+
+TEST(Rounds, IncludeRetransmissionsAndShareMessages)
+{
+    const RoundsOfRun run("cluster raft nodes=3 clients=2 checkQuorum=false "
+                          "clientTimeout=10s\nrequest campaign to n1\n"
+                          "run 100ms\nisolate n2\nisolate n3\nrequest put x 1 from c1 to n1\n"
+                          "request put x 2 from c2 to n1\nrun 20ms\nheal\nrun 300ms\n");
+    const auto messages = run.messages();
+    EXPECT_THAT(run.outcomesOf("entry"), testing::Each(RoundOutcome::Won));
+    EXPECT_EQ(run.outcomesOf("entry").size(), 3U);
+    EXPECT_TRUE(std::ranges::any_of(run.events,
+                                    [&](EventId id) { return messages.servedBy(id).size() == 2; }));
+}
+
+TEST(Rounds, ClaimNoQuorumWithoutMarks)
+{
+    RoundsOfRun run("cluster raft nodes=3 preVote=false\nrequest campaign to n1\nrun 40ms\n");
+    auto unmarked = std::make_shared<trace::Trace>(run.trace->about());
+    for (const auto id : run.events) {
+        unmarked->record(id, (*run.trace)[id]);
+    }
+    run.trace = unmarked;
+    const auto messages = run.messages();
+    ASSERT_EQ(messages.rounds().size(), 2U) << "the votes and the no-op";
+    for (const auto& round : messages.rounds()) {
+        EXPECT_EQ(round.replies.size(), 2U);
+        EXPECT_TRUE(round.card == nullptr && round.quorum == 0
+                    && round.outcome == RoundOutcome::Open);
+    }
+}
+
+} // namespace
+} // namespace lightcone::analysis::rounds

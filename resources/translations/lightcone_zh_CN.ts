@@ -1118,7 +1118,22 @@
     </message>
 </context>
 <context>
+    <name>lightcone::window::FaultStripPanel</name>
+    <message>
+        <source>Faults and responses</source>
+        <translation>故障与响应</translation>
+    </message>
+</context>
+<context>
     <name>lightcone::window::FigureCommands</name>
+    <message>
+        <source>Include clients in the picture</source>
+        <translation>图片中包含客户端</translation>
+    </message>
+    <message>
+        <source>Include notes in the picture</source>
+        <translation>图片中包含注释</translation>
+    </message>
     <message>
         <source>Copied the diagram to the clipboard.</source>
         <translation>图已复制到剪贴板。</translation>

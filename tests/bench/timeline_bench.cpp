@@ -5,6 +5,7 @@
 #include "engine/render/timeline/overview.h"
 #include "engine/render/timeline/steps.h"
 #include "tests/engine/render/sample.h"
+#include "tests/support/random_runs.h"
 #include "views/common/theme/painter.h"
 
 #include <QApplication>
@@ -111,6 +112,33 @@ void steps(benchmark::State& state)
     }
 }
 BENCHMARK(steps)->Arg(1)->Arg(10)->Unit(benchmark::kMillisecond);
+
+/// The layout of the newest steps of a Raft run under load, with its rounds and log entries. Each
+/// frame shows one more event, as when the run plays. The argument is the number of events.
+void stepsOfRaft(benchmark::State& state)
+{
+    constexpr std::uint64_t frames = 500;
+    const auto events = static_cast<std::uint64_t>(state.range(0));
+    const auto recording = test::recordText(
+        fmt::format("cluster raft nodes=5\nload clients=2 rate=100\nrun {}ms\n", events / 2));
+    if (recording.trace->size() < events) {
+        state.SkipWithError("the run is too short");
+        return;
+    }
+    const common::theme::Theme theme;
+    const common::theme::FontMeasure measure(theme);
+    render::TimelineIndex index(recording.trace);
+    index.grow(EventId(events));
+    render::TimelineOptions options{.steps = true, .states = recording.states};
+    options.lanes = render::allLanes(index, options);
+    std::uint64_t frame = 0;
+    for (auto _ : state) {
+        const render::StepAxisView view{.last = EventId(events - frames + frame++ % frames)};
+        benchmark::DoNotOptimize(render::drawStepTimeline(index, {.width = 1600, .height = 900},
+                                                          view, options, measure));
+    }
+}
+BENCHMARK(stepsOfRaft)->Arg(20'000)->Arg(200'000)->Unit(benchmark::kMillisecond);
 
 void takeIn(benchmark::State& state)
 {

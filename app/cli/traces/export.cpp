@@ -90,7 +90,7 @@ void checkOptionsOfFigure(const Options& given)
                            "--picture OUT --{0}",
                            own));
     }
-    for (const auto* other : {"episode", "where", "from", "until", "picture"}) {
+    for (const auto* other : {"episode", "where", "from", "until", "picture", "axis"}) {
         if (other != own && given.has(other)) {
             refuse(fmt::format("--{} selects what is drawn, so it cannot be combined with --{}",
                                own, other));
@@ -109,6 +109,12 @@ void checkOptions(const Options& given)
     const bool isTimeline = picture == "timeline" || picture == "overview";
     if (!isTimeline && picture != "nodes" && picture != "slide") {
         refuse("expected --picture timeline, overview, nodes or slide, found '" + picture + "'");
+    }
+    if (given.has("axis") && (format != "svg" || picture != "timeline")) {
+        refuse("--axis needs --to svg, and the picture timeline");
+    }
+    if (const auto axis = given.find("axis"); axis && axis != "steps" && axis != "time") {
+        refuse("expected --axis steps or time, found '" + *axis + "'");
     }
     if (given.has("language") && !wantsFigure(given) && format != "svg" && format != "html"
         && format != "report") {
@@ -229,6 +235,10 @@ void writeSvg(std::ostream& out, const session::Recording& recording,
     render::SvgOptions options;
     options.timelineOptions.vocabulary = translations.pictures;
     options.palette = palette;
+    options.timelineOptions.states = recording.states;
+    if (const auto axis = given.find("axis")) {
+        options.axis = axis == "steps" ? render::FigureAxis::Steps : render::FigureAxis::Time;
+    }
     options.first = excerpt.first.value > 1 ? excerpt.first : EventId{};
     options.last = excerpt.last;
     options.where = excerpt.filter;
@@ -359,6 +369,8 @@ int exportTrace(const Arguments& arguments)
         "course", "html for all shipped lessons, or for those in the folder FILE; -o is a folder")(
         "no-solutions", "html and scenario without the solutions of tasks")(
         "play", "interactive html: the page runs the simulator");
+    given.add()("axis", options::value<std::string>(),
+                "the axis of the svg timeline: steps or time; default: steps if the run is short");
     given.add()("request", options::value<std::string>(),
                 "svg or mermaid of one request, with repeats folded: c2#4, or slowest")(
         "episode", options::value<std::string>(),

@@ -448,6 +448,11 @@ void EpisodeFinder::setStates(std::shared_ptr<const trace::StateSource> states)
     m_trackers->states = std::move(states);
 }
 
+const trace::StateSource* EpisodeFinder::states() const
+{
+    return m_trackers->states.get();
+}
+
 void EpisodeFinder::inheritEpisodes(const EpisodeFinder& earlier)
 {
     m_trackers->inherit(*earlier.m_trackers);

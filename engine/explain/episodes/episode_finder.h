@@ -31,6 +31,7 @@ public:
     /// Replaces the state source. Needed for a source whose states cover only the events up to its
     /// latest view.
     void setStates(std::shared_ptr<const trace::StateSource>);
+    [[nodiscard]] const trace::StateSource* states() const; ///< may be nullptr
 
     /// Keeps the episodes that `earlier` found before this trace begins. Call this when a live run
     /// drops old events and continues in a new trace. The inherited episodes have negative times.

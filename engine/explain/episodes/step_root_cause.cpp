@@ -13,7 +13,7 @@ std::vector<node::Subject> subjectsOfStep(const trace::MarkLog& marks, EventId s
     std::vector<node::Subject> subjects;
     for (auto i = trace::firstMarkOfEvent(marks, step);
          i < marks.size() && marks[i].step == step.value && subjects.size() < maximum; ++i) {
-        if (analysis::requests::isReason(marks[i].kind) == ofGrounds
+        if (analysis::requests::isReason(marks[i].kind) == ofGrounds && !isAboutRound(marks[i].kind)
             && !isQueueMark(marks, marks[i])) {
             subjects.emplace_back(marks.nameAt(marks[i].subjectName), marks[i].subject);
         }

@@ -11,15 +11,17 @@ namespace {
 
 struct PlaceholderResolver
 {
+    const trace::Trace& trace;
     const trace::RunInfo& about;
+    EventId id;
     const trace::Event& event;
     std::span<const node::RuleValue> values;
     StepStates states;
     const Vocabulary& vocabulary;
 
-    [[nodiscard]] std::string nameOf(NodeId id) const
+    [[nodiscard]] std::string nameOf(NodeId node) const
     {
-        return displayNameOf(about, id, vocabulary);
+        return displayNameOf(about, node, vocabulary);
     }
 
     [[nodiscard]] std::optional<std::string> below(const describe::Value* value,
@@ -30,13 +32,28 @@ struct PlaceholderResolver
                                            : scope.textAt(path);
     }
 
+    /// A step's writes follow it at once, between its other effects.
+    [[nodiscard]] std::optional<std::string> inWrites(std::string_view path) const
+    {
+        for (EventId effect(id.value + 1);
+             effect.value <= trace.size() && trace[effect].cause == id; ++effect.value) {
+            if (trace[effect].kind == trace::Kind::Write && trace[effect].payload) {
+                const auto write = trace[effect].payload->describe();
+                if (auto text = below(&write, path)) {
+                    return text;
+                }
+            }
+        }
+        return std::nullopt;
+    }
+
     [[nodiscard]] std::optional<std::string> at(std::string_view path) const
     {
         const auto root = trace::takeUpTo(path, ".");
         if (root == "node" || root == "from" || root == "to") {
             const bool isPeer = root == (event.kind == trace::Kind::Send ? "to" : "from");
-            const auto id = isPeer ? event.peer : event.node;
-            return id ? std::optional(nameOf(id)) : std::nullopt;
+            const auto node = isPeer ? event.peer : event.node;
+            return node ? std::optional(nameOf(node)) : std::nullopt;
         }
         if (root == "message" && event.payload) {
             const auto message = event.payload->describe();
@@ -45,14 +62,20 @@ struct PlaceholderResolver
         if (root == "before" || root == "after") {
             return below(root == "before" ? states.before : states.after, path);
         }
+        if (root == "entry") {
+            return below(states.entry, path);
+        }
+        if (root == "write") {
+            return inWrites(path);
+        }
         if (root == "parameters") {
             return below(&about.parameters, path);
         }
         for (std::size_t i = 0; i < values.size(); ++i) {
             if (root == std::to_string(i + 1)) {
-                const NodeId id(static_cast<std::uint32_t>(values[i].number));
+                const NodeId node(static_cast<std::uint32_t>(values[i].number));
                 return values[i].isNode
-                    ? nameOf(analysis::requests::traceRequestId({id, 0}, about).client)
+                    ? nameOf(analysis::requests::traceRequestId({node, 0}, about).client)
                     : std::to_string(values[i].number);
             }
         }
@@ -76,7 +99,8 @@ FilledTemplate fillRuleTemplate(std::string_view reported, const trace::Trace& t
                                 const Vocabulary& vocabulary)
 {
     constexpr std::size_t longest = 1000;
-    const PlaceholderResolver places{trace.about(), trace[id], values, states, vocabulary};
+    const PlaceholderResolver places{trace,  trace.about(), id,        trace[id],
+                                     values, states,        vocabulary};
     // Translated first, so that people's values cannot make another template fit.
     const auto pattern = vocabulary.translate(reported.substr(0, longest));
     FilledTemplate made;

@@ -17,6 +17,7 @@ struct StepStates
 {
     const describe::Value* before = nullptr;
     const describe::Value* after = nullptr;
+    const describe::Value* entry = nullptr; ///< the log entry that the step or its round is about
 };
 
 struct FilledTemplate

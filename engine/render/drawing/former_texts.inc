@@ -1,4 +1,4 @@
-// The texts of pictures that have changed since release 0.6, as {former, current}. Each {} stands for
+// The texts of pictures that have changed since releases 0.6 and 0.7, as {former, current}. Each {} stands for
 // a value, in the same order on both sides.
 
 // Boards, the nodes and the timeline
@@ -1491,3 +1491,20 @@
 {"serves 1 slots", "serves 1 slot"},
 {"start anew, at {}", "full sync at {}"},
 {"{} commits wait", "{} commits waiting"},
+
+// Messages that have the names of their papers since release 0.8
+{"could I win?", "PreVote"},
+{"asks for votes, log ends at {} in term {}", "RequestVote, log ends at {} in term {}"},
+{"asks for votes, term {}", "RequestVote, term {}"},
+{"append {}", "AppendEntries {}"},
+{"prepare {}", "Prepare {}"},
+{"promise {}, has {}", "Promise {}, has {}"},
+{"promise {}", "Promise {}"},
+{"accept {}, ballot {}", "Accept {}, ballot {}"},
+{"accepted {}, ballot {}", "Accepted {}, ballot {}"},
+{"accepted, ballot {}", "Accepted, ballot {}"},
+{"can you commit?", "Prepare"},
+{"commit", "Commit"},
+{"abort", "Abort"},
+{"all voted yes", "PreCommit, all voted yes"},
+{"pending: click to choose", "pending"},

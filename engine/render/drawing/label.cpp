@@ -1,5 +1,6 @@
 #include "engine/render/drawing/label.h"
 
+#include "engine/analysis/rounds/round_messages.h"
 #include "engine/render/drawing/meaning.h"
 #include "engine/render/drawing/staging.h"
 
@@ -221,8 +222,39 @@ MessageLabel labelOf(const trace::Trace& trace, EventId id, const Vocabulary& vo
         label.text = reason && !isRenamed && isLabelled(*payload, channel, vocabulary)
             ? refusalFor(reason->text, vocabulary)
             : label.text;
+    } else if (const auto color = roundColorOf(trace, id); color && label.voice != Voice::Refusal) {
+        // In a lesson, a message about the value "green" is green.
+        label.color = vocabulary.staging ? colorNamedBy(label.text).value_or(*color) : *color;
     }
     return label;
+}
+
+ColorRole colorOfMessageType(const trace::RunInfo& about, std::string_view type)
+{
+    for (std::size_t i = 0; about.card.message && i < about.card.message->fields.size(); ++i) {
+        const auto& shape = about.card.message->fields[i].shape;
+        if (shape && shape->name == type && shape->tone != describe::Tone::Neutral) {
+            return colorOf(shape->tone);
+        }
+    }
+    return ColorRole::Calm;
+}
+
+std::optional<ColorRole> roundColorOf(const trace::Trace& trace, EventId id)
+{
+    const auto& rounds = trace.about().card.pictures.rounds;
+    const auto send = rounds.empty() ? EventId{} : sendBehind(trace, id);
+    if (!send || isClient(trace[send].node) || isClient(trace[send].peer)) {
+        return std::nullopt;
+    }
+    for (const auto message : {send, analysis::rounds::requestOfReply(trace, send)}) {
+        const auto* payload = message ? trace[message].payload.get() : nullptr;
+        if (payload != nullptr
+            && std::ranges::count(rounds, payload->name(), &node::RoundCard::request) > 0) {
+            return typeColor(*payload, Channel::Message);
+        }
+    }
+    return std::nullopt;
 }
 
 Voice voiceOf(const trace::Trace& trace, EventId id)

@@ -13,7 +13,7 @@ namespace lightcone::render {
 /// still meaningful.
 struct MessageLabel
 {
-    std::string text; ///< "append x=5", "refused: its log is longer, up to 4"
+    std::string text; ///< "AppendEntries x=5", "refused: its log is longer, up to 4"
     ColorRole color = ColorRole::Calm;
     node::Voice voice = node::Voice::Plain;
 };
@@ -25,6 +25,13 @@ MessageLabel labelOf(const trace::RunInfo&, const node::Payload&, trace::Channel
 
 /// Returns the label of a Send, Duplicate, Deliver, Drop, Request or Reply.
 MessageLabel labelOf(const trace::Trace&, EventId, const Vocabulary&);
+
+/// Returns the colour of the nodes' messages of that type.
+ColorRole colorOfMessageType(const trace::RunInfo&, std::string_view type);
+
+/// Returns the colour of a kind of round, if the message asks for that kind or replies to such a
+/// request. Takes the same events as labelOf().
+std::optional<ColorRole> roundColorOf(const trace::Trace&, EventId);
 
 /// Returns true if the outcome of a Reply is unknown, and the protocol's card has no label for what
 /// the client received instead, if anything.

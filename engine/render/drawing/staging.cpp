@@ -23,6 +23,7 @@ constexpr std::array switchedParts{
     StagePart{"links", true},
     // The timeline
     StagePart{"notes", true},
+    StagePart{"rounds", true},
     StagePart{"lamport", false},
     StagePart{"vectors", false},
     StagePart{"cone", false},

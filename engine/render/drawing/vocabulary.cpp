@@ -231,6 +231,18 @@ std::string fillPlaceholders(std::string_view pattern,
     return text.append(pattern);
 }
 
+std::string fillNumbered(std::string_view pattern, std::initializer_list<std::string_view> values)
+{
+    std::string text;
+    while (!pattern.empty()) {
+        const bool isNumber = pattern.size() >= 3 && pattern[0] == '{' && pattern[2] == '}'
+            && pattern[1] >= '1' && static_cast<std::size_t>(pattern[1] - '1') < values.size();
+        text += isNumber ? *(values.begin() + (pattern[1] - '1')) : pattern.substr(0, 1);
+        pattern.remove_prefix(isNumber ? 3 : 1);
+    }
+    return text;
+}
+
 std::string withThousandsSeparators(std::uint64_t number)
 {
     auto text = std::to_string(number);

@@ -71,6 +71,9 @@ struct Vocabulary
 std::string fillPlaceholders(std::string_view pattern,
                              std::initializer_list<std::string_view> names);
 
+/// Replaces {1}, {2} and so on in the pattern. A translation can thus change their order.
+std::string fillNumbered(std::string_view pattern, std::initializer_list<std::string_view> values);
+
 /// Groups the digits by three: "1,284".
 std::string withThousandsSeparators(std::uint64_t);
 

@@ -5,7 +5,7 @@
 #include "engine/render/drawing/label.h"
 #include "engine/render/drawing/staging.h"
 #include "engine/render/sequence_diagram/fault_bars.h"
-#include "engine/render/timeline/steps_layout.h"
+#include "engine/render/timeline/timeline_frame.h"
 #include "engine/trace/duration_text.h"
 #include "engine/trace/event_text.h"
 #include "engine/trace/guessed_causes.h"
@@ -320,21 +320,6 @@ private:
         return found;
     }
 
-    /// Returns whether the wait goes on for long after its last row.
-    bool markGapsIn(const SequenceEvents::WaitInterval& wait, EventId end)
-    {
-        const auto minimum = (wait.to - wait.from) / 4;
-        auto reached = wait.from;
-        for (auto& row : m_diagram.rows) {
-            if (row.kind != Row::Kind::Wait && row.event <= end
-                && m_trace[row.event].at >= wait.from) {
-                row.followsGap = row.followsGap || m_trace[row.event].at - reached > minimum;
-                reached = std::max(reached, m_trace[std::max(row.event, row.end)].at);
-            }
-        }
-        return wait.to - reached > minimum;
-    }
-
     void addWaits()
     {
         if (!trace::capabilitiesOf(m_trace.about()).seesTimes) {
@@ -343,14 +328,12 @@ private:
         auto& rows = m_diagram.rows;
         for (const auto& wait : m_requested.waits.empty() ? gaps() : m_requested.waits) {
             const auto end = lastBefore(wait.to);
-            const bool endsWithGap = markGapsIn(wait, end);
             rows.insert(std::ranges::find_if(rows, [&](const Row& row) { return row.event > end; }),
                         Row{.kind = Row::Kind::Wait,
                             .text = trace::durationText(wait.to - wait.from),
                             .color = wait.color,
                             .event = lastBefore(wait.from),
-                            .end = end,
-                            .followsGap = endsWithGap});
+                            .end = end});
         }
     }
 

@@ -1,7 +1,9 @@
 #pragma once
 
+#include "engine/render/diagram/diagram.h"
 #include "engine/render/drawing/drawing.h"
 #include "engine/render/drawing/vocabulary.h"
+#include "engine/trace/state_source.h"
 #include "engine/trace/trace.h"
 
 #include <string>
@@ -37,8 +39,8 @@ struct SequenceEvents
     friend bool operator==(const SequenceEvents&, const SequenceEvents&) = default;
 };
 
-/// The content of a sequence diagram, before layout. All texts are translated, and may contain user
-/// input.
+/// The content of a sequence diagram, as rows for Mermaid and for text, and as a picture. All texts
+/// are translated, and may contain user input.
 struct SequenceDiagram
 {
     struct Lane
@@ -66,8 +68,6 @@ struct SequenceDiagram
         EventId event{}; ///< the first of the repeats; for a wait, the event before the wait
         EventId end{}; ///< where that message arrived or was lost; for a wait, its last event
         bool isGuess = false; ///< true if the message or its cause is a guess
-        /// True if much of a wait passes just before this row; for a wait, just before its end.
-        bool followsGap = false;
     };
 
     /// An interval in which a node was down, paused or cut off, or in which a client waited.
@@ -84,9 +84,15 @@ struct SequenceDiagram
     std::vector<Lane> lanes{}; ///< clients first
     std::vector<Row> rows{}; ///< in order; if there are very many, a note replaces the middle rows
     std::vector<StateBar> bars{};
+    MessageDiagram picture{}; ///< empty until addPicture() fills it
 };
 
 SequenceDiagram sequenceDiagramOf(const trace::Trace&, const SequenceEvents&, const Vocabulary&);
+
+/// Builds the picture of the rows and bars. It also has the other messages of each broadcast that a
+/// row belongs to, and their replies. `states` may be nullptr; the boxes then name no log entries.
+void addPicture(SequenceDiagram&, const trace::Trace&, EventId last,
+                const trace::StateSource* states, const Vocabulary&);
 
 /// Returns the row's text with its count: "room ×3".
 std::string textOf(const SequenceDiagram::Row&);
@@ -99,6 +105,10 @@ struct SequenceDrawOptions
     EventId cursor{}; ///< none: no cursor is drawn
 };
 
+/// Draws the picture in one row.
 Drawing drawSequenceDiagram(const SequenceDiagram&, const SequenceDrawOptions&, const TextMeasure&);
+
+/// Draws the picture in rows of the given width, as a text is wrapped into lines.
+std::vector<Drawing> drawSequenceRows(const SequenceDiagram&, double width, const TextMeasure&);
 
 } // namespace lightcone::render

@@ -26,10 +26,10 @@ struct LogFields
     }
 };
 
-/// Calls compare(step, before, after) for each step. The log itself is read only on request.
+/// Calls compare(step, before, after) for each step.
 template <class Compare>
 void visitAroundSteps(const trace::Trace& trace, const trace::StateSource& states,
-                      const std::vector<EventId>& steps, bool readsLog, Compare compare)
+                      const std::vector<EventId>& steps, Compare compare)
 {
     using describe::Facet;
     const auto& shape = *trace.about().card.state;
@@ -41,8 +41,7 @@ void visitAroundSteps(const trace::Trace& trace, const trace::StateSource& state
         };
         const auto start = fieldWith(Facet::LogStart);
         const auto committed = fieldWith(Facet::Committed);
-        return LogFields{readsLog ? fieldWith(Facet::Log) : describe::Value(),
-                         numberIn(&start).value_or(1), numberIn(&committed)};
+        return LogFields{fieldWith(Facet::Log), numberIn(&start).value_or(1), numberIn(&committed)};
     };
     std::vector<EventId> events;
     for (const auto step : steps) {
@@ -115,40 +114,23 @@ std::vector<LogChange> logChangesBetween(const LogFields& before, const LogField
 
 } // namespace
 
-std::vector<EventId> LogChangeCache::unreadAmong(std::span<const EventId> steps) const
-{
-    std::vector<EventId> unread;
-    std::ranges::copy_if(steps, std::back_inserter(unread),
-                         [this](EventId step) { return !m_changes.contains(step); });
-    return unread;
-}
-
 void LogChangeCache::read(const trace::Trace& trace, const trace::StateSource& states,
                           std::span<const EventId> steps)
 {
-    visitAroundSteps(trace, states, unreadAmong(steps), true,
-                     [&](EventId step, const LogFields& before, const LogFields& after) {
-                         // A restarted node reads its log from the disk, and appends nothing.
-                         const bool isKnown = after.log.exists()
-                             && (before.log.exists() || trace[step].kind == trace::Kind::Start);
-                         m_changes[step] =
-                             isKnown ? logChangesBetween(before, after) : std::vector<LogChange>();
-                     });
-}
-
-void LogChangeCache::readCommits(const trace::Trace& trace, const trace::StateSource& states,
-                                 std::span<const EventId> steps)
-{
-    std::vector<EventId> commits;
-    visitAroundSteps(trace, states, unreadAmong(steps), false,
-                     [&](EventId step, const LogFields& before, const LogFields& after) {
-                         if (before.committed != after.committed) {
-                             commits.push_back(step);
-                         } else {
-                             m_changes.try_emplace(step);
-                         }
-                     });
-    read(trace, states, commits);
+    const auto& shape = trace.about().card.state;
+    std::vector<EventId> unread;
+    std::ranges::copy_if(steps, std::back_inserter(unread),
+                         [this](EventId step) { return !m_changes.contains(step); });
+    if (unread.empty() || !shape || !shape->fieldWith(describe::Facet::Log)) {
+        return;
+    }
+    visitAroundSteps(
+        trace, states, unread, [&](EventId step, const LogFields& before, const LogFields& after) {
+            // A restarted node reads its log from the disk, and appends nothing.
+            const bool isKnown = after.log.exists()
+                && (before.log.exists() || trace[step].kind == trace::Kind::Start);
+            m_changes[step] = isKnown ? logChangesBetween(before, after) : std::vector<LogChange>();
+        });
 }
 
 std::span<const LogChange> LogChangeCache::changesOf(EventId step) const

@@ -30,17 +30,10 @@ public:
     /// Compares the states around these steps, which must be sorted.
     void read(const trace::Trace&, const trace::StateSource&, std::span<const EventId> steps);
 
-    /// Like read(), for steps that can only advance the commit index, such as heartbeats. A log is
-    /// described only where that index has changed.
-    void readCommits(const trace::Trace&, const trace::StateSource&,
-                     std::span<const EventId> steps);
-
     /// Returns the changes of a step; none if the step has not been read.
     [[nodiscard]] std::span<const LogChange> changesOf(EventId step) const;
 
 private:
-    [[nodiscard]] std::vector<EventId> unreadAmong(std::span<const EventId> steps) const;
-
     std::map<EventId, std::vector<LogChange>> m_changes;
 };
 

@@ -143,7 +143,7 @@ void OverviewMeters::handleMessage(const trace::Event& event)
 
 void OverviewMeters::handleMark(const trace::MarkLog::Entry& mark)
 {
-    if (mark.step == 0
+    if (mark.step == 0 || isAboutRound(mark.kind)
         || (analysis::requests::isReason(mark.kind) && mark.kind != node::MarkKind::GivesUp)) {
         return;
     }

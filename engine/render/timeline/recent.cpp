@@ -13,6 +13,7 @@ Drawing drawRecentSteps(const TimelineIndex& index, const RecentStepsOptions& re
     options.vocabulary = recent.vocabulary;
     options.highlight = recent.highlight;
     options.linearization = recent.linearization;
+    options.states = recent.states;
     options.lesson = true;
     options.steps = true;
     options.lanes = allLanes(index, options);

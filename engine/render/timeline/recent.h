@@ -15,6 +15,7 @@ struct RecentStepsOptions
     Vocabulary vocabulary{};
     /// For a lesson that shows the operations' order.
     std::shared_ptr<const Linearization> linearization{};
+    std::shared_ptr<const trace::StateSource> states{}; ///< without states, no box names an entry
 };
 
 /// Draws the timeline as a lesson shows it: all lanes, and as many steps up to `last` as fit.

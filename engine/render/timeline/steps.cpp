@@ -1,15 +1,15 @@
 #include "engine/render/timeline/steps.h"
 
 #include "engine/core/hash.h"
-#include "engine/render/timeline/steps_layout.h"
+#include "engine/render/diagram/diagram_painter.h"
+#include "engine/render/drawing/fitting.h"
+#include "engine/render/timeline/steps_parts.h"
 #include "engine/trace/capabilities.h"
 #include "engine/trace/duration_text.h"
-#include "engine/trace/logged.h"
 
 #include <algorithm>
 #include <cmath>
 #include <iterator>
-#include <tuple>
 
 namespace lightcone::render {
 
@@ -17,224 +17,216 @@ using trace::Kind;
 
 namespace {
 
-/// Lays out more and more events around the anchor, until they fill the picture.
-AxisLayout fillAxis(const TimelineFrame& frame, const StepAxisView& view)
+/// A laid out part of a run.
+struct PlacedDiagram
+{
+    AxisEvents chosen{};
+    MessageDiagram diagram{};
+    DiagramGeometry geometry{};
+    DiagramLayout layout{};
+    Instant now{};
+    double extent = 0; ///< in the layout's coordinates
+};
+
+/// A lesson with few nodes has few events, so its arrows can be longer.
+double stretchOf(const TimelineFrame& frame, const StepAxisView& view)
+{
+    if (hasWholeStage(frame.options)) {
+        return view.spacingFactor * (frame.options.lanes.size() > 3 ? 1 : 1.3);
+    }
+    const bool isRoomy = frame.options.lesson && frame.scale.width >= 700;
+    return view.spacingFactor * (isRoomy && frame.trace.about().members.size() <= 3 ? 1.3 : 1);
+}
+
+PlacedDiagram placeEvents(const TimelineFrame& frame, const StepAxisView& view, AxisEvents chosen,
+                          double rowWidth = 0)
+{
+    const auto& lanes = frame.laneLayout;
+    const double plot = frame.scale.plotWidth();
+    PlacedDiagram placed{
+        .chosen = std::move(chosen),
+        .geometry = diagramGeometryFor(frame.options.lanes.size(), lanes.y(0, frame.options.scroll),
+                                       lanes.spacing, frame.scale.height, lanes.roundRows),
+        .now = std::max(view.now, frame.trace[frame.lastKnown].at)};
+    const bool hasChoices = view.pending && placed.chosen.toEnd;
+    placed.geometry.stretch = stretchOf(frame, view);
+    placed.geometry.maxTextWidth = std::min(placed.geometry.maxTextWidth, 0.7 * plot);
+    placed.geometry.rowWidth = rowWidth;
+    placed.geometry.choicesWidth = hasChoices ? std::clamp(0.3 * plot, 150.0, 360.0) : 0;
+    placed.diagram = diagramOfEvents(frame, placed.chosen.events, lanes.roundRows.count > 0);
+    addFolds(placed.diagram, frame, placed.chosen, placed.now);
+    if (placed.chosen.toEnd) {
+        addChoices(placed.diagram, frame, view);
+    }
+    placed.layout = layOutDiagram(placed.diagram, placed.geometry, frame.measure);
+    placed.extent = std::max(placed.layout.extent, placed.layout.end + 20);
+    // Heartbeats come and go in the same room, so that the picture stands still.
+    const auto& steps = placed.diagram.steps;
+    const auto heartbeats =
+        std::ranges::find(steps, placed.chosen.lastHeartbeats, &DiagramStep::event);
+    if (heartbeats != steps.end()) {
+        const auto& box = placed.layout.steps[static_cast<std::size_t>(heartbeats - steps.begin())];
+        const auto members =
+            static_cast<double>(std::min<std::size_t>(frame.options.lanes.size(), 12));
+        placed.extent =
+            std::max(placed.extent, box.rect.x + 140 + 80 * placed.geometry.stretch + 11 * members);
+    }
+    return placed;
+}
+
+/// The present is one more position, after the last step.
+StepAxis axisOf(const PlacedDiagram& placed, EventId lastKnown, double offset)
+{
+    StepAxis axis;
+    const auto& steps = placed.diagram.steps;
+    for (std::size_t i = 0; i < steps.size(); ++i) {
+        auto rect = placed.layout.steps[i].rect;
+        rect.x += offset;
+        axis.positions.push_back({steps[i].event, steps[i].at, rect.x});
+        if (steps[i].lane && !steps[i].isInvisible) {
+            axis.boxes.push_back({steps[i].event, rect});
+        }
+    }
+    if (placed.chosen.toEnd || steps.empty()) {
+        axis.positions.push_back(
+            {EventId(lastKnown.value + 1), placed.now, placed.layout.end + offset});
+    }
+    for (std::size_t i = 0; i < placed.diagram.intervals.size(); ++i) {
+        const auto& interval = placed.diagram.intervals[i];
+        const auto next = std::ranges::upper_bound(axis.positions, interval.after, {},
+                                                   &StepAxis::EventPosition::event);
+        if (interval.isShaded) {
+            axis.idle.push_back({*std::prev(next), *next, placed.layout.intervals[i].left + offset,
+                                 placed.layout.intervals[i].right + offset,
+                                 interval.hitTarget.count > 0});
+        }
+    }
+    return axis;
+}
+
+/// Lays out more and more events around the anchor, until they fill the picture. Returns them with
+/// the offset from the layout to the picture.
+std::pair<PlacedDiagram, double> fillAxis(const TimelineFrame& frame, const StepAxisView& view)
 {
     constexpr std::size_t maximum = 8'192;
-    constexpr double reach = 300; // of words and arrows from outside into the picture
+    constexpr double reach = 300; // of boxes and arrows from outside into the picture
     const double left = frame.scale.gutter + 14;
     const double right = frame.scale.width - 8;
     for (std::size_t before = 96, after = 96;;) {
-        const auto chosen = chooseAxisEvents(frame, view, before, after);
-        auto layout = layOutAxis(frame, view, chosen);
-        double by = right - layout.extent;
+        auto placed = placeEvents(frame, view, chooseAxisEvents(frame, view, before, after));
+        const auto& chosen = placed.chosen;
+        double offset = right - placed.extent;
         if (view.anchor) {
             const auto anchor = std::min(view.anchor, frame.lastKnown);
-            const TimeScale own{.steps = std::make_shared<StepAxis>(layout.axis)};
+            const TimeScale own{.steps =
+                                    std::make_shared<StepAxis>(axisOf(placed, frame.lastKnown, 0))};
             const double requested = view.x - own.x(anchor, frame.trace[anchor].at);
-            by = chosen.toEnd ? std::max(by, requested) : requested;
+            offset = chosen.toEnd ? std::max(offset, requested) : requested;
         }
-        by = chosen.fromBegin ? std::min(by, left) : by;
-        const bool lacksLeft = !chosen.fromBegin && by > left - reach && before < maximum;
+        offset = chosen.fromBegin ? std::min(offset, left) : offset;
+        const double lastLeft = placed.layout.steps.empty() ? 0 : placed.layout.steps.back().rect.x;
+        const bool lacksLeft = !chosen.fromBegin && offset > left - reach && before < maximum;
         const bool lacksRight =
-            !chosen.toEnd && layout.axis.positions.back().x + by < right + reach && after < maximum;
+            !chosen.toEnd && lastLeft + offset < right + reach && after < maximum;
         if (!lacksLeft && !lacksRight) {
-            layout.move(by);
-            layout.axis.showsBegin = chosen.fromBegin && by >= left - 0.5;
-            layout.axis.showsEnd = chosen.toEnd && layout.extent <= right + 0.5;
-            return layout;
+            return {std::move(placed), offset};
         }
         before *= lacksLeft ? 2 : 1;
         after *= lacksRight ? 2 : 1;
     }
 }
 
-void drawIdleTimes(TimelineFrame& frame)
-{
-    const auto& scale = frame.scale;
-    for (const auto& idle : scale.steps->idle) {
-        const double left = std::max(idle.left, scale.gutter);
-        const double right = std::min(idle.right, scale.width);
-        if (left >= right) {
-            continue;
-        }
-        // Its count says whether a click has something to unfold.
-        const HitTarget target{
-            HitTarget::Kind::Fold,           idle.from.event, {}, {}, idle.hides ? 1U : 0U,
-            EventId(idle.to.event.value - 1)};
-        frame.drawing.add(
-            RectItem{{left, 22, right - left, scale.height - 23}, 5, {ColorRole::Faint, 0.13}},
-            target);
-        if (!trace::capabilitiesOf(frame.trace.about()).seesTimes) {
-            continue;
-        }
-        const auto text = trace::durationText(idle.to.at - idle.from.at);
-        const double width = frame.measure.width(text, Typeface::Ui, 10.5);
-        const Rect box{(idle.left + idle.right - width) / 2, scale.height - 13, width, 11};
-        if (box.x >= left && box.x + width <= right && frame.labels.tryReserve(box)) {
-            frame.drawing.add(TextItem{{box.x, scale.height - 4}, text, ColorRole::Muted, 10.5},
-                              target);
-        }
-    }
-}
-
-/// The time of the events that begin something.
+/// Draws the times of the steps that begin something, where the top row has room.
 void drawTimesOfSteps(TimelineFrame& frame)
 {
     const auto& scale = frame.scale;
-    frame.drawing.add(RectItem{{0, 0, scale.width, 18}, 0, {ColorRole::Background}});
     double free = scale.gutter;
     std::string before;
-    for (const auto& knot : scale.steps->positions) {
-        if (knot.x < free || knot.event > frame.lastKnown) {
+    for (const auto& position : scale.steps->positions) {
+        if (position.x < free || position.event > frame.lastKnown) {
             continue;
         }
-        const auto& event = frame.trace[knot.event];
-        const bool afterIdle = std::ranges::any_of(
-            scale.steps->idle, [&](const auto& idle) { return idle.to.event == knot.event; });
-        if (!afterIdle && !trace::capabilitiesOf(frame.trace.about()).readsLines
-            && event.kind != Kind::Timer && event.kind != Kind::Request && event.kind != Kind::Start
+        const auto& event = frame.trace[position.event];
+        const bool isAfterIdle = std::ranges::any_of(
+            scale.steps->idle, [&](const auto& idle) { return idle.to.event == position.event; });
+        if (!isAfterIdle && !trace::capabilitiesOf(frame.trace.about()).readsLines
+            && event.kind != Kind::Timer && event.kind != Kind::Request
             && landmarkStyleOf(event).weight < 4) {
             continue;
         }
-        const auto time = knot.at.time_since_epoch();
+        const auto time = position.at.time_since_epoch();
         const auto text = time < std::chrono::seconds(1)
             ? trace::durationText(time)
             : toText(std::chrono::round<std::chrono::milliseconds>(time));
         const double width = frame.measure.width(text, Typeface::Data, 10.5);
-        if (text != before && knot.x - 4 + width <= scale.width) {
+        if (text != before && position.x + width <= scale.width
+            && frame.labels.tryReserve({position.x - 4, 3, width + 8, 12})) {
             frame.drawing.add(
-                TextItem{{knot.x - 4, 13}, text, ColorRole::Faint, 10.5, Typeface::Data});
-            free = knot.x + width + 40;
+                TextItem{{position.x, 13}, text, ColorRole::Faint, 10.5, Typeface::Data});
+            free = position.x + width + 40;
             before = text;
         }
     }
 }
 
-std::vector<EventId> messagesOfSteps(const TimelineFrame& frame)
+/// Outside of lessons, texts, questions and expectations get an icon in the top row.
+void drawNarration(TimelineFrame& frame)
 {
-    constexpr std::size_t maxFromOutside = 60;
-    auto messages = frame.index.inFlightAt(frame.first);
-    messages.erase(messages.begin(),
-                   messages.end()
-                       - static_cast<std::ptrdiff_t>(std::min(messages.size(), maxFromOutside)));
-    for (const auto& range : frame.unfolded) {
-        for (auto number = range.begin.value; number < range.end.value; ++number) {
-            messages.emplace_back(number);
-        }
-    }
-    const auto& highlighted = frame.options.highlight.messages;
-    std::ranges::copy(highlighted, std::back_inserter(messages));
-    std::erase_if(messages, [&](EventId id) {
-        if (!id || id > frame.lastKnown) {
-            return true;
-        }
-        const auto& event = frame.trace[id];
-        const auto from = frame.yOf(event.node);
-        const auto to = frame.yOf(event.peer);
-        return (event.kind != Kind::Send && event.kind != Kind::Duplicate) || !from || !to
-            || (*from == *to && event.node != event.peer) || frame.hides(id);
-    });
-    std::ranges::sort(messages);
-    messages.erase(std::unique(messages.begin(), messages.end()), messages.end());
-    return messages;
-}
-
-void drawArrowsOfSteps(TimelineFrame& frame, const StepAxisView& view, const AxisLayout& layout)
-{
-    for (const auto id : messagesOfSteps(frame)) {
-        if (layout.axis.positions.back().event > frame.lastKnown && view.isPending(id)) {
-            continue;
-        }
-        const auto end = frame.endOf(id);
-        if (const auto known = layout.arrows.find(id); known != layout.arrows.end()) {
-            drawMessage(frame, id, known->second);
-        } else if (id < layout.axis.positions.front().event) {
-            drawMessage(frame, id,
-                        {labelOf(frame.trace, id, frame.options.vocabulary).color, 1, 0.5});
-        } else if (!layout.axis.isFolded(id) && !(end && layout.axis.isFolded(end))) {
-            drawMessage(frame, id, {ColorRole::Faint, 1, 0.3});
-        }
-    }
-}
-
-void drawSignOfStep(TimelineFrame& frame, EventId id, double x)
-{
-    const auto& event = frame.trace[id];
-    const auto look = landmarkStyleOf(event);
-    const HitTarget target{HitTarget::Kind::Fault, id, event.node, event.peer};
-    const auto from = frame.yOf(event.node);
-    const auto to = frame.yOf(event.peer);
-    if (isOfOneNode(event) && from) {
-        frame.drawing.add(
-            IconItem{look.icon, {x, *from}, std::min(17.0, frame.laneLayout.spacing), look.color},
-            target);
-    } else if (isNarration(event)) {
-        const bool free = frame.labels.tryReserve({x - 6, landmarkRowY - 6, 12, 12});
-        if (free || look.color == ColorRole::Bad) {
-            frame.drawing.add(IconItem{look.icon, {x, landmarkRowY}, 12, look.color}, target);
-        }
-    } else if (const auto count = countSimultaneous(frame, id); count > 0) {
-        const bool single = count == 1 && from && to;
-        frame.drawing.add(LineItem{{x, single ? *from : landmarkRowY},
-                                   {x, single ? *to : frame.scale.height - 8},
-                                   {look.color, 1.4, Dash::Dashed, 0.8}},
-                          target);
-        frame.drawing.add(IconItem{look.icon, {x, landmarkRowY}, 15, look.color}, target);
-    }
-}
-
-/// Signs, timers and notes. Outside of lessons also narration, and writes to the disk.
-void drawEventsOfSteps(TimelineFrame& frame, const AxisLayout& layout)
-{
-    const bool lesson = frame.options.lesson;
-    const auto isInView = [&](double x) {
-        return x >= frame.scale.gutter && x <= frame.scale.width;
-    };
-    for (const auto& range : frame.unfolded) {
-        for (auto number = range.begin.value; number < range.end.value; ++number) {
-            const EventId id(number);
-            const auto& event = frame.trace[id];
-            const double x = frame.xOf(id);
-            const auto y = frame.yOf(event.node);
-            const bool writes = event.kind == Kind::Write || event.kind == Kind::Sync;
-            if (!isInView(x) || !y) {
-                continue;
-            }
-            if (event.kind == Kind::Note && !lesson) {
-                frame.drawing.add(RectItem{{x - 1, *y - 5, 2, 10}, 0, {ColorRole::Strong, 0.9}},
-                                  {HitTarget::Kind::Event, id, event.node, event.peer},
-                                  frame.isDimmingActive() && !frame.isHighlighted(id));
-            } else if (std::ranges::binary_search(layout.timers, id) || (writes && !lesson)) {
-                double free = 0;
-                drawDot(frame, id, *y, free);
-            }
-        }
-    }
     const auto& landmarks = frame.index.landmarks();
     const auto [low, high] = TimelineIndex::indexRangeOf(landmarks, frame.first, frame.last);
-    for (auto i = low; i < std::min(high, low + maxTicks); ++i) {
+    for (auto i = low; i < std::min(high, low + maxTicks) && !frame.options.lesson; ++i) {
         const EventId id(landmarks[i]);
         const auto& event = frame.trace[id];
-        const bool reported = isNarration(event) && (lesson || event.kind == Kind::Act);
-        if (const double x = frame.xOf(id); isInView(x) && !reported && frame.shows(id)) {
-            drawSignOfStep(frame, id, x);
+        const auto style = landmarkStyleOf(event);
+        const bool isFailure = style.color == ColorRole::Bad;
+        // A failed expectation stands at its position even if the top row is taken there.
+        const double x = frame.xOf(id);
+        if (!isNarration(event) || event.kind == Kind::Act || !frame.shows(id)
+            || x < frame.scale.gutter || x > frame.scale.width) {
+            continue;
+        }
+        const bool isFree = frame.labels.tryReserve({x - 6, 4, 12, 12});
+        if (isFree || isFailure) {
+            const double y = isFree ? 10 : frame.scale.height - DiagramGeometry::footerHeight - 6;
+            frame.drawing.add(IconItem{style.icon, {x, y}, 12, style.color},
+                              {HitTarget::Kind::Fault, id, event.node, event.peer});
         }
     }
 }
 
-void drawCaptions(TimelineFrame& frame, const AxisLayout& layout)
+/// Shades the area after the end of the run.
+void drawPendingArea(TimelineFrame& frame, double top)
 {
-    for (const auto& caption : layout.captions) {
-        const auto id = caption.hitTarget.event;
-        const bool dimmed = caption.hitTarget.kind == HitTarget::Kind::Message
-            ? isDimmed(frame, id)
-            : frame.isDimmingActive() && !frame.isHighlighted(id);
-        if (caption.frame) {
-            drawLaneMark(frame, caption, layout.size, dimmed);
-        } else {
-            frame.tryDrawLabel(caption.at, caption.text, caption.color, layout.size, caption.face,
-                               caption.hitTarget, dimmed);
+    const auto& scale = frame.scale;
+    const double left = std::max(scale.steps->positions.back().x, scale.gutter);
+    if (left >= scale.width) {
+        return;
+    }
+    frame.drawing.add(RectItem{
+        {left, top, scale.width - left, scale.height - top - 1}, 6, {ColorRole::Faint, 0.13}});
+    const auto title = fitText(frame.measure,
+                               {{scale.width - 8, top + 12},
+                                frame.options.vocabulary.translate("pending"),
+                                ColorRole::Muted,
+                                10.5,
+                                Typeface::Ui,
+                                Align::Right},
+                               std::max(scale.width - left - 16, 0.0));
+    if (frame.laneLayout.spacing >= 30) {
+        frame.drawing.add(title);
+    }
+}
+
+/// Tells later labels about the items from `first` on, so that the labels keep clear of them.
+void reserveItems(TimelineFrame& frame, std::size_t first)
+{
+    for (const auto& item : std::span(frame.drawing.items).subspan(first)) {
+        if (const auto* line = std::get_if<LineItem>(&item.shape)) {
+            frame.lines.emplace_back(line->from, line->to);
+        } else if (const auto* text = std::get_if<TextItem>(&item.shape)) {
+            frame.labels.reserve(textBounds(frame.measure, *text));
+        } else if (const auto* icon = std::get_if<IconItem>(&item.shape)) {
+            frame.labels.reserve(Rect{icon->centre.x, icon->centre.y, 0, 0}.grown(icon->size / 2));
         }
     }
 }
@@ -260,58 +252,68 @@ void giveKeysBySubject(Drawing& drawing)
     }
 }
 
+/// Paints the part of the layout that the offset moves into the picture.
+StepAxisPicture paintAxis(const TimelineFrame& lanes, const PlacedDiagram& placed, double offset)
+{
+    const auto& options = lanes.options;
+    StepAxisPicture picture{lanes.scale, {}, placed.extent + offset};
+    auto& scale = picture.scale;
+    auto axis = axisOf(placed, lanes.lastKnown, offset);
+    axis.showsBegin = placed.chosen.fromBegin && offset >= scale.gutter;
+    axis.showsEnd = placed.chosen.toEnd && picture.extent <= scale.width - 7.5;
+    scale.steps = std::make_shared<StepAxis>(std::move(axis));
+    scale.first = scale.at(scale.gutter);
+
+    TimelineFrame frame(lanes.index, scale, options, lanes.measure, lanes.lastKnown);
+    const DiagramPainter painter(placed.diagram, placed.layout, placed.geometry,
+                                 {offset, scale.gutter, scale.width}, frame.measure);
+    if (placed.geometry.choicesWidth > 0) {
+        drawPendingArea(frame, placed.geometry.headerHeight());
+    }
+    painter.paintBackground(frame.drawing);
+    drawLightCone(frame);
+    reserveItems(frame, 0);
+    drawLanes(frame);
+    drawOperations(frame);
+    const auto firstOfDiagram = frame.drawing.items.size();
+    painter.paintForeground(frame.drawing);
+    reserveItems(frame, firstOfDiagram);
+    for (const auto& box : scale.steps->boxes) {
+        frame.labels.reserve(box.rect.grown(2));
+    }
+    labelRoles(frame);
+    drawNarration(frame);
+    drawMatches(frame);
+    drawAnnotations(frame);
+    drawPerspective(frame);
+    drawGutter(frame);
+    if (trace::capabilitiesOf(frame.trace.about()).seesTimes && frame.staging.shows("timers")) {
+        drawTimesOfSteps(frame);
+    }
+    giveKeysBySubject(frame.drawing);
+    if (options.showCursor) {
+        frame.drawing.addDrawing(
+            drawTimelineCursor(frame.trace, frame.lastKnown.value, scale, options), {});
+    }
+    picture.drawing = std::move(frame.drawing);
+    return picture;
+}
+
 StepAxisPicture stepsInUsualSize(const TimelineIndex& index, const TimeScale& size,
                                  const StepAxisView& view, const TimelineOptions& options,
                                  const TextMeasure& measure)
 {
-    StepAxisPicture picture{{.width = size.width, .height = size.height, .gutter = size.gutter},
-                            {}};
-    auto& scale = picture.scale;
+    const TimeScale scale{.width = size.width, .height = size.height, .gutter = size.gutter};
     TimelineFrame lanes(index, scale, options, measure, view.last);
     if (!lanes.lastKnown || options.lanes.empty()) {
         for (const auto& [node, y] : lanes.laneY) {
             lanes.drawClippedLine({scale.gutter, y}, {scale.width, y}, {}, false, {}, false);
         }
         drawGutter(lanes);
-        picture.drawing = std::move(lanes.drawing);
-        return picture;
+        return {scale, std::move(lanes.drawing)};
     }
-    const auto layout = fillAxis(lanes, view);
-    scale.steps = std::make_shared<StepAxis>(layout.axis);
-    scale.first = scale.at(scale.gutter);
-    picture.extent = layout.extent;
-
-    TimelineFrame frame(index, scale, options, measure, view.last);
-    const bool showsPending = view.pending && layout.axis.positions.back().event > frame.lastKnown;
-    if (showsPending) {
-        drawPendingArea(frame);
-    }
-    drawIdleTimes(frame);
-    drawLightCone(frame);
-    drawLanes(frame);
-    drawOperations(frame);
-    drawArrowsOfSteps(frame, view, layout);
-    drawClockLabels(frame, layout.stamps);
-    drawCaptions(frame, layout);
-    labelRoles(frame);
-    drawEventsOfSteps(frame, layout);
-    drawMatches(frame);
-    drawAnnotations(frame);
-    drawPerspective(frame);
-    if (showsPending) {
-        drawPendingMarks(frame, *view.pending, layout.pendingLeft);
-    }
-    drawGutter(frame);
-    if (trace::capabilitiesOf(index.trace().about()).seesTimes && frame.staging.shows("timers")) {
-        drawTimesOfSteps(frame);
-    }
-    giveKeysBySubject(frame.drawing);
-    if (options.showCursor) {
-        frame.drawing.addDrawing(
-            drawTimelineCursor(index.trace(), frame.lastKnown.value, scale, options), {});
-    }
-    picture.drawing = std::move(frame.drawing);
-    return picture;
+    const auto [placed, offset] = fillAxis(lanes, view);
+    return paintAxis(lanes, placed, offset);
 }
 
 void magnify(StepAxisPicture& picture, double factor)
@@ -324,8 +326,11 @@ void magnify(StepAxisPicture& picture, double factor)
         return;
     }
     auto axis = *scale.steps;
-    for (auto& knot : axis.positions) {
-        knot.x *= factor;
+    for (auto& position : axis.positions) {
+        position.x *= factor;
+    }
+    for (auto& [event, rect] : axis.boxes) {
+        rect = {rect.x * factor, rect.y * factor, rect.width * factor, rect.height * factor};
     }
     for (auto& idle : axis.idle) {
         for (auto* x : {&idle.from.x, &idle.to.x, &idle.left, &idle.right}) {
@@ -335,6 +340,12 @@ void magnify(StepAxisPicture& picture, double factor)
     scale.steps = std::make_shared<StepAxis>(std::move(axis));
 }
 
+TimelineOptions forStepAxis(TimelineOptions options)
+{
+    options.steps = true;
+    return options;
+}
+
 } // namespace
 
 StepAxisPicture drawStepTimeline(const TimelineIndex& index, const TimeScale& size,
@@ -342,20 +353,62 @@ StepAxisPicture drawStepTimeline(const TimelineIndex& index, const TimeScale& si
                                  const TextMeasure& measure)
 {
     if (!hasWholeStage(options)) {
-        return stepsInUsualSize(index, size, view, options, measure);
+        return stepsInUsualSize(index, size, view, forStepAxis(options), measure);
     }
     // The picture is laid out in less room, and enlarged.
     const double needed = 42 + 60 * static_cast<double>(options.lanes.size());
-    const double factor = std::clamp(std::min(size.width / 700, size.height / needed), 1.0, 1.8);
+    const double factor = std::clamp(std::min(size.width / 800, size.height / needed), 1.0, 1.8);
     const TimeScale less{
         .width = size.width / factor, .height = size.height / factor, .gutter = size.gutter};
     auto near = view;
     near.x /= factor;
-    auto picture = stepsInUsualSize(index, less, near, options, measure);
+    auto picture = stepsInUsualSize(index, less, near, forStepAxis(options), measure);
     magnify(picture, factor);
     picture.scale.width = picture.drawing.width = size.width;
     picture.scale.height = picture.drawing.height = size.height;
     return picture;
+}
+
+std::optional<Drawing> drawStepFigure(const TimelineIndex& index, const StepFigure& figure,
+                                      const TimelineOptions& requested, const TextMeasure& measure)
+{
+    auto options = forStepAxis(requested);
+    options.showCursor = false;
+    options.roundRows = roundRowsFor(index.trace().about(), options, figure.laneSpacing * 100);
+    const auto heightOfRow = [&] {
+        return options.roundRows->height() + laneMargins
+            + figure.laneSpacing * static_cast<double>(options.lanes.size());
+    };
+    TimeScale scale{.width = figure.width,
+                    .height = heightOfRow(),
+                    .gutter = gutterWidthFor(index, options, measure)};
+    // A figure has no present, so it needs no room for the heartbeats that come next.
+    const StepAxisView view{
+        .last = figure.last, .anchor = figure.first, .showsLastHeartbeats = false};
+    const double rowWidth = scale.plotWidth();
+    const TimelineFrame trial(index, scale, options, measure, figure.last);
+    auto chosen = chooseAxisEvents(trial, view, 0, figure.maxEvents);
+    if (!chosen.toEnd || options.lanes.empty()) {
+        return std::nullopt;
+    }
+    auto placed = placeEvents(trial, view, chosen, rowWidth);
+    if (placed.layout.end > rowWidth * static_cast<double>(figure.maxRows)) {
+        return std::nullopt;
+    }
+    options.roundRows->count = usedRoundRows(placed.layout);
+    scale.height = heightOfRow();
+    if (figure.maxRows == 1) {
+        scale.width = std::min(scale.width, std::ceil(scale.gutter + placed.layout.end + 40));
+    }
+    const TimelineFrame lanes(index, scale, options, measure, figure.last);
+    placed = placeEvents(lanes, view, std::move(chosen), rowWidth);
+    Drawing whole{scale.width, 0, {}};
+    for (int row = 0; row == 0 || row * rowWidth < placed.layout.end - 18; ++row) {
+        auto picture = paintAxis(lanes, placed, scale.gutter - row * rowWidth);
+        whole.addDrawing(std::move(picture.drawing), {0, whole.height});
+        whole.height += scale.height;
+    }
+    return whole;
 }
 
 } // namespace lightcone::render

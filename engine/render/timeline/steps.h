@@ -16,6 +16,7 @@ struct PendingMark
     NodeId node{}; ///< where the event would happen
     EventId message{}; ///< set for a message in flight, which gets an arrow from its Send
     std::string label{};
+    std::optional<IconKind> icon{}; ///< replaces the label, as the clock of a timer does
     ColorRole color = ColorRole::Calm;
     bool isFaint = false; ///< true for a heartbeat, or a message that would not arrive
     bool isSelected = false;
@@ -33,8 +34,7 @@ struct StepAxisView
     std::vector<std::pair<EventId, EventId>> unfolded{};
     /// If set, these events are drawn after the end of the run, the first ones leftmost.
     std::optional<std::vector<PendingMark>> pending{};
-
-    [[nodiscard]] bool isPending(EventId message) const;
+    bool showsLastHeartbeats = true; ///< false to fold also the heartbeats with which a run ends
 };
 
 struct StepAxisPicture
@@ -44,10 +44,26 @@ struct StepAxisPicture
     double extent = 0; ///< where the last label or arrow ends, if the picture shows the run's end
 };
 
-/// Draws the space-time diagram on the "Steps" axis. Events keep their order and get the space that
-/// their labels need. Idle time, including its heartbeats, shrinks to a narrow band. Under load
-/// only some requests have labels. `size` supplies the width, height and gutter.
+/// Draws the message diagram on the "Steps" axis. Steps keep their order and get the space that
+/// their boxes need. Idle time, including its heartbeats, shrinks to a narrow band. Under load only
+/// some requests have labels. `size` supplies the width, height and gutter.
 StepAxisPicture drawStepTimeline(const TimelineIndex&, const TimeScale& size, const StepAxisView&,
                                  const TimelineOptions&, const TextMeasure&);
+
+/// The events and the size of an exported message diagram.
+struct StepFigure
+{
+    EventId first{};
+    EventId last{};
+    double width = 1200;
+    double laneSpacing = 56;
+    std::size_t maxRows = 6;
+    std::size_t maxEvents = 1'500; ///< not counting those that are folded
+};
+
+/// Draws the steps of a range of events, wrapped into rows as a text is wrapped into lines. Returns
+/// nullopt if the range exceeds the figure's limits.
+std::optional<Drawing> drawStepFigure(const TimelineIndex&, const StepFigure&,
+                                      const TimelineOptions&, const TextMeasure&);
 
 } // namespace lightcone::render

@@ -1,4 +1,4 @@
-#include "engine/render/timeline/steps_layout.h"
+#include "engine/render/timeline/steps_parts.h"
 #include "engine/trace/capabilities.h"
 #include "engine/trace/logged.h"
 #include "engine/trace/request_index.h"
@@ -60,8 +60,12 @@ bool BackgroundTraffic::contains(EventId id) const
 {
     const auto& event = m_frame.trace[id];
     const auto* matches = m_frame.options.matches;
-    if (!isUnderLoad(id) || (matches != nullptr && m_frame.matchesFilter(id))) {
+    if (!isUnderLoad(id) || (matches != nullptr && m_frame.matchesFilter(id))
+        || std::ranges::count(m_frame.options.highlight.messages, id) > 0) {
         return false;
+    }
+    if (event.kind == Kind::Note) {
+        return isClient(event.node) || isCommon(id);
     }
     if (event.kind == Kind::Deliver || event.kind == Kind::Drop) {
         const auto sent = event.cause ? m_frame.trace[event.cause].kind : Kind::Gap;

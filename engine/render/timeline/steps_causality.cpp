@@ -1,5 +1,5 @@
 #include "engine/render/timeline/logical_clocks.h"
-#include "engine/render/timeline/steps_layout.h"
+#include "engine/render/timeline/steps_parts.h"
 
 #include <algorithm>
 #include <cmath>
@@ -14,8 +14,6 @@ using trace::Kind;
 namespace {
 
 constexpr std::size_t maxCounters = 12;
-constexpr double stampSize = 10.5;
-constexpr double stampInset = 7; ///< from the event to its box
 
 /// The nodes that have a lane of their own, from the top.
 std::vector<NodeId> singleLanes(const TimelineOptions& options)
@@ -72,7 +70,8 @@ double borderOfCone(const TimelineFrame& frame, const CausalCone& cone, bool pas
     };
     const auto own = past ? cone.endOfPast(lane) : cone.beginOfFuture(lane);
     const double edge = past ? frame.scale.gutter : frame.scale.width;
-    const double minimum = out * (own && own <= frame.lastKnown ? frame.xOf(own) : edge);
+    const double minimum =
+        out * (own && own <= frame.lastKnown ? frame.edgeOf(own, past) + 3 * out : edge);
     double requested = minimum;
     double maximum = std::numeric_limits<double>::max();
     const auto last = frame.eventsInView() <= maxUnbundledEvents ? frame.last : EventId{};
@@ -82,14 +81,14 @@ double borderOfCone(const TimelineFrame& frame, const CausalCone& cone, bool pas
             continue;
         }
         if (event.node == lane && !isInside(id)) {
-            maximum = std::min(maximum, out * frame.xOf(id) - clearance);
+            maximum = std::min(maximum, out * frame.edgeOf(id, !past) - clearance / 2);
         }
         const auto from = frame.yOf(frame.trace[event.cause ? event.cause : id].node);
         const auto to = frame.yOf(event.node);
         if (event.kind == Kind::Deliver && from && to && *from != *to && isInside(id)
             && isInside(event.cause)) {
             const double share = (frame.laneYOf(lane) - *from) / (*to - *from);
-            const double x = std::lerp(frame.xOf(event.cause), frame.xOf(id), share);
+            const double x = std::lerp(frame.edgeOf(event.cause, true), frame.xOf(id), share);
             requested =
                 share > 0 && share < 1 ? std::max(requested, out * x + clearance) : requested;
         }
@@ -129,6 +128,7 @@ ClockLabeller::ClockLabeller(const TimelineFrame& frame)
                  : frame.staging.shows("clocks")     ? ClockKind::Physical
                                                      : ClockKind::None)
 {
+    m_kind = frame.options.steps ? m_kind : ClockKind::None;
     if (m_kind == ClockKind::None) {
         return;
     }
@@ -143,7 +143,7 @@ ClockLabeller::ClockLabeller(const TimelineFrame& frame)
     clocks->grow(frame.index);
 }
 
-ClockLabel ClockLabeller::next(EventId id)
+std::string ClockLabeller::next(EventId id)
 {
     const auto node = m_frame.trace[id].node;
     // A shared lane would mix the clocks of its nodes.
@@ -164,33 +164,7 @@ ClockLabel ClockLabeller::next(EventId id)
     for (const auto counter : stamp.vector) {
         text += (text.empty() ? "" : ",") + std::to_string(counter);
     }
-    text += m_lacksCounters ? ",…" : "";
-    const double width = stampInset + m_frame.measure.width(text, Typeface::Data, stampSize) + 9;
-    return {id, std::move(text), width};
-}
-
-void drawClockLabels(TimelineFrame& frame, const std::vector<ClockLabel>& stamps)
-{
-    for (const auto& stamp : stamps) {
-        const auto& event = frame.trace[stamp.event];
-        const Point at{frame.xOf(stamp.event), frame.laneYOf(event.node)};
-        const Rect box{at.x + stampInset, at.y - 7, stamp.width - stampInset, 14};
-        if (at.x < frame.scale.gutter || at.x + stamp.width > frame.scale.width
-            || at.y < rulerHeight - 4) {
-            continue;
-        }
-        const HitTarget target{HitTarget::Kind::Event, stamp.event, event.node, event.peer};
-        const bool dimmed = frame.isDimmingActive() && !frame.isHighlighted(stamp.event);
-        frame.labels.reserve(box);
-        frame.drawing.add(EllipseItem{at, 3, 3, {ColorRole::Text}}, target, dimmed);
-        frame.drawing.add(
-            RectItem{box, 4, {ColorRole::Raised}, true, {ColorRole::Muted, 0.8}, true}, target,
-            dimmed);
-        frame.drawing.add(
-            TextItem{
-                {box.x + 4.5, at.y + 3.7}, stamp.text, ColorRole::Text, stampSize, Typeface::Data},
-            target, dimmed);
-    }
+    return text + (m_lacksCounters ? ",…" : "");
 }
 
 void drawLightCone(TimelineFrame& frame)
@@ -202,10 +176,10 @@ void drawLightCone(TimelineFrame& frame)
     const auto cone = CausalCone::of(frame.index, apex);
     drawHalfCone(frame, cone, true);
     drawHalfCone(frame, cone, false);
-    const Point at{frame.xOf(apex), frame.laneYOf(frame.trace[apex].node)};
+    const Point at{frame.edgeOf(apex, true), frame.laneYOf(frame.trace[apex].node)};
     if (at.x >= frame.scale.gutter) {
-        frame.drawing.add(
-            EllipseItem{at, 6, 6, {ColorRole::Cursor, 0.3}, true, {ColorRole::Cursor, 2}, true});
+        frame.drawing.add(EllipseItem{
+            {at.x + 2, at.y}, 7, 7, {ColorRole::Cursor, 0.3}, true, {ColorRole::Cursor, 2}, true});
     }
 }
 

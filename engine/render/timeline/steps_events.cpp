@@ -1,7 +1,7 @@
-#include "engine/render/timeline/steps_layout.h"
-#include "engine/trace/node_conditions.h"
+#include "engine/render/timeline/steps_parts.h"
 
 #include <algorithm>
+#include <set>
 
 /// Chooses the events that get room on the axis "Steps".
 namespace lightcone::render {
@@ -103,7 +103,7 @@ bool isOfMessage(Kind kind)
 }
 
 /// The step with which the last round of heartbeats after an event begins; none if there is none.
-EventId lastRoundAfter(const TimelineFrame& frame, EventId after)
+EventId lastHeartbeatsAfter(const TimelineFrame& frame, EventId after)
 {
     constexpr std::uint64_t longest = 400; // events
     const auto minimum =
@@ -118,32 +118,40 @@ EventId lastRoundAfter(const TimelineFrame& frame, EventId after)
     return {};
 }
 
-/// Adds the steps that caused the events, and the other ends of their messages.
-void addCausesAndEnds(const TimelineFrame& frame, AxisEvents& chosen)
+/// Adds the step of each event, the messages of each step, and both ends of each message. So an
+/// exchange of heartbeats is drawn whole or not at all.
+void completeExchanges(const TimelineFrame& frame, AxisEvents& chosen, EventId first)
 {
     auto& events = chosen.events;
-    const auto first = events.front();
-    const auto last = chosen.toEnd ? frame.lastKnown : events.back();
-    for (std::size_t i = 0, count = events.size(); i < count; ++i) {
-        auto id = events[i];
-        const auto kind = frame.trace[id].kind;
-        if (const auto end = kind == Kind::Send ? frame.endOf(id) : EventId{}; end && end <= last) {
-            events.push_back(end);
-        }
-        // At most from a message over its step to the message that began the step.
-        for (int hop = 0; hop < 2 && (isOfMessage(frame.trace[id].kind) || kind == Kind::Note);
-             ++hop) {
-            const bool isTimer = frame.trace[id].kind == Kind::Timer;
-            id = frame.trace[id].cause;
-            if (isTimer || id < first || isNarration(frame.trace[id])
-                || !getsAxisSpace(frame, id)) {
-                break;
-            }
+    const auto last = chosen.toEnd ? frame.lastKnown : std::ranges::max(events);
+    std::set<EventId> known(events.begin(), events.end());
+    const auto add = [&](EventId id) {
+        if (id && id >= first && id <= last && !isNarration(frame.trace[id])
+            && known.insert(id).second) {
             events.push_back(id);
         }
+    };
+    for (std::size_t i = 0; i < events.size(); ++i) { // NOLINT(modernize-loop-convert): it grows
+        const auto id = events[i];
+        const auto& event = frame.trace[id];
+        if ((isOfMessage(event.kind) || event.kind == Kind::Note) && event.cause
+            && getsAxisSpace(frame, event.cause)) {
+            add(event.cause);
+        }
+        if (!beginsMessage(event) && !trace::isStep(event) && event.kind != Kind::Request) {
+            continue;
+        }
+        // A guessed cause may have any number of later messages.
+        const bool hasOwnMessages =
+            beginsMessage(event) || trace::capabilitiesOf(frame.trace.about()).seesCauses;
+        for (const auto effect :
+             hasOwnMessages ? frame.index.index().effectsOf(id) : std::vector<EventId>()) {
+            if (effect <= last && isOfMessage(frame.trace[effect].kind) && !frame.hides(effect)) {
+                add(effect);
+            }
+        }
     }
-    std::ranges::sort(events);
-    events.erase(std::unique(events.begin(), events.end()), events.end());
+    events.assign(known.begin(), known.end());
 }
 
 } // namespace
@@ -156,7 +164,7 @@ AxisEvents chooseAxisEvents(const TimelineFrame& frame, const StepAxisView& view
     AxisEvents chosen;
     auto& events = chosen.events;
     auto id = walk.before(EventId(anchor.value + 1));
-    for (; id && events.size() < before; id = walk.before(id)) {
+    for (; id && (events.size() < before || id == anchor); id = walk.before(id)) {
         events.push_back(id);
     }
     chosen.fromBegin = !id;
@@ -165,53 +173,18 @@ AxisEvents chooseAxisEvents(const TimelineFrame& frame, const StepAxisView& view
         events.push_back(id);
     }
     chosen.toEnd = !id;
-    chosen.lastRound = chosen.toEnd && !view.pending
-        ? lastRoundAfter(frame, frame.index.notableBefore(EventId(frame.lastKnown.value + 1)))
-        : EventId{};
-    for (id = chosen.lastRound; id && id <= frame.lastKnown; id = EventId(id.value + 1)) {
-        if (frame.trace[id].kind == Kind::Send && !frame.hides(id)) {
-            events.push_back(id);
-        }
+    if (chosen.toEnd && !view.pending && view.showsLastHeartbeats) {
+        chosen.lastHeartbeats = lastHeartbeatsAfter(
+            frame, frame.index.notableBefore(EventId(frame.lastKnown.value + 1)));
     }
-    addLogChanges(frame, chosen);
-    addCausesAndEnds(frame, chosen);
+    if (chosen.lastHeartbeats) {
+        events.push_back(chosen.lastHeartbeats);
+    }
+    if (events.empty()) {
+        events.push_back(anchor);
+    }
+    completeExchanges(frame, chosen, before == 0 ? anchor : std::ranges::min(events));
     return chosen;
-}
-
-bool isOfOneNode(const trace::Event& event)
-{
-    return event.node && (trace::isNodeFaultOrRepair(event.kind) || event.kind == Kind::Gap);
-}
-
-std::size_t countSimultaneous(const TimelineFrame& frame, EventId id)
-{
-    constexpr std::size_t maximum = 10'000;
-    const auto& event = frame.trace[id];
-    if (isOfOneNode(event) || event.kind == Kind::Violation) {
-        return 1;
-    }
-    const auto& landmarks = frame.index.landmarks();
-    const auto isAlike = [&](std::size_t place) {
-        const auto& other = frame.trace[EventId(landmarks[place])];
-        return other.kind == event.kind && other.at == event.at;
-    };
-    const auto [low, high] = TimelineIndex::indexRangeOf(landmarks, id, frame.lastKnown);
-    auto before = low;
-    while (before > 0 && frame.trace[EventId(landmarks[before - 1])].kind == Kind::Act) {
-        --before;
-    }
-    if (before > 0 && isAlike(before - 1)) {
-        return 0;
-    }
-    std::size_t count = 0;
-    for (auto place = low; place < std::min(high, low + maximum); ++place) {
-        if (isAlike(place)) {
-            ++count;
-        } else if (frame.trace[EventId(landmarks[place])].kind != Kind::Act) {
-            break;
-        }
-    }
-    return count;
 }
 
 } // namespace lightcone::render

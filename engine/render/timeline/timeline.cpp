@@ -1,5 +1,6 @@
 #include "engine/render/timeline/timeline.h"
 
+#include "engine/render/diagram/diagram_layout.h"
 #include "engine/render/timeline/guesses.h"
 #include "engine/render/timeline/timeline_frame.h"
 #include "engine/trace/capabilities.h"
@@ -17,19 +18,6 @@ namespace {
 constexpr double footer = 8;
 constexpr double widestSpacing = 66;
 constexpr double minSpacing = 15;
-
-/// With the whole stage, few lanes are further apart, and stand in the middle.
-LaneLayout layOutLanesOf(const TimelineOptions& options, double height)
-{
-    auto places = layOutLanes(options.lanes.size(), height);
-    if (hasWholeStage(options) && places.spacing == widestSpacing) {
-        const auto lanes = static_cast<double>(std::max<std::size_t>(options.lanes.size(), 1));
-        const double room = height - rulerHeight - footer;
-        places.spacing = std::min(room / lanes, 112.0);
-        places.top = rulerHeight + (room - places.spacing * (lanes - 1)) / 2;
-    }
-    return places;
-}
 
 /// A lesson's lanes do not change while it plays, so its few clients have theirs from the start.
 void stageLanes(const trace::RunInfo& about, const TimelineOptions& options,
@@ -179,6 +167,35 @@ LaneLayout layOutLanes(std::size_t count, double height)
     return places;
 }
 
+RoundRows roundRowsFor(const trace::RunInfo& about, const TimelineOptions& options, double height)
+{
+    if (options.roundRows) {
+        return *options.roundRows;
+    }
+    // A round has several peers, and is derived from causes.
+    const auto members = std::ranges::count_if(
+        options.lanes, [](NodeId lane) { return !isClient(lane) && lane != clientsLane; });
+    const bool hasRounds = (members > 2 || !options.groups.empty())
+        && trace::capabilitiesOf(about).seesCauses && trace::capabilitiesOf(about).seesRequests
+        && stagingOf(options.vocabulary).shows("rounds");
+    return hasRounds ? roundRowsWithin(options.lanes.size(), height) : RoundRows{};
+}
+
+LaneLayout layOutLanes(const trace::RunInfo& about, const TimelineOptions& options, double height)
+{
+    const auto rows = options.steps ? roundRowsFor(about, options, height) : RoundRows{};
+    const double top =
+        options.steps ? laneMargins - DiagramGeometry::footerHeight + rows.height() : rulerHeight;
+    const double room =
+        std::max(0.0, height - top - (options.steps ? DiagramGeometry::footerHeight : footer));
+    const auto lanes = static_cast<double>(std::max<std::size_t>(options.lanes.size(), 1));
+    // With the whole stage, few lanes are further apart, and stand in the middle.
+    const bool isCentred = hasWholeStage(options);
+    const double spacing = std::clamp(room / lanes, minSpacing, isCentred ? 112 : widestSpacing);
+    const double spare = isCentred ? std::max(0.0, room - spacing * lanes) : 0;
+    return {spacing, top + (spare + spacing) / 2, std::max(0.0, spacing * lanes - room), rows};
+}
+
 namespace {
 
 /// The rows that a rectangle covers, from `first` to before `end`.
@@ -248,7 +265,7 @@ TimelineFrame::TimelineFrame(const TimelineIndex& theIndex, const TimeScale& the
 {
     drawing.width = scale.width;
     drawing.height = scale.height;
-    laneLayout = layOutLanesOf(options, scale.height);
+    laneLayout = layOutLanes(trace.about(), options, scale.height);
     for (std::size_t i = 0; i < options.lanes.size(); ++i) {
         laneY.emplace(options.lanes[i], laneLayout.y(i, options.scroll));
     }
@@ -317,13 +334,39 @@ std::optional<double> TimelineFrame::yOf(NodeId node) const
     return lane != laneY.end() ? std::optional(lane->second) : std::nullopt;
 }
 
+std::optional<std::size_t> TimelineFrame::laneIndexOf(NodeId node) const
+{
+    const auto y = yOf(node);
+    if (!y) {
+        return std::nullopt;
+    }
+    return static_cast<std::size_t>(
+        std::lround((*y - laneLayout.y(0, options.scroll)) / laneLayout.spacing));
+}
+
+bool TimelineFrame::isCrossed(const Rect& rect) const
+{
+    return std::ranges::any_of(
+        lines, [&](const auto& line) { return crossesRect(line.first, line.second, rect); });
+}
+
+bool TimelineFrame::tryDrawClearLabel(Point at, const std::string& text, ColorRole color,
+                                      double size, Typeface face, HitTarget target, bool dimmed)
+{
+    return !isCrossed({at.x, at.y - 0.8 * size, measure.width(text, face, size), size})
+        && tryDrawLabel(at, text, color, size, face, target, dimmed);
+}
+
 bool TimelineFrame::shows(EventId id) const
 {
     using trace::Kind;
+    const auto& event = trace[id];
+    if (event.kind == Kind::Note && !options.showsNotes) {
+        return false;
+    }
     if (!options.vocabulary.staging) {
         return true;
     }
-    const auto& event = trace[id];
     const bool hasLane = !event.node || yOf(event.node);
     switch (event.kind) {
     case Kind::Send:
@@ -514,44 +557,6 @@ void drawRuler(Drawing& drawing, const TimeScale& scale, const trace::RunInfo& a
     });
 }
 
-Drawing drawTimelineCursor(const trace::Trace& trace, std::uint64_t events, const TimeScale& scale,
-                           const TimelineOptions& options)
-{
-    Drawing drawing;
-    drawing.width = scale.width;
-    drawing.height = scale.height;
-    const double x = scale.x(options.selected, options.cursor);
-    if (x < scale.gutter - 1 || x > scale.width + 1 || hasWholeStage(options)) {
-        return drawing;
-    }
-    const HitTarget cursor{HitTarget::Kind::Cursor, options.selected};
-    drawing.add(LineItem{{x, 18}, {x, scale.height}, {ColorRole::Cursor, 1.4}, false}, cursor);
-    drawing.add(IconItem{IconKind::Pointer, {x, 21}, 12, ColorRole::Cursor}, cursor);
-    const auto selected = options.selected;
-    if (!selected || selected.value > events) {
-        return drawing;
-    }
-    const auto& event = trace[selected];
-    auto lane = std::ranges::find(options.lanes, options.laneOf(event.node));
-    if (lane == options.lanes.end() && isClient(event.node)) {
-        lane = std::ranges::find(options.lanes, clientsLane);
-    }
-    const double at = scale.x(selected, event.at);
-    if (lane == options.lanes.end() || at < scale.gutter || at > scale.width) {
-        return drawing;
-    }
-    const auto places = layOutLanes(options.lanes.size(), scale.height);
-    const double y =
-        places.y(static_cast<std::size_t>(lane - options.lanes.begin()), options.scroll);
-    if (y >= rulerHeight - 4) {
-        drawing.add(
-            EllipseItem{
-                {at, y}, 8, 8, {ColorRole::Cursor, 0.15}, true, {ColorRole::Cursor, 2}, true},
-            {HitTarget::Kind::Event, selected, event.node, event.peer});
-    }
-    return drawing;
-}
-
 namespace {
 
 /// Whether the node is down at the cursor's instant.
@@ -576,7 +581,7 @@ void drawGutter(TimelineFrame& frame)
     const double size = std::clamp(frame.laneLayout.spacing * 0.62, 9.5, 12.5);
     for (const auto node : frame.options.lanes) {
         const double y = frame.laneY.at(node);
-        if (y < rulerHeight - 4 || y > scale.height) {
+        if (y < rulerHeight - 4 + frame.laneLayout.roundRows.height() || y > scale.height) {
             continue;
         }
         const HitTarget target{HitTarget::Kind::Lane, {}, node};
@@ -613,6 +618,7 @@ Drawing drawTimeline(const TimelineIndex& index, const TimeScale& scale,
     if (index.size() > 0) {
         drawLanes(frame);
         drawOperations(frame);
+        findArrowLines(frame);
         // Faults and notes are painted above messages, but their labels are placed first.
         Drawing marks;
         std::swap(frame.drawing, marks);

@@ -2,6 +2,7 @@
 
 #include "engine/core/ids.h"
 #include "engine/core/time.h"
+#include "engine/render/diagram/round_rows.h"
 #include "engine/render/drawing/drawing.h"
 #include "engine/render/drawing/highlight.h"
 #include "engine/render/drawing/vocabulary.h"
@@ -51,15 +52,25 @@ struct StepAxis
         double right = 0;
         bool hides = false; ///< true if routine messages are folded into the interval
     };
-    std::vector<EventPosition> positions{}; ///< in order; at least one
+    /// The box or dot of a step.
+    struct StepBox
+    {
+        EventId event{};
+        Rect rect{};
+    };
+    std::vector<EventPosition> positions{}; ///< the left edges of the steps, in order; at least one
     std::vector<IdleInterval> idle{};
     bool showsBegin = false; ///< true if the axis includes the run's beginning
     bool showsEnd = false;
+    std::vector<StepBox> boxes{}; ///< in order
+
+    /// Returns the box that shows the event: its own, or that of its step. Returns nullptr if there
+    /// is none.
+    [[nodiscard]] const Rect* boxOf(const trace::Trace&, EventId) const;
 
     /// Returns the last position at or left of x, or else the first position.
     [[nodiscard]] const EventPosition& positionAt(double x) const;
     [[nodiscard]] bool hasOwnPosition(EventId) const;
-    [[nodiscard]] bool isFolded(EventId) const;
 };
 
 /// Maps instants to x coordinates, in the drawing's own pixels.
@@ -140,10 +151,14 @@ struct TimelineOptions
     std::size_t readableLanes = std::numeric_limits<std::size_t>::max();
     /// Only on the "Steps" axis; None leaves the choice to a lesson.
     ClockKind clocks = ClockKind::None;
-    /// If set, the "Steps" axis marks log entries, votes and decisions on the lanes.
+    /// If set, the boxes of steps name the log entries that change.
     std::shared_ptr<const trace::StateSource> states{};
     /// If set, all that is outside the observer's causal past is greyed out.
     std::shared_ptr<const Perspective> perspective{};
+    bool fadesAfterCursor = false; ///< true if the steps after `selected` are faint
+    bool showsNotes = true; ///< false to leave out the notes of nodes and of users
+    /// Only on the "Steps" axis; nullopt chooses the rows that fit into the height.
+    std::optional<RoundRows> roundRows{};
 
     /// Returns the node's group, or nullptr if it is in no group.
     [[nodiscard]] const std::vector<NodeId>* groupOf(NodeId) const;
@@ -169,12 +184,16 @@ struct LaneLayout
     double spacing = 0;
     double top = 0; ///< the position of the first lane, before scrolling
     double maxScroll = 0;
+    RoundRows roundRows{}; ///< above the lanes
     [[nodiscard]] double y(std::size_t lane, double scroll) const
     {
         return top + spacing * static_cast<double>(lane) - scroll;
     }
 };
 LaneLayout layOutLanes(std::size_t count, double height);
+
+/// Lays out the lanes of the options, on their axis.
+LaneLayout layOutLanes(const trace::RunInfo&, const TimelineOptions&, double height);
 
 /// Returns how many lanes fit into the height with space for their arrows' labels; at least seven.
 std::size_t readableLanes(double height);

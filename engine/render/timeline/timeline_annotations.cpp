@@ -84,6 +84,9 @@ void drawAnnotationCard(TimelineFrame& frame, Point at, const std::string& text,
 
 void drawAnnotations(TimelineFrame& frame)
 {
+    if (!frame.options.showsNotes) {
+        return;
+    }
     drawAnomaly(frame);
     const auto pointOf = [&](EventId id) {
         return Point{frame.xOf(id), frame.yOf(frame.trace[id].node).value_or(rulerHeight - 7)};

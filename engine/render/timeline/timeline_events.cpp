@@ -59,8 +59,7 @@ void drawDensity(TimelineFrame& frame, NodeId node, double y, double column,
     }
 }
 
-} // namespace
-
+/// `free` is where the last dot of the lane ends.
 void drawDot(TimelineFrame& frame, EventId id, double y, double& free)
 {
     const auto& event = frame.trace[id];
@@ -104,6 +103,8 @@ void drawDot(TimelineFrame& frame, EventId id, double y, double& free)
         break;
     }
 }
+
+} // namespace
 
 void drawEvents(TimelineFrame& frame)
 {
@@ -163,7 +164,10 @@ void drawMatches(TimelineFrame& frame)
             const auto beyond = frame.index.firstAtOrAfter(frame.scale.at(x + column));
             const auto [from, to] =
                 TimelineIndex::indexRangeOf(matches, id, std::max(id, EventId(beyond.value - 1)));
-            frame.drawing.add(RectItem{{x - 1, 23, column - 1, 5}, 0, {ColorRole::Cursor, 0.9}},
+            frame.drawing.add(RectItem{{x - 1, frame.scale.steps ? 17.0 : 23.0, column - 1,
+                                        frame.scale.steps ? 3.0 : 5.0},
+                                       0,
+                                       {ColorRole::Cursor, 0.9}},
                               {HitTarget::Kind::Bundle,
                                id,
                                {},
@@ -173,7 +177,8 @@ void drawMatches(TimelineFrame& frame)
             free = x + column;
         }
         const auto y = frame.yOf(event.node);
-        if (few && y && *y >= rulerHeight - 4) {
+        // On the "Steps" axis, the boxes that do not match are dimmed instead.
+        if (few && y && *y >= rulerHeight - 4 && !frame.scale.steps) {
             frame.drawing.add(RectItem{{x - 1, *y - 7, 2, 14}, 0, {ColorRole::Cursor}},
                               {HitTarget::Kind::Event, id, event.node, event.peer});
         }

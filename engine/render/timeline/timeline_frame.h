@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -43,6 +44,9 @@ struct TimelineFrame
     EventId lastKnown{}; ///< later events are not shown
     Drawing drawing{};
     LabelSpace labels{};
+    std::vector<std::pair<Point, Point>> lines{}; ///< the arrows that labels keep clear of
+    std::map<EventId, std::size_t> lineOfMessage{}; ///< only on the time axis
+    std::set<EventId> namedEvents{}; ///< the steps and messages that a box or a round names
     LaneLayout laneLayout{};
     std::map<NodeId, double> laneY{};
     std::map<NodeId, NodeId> groupLanes{}; ///< the lane of each grouped member
@@ -69,11 +73,19 @@ struct TimelineFrame
     [[nodiscard]] NodeId laneOf(NodeId) const;
 
     [[nodiscard]] std::optional<double> yOf(NodeId) const;
+    [[nodiscard]] std::optional<std::size_t> laneIndexOf(NodeId) const;
 
     /// The node must have a lane: see yOf().
     [[nodiscard]] double laneYOf(NodeId node) const { return laneY.at(laneOf(node)); }
 
     [[nodiscard]] double xOf(EventId id) const { return scale.x(id, trace[id].at); }
+
+    /// Like xOf(), but returns an edge of the box that shows the event, if there is such a box.
+    [[nodiscard]] double edgeOf(EventId id, bool isRight) const
+    {
+        const auto* box = scale.steps ? scale.steps->boxOf(trace, id) : nullptr;
+        return box != nullptr ? box->x + (isRight ? box->width : 0) : xOf(id);
+    }
 
     /// Returns the event at which a message arrived or was lost; none while the message is in
     /// flight.
@@ -120,6 +132,11 @@ struct TimelineFrame
     bool tryDrawLabel(Point at, const std::string& text, ColorRole, double size, Typeface,
                       HitTarget = {}, bool dimmed = false);
 
+    /// Like tryDrawLabel(), but only where no arrow crosses the text.
+    bool tryDrawClearLabel(Point at, const std::string& text, ColorRole, double size, Typeface,
+                           HitTarget = {}, bool dimmed = false);
+    [[nodiscard]] bool isCrossed(const Rect&) const;
+
     /// Draws a line, clipped to the plot. Returns whether any of it is visible.
     bool drawClippedLine(Point from, Point to, const Stroke&, bool arrow, HitTarget, bool dimmed);
 
@@ -133,6 +150,9 @@ private:
 /// Returns true if the timeline fills the whole stage of a lesson.
 bool hasWholeStage(const TimelineOptions&);
 
+/// Returns the rows of rounds that a timeline of that height has on the "Steps" axis.
+RoundRows roundRowsFor(const trace::RunInfo&, const TimelineOptions&, double height);
+
 /// Returns the label for an operation's bar, with the response once it is known: "read x → 2".
 std::string operationLabel(const TimelineFrame&, EventId request);
 
@@ -143,6 +163,8 @@ void drawLanes(TimelineFrame&);
 /// Labels the roles that have no label yet, wherever their bands have space.
 void labelRoles(TimelineFrame&);
 void drawOperations(TimelineFrame&);
+void findArrowLines(TimelineFrame&); ///< fills TimelineFrame::lines, if the arrows are few
+void drawStepsInTime(TimelineFrame&); ///< the boxes and rounds that fit on the time axis
 void drawMessages(TimelineFrame&); ///< includes the dots or density of events on the lanes
 void drawLandmarks(TimelineFrame&); ///< faults, narration, notes
 void drawGutter(TimelineFrame&);
@@ -152,19 +174,16 @@ void drawPerspective(TimelineFrame&); ///< see TimelineOptions::perspective
 
 void drawEvents(TimelineFrame&);
 void drawMatches(TimelineFrame&); ///< a strip below the ruler, and ticks on the lanes
-void drawDot(TimelineFrame&, EventId, double y,
-             double& free); ///< `free`: where the lane's last dot ends
 
-struct ArrowStyle
+/// What the selection, the filter, the causal cone and a lesson's text do to a message's arrow.
+struct ArrowEmphasis
 {
-    ColorRole color = ColorRole::Calm;
-    double width = 1.3;
-    double opacity = 0.7;
+    bool isSelected = false;
+    bool isSpokenOf = false;
+    bool isDimmed = false;
+    bool isGuessed = false; ///< true if the message, or its link to the causal cone, is a guess
 };
-
-/// Draws the arrow of a message. Sender and receiver must both have lanes.
-void drawMessage(TimelineFrame&, EventId message, ArrowStyle);
-bool isDimmed(const TimelineFrame&, EventId message);
+ArrowEmphasis emphasisOf(const TimelineFrame&, EventId message);
 
 /// How a fault or another landmark is marked.
 struct LandmarkStyle
@@ -174,6 +193,9 @@ struct LandmarkStyle
     int weight = 0; ///< of overlapping marks, the heaviest is visible
 };
 LandmarkStyle landmarkStyleOf(const trace::Event&);
+
+/// Returns true if a landmark concerns a single node, and so is marked on that node's lane.
+bool isOfOneNode(const trace::Event&);
 
 /// Returns a landmark's label in plain words, not query syntax: "crashes", "3 links cut". `count`
 /// is the number of such landmarks that happened at once.

@@ -5,6 +5,7 @@
 #include "engine/trace/capabilities.h"
 #include "engine/trace/logged.h"
 #include "engine/trace/node_conditions.h"
+#include "engine/trace/queues.h"
 #include "engine/trace/silence.h"
 
 #include <algorithm>
@@ -221,6 +222,19 @@ bool repeatsInVain(const TimelineIndex& index, EventId id)
         && labelOf(trace, before, {}).text == labelOf(trace, id, {}).text;
 }
 
+/// A reply that wins a round is notable even if the round consists of heartbeats.
+bool decidesRound(const trace::Trace& trace, EventId step)
+{
+    const auto& marks = trace.marks();
+    for (auto i = trace::firstMarkOfEvent(marks, step);
+         i < marks.size() && marks[i].step == step.value; ++i) {
+        if (marks[i].kind == node::MarkKind::WinsRound) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /// For all events of a message. A repeated one is news when it arrives at last.
 bool isNotableMessage(const TimelineIndex& index, EventId id)
 {
@@ -257,7 +271,8 @@ const std::vector<std::uint32_t>& TimelineIndex::notablesOf(std::uint64_t interv
                 && trace()[EventId(id.value - 1)].kind == Kind::Act && !hides(event));
         if (!notable && trace::isStep(event)) {
             const auto after = changes.firstIndexAfter(id);
-            notable = (after > 0 && changes[after - 1].event == id) || trace().reasons().find(id);
+            notable = (after > 0 && changes[after - 1].event == id) || trace().reasons().find(id)
+                || decidesRound(trace(), id);
         }
         if (notable || id == EventId(1)) {
             found.push_back(static_cast<std::uint32_t>(id.value));

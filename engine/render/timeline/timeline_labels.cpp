@@ -56,6 +56,11 @@ LandmarkStyle landmarkStyleOf(const trace::Event& event)
     }
 }
 
+bool isOfOneNode(const trace::Event& event)
+{
+    return event.node && (trace::isNodeFaultOrRepair(event.kind) || event.kind == Kind::Gap);
+}
+
 namespace {
 
 /// "messages are lost: n1→n2": what the rule of this event does, and to which messages.

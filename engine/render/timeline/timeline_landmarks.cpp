@@ -259,7 +259,9 @@ bool labelNote(TimelineFrame& frame, EventId id, double y, ColorRole color, Type
     const double left =
         color == ColorRole::Cursor ? std::min(x + 10, frame.scale.width - width - 3) : x + 10;
     for (const auto at : {Point{left, y + 20}, Point{left, y - 10}}) {
-        if (frame.tryDrawLabel(at, text, color, size, face, target, dimmed)) {
+        if (color == ColorRole::Cursor
+                ? frame.tryDrawLabel(at, text, color, size, face, target, dimmed)
+                : frame.tryDrawClearLabel(at, text, color, size, face, target, dimmed)) {
             return true;
         }
     }
@@ -324,6 +326,10 @@ void drawNotes(TimelineFrame& frame, EventId labelled)
         if (count > 1) {
             target = {HitTarget::Kind::Bundle, id, event.node, event.peer, count, id};
         }
+        if (count == 1
+            && (frame.namedEvents.contains(id) || frame.namedEvents.contains(event.cause))) {
+            continue;
+        }
         const bool dimmed = frame.isDimmingActive() && !frame.isHighlighted(id);
         const double half = std::min(8.0, frame.laneLayout.spacing / 2);
         frame.drawing.add(RectItem{{x - 1, *y - half, 2, 2 * half}, 0, {ColorRole::Strong, 0.9}},
@@ -347,7 +353,7 @@ void labelReasons(TimelineFrame& frame)
             const EventId id(number);
             const auto reason = reasonAt(frame.index, id, frame.lastKnown);
             const auto y = reason ? frame.yOf(frame.trace[id].node) : std::nullopt;
-            if (!y) {
+            if (!y || frame.namedEvents.contains(id)) {
                 continue;
             }
             const auto text = textOf(*reason, frame.options.vocabulary);
@@ -355,9 +361,9 @@ void labelReasons(TimelineFrame& frame)
                 reason->kind == node::Reason::Kind::Refuses ? ColorRole::Bad : ColorRole::Muted;
             const HitTarget target{HitTarget::Kind::Event, id, frame.trace[id].node};
             const auto put = [&](const std::string& form, double down) {
-                return frame.tryDrawLabel({frame.xOf(id) + 10, *y + down}, form, color, size,
-                                          Typeface::Ui, target,
-                                          frame.isDimmingActive() && !frame.isHighlighted(id));
+                return frame.tryDrawClearLabel({frame.xOf(id) + 10, *y + down}, form, color, size,
+                                               Typeface::Ui, target,
+                                               frame.isDimmingActive() && !frame.isHighlighted(id));
             };
             if (!put(text, -7) && !put(text, 15) && !put(shortForm(text), -7)) {
                 put(shortForm(text), 15);
@@ -384,6 +390,7 @@ void drawLandmarks(TimelineFrame& frame)
         }
     };
     labelSigns(true);
+    drawStepsInTime(frame);
     labelRoles(frame);
     const auto labelled = labelSelected(frame);
     labelSigns(false);

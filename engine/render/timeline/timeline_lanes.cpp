@@ -185,9 +185,11 @@ void labelRole(TimelineFrame& frame, const RoleInterval& role)
     for (const auto& form : {text, shortForm(text)}) {
         for (int step = 0; !form.empty() && step < 30 && (step == 0 || from + 24 * step < to - 40);
              ++step) {
-            if (frame.tryDrawLabel({from + 3 + 24 * step, role.y - lift}, form,
-                                   roleColor(frame.about(), look, frame.options.vocabulary), size,
-                                   Typeface::UiBold, target)) {
+            const Point at{from + 3 + 24 * step, role.y - lift};
+            const auto color = roleColor(frame.about(), look, frame.options.vocabulary);
+            if (frame.scale.steps
+                    ? frame.tryDrawClearLabel(at, form, color, size, Typeface::UiBold, target)
+                    : frame.tryDrawLabel(at, form, color, size, Typeface::UiBold, target)) {
                 return;
             }
         }
@@ -208,9 +210,10 @@ void labelRoles(TimelineFrame& frame)
         }
         const auto intervals = laneIntervalsOf(frame, changes);
         for (const auto& interval : intervals) {
-            // Steps have labelled the roles that begin in the picture.
-            const bool labelled =
-                frame.scale.steps && frame.xOf(interval.laneState.event) >= frame.scale.gutter;
+            // The boxes have named the roles that begin in the picture.
+            const bool labelled = frame.scale.steps
+                ? frame.xOf(interval.laneState.event) >= frame.scale.gutter
+                : frame.namedEvents.contains(interval.laneState.event);
             const double minimum = intervals.size() > maximum || frame.scale.steps ? 24 : 0;
             if (isNotableRole(interval.laneState) && !labelled
                 && interval.to - interval.from >= minimum) {
@@ -303,7 +306,7 @@ std::vector<OperationBar> barsOf(const TimelineFrame& frame,
         const auto end = frame.index.replyOf(request);
         const auto reply = end <= frame.lastKnown ? end : EventId{};
         const double from = frame.xOf(request);
-        const double to = reply ? frame.xOf(reply) : frame.right;
+        const double to = reply ? frame.edgeOf(reply, false) : frame.right;
         if (to < frame.scale.gutter) {
             continue;
         }
@@ -380,7 +383,7 @@ double pinInSteps(const TimelineFrame& frame, const Linearization::Point& point)
     double x = 0;
     const auto* each = &point;
     for (int i = 0; each != nullptr && i < maxBefore; ++i) {
-        x = std::max(x, frame.xOf(each->request) + 8 + 14 * i);
+        x = std::max(x, frame.edgeOf(each->request, true) + 8 + 14 * i);
         each = frame.options.linearization->find(each->after);
     }
     return x;
@@ -396,8 +399,10 @@ std::optional<double> pinOf(const TimelineFrame& frame, const OperationBar& bar,
         || (reported && !frame.staging.shows("order"))) {
         return {};
     }
-    const double x =
-        reported ? std::min(pinInSteps(frame, *point), bar.to) : frame.scale.x(point->at);
+    double x = reported ? std::min(pinInSteps(frame, *point), bar.to) : frame.scale.x(point->at);
+    if (frame.scale.steps && !reported) { // The box of the request would hide the pin.
+        x = std::max(x, std::min(frame.edgeOf(bar.request, true) + 6, bar.to));
+    }
     return x < frame.scale.gutter || x > frame.scale.width ? std::nullopt : std::optional(x);
 }
 
@@ -489,7 +494,8 @@ void drawBar(TimelineFrame& frame, NodeId lane, double y, double height, const O
     if (pin) {
         drawPin(frame, *pin, rect, inWords, target, dimmed);
     }
-    if (impossible && bar.count == 1 && bar.to <= scale.width) {
+    const bool hasBox = scale.steps && !frame.showsHistory(); // which has the icon
+    if (impossible && bar.count == 1 && bar.to <= scale.width && !hasBox) {
         const double size = std::min(13.0, frame.laneLayout.spacing);
         frame.drawing.add(IconItem{IconKind::Violation, {to + size, y}, size, ColorRole::Bad},
                           target);
@@ -508,7 +514,7 @@ void drawBars(TimelineFrame& frame, NodeId lane, const std::vector<OperationBar>
     for (const auto& bar : bars) {
         rows = std::max(rows, bar.row + 1);
     }
-    // In steps the arrows have the words.
+    // On the "Steps" axis, the boxes have the labels.
     const double room = frame.showsHistory() ? std::min(frame.laneLayout.spacing - 3, 26.0 * rows)
         : frame.scale.steps ? std::min(frame.laneLayout.spacing / 2, 4.0 + 3 * rows)
                             : std::min(frame.laneLayout.spacing - 3, 16.0 * rows);

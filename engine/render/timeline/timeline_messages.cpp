@@ -36,6 +36,15 @@ ColorRole messageColor(const trace::Event& event)
 
 namespace {
 
+struct ArrowStyle
+{
+    ColorRole color = ColorRole::Calm;
+    double width = 1.3;
+    double opacity = 0.7;
+};
+
+constexpr std::size_t maxLabelledArrows = 250;
+
 struct MessageArrow
 {
     EventId begin{};
@@ -62,9 +71,7 @@ MessageArrow arrowOf(const TimelineFrame& frame, EventId id)
     const auto& event = frame.trace[id];
     MessageArrow arrow{id, frame.endOf(id), event.node, event.peer};
     arrow.x1 = frame.scale.x(id, event.at);
-    arrow.x2 = arrow.end    ? frame.xOf(arrow.end)
-        : frame.scale.steps ? std::max(frame.right + 14, arrow.x1 + 36)
-                            : std::max(frame.right, arrow.x1 + 8);
+    arrow.x2 = arrow.end ? frame.xOf(arrow.end) : std::max(frame.right, arrow.x1 + 8);
     arrow.dead = arrow.end && trace::isLostMessage(frame.trace[arrow.end]);
     arrow.arrives = arrow.end && frame.trace[arrow.end].kind != Kind::Drop;
     arrow.x2 = leavesTheLog(frame, arrow) ? arrow.x1 + 24 : arrow.x2;
@@ -123,8 +130,7 @@ Point headOf(const TimelineFrame& frame, const MessageArrow& arrow)
                 y2 - (y2 - y1) / std::max(std::abs(y2 - y1), 1.0) * frame.laneLayout.spacing / 2};
     }
     if (!arrow.end) {
-        // In steps it points at its receiver, beyond the present.
-        return {arrow.x2, frame.scale.steps ? y2 : y1 + (y2 - y1) * 0.6};
+        return {arrow.x2, y1 + (y2 - y1) * 0.6};
     }
     if (!arrow.dead) {
         return {arrow.x2, y2};
@@ -150,11 +156,12 @@ ArrowStyle arrowStyleOfVoice(const TimelineFrame& frame, EventId message, double
     case node::Voice::Routine:
         return {ColorRole::Faint, 1, 0.4};
     case node::Voice::Consent:
-        return {ColorRole::Good, width, opacity};
+        return {roundColorOf(frame.trace, message).value_or(ColorRole::Good), width, opacity};
     case node::Voice::Plain:
         break;
     }
-    return {messageColor(frame.trace[message]), width, opacity};
+    return {roundColorOf(frame.trace, message).value_or(messageColor(frame.trace[message])), width,
+            opacity};
 }
 
 /// Whether a text is about the message, or it is the newest on a link that a text is about.
@@ -184,17 +191,35 @@ bool isGuessedInCone(const TimelineFrame& frame, const MessageArrow& arrow)
                                             : trace::isCauseGuessed(frame.trace, arrow.begin);
 }
 
+ArrowEmphasis emphasisOf(const TimelineFrame& frame, const MessageArrow& arrow)
+{
+    const auto selected = frame.options.selected;
+    return {.isSelected = selected && !hasWholeStage(frame.options)
+                && (selected == arrow.begin || selected == arrow.end),
+            .isSpokenOf = isSpokenOf(frame, arrow),
+            .isDimmed = frame.isDimmingActive() && !arrow.highlighted,
+            .isGuessed =
+                trace::isInferred(frame.trace, arrow.begin) || isGuessedInCone(frame, arrow)};
+}
+
+/// An arrow leaves from the right edge of its step's box, if the step has one.
+Point tailOf(const TimelineFrame& frame, const MessageArrow& arrow)
+{
+    const auto line = frame.lineOfMessage.find(arrow.begin);
+    return line != frame.lineOfMessage.end() ? frame.lines[line->second].first
+                                             : Point{arrow.x1, frame.laneYOf(arrow.from)};
+}
+
 void drawArrow(TimelineFrame& frame, const MessageArrow& arrow, ArrowStyle style)
 {
     const auto color = style.color;
-    const bool dimmed = frame.isDimmingActive() && !arrow.highlighted;
-    const auto selected = frame.options.selected;
-    const bool chosen = selected && !hasWholeStage(frame.options)
-        && (selected == arrow.begin || selected == arrow.end);
+    const auto emphasis = emphasisOf(frame, arrow);
+    const bool dimmed = emphasis.isDimmed;
+    const bool chosen = emphasis.isSelected;
     const bool hasEnded = arrow.arrives || arrow.dead;
     Stroke stroke{color, style.width, hasEnded ? Dash::Solid : Dash::Dashed,
                   hasEnded ? style.opacity : style.opacity * 0.75};
-    if (trace::isInferred(frame.trace, arrow.begin) || isGuessedInCone(frame, arrow)) {
+    if (emphasis.isGuessed) {
         stroke.dash = Dash::Dotted;
     }
     if (chosen || (frame.isDimmingActive() && arrow.highlighted)) {
@@ -203,16 +228,15 @@ void drawArrow(TimelineFrame& frame, const MessageArrow& arrow, ArrowStyle style
     }
     const HitTarget target{
         HitTarget::Kind::Message, arrow.begin, arrow.from, arrow.to, 0, arrow.end};
-    const Point tail{arrow.x1, frame.laneYOf(arrow.from)};
+    const Point tail = tailOf(frame, arrow);
     const Point head = headOf(frame, arrow);
-    if (isSpokenOf(frame, arrow)) {
+    if (emphasis.isSpokenOf) {
         frame.drawClippedLine(tail, head, {ColorRole::Cursor, 7, Dash::Solid, 0.25}, false, target,
                               dimmed);
         stroke = {color == ColorRole::Faint ? ColorRole::Muted : color, std::max(stroke.width, 1.8),
                   stroke.dash};
     }
-    const bool points = arrow.end ? arrow.arrives : frame.scale.steps != nullptr;
-    const bool seen = frame.drawClippedLine(tail, head, stroke, points, target, dimmed);
+    const bool seen = frame.drawClippedLine(tail, head, stroke, arrow.arrives, target, dimmed);
     if (seen && arrow.dead && head.x >= frame.scale.gutter && head.x <= frame.scale.width) {
         frame.drawing.add(IconItem{IconKind::MessageLost, head, 9, ColorRole::Bad}, target, dimmed);
     }
@@ -221,7 +245,8 @@ void drawArrow(TimelineFrame& frame, const MessageArrow& arrow, ArrowStyle style
     }
 }
 
-/// Labels each kind of message at some distance from the previous label.
+/// Labels the messages that no box or round names, where no arrow crosses the label. Labels of one
+/// kind keep some distance.
 void labelArrows(TimelineFrame& frame, const std::vector<MessageArrow>& arrows)
 {
     if (frame.laneLayout.spacing < 24) {
@@ -232,7 +257,8 @@ void labelArrows(TimelineFrame& frame, const std::vector<MessageArrow>& arrows)
     std::map<std::string, double> labelled;
     for (const auto& arrow : arrows) {
         const auto& event = frame.trace[arrow.begin];
-        if (!event.payload || (frame.isDimmingActive() && !arrow.highlighted)) {
+        if (!event.payload || (frame.isDimmingActive() && !arrow.highlighted)
+            || frame.namedEvents.contains(arrow.begin)) {
             continue;
         }
         const std::string type(event.payload->name());
@@ -249,7 +275,7 @@ void labelArrows(TimelineFrame& frame, const std::vector<MessageArrow>& arrows)
             continue;
         }
         const auto text = labelWithinWidth(frame.measure, label, type, size, 160);
-        const Point tail{arrow.x1, frame.laneYOf(arrow.from)};
+        const Point tail = tailOf(frame, arrow);
         const Point head = headOf(frame, arrow);
         const double width = frame.measure.width(text, Typeface::Ui, size);
         const double length = std::hypot(head.x - tail.x, head.y - tail.y);
@@ -260,10 +286,12 @@ void labelArrows(TimelineFrame& frame, const std::vector<MessageArrow>& arrows)
         const double down = head.y > tail.y ? 1 : -1;
         const double drop = std::min(std::abs(head.y - tail.y), frame.laneLayout.spacing) * 0.5;
         const double share = std::abs(head.y - tail.y) > 1 ? drop / std::abs(head.y - tail.y) : 0.5;
-        const Point at{tail.x + (head.x - tail.x) * share + 7, tail.y + down * drop + 4};
+        const double slant =
+            std::min(6 * (head.x - tail.x) / std::max(std::abs(head.y - tail.y), 1.0), 40.0);
+        const Point at{tail.x + (head.x - tail.x) * share + slant + 4, tail.y + down * drop + 4};
         const HitTarget target{
             HitTarget::Kind::Message, arrow.begin, arrow.from, arrow.to, 0, arrow.end};
-        if (frame.tryDrawLabel(at, text, label.color, size, Typeface::Ui, target)) {
+        if (frame.tryDrawClearLabel(at, text, label.color, size, Typeface::Ui, target)) {
             labelled[type] = arrow.x1;
         }
     }
@@ -497,14 +525,21 @@ void drawBands(TimelineFrame& frame)
 
 } // namespace
 
-void drawMessage(TimelineFrame& frame, EventId message, ArrowStyle look)
+ArrowEmphasis emphasisOf(const TimelineFrame& frame, EventId message)
 {
-    drawArrow(frame, arrowOf(frame, message), look);
+    return emphasisOf(frame, arrowOf(frame, message));
 }
 
-bool isDimmed(const TimelineFrame& frame, EventId message)
+void findArrowLines(TimelineFrame& frame)
 {
-    return frame.isDimmingActive() && !arrowOf(frame, message).highlighted;
+    constexpr std::uint64_t maxEvents = 8 * maxLabelledArrows;
+    const auto arrows = frame.last && frame.eventsInView() <= maxEvents
+        ? arrowsInView(frame)
+        : std::vector<MessageArrow>();
+    for (std::size_t i = 0; i < arrows.size() && arrows.size() <= maxArrows; ++i) {
+        frame.lines.emplace_back(tailOf(frame, arrows[i]), headOf(frame, arrows[i]));
+        frame.lineOfMessage.emplace(arrows[i].begin, i);
+    }
 }
 
 void drawMessages(TimelineFrame& frame)
@@ -522,7 +557,7 @@ void drawMessages(TimelineFrame& frame)
     if (arrows.size() > maxArrows) {
         drawBundles(frame, arrows);
     } else {
-        const bool many = arrows.size() > 250;
+        const bool many = arrows.size() > maxLabelledArrows;
         for (const bool highlighted : {false, true}) {
             for (const auto& arrow : arrows) {
                 if (arrow.highlighted == highlighted) {
@@ -535,7 +570,7 @@ void drawMessages(TimelineFrame& frame)
     }
     drawEvents(frame);
     drawMatches(frame);
-    if (arrows.size() <= 250) {
+    if (arrows.size() <= maxLabelledArrows) {
         labelArrows(frame, arrows);
     }
 }

@@ -19,11 +19,12 @@ void drawPerspective(TimelineFrame& frame)
     for (const auto node : frame.index.index().nodes()) {
         const auto last = std::min(seen->past.endOfPast(node), frame.lastKnown);
         auto& border = borders.try_emplace(frame.laneOf(node), scale.gutter).first->second;
-        border = last ? std::max(border, frame.xOf(last) + clearance) : border;
+        border = last ? std::max(border, frame.edgeOf(last, true) + clearance) : border;
     }
-    borders[frame.laneOf(seen->observer)] =
-        scale.x(std::min(frame.options.selected, frame.lastKnown), frame.options.cursor)
-        + clearance;
+    auto& own = borders[frame.laneOf(seen->observer)];
+    own = std::max(scale.steps ? own : 0,
+                   scale.x(std::min(frame.options.selected, frame.lastKnown), frame.options.cursor)
+                       + clearance);
 
     std::vector<Point> border;
     for (const auto lane : frame.options.lanes) {

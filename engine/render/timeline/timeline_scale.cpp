@@ -73,11 +73,27 @@ bool StepAxis::hasOwnPosition(EventId id) const
     return std::ranges::binary_search(positions, id, {}, &EventPosition::event);
 }
 
-bool StepAxis::isFolded(EventId id) const
+const Rect* StepAxis::boxOf(const trace::Trace& trace, EventId id) const
 {
-    return std::ranges::any_of(idle, [id](const IdleInterval& each) {
-        return each.from.event < id && id < each.to.event;
-    });
+    using trace::Kind;
+    while (id) {
+        if (const auto box = std::ranges::lower_bound(boxes, id, {}, &StepBox::event);
+            box != boxes.end() && box->event == id) {
+            return &box->rect;
+        }
+        const auto& event = trace[id];
+        if (event.kind == Kind::Reply) { // The response has just arrived.
+            const auto& before = trace[EventId(std::max<std::uint64_t>(id.value - 1, 1))];
+            id = before.kind == Kind::Deliver && before.node == event.node ? EventId(id.value - 1)
+                                                                           : EventId{};
+        } else {
+            const bool isEffect = event.kind == Kind::Send || event.kind == Kind::Write
+                || event.kind == Kind::Sync || event.kind == Kind::Note;
+            id = isEffect && event.cause && trace[event.cause].node == event.node ? event.cause
+                                                                                  : EventId{};
+        }
+    }
+    return nullptr;
 }
 
 double TimeScale::x(EventId id, Instant instant) const

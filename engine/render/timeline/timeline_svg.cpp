@@ -12,22 +12,7 @@ namespace lightcone::render {
 
 namespace {
 
-/// The steps from `first` to `last` in a picture that is as wide as they need; nothing if they do
-/// not fit into the scale.
-std::optional<Drawing> wholeSteps(const TimelineIndex& index, TimeScale scale, EventId first,
-                                  EventId last, const TimelineOptions& options,
-                                  const TextMeasure& measure)
-{
-    const StepAxisView view{last, options.cursor, first, scale.gutter + 16};
-    const auto widest = drawStepTimeline(index, scale, view, options, measure);
-    if (!widest.scale.steps->showsEnd) {
-        return std::nullopt;
-    }
-    // What comes before `first` may have filled the left side.
-    const double unused = widest.scale.x(first, index.trace()[first].at) - view.x;
-    scale.width = std::min(scale.width, std::max(900.0, std::ceil(widest.extent - unused + 12)));
-    return drawStepTimeline(index, scale, view, options, measure).drawing;
-}
+constexpr std::size_t maxFigureRows = 100;
 
 /// A picture that is handed on explains its guesses itself, in a line below it.
 Drawing withKeyOfGuesses(Drawing drawing, const trace::RunInfo& about, const Vocabulary& vocabulary)
@@ -73,8 +58,10 @@ Result<Drawing> timelinePicture(const trace::TracePtr& trace, const SvgOptions& 
                     + " events, but the range begins at event " + std::to_string(first.value));
     }
     auto options = requested.timelineOptions;
+    options.steps = requested.axis != FigureAxis::Time;
     options.lanes = allLanes(index, options);
     options.scroll = 0;
+    options.fadesAfterCursor = false;
     if (options.lightCone) {
         const auto cone = CausalCone::of(index, options.selected);
         options.cone = options.pastOnly ? cone.past() : cone;
@@ -94,6 +81,33 @@ Result<Drawing> timelinePicture(const trace::TracePtr& trace, const SvgOptions& 
     }
     options.showCursor = false;
     options.cursor = (*trace)[last].at;
+    if (options.steps) {
+        StepFigure figure{first, last};
+        figure.width = requested.width > 0 ? requested.width : figure.width;
+        figure.laneSpacing = options.lanes.size() > 12 ? 34 : figure.laneSpacing;
+        if (requested.axis == FigureAxis::Steps) {
+            figure.maxRows = maxFigureRows;
+            figure.maxEvents = maxFigureRows * 500;
+        }
+        // One wide row reads better than a full row and the beginning of a second row.
+        auto oneRow = figure;
+        oneRow.width *= 1.5;
+        oneRow.maxRows = 1;
+        auto drawing =
+            requested.width > 0 ? std::nullopt : drawStepFigure(index, oneRow, options, measure);
+        if (!drawing) {
+            drawing = drawStepFigure(index, figure, options, measure);
+        }
+        if (drawing) {
+            return withKeyOfGuesses(std::move(*drawing), trace->about(), options.vocabulary);
+        }
+        if (requested.axis == FigureAxis::Steps) {
+            return fail("the steps need more than " + std::to_string(maxFigureRows)
+                        + " rows: expected a shorter range, or the time axis");
+        }
+        options.steps = false;
+        options.lanes = allLanes(index, options);
+    }
     TimeScale scale;
     scale.folds = requested.folds;
     scale.gutter = gutterWidthFor(index, options, measure);
@@ -103,13 +117,6 @@ Result<Drawing> timelinePicture(const trace::TracePtr& trace, const SvgOptions& 
         : std::clamp(std::round(scale.gutter + 5 * events), 900.0, 4000.0);
     const auto lanes = static_cast<double>(options.lanes.size());
     scale.height = requested.height > 0 ? requested.height : 46 + lanes * (lanes > 24 ? 30 : 58);
-    if (options.steps) {
-        auto room = scale;
-        room.width = requested.width > 0 ? requested.width : 12'000;
-        if (auto drawing = wholeSteps(index, room, first, last, options, measure)) {
-            return withKeyOfGuesses(std::move(*drawing), trace->about(), options.vocabulary);
-        }
-    }
     const auto from = requested.first ? (*trace)[first].at : Instant{};
     scale = scale.fitted(from, std::max((*trace)[last].at, from + Duration(1)));
     return withKeyOfGuesses(drawTimeline(index, scale, options, measure), trace->about(),

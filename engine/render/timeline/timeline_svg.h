@@ -10,21 +10,28 @@
 
 namespace lightcone::render {
 
+enum class FigureAxis : std::uint8_t {
+    Automatic, ///< steps if they fit into a few rows, and otherwise time
+    Steps,
+    Time,
+};
+
 struct SvgOptions
 {
     Palette palette{}; ///< from Palette::read()
-    double width = 0; ///< 0: between 900 and 4,000, depending on the run
-    double height = 0; ///< 0: depending on the lanes
+    double width = 0; ///< 0: 1,200 for steps, and between 900 and 4,000 for time
+    double height = 0; ///< only for time; 0: depending on the lanes
     EventId first{}; ///< none: from the beginning
     EventId last{}; ///< none: to the end
     /// Matching events are highlighted, the rest is dimmed; empty: no filter.
     std::function<bool(EventId, const trace::Event&)> where{};
-    /// Supplies the vocabulary, groups and selection; the "Steps" axis is used only if it fits.
+    /// Supplies the vocabulary, groups and selection.
     TimelineOptions timelineOptions{};
     MessageTypes hidden{};
     std::vector<FoldedInterval> folds{};
     /// If set, the overview is drawn instead of the messages.
     std::optional<OverviewOptions> overview{};
+    FigureAxis axis = FigureAxis::Automatic;
 };
 
 /// Returns a run's timeline as standalone SVG with all lanes, for the whole run or a part. The same

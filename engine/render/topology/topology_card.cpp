@@ -2,6 +2,7 @@
 
 #include "engine/core/time.h"
 #include "engine/describe/text.h"
+#include "engine/render/diagram/round_labels.h"
 #include "engine/render/drawing/absence.h"
 #include "engine/trace/capabilities.h"
 
@@ -438,6 +439,23 @@ private:
         }
     }
 
+    /// Returns what the node's oldest open round is missing. A lesson shows only its own facts.
+    [[nodiscard]] RoundShortfall shortfall() const
+    {
+        if (m_context.trace == nullptr || m_down || m_vocabulary.staging
+            || !m_context.options.coveredFields.empty()) {
+            return {};
+        }
+        const auto now = m_context.state.event;
+        for (const auto& round :
+             analysis::rounds::markedRoundsBetween(*m_context.trace, now, now)) {
+            if (round.node == m_node.id && !round.end) {
+                return shortfallOf(m_context.about, round, now, m_vocabulary);
+            }
+        }
+        return {};
+    }
+
     void fact(double base, double right)
     {
         if (!hasState() || base > m_bottom - 5 || !m_staging.shows("facts")) {
@@ -453,11 +471,16 @@ private:
         if (isSilent()) {
             return wrappedFact(base, right);
         }
+        // The name of a missing peer says more than a count, but an alarm says more than either.
+        const auto missing = shortfall();
         for (const auto& card : m_context.about.card.pictures.facts) {
             if (m_down || m_context.isHiddenByQuestion(card.when)
                 || m_context.isHiddenByQuestion(card.words) || hides(card.when) || hides(card.words)
                 || !m_scope.holds(card.when)) {
                 continue;
+            }
+            if (missing.namesPeers && card.voice != node::Voice::Refusal) {
+                break;
             }
             auto text = m_scope.fillTemplate(card.words, m_vocabulary);
             const auto alarm =
@@ -468,6 +491,9 @@ private:
             const auto named = colorNamedBy(text).value_or(color);
             line(std::move(text), base, right, factType, named);
             return;
+        }
+        if (!missing.text.empty()) {
+            line(missing.text, base, right, factType, ColorRole::Text);
         }
     }
 

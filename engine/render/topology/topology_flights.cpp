@@ -375,11 +375,28 @@ private:
 
     void drawTail(const VisibleMessage& sight)
     {
-        if (sight.flight->held || (sight.isRoutine() && sight.textItem.text.empty())) {
+        if ((sight.hasEnded && sight.flight->held)
+            || (sight.isRoutine() && sight.textItem.text.empty())) {
             return;
         }
         const double behind = (sight.width / 2 + 26) / sight.wire.length();
         const bool quiet = m_highlights.isActive() && !isEmphasised(*sight.flight);
+        // The arrowhead stands just outside the label or the dot.
+        const auto ahead = sight.wire.direction();
+        const double height = sight.textItem.text.empty() ? sight.width : pillHeight;
+        const double reach = 10
+            + std::min(sight.width / std::max(0.01, std::abs(ahead.x)),
+                       height / std::max(0.01, std::abs(ahead.y)))
+                / 2;
+        add(sight,
+            LineItem{sight.at,
+                     {sight.at.x + ahead.x * reach, sight.at.y + ahead.y * reach},
+                     {sight.label.color, 1.6, Dash::Solid, quiet ? 0.3 : 1.0},
+                     true},
+            FlightPart::Head);
+        if (sight.flight->held) {
+            return;
+        }
         add(sight,
             LineItem{sight.wire.at(sight.share - behind),
                      sight.at,

@@ -248,9 +248,9 @@ public:
             line(m_wire, {ColorRole::Faint, 1, Dash::Dashed, 0.3});
         } else if (m_facts.isChanged()) {
             line(m_wire, {ColorRole::Strong, 1.1, Dash::Dotted, amongMany ? 0.5 : 1.0},
-                 amongMany ? std::array<bool, 2>{} : m_facts.carries);
+                 amongMany ? std::array<bool, 2>{} : arrowheads());
         } else if (m_facts.carries[0] || m_facts.carries[1]) {
-            line(m_wire, way, m_facts.carries);
+            line(m_wire, way, arrowheads());
         } else {
             line(m_wire, {ColorRole::Faint, 1, Dash::Solid, amongMany ? 0.16 : 0.25});
         }
@@ -293,6 +293,22 @@ public:
 
 private:
     void add(Shape shape) { m_canvas.drawing.add(std::move(shape), m_hitTarget); }
+
+    /// Returns the directions in which data flows, but none that a message on the link opposes.
+    [[nodiscard]] std::array<bool, 2> arrowheads() const
+    {
+        auto heads = m_facts.carries;
+        if (heads[0] && heads[1]) {
+            return heads;
+        }
+        for (const auto& flight : m_canvas.context.state.flights) {
+            const auto from = m_canvas.representativeOf(flight.from);
+            const auto to = m_canvas.representativeOf(flight.to);
+            heads[0] = heads[0] && !(from == m_hitTarget.peer && to == m_hitTarget.node);
+            heads[1] = heads[1] && !(from == m_hitTarget.node && to == m_hitTarget.peer);
+        }
+        return heads;
+    }
 
     /// `arrows`: at its end, and at its start.
     void line(const LinkPath& wire, const Stroke& stroke, std::array<bool, 2> arrows = {})

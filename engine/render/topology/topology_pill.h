@@ -8,7 +8,7 @@ namespace lightcone::render {
 
 constexpr double pillHeight = 19;
 
-enum class FlightPart : std::uint8_t { Dot, Tail, Glow, Pill, Text, Cross, OtherCross };
+enum class FlightPart : std::uint8_t { Dot, Tail, Glow, Pill, Text, Cross, OtherCross, Head };
 
 /// Adds a part of a message, with a key that identifies the part across drawings.
 inline void addFlightPart(Drawing& drawing, Shape shape, const HitTarget& target, FlightPart part)

@@ -181,7 +181,8 @@ std::string LiveStage::draw(const PageSession& session, const ViewOptions& choic
     const render::SvgMeasure measure;
     const Scene scene(m_trace, moment, *state, *m_index, measure, m_vocabulary,
                       m_vocabulary.staging ? m_director->gaugesAt(*state, moment.now)
-                                           : std::vector<render::Gauge>());
+                                           : std::vector<render::Gauge>(),
+                      session.states());
     const bool stands = !session.isPlaying() && !session.machine().isInTransition()
         && !session.machine().isRepeating();
     m_algorithm.isPlaying = session.isPlaying();

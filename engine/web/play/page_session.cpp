@@ -141,6 +141,11 @@ session::StatePtr PageSession::state() const
     return m_view->current()->stateAt(cursor().event, [] { return false; });
 }
 
+std::shared_ptr<const trace::StateSource> PageSession::states() const
+{
+    return m_view->current()->states;
+}
+
 void PageSession::execute(const lessons::LessonCommand& command)
 {
     using Kind = lessons::LessonCommand::Kind;

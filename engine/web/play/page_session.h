@@ -39,6 +39,7 @@ public:
     [[nodiscard]] lessons::LessonCursor cursor() const;
     /// Returns the cluster's state at the cursor.
     [[nodiscard]] session::StatePtr state() const;
+    [[nodiscard]] std::shared_ptr<const trace::StateSource> states() const;
 
     /// Executes the machine's commands until it has no more.
     void runPendingCommands();

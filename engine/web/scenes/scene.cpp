@@ -22,7 +22,8 @@ SceneState SceneState::at(const Storyboard& storyboard, const Step& step)
 
 Scene::Scene(trace::TracePtr trace, const SceneState& moment, const trace::ClusterState& state,
              const render::TimelineIndex& index, const render::TextMeasure& measure,
-             const render::Vocabulary& vocabulary, std::vector<render::Gauge> gauges)
+             const render::Vocabulary& vocabulary, std::vector<render::Gauge> gauges,
+             std::shared_ptr<const trace::StateSource> states)
     : m_trace(std::move(trace))
     , m_moment(moment)
     , m_state(state)
@@ -30,6 +31,7 @@ Scene::Scene(trace::TracePtr trace, const SceneState& moment, const trace::Clust
     , m_measure(measure)
     , m_vocabulary(vocabulary)
     , m_gauges(std::move(gauges))
+    , m_states(std::move(states))
 {
 }
 
@@ -97,6 +99,7 @@ render::Drawing Scene::timeline(const render::Rect& place) const
     options.now = m_moment.now;
     options.highlight = m_moment.highlight;
     options.vocabulary = m_vocabulary;
+    options.states = m_states;
     if (render::stagingOf(m_vocabulary).shows("order")) {
         options.linearization = session::linearizabilityOf(m_trace, m_moment.event).linearization;
     }
@@ -134,7 +137,7 @@ Result<void> forEachScene(const Storyboard& storyboard, std::span<const SceneSta
             }
             see(next,
                 Scene(storyboard.recording.trace, moment, state, index, measure, words,
-                      std::move(gauges)));
+                      std::move(gauges), storyboard.recording.states));
         }
         progress.report(static_cast<double>(next) / static_cast<double>(moments.size()));
         return !progress.cancelled();

@@ -30,7 +30,7 @@ class Scene
 public:
     Scene(trace::TracePtr, const SceneState&, const trace::ClusterState&,
           const render::TimelineIndex&, const render::TextMeasure&, const render::Vocabulary&,
-          std::vector<render::Gauge>);
+          std::vector<render::Gauge>, std::shared_ptr<const trace::StateSource>);
 
     /// Returns what the lesson shows at this moment; nullptr if it shows everything.
     [[nodiscard]] const render::Staging* staging() const { return m_vocabulary.staging.get(); }
@@ -55,6 +55,7 @@ private:
     const render::TextMeasure& m_measure;
     const render::Vocabulary& m_vocabulary;
     std::vector<render::Gauge> m_gauges;
+    std::shared_ptr<const trace::StateSource> m_states; ///< may be nullptr
 };
 
 /// Calls see() with the index and the scene of each moment. The moments must be in order. Fails

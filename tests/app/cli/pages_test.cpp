@@ -59,6 +59,22 @@ TEST_F(CliTest, ExportDrawsTheNodesWithTheirBoardAndASlide)
     EXPECT_THAT(cli(command + "overview").out, testing::HasSubstr(">faults<"));
 }
 
+TEST_F(CliTest, ExportTakesTheStepsAxisOnlyForAShortRun)
+{
+    put("short.scenario", "cluster raft nodes=3\nuntil any(role == leader) within 2s\nrun 9ms\n");
+    put("long.scenario", "cluster raft nodes=3\nload rate=200/s\nrun 2s\n");
+    const auto svgOf = [&](const char* file, const char* options) {
+        return cli("export " + at(file) + " --to svg " + options).out;
+    };
+    EXPECT_THAT(svgOf("short.scenario", ""), testing::HasSubstr(">RequestVote, term 1<"));
+    EXPECT_EQ(svgOf("short.scenario", ""), svgOf("short.scenario", "--axis steps"));
+    EXPECT_NE(svgOf("short.scenario", ""), svgOf("short.scenario", "--axis time"));
+    EXPECT_THAT(svgOf("long.scenario", ""), testing::HasSubstr("</svg>"));
+    EXPECT_EQ(svgOf("long.scenario", ""), svgOf("long.scenario", "--axis time"));
+    expectComplaint("export " + at("short.scenario") + " --to svg --axis up", "steps or time");
+    expectComplaint("export " + at("short.scenario") + " --to csv --axis time", "--axis needs");
+}
+
 TEST_F(CliTest, ExportWritesAFolderOfLessonsAsASite)
 {
     const auto outcome =

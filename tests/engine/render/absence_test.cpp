@@ -29,10 +29,10 @@ TEST(AnAbsentRealNode, HasCrashedOnlyIfAnActCrashedIt)
                 });
             real->lanes().copy(simulated->lanes(), run.state.event);
             run.trace = real;
-            for (const auto& drawing :
-                 {run.nodes(), run.board(), run.whole(),
-                  drawSequenceDiagram(sequenceDiagramOf(*real, {{end}, end}, {}), {},
-                                      SvgMeasure())}) {
+            auto diagram = sequenceDiagramOf(*real, {{end}, end}, {});
+            addPicture(diagram, *real, end, nullptr, {});
+            for (const auto& drawing : {run.nodes(), run.board(), run.whole(),
+                                        drawSequenceDiagram(diagram, {}, SvgMeasure())}) {
                 const auto texts = testing::PrintToString(allTexts(drawing));
                 EXPECT_THAT(texts, testing::HasSubstr(word));
                 EXPECT_EQ(texts.find("crash") != std::string::npos, word == "crashed") << texts;

@@ -198,7 +198,7 @@ TEST(ValueHistory, TellsTheLifeOfALogEntry)
     EXPECT_THAT(chain.messages, testing::ElementsAre((*run.trace())[chain.events.front()].cause));
 }
 
-/// Returns the framed texts of the whole run; a struck text begins with a tilde.
+/// Returns the texts in the boxes of the whole run; a struck text begins with a tilde.
 std::vector<std::string> laneMarksIn(const std::string& scenario)
 {
     const CausalRun run(scenario);
@@ -212,8 +212,7 @@ std::vector<std::string> laneMarksIn(const std::string& scenario)
     std::vector<std::string> marks;
     for (const auto& item : picture.drawing.items) {
         const auto* text = std::get_if<TextItem>(&item.shape);
-        if (text != nullptr && text->face == Typeface::Data
-            && item.hitTarget.kind == HitTarget::Kind::Event) {
+        if (text != nullptr && item.hitTarget.kind == HitTarget::Kind::Event) {
             marks.push_back(run.trace()->about().nameOf(item.hitTarget.node) + " "
                             + (text->struck ? "~" : "") + text->text);
         }

@@ -66,7 +66,7 @@ protected:
 
 TEST_F(TakingAlong, CopyTakesWhatIsSelected)
 {
-    EXPECT_FALSE(window().actions()["copyFigure"]->isEnabled());
+    EXPECT_FALSE(window().actions()["copyMermaid"]->isEnabled());
     crash().findChild<QToolButton*>("copyEpisode")->click();
     ASSERT_TRUE(waitUntil([&] { return clipboard.image().width() == 1800; }));
     window().actions()["copyMermaid"]->trigger();

@@ -51,8 +51,9 @@ void EpisodeWorker::buildFigure(FigureQuery& question,
         reported.request = m_reader.explainRequest(
             known ? explain::episodes::RequestSelector{known->request.begin} : *pick);
         if (reported.request) {
-            reported.figure = std::make_shared<explain::episodes::Figure>(
-                explain::episodes::figureOf(*reported.request, trace, question.vocabulary));
+            reported.figure =
+                std::make_shared<explain::episodes::Figure>(explain::episodes::figureOf(
+                    *reported.request, trace, m_reader.finder().states(), question.vocabulary));
         }
     } else {
         const auto& episode = std::get<explain::episodes::Episode>(question.topic);

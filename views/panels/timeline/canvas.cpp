@@ -134,8 +134,10 @@ void Canvas::revealSelection()
 {
     const auto node = m_follower.takeSelectedNode(m_input.drag());
     if (node && renderedTimeline() && !showsOverview()) {
-        m_viewport.revealLane(m_content.shownOptions().laneOf(node), renderedTimeline()->lanes,
-                              height());
+        const auto options = m_content.shownOptions();
+        m_viewport.revealLane(
+            options.laneOf(node), options.lanes,
+            render::layOutLanes(renderedTimeline()->trace->about(), options, height()), height());
     }
 }
 

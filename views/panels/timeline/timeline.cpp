@@ -108,7 +108,9 @@ Timeline::Timeline(const common::theme::Theme& theme, common::theme::Cursor& cur
     // The strip has the whole run already. Each drag in it adds a branch, whose row would move the
     // lanes under the mouse.
     connect(m_canvas, &Canvas::viewChanged, minimap, [this, minimap, branches] {
-        minimap->setVisible(!m_canvas->showsOverview() && !m_canvas->isAboveStrip());
+        // On the "Steps" axis, a map of the time would take room from the lanes, and say little.
+        minimap->setVisible(!m_canvas->showsOverview() && !m_canvas->showsSteps()
+                            && !m_canvas->isAboveStrip());
         branches->setAllowed(!m_canvas->isAboveStrip());
         m_cone->setVisible(showsCone());
     });

@@ -109,7 +109,7 @@ private:
             return;
         }
         scale.gutter = render::gutterWidthFor(*m_index, options, *order.measure);
-        made.maxScroll = render::layOutLanes(options.lanes.size(), scale.height).maxScroll;
+        made.maxScroll = render::layOutLanes(order.trace->about(), options, scale.height).maxScroll;
         options.scroll = std::clamp(options.scroll, 0.0, made.maxScroll);
     }
 

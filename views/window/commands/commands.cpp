@@ -59,7 +59,8 @@ void WindowCommands::addSourceCommands()
     m_logs = new LogCommands(m_shared, m_actions, *m_files, logPanels.digester(), m_window);
     logPanels.connectTo(*m_logs, *m_files, m_actions);
     const auto* figures =
-        new FigureCommands(m_shared, m_actions, m_window, *stage.panel(PanelId::Requests).content);
+        new FigureCommands(m_shared, m_actions, m_window, *stage.panel(PanelId::Requests).content,
+                           m_panels.timeline().canvas());
     connect(figures, &FigureCommands::statusReported, &notice, &NoticeBar::showInfo);
     new ClipboardCommands(m_shared, m_actions, *m_files);
     m_actions.add("quit", tr("&Quit"), {QKeySequence::Quit}, [this] { m_window.close(); });

@@ -1,6 +1,8 @@
 #include "views/window/commands/figure_commands.h"
 
+#include "engine/explain/episodes/figure/provenance.h"
 #include "views/common/run/error_text.h"
+#include "views/common/run/event_formatter.h"
 #include "views/common/run/selection.h"
 #include "views/common/theme/text.h"
 #include "views/panels/timeline/sequence_diagram_view.h"
@@ -9,14 +11,24 @@
 #include <QKeyEvent>
 #include <QLineEdit>
 
+#include <fmt/ranges.h>
+
 namespace lightcone::window {
 
 FigureCommands::FigureCommands(const WindowContext& shared, ActionRegistry& actions,
-                               QWidget& window, const QWidget& requests)
+                               QWidget& window, const QWidget& requests,
+                               const panels::timeline::Canvas& canvas)
     : QObject(&window)
     , m_shared(shared)
     , m_requests(requests)
+    , m_canvas(canvas)
+    , m_withClients(actions.add("copyClients", tr("Include clients in the picture"), {}, [] {}))
+    , m_withNotes(actions.add("copyNotes", tr("Include notes in the picture"), {}, [] {}))
 {
+    for (auto* action : {m_withClients, m_withNotes}) {
+        action->setCheckable(true);
+        action->setChecked(true);
+    }
     auto* picture = actions.add("copyFigure", tr("Copy as a picture"), {Qt::CTRL | Qt::Key_C},
                                 [this] { copy({}); });
     auto* mermaid = actions.add("copyMermaid", tr("Copy as Mermaid"), {}, [this] {
@@ -24,13 +36,18 @@ FigureCommands::FigureCommands(const WindowContext& shared, ActionRegistry& acti
     });
     const auto refresh = [this, picture, mermaid] {
         const auto& selection = m_shared.run.selection();
-        for (auto* action : {picture, mermaid}) {
-            action->setEnabled(selection.request() || selection.episode()
-                               || selection.incident() != nullptr);
+        const bool hasSelection =
+            selection.request() || selection.episode() || selection.incident() != nullptr;
+        const bool hasTimeline = m_shared.run.isOpen() && m_canvas.renderedTimeline() != nullptr;
+        mermaid->setEnabled(hasSelection);
+        picture->setEnabled(hasSelection || hasTimeline);
+        for (auto* action : {m_withClients, m_withNotes}) {
+            action->setEnabled(!hasSelection && hasTimeline && !m_canvas.showsOverview());
         }
     };
     connect(&shared.run, &common::run::RunView::selectionChanged, this, refresh);
     connect(&shared.run, &common::run::RunView::branchChanged, this, refresh);
+    connect(&canvas, &panels::timeline::Canvas::viewChanged, this, refresh);
     refresh();
     QCoreApplication::instance()->installEventFilter(this);
 }
@@ -56,18 +73,44 @@ bool FigureCommands::eventFilter(QObject* watched, QEvent* event)
     return event->isAccepted();
 }
 
+/// The title is the scenario's, or else the protocol's.
+dialogs::exports::ExportJob FigureCommands::screenJob() const
+{
+    const auto& shown = m_canvas.renderedTimeline();
+    auto figure = m_canvas.screenFigure();
+    if (!shown || shown->trace != figure.trace) {
+        return {};
+    }
+    const auto& about = figure.trace->about();
+    const auto parts = explain::episodes::provenancePartsOf(
+        about, about.scenario, QCoreApplication::applicationVersion().toStdString(),
+        figure.options.vocabulary);
+    figure.options.showsNotes = m_withNotes->isChecked();
+    const bool showsClients = m_withClients->isChecked();
+    const bool isAsShown = shown->isOverview || (showsClients && figure.options.showsNotes);
+    return [=, measure = std::make_shared<common::theme::FontMeasure>(m_shared.theme)](
+               const Progress&) {
+        auto drawing =
+            isAsShown ? shown->drawing : redrawScreenFigure(figure, showsClients, *measure);
+        const auto subtitle = fmt::to_string(fmt::join(parts.begin() + 1, parts.end(), " · "));
+        return Result<dialogs::exports::ExportOutput>(dialogs::exports::ExportOutput{
+            {withTitle(std::move(drawing), parts.front(), subtitle, *measure)}});
+    };
+}
+
 void FigureCommands::copy(const dialogs::exports::FileFormat& format)
 {
     const auto offer =
         dialogs::exports::ExportOfferFactory(m_shared.theme, m_shared.run).selectionOffer();
-    if (!offer) {
+    auto job = offer ? offer->prepare({format}) : screenJob();
+    if (!job) {
         return;
     }
     delete m_newest;
     m_newest = new QObject(this);
     new dialogs::exports::BackgroundJob(
-        dialogs::exports::withPreviewImage(offer->prepare({format}), m_shared.theme), m_shared.run,
-        *m_newest, [this](const Result<dialogs::exports::ExportOutput>& product) {
+        dialogs::exports::withPreviewImage(std::move(job), m_shared.theme), m_shared.run, *m_newest,
+        [this](const Result<dialogs::exports::ExportOutput>& product) {
             if (product) {
                 dialogs::exports::copyToClipboard(*product);
                 emit statusReported(tr("Copied the diagram to the clipboard."));

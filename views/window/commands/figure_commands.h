@@ -1,6 +1,7 @@
 #pragma once
 
 #include "views/dialogs/exports/offers.h"
+#include "views/panels/timeline/canvas.h"
 #include "views/window/commands/action_registry.h"
 #include "views/window/window_context.h"
 
@@ -8,7 +9,7 @@
 
 namespace lightcone::window {
 
-/// Copies the selected request or episode as a figure.
+/// Copies the selected request or episode as a figure, or else the timeline as it is on the screen.
 class FigureCommands final : public QObject
 {
     Q_OBJECT
@@ -16,7 +17,7 @@ class FigureCommands final : public QObject
 public:
     /// `requests` is the only table in which Ctrl+C copies the figure instead of a cell.
     FigureCommands(const WindowContext& shared, ActionRegistry& actions, QWidget& window,
-                   const QWidget& requests);
+                   const QWidget& requests, const panels::timeline::Canvas& canvas);
 
 signals:
     void statusReported(const QString& message);
@@ -26,9 +27,13 @@ protected:
 
 private:
     void copy(const dialogs::exports::FileFormat& format);
+    [[nodiscard]] dialogs::exports::ExportJob screenJob() const;
 
     WindowContext m_shared;
     const QWidget& m_requests;
+    const panels::timeline::Canvas& m_canvas;
+    QAction* m_withClients;
+    QAction* m_withNotes;
     QPointer<QObject> m_newest; ///< the receiver of the newest copy job
 };
 

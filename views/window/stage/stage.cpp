@@ -21,6 +21,7 @@ namespace {
 constexpr int narrowestColumn = 280;
 constexpr int usualAside = 380;
 constexpr int usualUpperShare = 46;
+constexpr int freeUpperShare = 36; ///< leaves half of a laptop's window for the message diagram
 constexpr int usualSideShare = 42;
 constexpr int widestSaved = 4000;
 
@@ -286,7 +287,8 @@ void Stage::applySizes()
 
     constexpr int scale = 100; // above any minimum size, which would distort the shares
     const int forStrip = showsStrip() ? 6 : 0; // it has two rows that the overview would need
-    const int upper = chosen(m_sizes.upper, chosen(m_suggestedShare, usualUpperShare) + forStrip);
+    const int usual = m_lesson || showsStrip() ? usualUpperShare : freeUpperShare;
+    const int upper = chosen(m_sizes.upper, chosen(m_suggestedShare, usual) + forStrip);
     m_rows->setSizes({upper * scale, (100 - upper) * scale});
     const int side = chosen(m_sizes.side, usualSideShare);
     m_halves->setSizes({(100 - side) * scale, side * scale});
@@ -417,6 +419,13 @@ void Stage::setPresenting(bool presenting)
     m_presenting = presenting;
     m_maximized.reset();
     arrange();
+}
+
+void Stage::setStripWanted(bool wanted)
+{
+    if (std::exchange(m_wantsStrip, wanted) != wanted) {
+        arrange();
+    }
 }
 
 void Stage::resetForRun()

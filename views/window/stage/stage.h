@@ -82,8 +82,12 @@ public:
     /// timeline.
     void showPictures(bool upper, bool lower);
     void setPresenting(bool presenting);
+    void setStripWanted(bool wanted);
     /// Whether the fault strip is shown. Lessons, presentations and a maximised pane hide it.
-    [[nodiscard]] bool showsStrip() const { return !m_lesson && !m_presenting && !m_maximized; }
+    [[nodiscard]] bool showsStrip() const
+    {
+        return m_wantsStrip && !m_lesson && !m_presenting && !m_maximized;
+    }
 
     /// Brings the episodes and the timeline to the front after another run has opened.
     void resetForRun();
@@ -159,6 +163,7 @@ private:
     std::optional<PaneSlot> m_maximized;
     bool m_split = false;
     bool m_splitForRun = false;
+    bool m_wantsStrip = false;
     bool m_narrated = false;
     bool m_narrow = false;
     bool m_wide = false;

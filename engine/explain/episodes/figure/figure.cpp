@@ -74,7 +74,7 @@ std::optional<RequestSelector> witnessOf(const Episode& episode, const trace::Tr
 } // namespace
 
 Figure figureOf(const RequestExplanation& story, const trace::Trace& trace,
-                const render::Vocabulary& vocabulary)
+                const trace::StateSource* states, const render::Vocabulary& vocabulary)
 {
     const auto text = formatRequest(story, trace, vocabulary);
     Figure figure{text.title,
@@ -88,6 +88,7 @@ Figure figureOf(const RequestExplanation& story, const trace::Trace& trace,
         figure.lines.push_back({part.text, part.time, color});
     };
     addFaultsOfProtocol(figure.diagram, story, trace, vocabulary);
+    addPicture(figure.diagram, trace, story.diagramEvents.last, states, vocabulary);
     add(text.failure, render::ColorRole::Text);
     for (std::size_t i = 0; i < text.segmentGroups.size(); ++i) {
         add(text.segmentGroups[i], colorOf(story.segmentGroups.at(i)));
@@ -118,6 +119,7 @@ Figure figureOf(const Episode& episode, const EpisodeFinder& finder, const trace
             render::fillPlaceholders(vocabulary.translate("Only request {} is drawn."),
                                      {analysis::requests::nameOf(witness->request.id, about)});
     }
+    addPicture(figure.diagram, trace, finder.size(), finder.states(), vocabulary);
     return withKeyOfGuesses(std::move(figure), vocabulary);
 }
 
@@ -162,7 +164,7 @@ Result<std::vector<Figure>> FigureBuilder::figuresByName(const std::string& requ
         if (!story) {
             return story.error();
         }
-        return std::vector{figureOf(*story, *m_trace, m_vocabulary)};
+        return std::vector{figureOf(*story, *m_trace, m_finder.states(), m_vocabulary)};
     }
     const auto indices = episodesByName(episode);
     if (!indices) {

@@ -44,7 +44,9 @@ struct Figure
     [[nodiscard]] std::vector<std::string> plainLines() const;
 };
 
-Figure figureOf(const RequestExplanation&, const trace::Trace&, const render::Vocabulary&);
+/// `states` may be nullptr; the diagram then names no log entries.
+Figure figureOf(const RequestExplanation&, const trace::Trace&, const trace::StateSource* states,
+                const render::Vocabulary&);
 
 /// The finder must have read the trace up to `now`.
 Figure figureOf(const Episode&, const EpisodeFinder&, const trace::Trace&, Instant now,
@@ -94,13 +96,8 @@ struct DiagramSource
     std::string scenario{}; ///< the scenario that reproduces the run; may be empty
 };
 
-/// Draws a sequence diagram in the given width. A wider diagram wraps into further bands, as text
-/// wraps into lines.
-std::vector<render::Drawing> drawWrappedDiagram(const render::SequenceDiagram&, double width,
-                                                const render::TextMeasure&);
-
-/// Draws the figure's diagram with drawWrappedDiagram(). An incident must fit on one screen, so it
-/// gets only the first band, with Card::omissionNote if there are more.
+/// Draws the figure's diagram in rows of that width. An incident must fit on one screen, so it
+/// gets only the first row, with Card::omissionNote if there are more.
 std::vector<render::Drawing> drawDiagramOf(const Figure&, double width, const render::TextMeasure&);
 
 constexpr double figureWidth = 900; ///< about the width of a page's text column

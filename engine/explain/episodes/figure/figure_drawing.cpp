@@ -9,45 +9,6 @@
 namespace lightcone::explain::episodes {
 namespace {
 
-/// The rows from `begin` to before `end`, with the bars that reach into them.
-render::SequenceDiagram sliceOfDiagram(const render::SequenceDiagram& whole, std::ptrdiff_t begin,
-                                       std::ptrdiff_t end)
-{
-    render::SequenceDiagram part{whole.lanes,
-                                 {whole.rows.begin() + begin, whole.rows.begin() + end}};
-    const auto first = std::ranges::min(part.rows, {}, &render::SequenceDiagram::Row::event).event;
-    const auto last = std::ranges::max(part.rows, {}, &render::SequenceDiagram::Row::event).event;
-    const bool goesOn = end < std::ssize(whole.rows);
-    for (auto bar : whole.bars) {
-        if ((!goesOn || bar.from <= last) && (begin == 0 || !bar.to || bar.to >= first)) {
-            bar.to = goesOn && bar.to > last ? EventId{} : bar.to;
-            part.bars.push_back(std::move(bar));
-        }
-    }
-    return part;
-}
-
-/// The row near the middle before which the fewest arrows and waits are unfinished.
-std::ptrdiff_t bestSplitRow(const render::SequenceDiagram& diagram)
-{
-    const auto& rows = diagram.rows;
-    const auto size = std::ssize(rows);
-    const auto costAt = [&](std::ptrdiff_t place) {
-        const auto next = std::ranges::min_element(rows.begin() + place, rows.end(), {},
-                                                   &render::SequenceDiagram::Row::event)
-                              ->event;
-        return std::pair(
-            std::count_if(rows.begin(), rows.begin() + place,
-                          [&](const auto& row) { return std::max(row.event, row.end) > next; }),
-            std::abs(2 * place - size));
-    };
-    auto best = size / 2;
-    for (auto place = size / 4 + 1; place < size - size / 4; ++place) {
-        best = costAt(place) < costAt(best) ? place : best;
-    }
-    return best;
-}
-
 /// A column of text that grows downwards.
 struct FigureColumn
 {
@@ -146,32 +107,10 @@ void writeIncidentCard(FigureColumn& page, const Figure& figure)
 
 } // namespace
 
-std::vector<render::Drawing> drawWrappedDiagram(const render::SequenceDiagram& diagram,
-                                                double width, const render::TextMeasure& measure)
-{
-    constexpr double maxShrunk = 0.9;
-    if (diagram.rows.empty() || diagram.lanes.empty()) {
-        return {};
-    }
-    auto whole = render::drawSequenceDiagram(diagram, {width}, measure);
-    if (const double factor = width / whole.width; factor >= maxShrunk || diagram.rows.size() < 2) {
-        whole.enlarge(factor, {});
-        whole.width = width;
-        whole.height = std::ceil(whole.height * factor);
-        return {std::move(whole)};
-    }
-    const auto middle = bestSplitRow(diagram);
-    auto bands = drawWrappedDiagram(sliceOfDiagram(diagram, 0, middle), width, measure);
-    std::ranges::move(drawWrappedDiagram(sliceOfDiagram(diagram, middle, std::ssize(diagram.rows)),
-                                         width, measure),
-                      std::back_inserter(bands));
-    return bands;
-}
-
 std::vector<render::Drawing> drawDiagramOf(const Figure& figure, double width,
                                            const render::TextMeasure& measure)
 {
-    auto bands = drawWrappedDiagram(figure.diagram, width, measure);
+    auto bands = render::drawSequenceRows(figure.diagram, width, measure);
     if (!figure.card || bands.size() < 2) {
         return bands;
     }

@@ -7,8 +7,9 @@
 
 namespace lightcone::explain::episodes {
 
-DiagramSource provenanceOf(const trace::RunInfo& about, const std::string& scenario,
-                           const std::string& version, const render::Vocabulary& vocabulary)
+std::vector<std::string> provenancePartsOf(const trace::RunInfo& about, const std::string& scenario,
+                                           const std::string& version,
+                                           const render::Vocabulary& vocabulary)
 {
     const auto parsed = scenario::parser::parseScenario(scenario);
     const bool repeats = parsed && !scenario.empty();
@@ -19,6 +20,14 @@ DiagramSource provenanceOf(const trace::RunInfo& about, const std::string& scena
                 : "",
         "Lightcone " + version};
     std::erase(parts, "");
+    return parts;
+}
+
+DiagramSource provenanceOf(const trace::RunInfo& about, const std::string& scenario,
+                           const std::string& version, const render::Vocabulary& vocabulary)
+{
+    const bool repeats = !scenario.empty() && scenario::parser::parseScenario(scenario);
+    const auto parts = provenancePartsOf(about, scenario, version, vocabulary);
     return {fmt::to_string(fmt::join(parts, " · ")),
             repeats ? scenario::parser::withoutSolutions(session::withMetadata(scenario, {})) : ""};
 }

@@ -256,6 +256,27 @@ void setIdleTriesAside(render::SequenceEvents& diagram, const RequestExplanation
     });
 }
 
+/// The path of a request consists of intervals, so it lacks the messages that took no time, as in a
+/// scripted run. Adds those that led to the response.
+void addInstantHops(render::SequenceEvents& diagram, const RequestExplanation& story,
+                    const trace::Trace& trace)
+{
+    auto& events = diagram.events;
+    const auto response = std::find_if(events.rbegin(), events.rend(), [&](EventId id) {
+        return trace[id].kind == trace::Kind::Send && !isClient(trace[id].node);
+    });
+    for (auto step = response != events.rend() ? trace[*response].cause : EventId{};
+         step > story.request.begin && trace[step].kind == trace::Kind::Deliver;) {
+        const auto send = analysis::requests::sendOf(trace, step);
+        if (send > story.request.begin && trace[send].at == trace[step].at) {
+            events.push_back(send);
+        }
+        step = send ? trace[send].cause : EventId{};
+    }
+    std::ranges::sort(events);
+    events.erase(std::unique(events.begin(), events.end()), events.end());
+}
+
 /// Its messages, and the changes of the network, the disks and the clocks that its story names.
 render::SequenceEvents diagramEventsOfRequest(const RequestExplanation& story,
                                               const analysis::requests::RequestAnalysis& facts)
@@ -266,6 +287,7 @@ render::SequenceEvents diagramEventsOfRequest(const RequestExplanation& story,
     std::erase_if(diagram.events, [&](EventId id) {
         return trace[id].kind == EventKind::Note || trace[id].kind == EventKind::Deliver;
     });
+    addInstantHops(diagram, story, trace);
     setIdleTriesAside(diagram, story, trace);
     for (const auto& group : story.segmentGroups) {
         const auto& cause = group.main.cause;

@@ -124,7 +124,7 @@ Figure OutlineFigures::figureOfIncident(const Incident& incident) const
         ? m_builder.finder().explainRequest({cause->examples.front().begin}, log.now)
         : nullptr;
     if (request) {
-        auto shown = figureOf(*request, m_run.trace(), vocabulary);
+        auto shown = figureOf(*request, m_run.trace(), m_builder.finder().states(), vocabulary);
         figure.card->requestTitle = shown.title + " · " + shown.lines.front().text;
         figure.diagram = std::move(shown.diagram);
         figure.legend = std::move(shown.legend);

@@ -5,6 +5,8 @@
 #include "tests/support/layout_defects.h"
 #include "tests/support/sample.h"
 
+#include <set>
+
 namespace lightcone::explain::episodes {
 namespace {
 
@@ -90,7 +92,7 @@ TEST_P(FiguresOfEach, FitAPageInBothLanguages)
                             run.trace().about().card.id, "zh_CN", errors)));
     for (const auto& words : {render::Vocabulary(), chinese}) {
         auto all = figuresOfRun(run, words).figuresByName("", "all").value();
-        all.push_back(figureOf(*slowest, run.trace(), words));
+        all.push_back(figureOf(*slowest, run.trace(), nullptr, words));
         EXPECT_TRUE(all.at(1).hasMessages() && all.back().hasMessages());
         for (const auto& figure : all) {
             const auto mermaid = mermaidOf({&figure, 1}, {});
@@ -220,10 +222,14 @@ TEST(FigureOfEpisode, AWaitGoesOnAfterTheElectionWithinIt)
     const ExplainedRun run(
         "cluster raft clientTimeout=900ms\nload rate=30/s\nat 1s pause leader\nrun 2s\n");
     const auto rows = figuresOfRun(run).figuresByName("", "1s").value().front().diagram.rows;
-    EXPECT_TRUE(std::ranges::any_of(rows, [](const render::SequenceDiagram::Row& row) {
-        return row.kind == render::SequenceDiagram::Row::Kind::Wait
-            && row.color == render::ColorRole::Bad && row.followsGap;
-    }));
+    using Row = render::SequenceDiagram::Row;
+    const auto isClientWait = [](const Row& row) {
+        return row.kind == Row::Kind::Wait && row.color == render::ColorRole::Bad;
+    };
+    const auto election = std::ranges::find_if(
+        rows, [](const Row& row) { return row.text.starts_with("RequestVote"); });
+    EXPECT_TRUE(std::any_of(rows.begin(), election, isClientWait));
+    EXPECT_TRUE(std::any_of(election, rows.end(), isClientWait));
 }
 
 TEST(FigureOfEpisode, NoLineEndsBetweenANumberAndItsUnit)
@@ -235,28 +241,34 @@ TEST(FigureOfEpisode, NoLineEndsBetweenANumberAndItsUnit)
 
 TEST(FigureOfRequest, ARetryLeavesAfterTheFirstTryWasLost)
 {
-    const auto drawing = render::drawSequenceDiagram(
-        {{{NodeId(1), "a"}, {NodeId(2), "b"}, {NodeId(3), "c"}},
-         {{.node = NodeId(1),
-           .peer = NodeId(2),
-           .text = "put",
-           .outcome = render::SequenceDiagram::Row::DeliveryOutcome::Lost,
-           .event = EventId(1),
-           .end = EventId(2)},
-          {.node = NodeId(1),
-           .peer = NodeId(3),
-           .text = "put",
-           .event = EventId(90),
-           .end = EventId(91)}}},
-        {}, render::SvgMeasure());
-    std::map<EventId, render::LineItem> arrows;
+    const ExplainedRun run("cluster raft nodes=3 clients=1\nrun 10ms\nfire n2 election\nrun 50ms\n"
+                           "crash n1\nrequest put x 1 to n1\nrun 2s\n");
+    const auto diagram = figuresOfRun(run).figuresByName("c1#1", "").value().front().diagram;
+    const auto drawing = render::drawSequenceDiagram(diagram, {}, render::SvgMeasure());
+    std::map<EventId, render::LineItem> attempts;
     for (const auto& item : drawing.items) {
-        if (const auto* line = std::get_if<render::LineItem>(&item.shape)) {
-            arrows[item.hitTarget.event] = *line;
+        const auto* line = std::get_if<render::LineItem>(&item.shape);
+        if (line != nullptr && item.hitTarget.kind == render::HitTarget::Kind::Message
+            && isClient(item.hitTarget.node)) {
+            attempts.try_emplace(item.hitTarget.event, *line);
         }
     }
-    EXPECT_GT(arrows.at(EventId(90)).from.x, arrows.at(EventId(1)).to.x);
-    EXPECT_EQ(std::ranges::count(allTexts(drawing), "put"), 2);
+    ASSERT_GE(attempts.size(), 2U);
+    EXPECT_GT(std::next(attempts.begin())->second.from.x, attempts.begin()->second.to.x);
+}
+
+TEST(FigureOfRequest, OmitsNoMessageOfStepsThatTakeNoTime)
+{
+    const ExplainedRun run("cluster paxos mode=single nodes=3\nnetwork latency=0ms\nrun 1ms\n"
+                           "request propose blue from c1 to n1\nrun 100ms\n");
+    const auto diagram = figuresOfRun(run).figuresByName("c1#1", "").value().front().diagram;
+    std::multiset<std::string> drawn;
+    for (const auto& arrow : diagram.picture.arrows) {
+        drawn.emplace(run.trace()[arrow.hitTarget.event].payload->name());
+    }
+    for (const auto* type : {"Prepare", "Promise", "Accept", "Accepted"}) {
+        EXPECT_GE(drawn.count(type), 2U) << type;
+    }
 }
 
 TEST(FigureOfEpisode, AnElectionHasTheVotesOfAMajority)

@@ -135,16 +135,25 @@ TEST_P(RequestStories, HaveReadablePicturesInBothLanguages)
         for (const bool inChinese : {false, true}) {
             run.options.vocabulary = render::Vocabulary::forLanguage(inChinese ? chinese : nullptr);
             SCOPED_TRACE(analysis::requests::nameOf(story.request.id, run.trace->about()));
-            const auto diagram =
+            auto diagram =
                 sequenceDiagramOf(*run.trace, story.diagramEvents, run.options.vocabulary);
+            addPicture(diagram, *run.trace, EventId(run.trace->size()), nullptr,
+                       run.options.vocabulary);
             const auto drawing = drawSequenceDiagram(diagram, {880, 330}, measure);
             EXPECT_THAT(diagnosticsOf(drawing, measure), IsEmpty());
-            EXPECT_LE(drawing.width, 880);
+            for (const auto& wrapped : drawSequenceRows(diagram, 880, measure)) {
+                EXPECT_LE(wrapped.width, 880);
+            }
             EXPECT_LE(drawing.height, 330);
             auto texts = allTexts(drawing);
             for (const auto& row : diagram.rows) {
-                if (row.kind != render::SequenceDiagram::Row::Kind::Note) {
-                    EXPECT_THAT(texts, Contains(testing::StartsWith(row.text.substr(0, 2))));
+                if (row.kind == render::SequenceDiagram::Row::Kind::Wait) {
+                    EXPECT_THAT(texts, Contains(row.text));
+                } else if (row.kind == render::SequenceDiagram::Row::Kind::Message) {
+                    EXPECT_TRUE(std::ranges::any_of(drawing.items, [&](const auto& item) {
+                        return item.hitTarget.event == row.event
+                            && std::holds_alternative<render::LineItem>(item.shape);
+                    })) << row.text;
                 }
             }
             for (std::size_t i = 0; i < render::boardsOf(run.trace->about()).size(); ++i) {

@@ -93,11 +93,12 @@ TEST(Viewport, ScrollsOnlyToALaneThatIsOutOfView)
         lanes.emplace_back(i);
     }
     Viewport viewport;
-    viewport.revealLane(NodeId(2), lanes, 400);
-    viewport.revealLane(NodeId(41), lanes, 400);
+    const auto layout = render::layOutLanes(lanes.size(), 400);
+    viewport.revealLane(NodeId(2), lanes, layout, 400);
+    viewport.revealLane(NodeId(41), lanes, layout, 400);
     EXPECT_EQ(viewport.laneScroll(), 0);
-    viewport.revealLane(NodeId(25), lanes, 400);
-    EXPECT_NEAR(render::layOutLanes(lanes.size(), 400).y(24, viewport.laneScroll()), 200, 0.01);
+    viewport.revealLane(NodeId(25), lanes, layout, 400);
+    EXPECT_NEAR(layout.y(24, viewport.laneScroll()), 200, 0.01);
     viewport.scrollLanesBy(-1e6, 100);
     EXPECT_EQ(viewport.laneScroll(), 0);
 }

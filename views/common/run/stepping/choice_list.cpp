@@ -147,10 +147,13 @@ std::vector<render::PendingMark> ChoiceList::marksOf(const std::vector<ChoiceEnt
         const auto label = entry.choice.blocker == session::Choice::Blocker::Held
             ? entry.remark + QStringLiteral(" · ") + entry.label
             : entry.label;
+        const bool isTimer = entry.choice.kind == session::Choice::Kind::Timer
+            || entry.choice.kind == session::Choice::Kind::ClientTimeout;
         marks.push_back({.index = i,
                          .node = entry.choice.node,
                          .message = entry.choice.message,
                          .label = label.toStdString(),
+                         .icon = isTimer ? std::optional(render::IconKind::Clock) : std::nullopt,
                          .color = entry.choice.isLost() ? render::ColorRole::Muted : entry.color,
                          .isFaint = entry.choice.isRoutine || !entry.remark.isEmpty(),
                          .isSelected = i == selected || entry.group == selected});

@@ -68,6 +68,7 @@ render::TimelineOptions DiagramContent::timelineOptions() const
     options.lightCone = m_cursor.showsCone() || options.pastOnly;
     options.scroll = m_viewport.laneScroll();
     options.showCursor = false;
+    options.fadesAfterCursor = true;
     options.highlight = *m_highlights;
     if (const auto* change = m_run.valueHistory().selectedChange()) {
         options.highlight = {.messages = change->chain.messages};
@@ -109,7 +110,15 @@ render::SvgOptions DiagramContent::svgOptions() const
     return {.timelineOptions = std::move(options),
             .hidden = m_folding.hiddenTypes(),
             .folds = m_viewport.scale().folds,
-            .overview = m_mode.showsOverview() ? std::optional(overviewOptions()) : std::nullopt};
+            .overview = m_mode.showsOverview() ? std::optional(overviewOptions()) : std::nullopt,
+            .axis = m_mode.showsSteps() ? render::FigureAxis::Automatic : render::FigureAxis::Time};
+}
+
+render::ScreenFigure DiagramContent::screenFigure() const
+{
+    auto request = renderRequest();
+    return {request.trace,           request.last,   request.scale,
+            std::move(request.view), shownOptions(), std::move(request.hidden)};
 }
 
 RenderRequest DiagramContent::renderRequest() const

@@ -120,12 +120,13 @@ void Viewport::limitLaneScroll(double maxScroll)
     m_laneScroll = std::min(m_laneScroll, maxScroll);
 }
 
-void Viewport::revealLane(NodeId lane, const std::vector<NodeId>& lanes, double height)
+void Viewport::revealLane(NodeId lane, const std::vector<NodeId>& lanes,
+                          const render::LaneLayout& layout, double height)
 {
     const auto index = static_cast<std::size_t>(std::ranges::find(lanes, lane) - lanes.begin());
-    const auto layout = render::layOutLanes(lanes.size(), height);
     const auto y = layout.y(index, m_laneScroll);
-    if (index < lanes.size() && (y < rulerHeight || y > height - layout.spacing / 2)) {
+    if (index < lanes.size()
+        && (y < rulerHeight + layout.roundRows.height() || y > height - layout.spacing / 2)) {
         m_laneScroll = std::clamp(m_laneScroll + y - height / 2, 0.0, layout.maxScroll);
     }
 }

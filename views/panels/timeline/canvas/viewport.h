@@ -69,7 +69,8 @@ public:
     void limitLaneScroll(double maxScroll);
 
     /// Centres the lane in a widget of the given height, unless the lane is in view or not listed.
-    void revealLane(NodeId lane, const std::vector<NodeId>& lanes, double height);
+    void revealLane(NodeId lane, const std::vector<NodeId>& lanes, const render::LaneLayout& layout,
+                    double height);
 
 private:
     render::TimeScale m_scale{.nanosecondsPerPixel = defaultResolution};

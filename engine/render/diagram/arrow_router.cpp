@@ -1,0 +1,261 @@
+#include "engine/render/diagram/arrow_router.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace lightcone::render {
+namespace {
+
+constexpr double stepClearance = 2.5; ///< between an arrow and a step that the arrow passes
+constexpr double gapMargin = stepClearance + 1; ///< from a step to a path's crossing of the lane
+
+std::size_t laneDistance(const ArrowRouter::Request& request)
+{
+    return std::max(request.fromLane, request.toLane) - std::min(request.fromLane, request.toLane);
+}
+
+} // namespace
+
+bool crossesRect(Point from, Point to, const Rect& rect)
+{
+    double enter = 0;
+    double leave = 1;
+    const auto clip = [&](double start, double change, double low, double high) {
+        if (change == 0) {
+            return start >= low && start <= high;
+        }
+        const double one = (low - start) / change;
+        const double other = (high - start) / change;
+        enter = std::max(enter, std::min(one, other));
+        leave = std::min(leave, std::max(one, other));
+        return enter <= leave;
+    };
+    return clip(from.x, to.x - from.x, rect.x, rect.x + rect.width)
+        && clip(from.y, to.y - from.y, rect.y, rect.y + rect.height);
+}
+
+bool lieOnOneLine(Point from, Point to, Point otherFrom, Point otherTo)
+{
+    constexpr double minLength = 18;
+    constexpr double maxDistance = 2;
+    const double length =
+        std::sqrt((to.x - from.x) * (to.x - from.x) + (to.y - from.y) * (to.y - from.y));
+    if (length < minLength) {
+        return false;
+    }
+    const Point unit{(to.x - from.x) / length, (to.y - from.y) / length};
+    const auto local = [&](Point point) {
+        const Point offset{point.x - from.x, point.y - from.y};
+        return Point{offset.x * unit.x + offset.y * unit.y, offset.y * unit.x - offset.x * unit.y};
+    };
+    const auto one = local(otherFrom);
+    const auto other = local(otherTo);
+    const double low = std::max(0.0, std::min(one.x, other.x));
+    const double high = std::min(length, std::max(one.x, other.x));
+    const auto isNear = [&](double along) {
+        return std::abs(one.y + (other.y - one.y) * (along - one.x) / (other.x - one.x))
+            < maxDistance;
+    };
+    return high - low >= minLength && isNear(low) && isNear(high);
+}
+
+ArrowRouter::ArrowRouter(const LaneGeometry& lanes)
+    : m_lanes(lanes)
+    , m_obstacles(lanes.count)
+{
+}
+
+void ArrowRouter::addObstacle(std::size_t lane, const Rect& rect, bool isDot)
+{
+    m_obstacles[lane].push_back({rect, isDot});
+}
+
+void ArrowRouter::addPath(const ArrowPath& path)
+{
+    for (std::size_t i = 1; i < path.size(); ++i) {
+        const double right = m_segments.empty() ? path[i].x : m_segments.back().maxRight;
+        m_segments.push_back({path[i - 1], path[i], std::max(right, path[i].x)});
+    }
+}
+
+/// An arrow may graze the dots on the lanes of its own ends, because it meets those lanes anyway.
+bool ArrowRouter::passesStep(const Request& request, Point from, Point to) const
+{
+    const auto [low, high] = std::minmax(request.fromLane, request.toLane);
+    for (auto lane = low; lane <= high; ++lane) {
+        const double reach = m_lanes.boxHeight / 2 + stepClearance;
+        const double y = m_lanes.y(lane);
+        if (std::max(from.y, to.y) < y - reach || std::min(from.y, to.y) > y + reach) {
+            continue;
+        }
+        const auto& steps = m_obstacles[lane];
+        auto each =
+            std::ranges::lower_bound(steps, from.x - stepClearance, {}, [](const Obstacle& step) {
+                return step.rect.x + step.rect.width;
+            });
+        for (; each != steps.end() && each->rect.x <= to.x + stepClearance; ++each) {
+            const bool isOwnStep = (lane == request.fromLane && each->rect.x <= request.from.x)
+                || (lane == request.toLane && each->rect.x >= request.to.x);
+            const bool isOnOwnLane = lane == low || lane == high;
+            if (!isOwnStep && !(each->isDot && isOnOwnLane)
+                && crossesRect(from, to, each->rect.grown(stepClearance))) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+bool ArrowRouter::liesOnArrow(Point from, Point to) const
+{
+    const auto [top, bottom] = std::minmax(from.y, to.y);
+    for (auto each = m_segments.rbegin(); each != m_segments.rend() && each->maxRight >= from.x - 2;
+         ++each) {
+        if (std::max(each->from.y, each->to.y) >= top - 2
+            && std::min(each->from.y, each->to.y) <= bottom + 2
+            && lieOnOneLine(from, to, each->from, each->to)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool ArrowRouter::isStraightFree(const Request& request) const
+{
+    return request.fromLane != request.toLane && !passesStep(request, request.from, request.to)
+        && !liesOnArrow(request.from, request.to);
+}
+
+/// Returns the first x from the given one on at which a path can cross the lane.
+double ArrowRouter::nextGap(std::size_t lane, double x) const
+{
+    const auto& steps = m_obstacles[lane];
+    auto each = std::ranges::lower_bound(steps, x - gapMargin, {}, [](const Obstacle& step) {
+        return step.rect.x + step.rect.width;
+    });
+    for (; each != steps.end() && each->rect.x - gapMargin < x; ++each) {
+        x = each->rect.x + each->rect.width + gapMargin;
+    }
+    return x;
+}
+
+double ArrowRouter::previousGap(std::size_t lane, double x) const
+{
+    const auto& steps = m_obstacles[lane];
+    auto each = std::ranges::lower_bound(steps, x + gapMargin, {},
+                                         [](const Obstacle& step) { return step.rect.x; });
+    while (each != steps.begin()
+           && std::prev(each)->rect.x + std::prev(each)->rect.width + gapMargin > x) {
+        x = (--each)->rect.x - gapMargin;
+    }
+    return x;
+}
+
+/// Returns a path that crosses the lanes before the channel as early as possible, follows the
+/// channel, and crosses the other lanes as late as possible. `track`, from -1 to 1, shifts the path
+/// within the channel.
+std::optional<ArrowPath> ArrowRouter::pathThrough(const Request& request, std::size_t channel,
+                                                  double track) const
+{
+    const bool descends = request.toLane > request.fromLane;
+    const double down = descends ? 1 : -1;
+    const double half = m_lanes.boxHeight / 2 + gapMargin;
+    const double slant = 6 + 4 * track; // how far a path advances between two lanes
+    const auto laneAt = [&](std::size_t i) {
+        return descends ? request.fromLane + i : request.fromLane - i;
+    };
+    const auto distance = laneDistance(request);
+
+    double early = request.from.x + 5;
+    ArrowPath path{request.from, {early, request.from.y + down * half}};
+    for (std::size_t i = 1; i <= channel; ++i) {
+        early = nextGap(laneAt(i), early + slant);
+        path.push_back({early, m_lanes.y(laneAt(i)) - down * half});
+        path.push_back({early, m_lanes.y(laneAt(i)) + down * half});
+    }
+    double late = request.to.x;
+    ArrowPath rest{request.to};
+    if (std::abs(request.to.y - m_lanes.y(request.toLane)) < half) {
+        late -= 5;
+        rest.push_back({late, m_lanes.y(request.toLane) - down * half});
+    }
+    for (auto i = distance - 1; i > channel; --i) {
+        late = previousGap(laneAt(i), late - slant);
+        rest.push_back({late, m_lanes.y(laneAt(i)) + down * half});
+        rest.push_back({late, m_lanes.y(laneAt(i)) - down * half});
+    }
+    if (early > late) {
+        return std::nullopt;
+    }
+    const double room = std::max(0.0, m_lanes.spacing / 2 - half);
+    const double y = m_lanes.y(laneAt(channel)) + down * (m_lanes.spacing / 2 + track * room);
+    const double inset = std::min(slant, (late - early) / 2);
+    path.push_back({early + inset, y});
+    path.push_back({late - inset, y});
+    path.insert(path.end(), rest.rbegin(), rest.rend());
+    return path;
+}
+
+/// Leaves out each corner that the path does not need.
+ArrowPath ArrowRouter::straightened(const Request& request, const ArrowPath& path) const
+{
+    ArrowPath result{path.front()};
+    for (std::size_t i = 0; i + 1 < path.size();) {
+        auto next = path.size() - 1;
+        while (next > i + 1
+               && (passesStep(request, path[i], path[next]) || liesOnArrow(path[i], path[next]))) {
+            --next;
+        }
+        result.push_back(path[next]);
+        i = next;
+    }
+    return result;
+}
+
+/// Returns the path of a message that a node sends to itself.
+ArrowPath ArrowRouter::loop(const Request& request) const
+{
+    const double rise = std::min(m_lanes.boxHeight / 2 + 2 * gapMargin, m_lanes.spacing / 2);
+    const double y = request.from.y + (request.fromLane == 0 ? rise : -rise);
+    return {request.from,
+            {request.from.x + 4, y},
+            {std::max(request.to.x - 6, request.from.x + 4), y},
+            request.to};
+}
+
+std::optional<ArrowPath> ArrowRouter::bentPath(const Request& request) const
+{
+    if (request.fromLane == request.toLane) {
+        return loop(request);
+    }
+    constexpr std::size_t maxChannels = 4;
+    constexpr std::size_t overlapCost = 10;
+    const auto distance = laneDistance(request);
+    std::optional<ArrowPath> best;
+    std::size_t bestCost = 0;
+    for (const double track : {0.0, -0.6, 0.6, -1.0, 1.0, -0.3, 0.3}) {
+        // The channels beside the arrow's ends come first.
+        for (std::size_t i = 0; i < std::min(distance, maxChannels); ++i) {
+            const auto corners =
+                pathThrough(request, i % 2 == 0 ? distance - 1 - i / 2 : i / 2, track);
+            if (!corners) {
+                continue;
+            }
+            auto path = straightened(request, *corners);
+            auto cost = path.size();
+            for (std::size_t k = 1; k < path.size(); ++k) {
+                cost += liesOnArrow(path[k - 1], path[k]) ? overlapCost : 0;
+            }
+            if (!best || cost < bestCost) {
+                best = std::move(path);
+                bestCost = cost;
+            }
+        }
+        if (best && bestCost < overlapCost) {
+            break;
+        }
+    }
+    return best;
+}
+
+} // namespace lightcone::render

@@ -1,0 +1,90 @@
+#pragma once
+
+#include "engine/render/drawing/drawing.h"
+
+#include <optional>
+#include <span>
+#include <vector>
+
+namespace lightcone::render {
+
+/// The vertical geometry of a message diagram.
+struct LaneGeometry
+{
+    std::size_t count = 0;
+    double top = 0; ///< the y of the first lane
+    double spacing = 0;
+    double boxHeight = 0;
+
+    [[nodiscard]] double y(std::size_t lane) const
+    {
+        return top + spacing * static_cast<double>(lane);
+    }
+};
+
+/// The corners of an arrow, from its tail to its head. x never decreases.
+using ArrowPath = std::vector<Point>;
+
+/// Returns true if the segment between the two points touches the rectangle.
+bool crossesRect(Point from, Point to, const Rect&);
+
+/// Returns true if two segments lie on one line for a visible length.
+bool lieOnOneLine(Point from, Point to, Point otherFrom, Point otherTo);
+
+/// Finds paths for arrows that pass no step and lie on no other arrow. Steps stand only on the
+/// lanes, so the *channel* between two lanes is always free.
+class ArrowRouter
+{
+public:
+    explicit ArrowRouter(const LaneGeometry&);
+
+    /// Adds a step that later arrows must avoid. The steps of a lane must come from left to right.
+    void addObstacle(std::size_t lane, const Rect&, bool isDot);
+
+    /// Adds an arrow that later arrows must not lie on.
+    void addPath(const ArrowPath&);
+
+    /// An arrow from a point on one lane. The point `to` is on `toLane`, or in the channel before
+    /// that lane.
+    struct Request
+    {
+        Point from{};
+        std::size_t fromLane = 0;
+        Point to{};
+        std::size_t toLane = 0;
+    };
+
+    [[nodiscard]] bool isStraightFree(const Request&) const;
+
+    /// Returns a path with few bends; nullopt if the steps on some lane leave no gap between the
+    /// arrow's ends.
+    [[nodiscard]] std::optional<ArrowPath> bentPath(const Request&) const;
+
+private:
+    struct Obstacle
+    {
+        Rect rect;
+        bool isDot = false;
+    };
+    struct Segment
+    {
+        Point from;
+        Point to;
+        double maxRight = 0; ///< of this segment and all earlier ones
+    };
+
+    [[nodiscard]] bool passesStep(const Request&, Point from, Point to) const;
+    [[nodiscard]] bool liesOnArrow(Point from, Point to) const;
+    [[nodiscard]] double nextGap(std::size_t lane, double x) const;
+    [[nodiscard]] double previousGap(std::size_t lane, double x) const;
+    [[nodiscard]] std::optional<ArrowPath> pathThrough(const Request&, std::size_t channel,
+                                                       double track) const;
+    [[nodiscard]] ArrowPath straightened(const Request&, const ArrowPath&) const;
+    [[nodiscard]] ArrowPath loop(const Request&) const;
+
+    LaneGeometry m_lanes;
+    std::vector<std::vector<Obstacle>> m_obstacles; ///< by lane, from left to right
+    std::vector<Segment> m_segments;
+};
+
+} // namespace lightcone::render

@@ -1,0 +1,234 @@
+#include "engine/render/diagram/step_labels.h"
+
+#include "engine/render/algorithm/rule_template.h"
+#include "engine/render/drawing/fitting.h"
+#include "engine/render/drawing/meaning.h"
+#include "engine/render/timeline/timeline_frame.h"
+#include "engine/trace/logged.h"
+#include "engine/trace/marks.h"
+
+#include <algorithm>
+
+namespace lightcone::render {
+namespace {
+
+using trace::Kind;
+
+StepLabel plainLabel(const trace::Trace& trace, EventId id, std::string text,
+                     std::optional<ColorRole> color)
+{
+    if (text.empty()) {
+        return {};
+    }
+    return {{{std::move(text), {HitTarget::Kind::Event, id, trace[id].node, trace[id].peer}}},
+            color};
+}
+
+/// The role of a node after an event, and before it. `after` is nullptr if nothing has changed.
+struct RoleChange
+{
+    const trace::LaneChange* after = nullptr;
+    const trace::LaneChange* before = nullptr;
+};
+
+RoleChange roleChangeAt(const trace::Trace& trace, EventId id)
+{
+    const auto& changes = trace.lanes();
+    RoleChange found;
+    for (auto i = changes.firstIndexAfter(id); i > 0 && found.before == nullptr; --i) {
+        const auto& change = changes[i - 1];
+        if (change.event != id && found.after == nullptr) {
+            break;
+        }
+        if (change.node == trace[id].node && change.event != id) {
+            found.before = &change;
+        } else if (change.node == trace[id].node && found.after == nullptr) {
+            found.after = &change;
+        }
+    }
+    return found;
+}
+
+StepLabel roleLabelOf(const trace::Trace& trace, EventId step, const StepContext& context,
+                      const Vocabulary& vocabulary)
+{
+    using describe::Tone;
+    const auto [now, before] = roleChangeAt(trace, step);
+    // A node that has only just started is not in trouble.
+    if (now == nullptr || now->life != trace::Life::Up
+        || (trace[step].kind == Kind::Start && now->tone == Tone::Bad)) {
+        return {};
+    }
+    const bool changesRole =
+        before != nullptr && before->life == trace::Life::Up && before->role != now->role;
+    const bool stepsDown = changesRole && before->tone == Tone::Strong && now->epoch > 0;
+    const bool keepsEpoch = now->epoch == (before != nullptr ? before->epoch : 0);
+    if ((!isNotableRole(*now) && !stepsDown) || (context.isBackground && keepsEpoch)) {
+        return {};
+    }
+    // A card may have one name for several roles, or for all.
+    const auto nameOf = [&](trace::LaneChange change) {
+        change.epoch = 0;
+        return roleLabel(trace.about(), change, vocabulary);
+    };
+    if (changesRole
+        && (nameOf(*before) == nameOf(*now)
+            || (before->tone == Tone::Bad && now->tone != Tone::Strong))) {
+        return {};
+    }
+    const bool isBrief = (context.isAtRound && !stepsDown)
+        || (now->tone != Tone::Strong && before != nullptr && keepsEpoch);
+    return plainLabel(
+        trace, step, isBrief ? nameOf(*now) : roleLabel(trace.about(), *now, vocabulary),
+        context.isAtRound ? colorOf(now->tone) : roleColor(trace.about(), *now, vocabulary));
+}
+
+/// Prefers a committed entry to an appended one.
+const LogChange* mainChangeOf(std::span<const LogChange> changes)
+{
+    const LogChange* main = nullptr;
+    for (const auto& change : changes) {
+        main = change.kind != LogChange::Kind::Overwritten ? &change : main;
+    }
+    return main;
+}
+
+StepLabel milestoneOf(const trace::Trace& trace, EventId step, const StepContext& context,
+                      const Vocabulary& vocabulary)
+{
+    const auto& about = trace.about();
+    const auto& rows = about.card.pictures.milestones;
+    const auto applied =
+        rows.empty() ? std::vector<trace::AppliedRule>() : trace.marks().rules().appliedAt(step);
+    const auto* change = mainChangeOf(context.logChanges);
+    for (const auto& row : rows) {
+        const auto rule = std::find_if(applied.rbegin(), applied.rend(),
+                                       [&](const auto& each) { return each.name == row.name; });
+        if (rule == applied.rend()
+            || !trace::CardEvaluator(about, &about.parameters).holds(row.when)) {
+            continue;
+        }
+        auto filled =
+            fillRuleTemplate(row.words, trace, step, rule->values,
+                             {.entry = change != nullptr ? &change->entry : nullptr}, vocabulary);
+        if (filled.isComplete) {
+            const auto color = row.voice == node::Voice::Refusal ? ColorRole::Bad
+                : row.voice == node::Voice::Consent              ? std::optional(ColorRole::Good)
+                                                                 : std::nullopt;
+            const auto named = colorNamedBy(filled.text);
+            auto label = plainLabel(trace, step, std::move(filled.text), named ? named : color);
+            for (auto& text : label.texts) {
+                text.kind = StepText::Kind::Quote;
+            }
+            return label;
+        }
+    }
+    return {};
+}
+
+/// An entry has no number here, because the boards use a number for its epoch.
+StepLabel logLabelOf(const trace::Trace& trace, EventId step, std::span<const LogChange> changes,
+                     const Vocabulary& vocabulary)
+{
+    StepLabel label;
+    const auto add = [&](const LogChange& change) {
+        auto text = valueDisplayText(change.entry, trace.about(), vocabulary);
+        label.color = colorNamedBy(text).value_or(termColor(entryEpoch(change.entry)));
+        label.outline = change.isCommitted ? Dash::Solid : Dash::Dashed;
+        if (change.kind == LogChange::Kind::Committed) {
+            text = fillRuleTemplate("commits {entry}", trace, step, {}, {.entry = &change.entry},
+                                    vocabulary)
+                       .text;
+            label.color = ColorRole::Good;
+        }
+        if (change.last > change.first) {
+            text += " (+" + withThousandsSeparators(change.last - change.first) + ")";
+        }
+        label.texts.push_back({.text = std::move(text),
+                               .hitTarget = {HitTarget::Kind::Event, step, trace[step].node},
+                               .kind = StepText::Kind::Quote,
+                               .isStruck = change.kind == LogChange::Kind::Overwritten});
+    };
+    if (!changes.empty() && changes.front().kind == LogChange::Kind::Overwritten) {
+        add(changes.front());
+    }
+    // The arrow into the box carries the appended entry, so that entry matters more than a commit.
+    const auto appended = std::find_if(changes.rbegin(), changes.rend(), [](const auto& change) {
+        return change.kind == LogChange::Kind::Appended;
+    });
+    if (const auto* main = appended != changes.rend() ? &*appended : mainChangeOf(changes)) {
+        add(*main);
+    }
+    return label;
+}
+
+StepLabel reasonLabelOf(const trace::Trace& trace, EventId step, const Vocabulary& vocabulary)
+{
+    const auto reason = trace.reasons().find(step);
+    if (!reason || !stagingOf(vocabulary).shows("reasons")) {
+        return {};
+    }
+    return plainLabel(trace, step, textOf(*reason, vocabulary),
+                      reason->kind == node::Reason::Kind::Refuses ? ColorRole::Bad
+                                                                  : ColorRole::Muted);
+}
+
+/// Returns the line of a log, or an empty text if an earlier event has the same line.
+std::string lineOf(const trace::Trace& trace, EventId id)
+{
+    const auto& event = trace[id];
+    const auto logged = trace::logSourceOf(event);
+    const bool hasCardLabel = event.payload
+        && std::ranges::count(trace.about().card.pictures.messages, event.payload->name(),
+                              &node::WordsCard::name)
+            > 0;
+    if (!logged || logged->inferred || hasCardLabel) {
+        return {};
+    }
+    if (event.cause && trace[event.cause].node == event.node) {
+        const auto before = trace::logSourceOf(trace[event.cause]);
+        if (before && !before->inferred && before->line == logged->line
+            && before->text == logged->text) {
+            return {};
+        }
+    }
+    return logged->text.substr(0, std::min<std::size_t>(logged->text.find('\n'), 400));
+}
+
+} // namespace
+
+StepLabel labelOfStep(const trace::Trace& trace, EventId step, const StepContext& context,
+                      const Vocabulary& vocabulary)
+{
+    const bool hasDetails = !vocabulary.staging && !context.isBackground;
+    auto label = hasDetails ? milestoneOf(trace, step, context, vocabulary) : StepLabel{};
+    if (label.texts.empty()) {
+        label = roleLabelOf(trace, step, context, vocabulary);
+    }
+    if (label.texts.empty() && hasDetails) {
+        label = logLabelOf(trace, step, context.logChanges, vocabulary);
+    }
+    if (label.texts.empty() && !context.isBackground && !context.isLateReply) {
+        label = reasonLabelOf(trace, step, vocabulary);
+    }
+    return label;
+}
+
+StepLabel labelOfLogLine(const trace::Trace& trace, EventId id, const Vocabulary& vocabulary)
+{
+    if (auto reason = reasonLabelOf(trace, id, vocabulary); !reason.texts.empty()) {
+        return reason;
+    }
+    const auto [now, before] = roleChangeAt(trace, id);
+    const bool hasNewRole = now != nullptr && now->life == trace::Life::Up && now->role != 0
+        && (before == nullptr || before->role != now->role || before->epoch != now->epoch);
+    auto label = hasNewRole ? plainLabel(trace, id, roleLabel(trace.about(), *now, vocabulary),
+                                         roleColor(trace.about(), *now, vocabulary))
+                            : plainLabel(trace, id, lineOf(trace, id), ColorRole::Muted);
+    for (auto& text : label.texts) {
+        text.kind = StepText::Kind::Quote;
+    }
+    return label;
+}
+
+} // namespace lightcone::render

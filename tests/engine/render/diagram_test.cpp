@@ -1,0 +1,178 @@
+// The exported message diagrams of textbook cases.
+
+#include "engine/render/drawing/svg.h"
+#include "engine/render/timeline/timeline_svg.h"
+#include "tests/engine/render/diagram_defects.h"
+#include "tests/engine/render/free_run.h"
+
+#include <gmock/gmock.h>
+
+namespace lightcone::render::diagram_test {
+namespace {
+
+Drawing figureOfRun(const FreeRun& run, FigureAxis axis = FigureAxis::Automatic)
+{
+    return timelinePicture(run.trace,
+                           {.timelineOptions = {.states = run.recording.states}, .axis = axis},
+                           SvgMeasure())
+        .value();
+}
+
+struct TextbookCase
+{
+    std::string name;
+    std::string scenario;
+    std::vector<std::string> texts;
+};
+
+// NOLINTNEXTLINE(readability-identifier-naming): GoogleTest looks for this name
+void PrintTo(const TextbookCase& each, std::ostream* out)
+{
+    *out << each.name;
+}
+
+constexpr const char* heldVote = "cluster two_phase_commit clients=1\nrule hold VoteYes from "
+                                 "p2\nrequest transfer a b 10\nrun 60ms\n";
+constexpr const char* stalledCommit =
+    "cluster raft nodes=3 clients=1 checkQuorum=false clientTimeout=10s "
+    "clientPatience=20s\nrequest campaign to n1\n"
+    "until n1.role == leader\nrun 100ms\ncrash n2\ncrash n3\nrequest put x 1 to n1\nrun 300ms\n";
+
+class TextbookDiagram : public testing::TestWithParam<TextbookCase>
+{
+};
+
+TEST_P(TextbookDiagram, NamesItsRoundsAndStepsWithoutCrossings)
+{
+    const auto drawing = figureOfRun(FreeRun(GetParam().scenario));
+    EXPECT_THAT(allTexts(drawing), testing::IsSupersetOf(GetParam().texts));
+    EXPECT_THAT(diagnosticsOf(drawing, SvgMeasure()), testing::IsEmpty());
+    const auto crossings = crossingsOf(drawing, SvgMeasure());
+    EXPECT_THAT(crossings.crossed, testing::IsEmpty());
+    EXPECT_THAT(crossings.overArrowheads, testing::IsEmpty());
+    EXPECT_THAT(arrowsOnOneLine(drawing), testing::IsEmpty());
+}
+
+INSTANTIATE_TEST_SUITE_P(
+    Cases, TextbookDiagram,
+    testing::Values(
+        TextbookCase{"election",
+                     "cluster raft nodes=5 seed=1\nuntil any(role == leader) within 2s\nrun 15ms\n",
+                     {"RequestVote, term 1", "✓ 3 of 5 votes", "candidate", "votes n3", "leader",
+                      "AppendEntries no-op"}},
+        TextbookCase{"write",
+                     "cluster raft nodes=3 seed=1\nuntil any(role == leader) within 2s\nrun "
+                     "30ms\nrequest put x 1\n"
+                     "until replied within 1s\nrun 5ms\n",
+                     {"AppendEntries x=1", "✓ on 2 of 3 nodes", "x=1", "commits x=1", "done"}},
+        TextbookCase{
+            "decree",
+            "cluster paxos mode=single nodes=3 seed=1\nrun 1ms\nrequest propose green from c1 to "
+            "n1\n"
+            "until replied within 1s\nrun 5ms\n",
+            {"Prepare 1", "promises 1", "Accept 1: green", "accepts 1: green", "learns green"}},
+        TextbookCase{"commit",
+                     "cluster two_phase_commit participants=2 seed=1 data=\"p1: a=100; p2: "
+                     "b=100\"\nrun 1ms\n"
+                     "request transfer a b 10\nuntil replied within 1s\nrun 15ms\n",
+                     {"take 10 from a", "Prepare T1", "✓ 2 of 2 votes", "T1: yes", "Commit T1"}},
+        TextbookCase{"compensation",
+                     "cluster saga seed=1\nrun 1ms\nrequest start trip {price=9000}\nuntil replied "
+                     "within 1s\nrun 2ms\n",
+                     {"do seat", "seat done", "pay declined", "undo room", "room compensated"}},
+        TextbookCase{"quorum",
+                     "cluster replication strategy=quorum nodes=3 n=3 r=2 w=2 seed=1 "
+                     "antiEntropy=20s\nrun 1ms\n"
+                     "request put x 1 from c1 to n1\nuntil replied within 1s\nrun 5ms\nrequest get "
+                     "x from c1 to n2\n"
+                     "until replied within 1s\nrun 5ms\n",
+                     {"Write x=1", "✓ on 2 of 3 replicas", "Read x", "value 1"}},
+        TextbookCase{"heldVote", heldVote, {"1 of 2 votes, needs p2"}},
+        TextbookCase{"stalledCommit", stalledCommit, {"on 1 of 3 nodes, needs 2"}}),
+    testing::PrintToStringParamName());
+
+TEST(DiagramOfARun, TheCardOfAWaitingNodeSaysWhatIsMissing)
+{
+    EXPECT_THAT(allTexts(FreeRun(heldVote).nodes()), testing::Contains("waits for p2"));
+    EXPECT_THAT(allTexts(FreeRun(stalledCommit).nodes()), testing::Contains("waits for 1 more"));
+}
+
+TEST(DiagramOfARun, ABoxShowsThatACrashLostItsWrite)
+{
+    const auto struckTextsAfter = [](const std::string& lines) {
+        const FreeRun run(
+            "cluster paxos mode=single nodes=3\nrun 1ms\nrequest propose blue from c1 to n1\n"
+            "deliver Propose from c1 to n1\n"
+            + lines);
+        std::vector<std::string> struck;
+        for (const auto& item : figureOfRun(run).items) {
+            if (const auto* text = std::get_if<TextItem>(&item.shape);
+                text != nullptr && text->struck) {
+                struck.push_back(text->text);
+            }
+        }
+        return struck;
+    };
+    EXPECT_THAT(struckTextsAfter("crash n1\n"), testing::ElementsAre("prepares 1"));
+    EXPECT_THAT(struckTextsAfter("fire n1 disk\ncrash n1\n"), testing::IsEmpty());
+}
+
+TEST(DiagramOfARun, ALateReplyIsFaint)
+{
+    const FreeRun run("cluster raft nodes=3 preVote=false\nrequest campaign to n1\nrun 40ms\n");
+    const auto arrows = arrowsOf(figureOfRun(run));
+    std::vector<bool> faint;
+    trace::forEach(*run.trace, EventId(1), run.state.event,
+                   [&](EventId, const trace::Event& event) {
+                       if (event.kind == trace::Kind::Deliver && event.payload->name() == "Vote") {
+                           faint.push_back(arrows.at(event.cause).back().stroke.opacity < 0.5);
+                       }
+                   });
+    EXPECT_THAT(faint, testing::ElementsAre(false, true));
+}
+
+TEST(DiagramOfARun, ALongFigureWrapsAndALongRunTakesTheTimeAxis)
+{
+    const auto rowsOf = [](const Drawing& drawing) {
+        return std::ranges::count(allTexts(drawing), "n1");
+    };
+    const FreeRun some(
+        "cluster raft nodes=3 seed=1\nrun 500ms\nload rate=10/s mix=\"put:1\"\nrun 600ms\n");
+    EXPECT_GT(rowsOf(figureOfRun(some)), 1);
+    EXPECT_EQ(figureOfRun(some).width, 1200);
+    EXPECT_THAT(diagnosticsOf(figureOfRun(some), SvgMeasure()), testing::IsEmpty());
+    EXPECT_EQ(rowsOf(figureOfRun(some, FigureAxis::Time)), 1);
+    const FreeRun many(
+        "cluster raft nodes=3 seed=1\nrun 500ms\nload rate=10/s mix=\"put:1\"\nrun 6s\n");
+    EXPECT_EQ(rowsOf(figureOfRun(many)), 1);
+    EXPECT_GT(rowsOf(figureOfRun(many, FigureAxis::Steps)), 6);
+}
+
+TEST(DiagramOfARun, TheTimeAxisHasTheSameRoundsAndBoxesWhereTheyFit)
+{
+    const FreeRun run("cluster paxos mode=single nodes=3 latency=10ms\nrequest propose blue from "
+                      "c1 to n1\nuntil replied within 1s\n");
+    EXPECT_THAT(
+        allTexts(figureOfRun(run, FigureAxis::Time)),
+        testing::IsSupersetOf({"Prepare 1: ✓ 2 of 3 promise", "promises 1", "accepts 1: blue"}));
+}
+
+TEST(PictureOfNodes, NoMessageSitsOnAnArrowThatPointsTheOtherWay)
+{
+    const FreeRun run(heldVote);
+    std::map<HitTarget::Kind, std::vector<double>> rises;
+    const auto& members = run.trace->about().members;
+    const auto voter = std::ranges::find(members, "p2", &node::Member::name)->id;
+    for (const auto& item : run.nodes().items) {
+        const auto* line = std::get_if<LineItem>(&item.shape);
+        if (line != nullptr && line->arrow
+            && (item.hitTarget.node == voter || item.hitTarget.peer == voter)) {
+            rises[item.hitTarget.kind].push_back(line->from.y - line->to.y);
+        }
+    }
+    EXPECT_THAT(rises[HitTarget::Kind::Link], testing::IsEmpty());
+    EXPECT_THAT(rises[HitTarget::Kind::Flight], testing::Contains(testing::Gt(0)));
+}
+
+} // namespace
+} // namespace lightcone::render::diagram_test

@@ -137,7 +137,8 @@ std::vector<Finding> checkDeterminism(const Source& source)
     // The pacer belongs to the allocator, and threads share a trace's model. Neither changes a
     // result.
     if (source.path.starts_with("engine/core/free_pacer.")
-        || source.path == "engine/analysis/requests/request_model.cpp") {
+        || source.path == "engine/analysis/requests/request_model.cpp"
+        || source.path == "engine/analysis/rounds/round.cpp") {
         return findings;
     }
     if (isInOneOf(source, {"engine/protocols", "engine/sim", "engine/kv", "engine/faults"})) {

@@ -9,6 +9,12 @@ namespace {
 constexpr double stepClearance = 2.5; ///< between an arrow and a step that the arrow passes
 constexpr double gapMargin = stepClearance + 1; ///< from a step to a path's crossing of the lane
 
+Rect crossAt(Point centre)
+{
+    constexpr double radius = 5;
+    return {centre.x - radius, centre.y - radius, 2 * radius, 2 * radius};
+}
+
 std::size_t laneDistance(const ArrowRouter::Request& request)
 {
     return std::max(request.fromLane, request.toLane) - std::min(request.fromLane, request.toLane);
@@ -61,13 +67,13 @@ bool lieOnOneLine(Point from, Point to, Point otherFrom, Point otherTo)
 
 ArrowRouter::ArrowRouter(const LaneGeometry& lanes)
     : m_lanes(lanes)
-    , m_obstacles(lanes.count)
+    , m_steps(lanes.count)
 {
 }
 
-void ArrowRouter::addObstacle(std::size_t lane, const Rect& rect, bool isDot)
+void ArrowRouter::addStep(std::size_t lane, const Rect& rect, bool isDot)
 {
-    m_obstacles[lane].push_back({rect, isDot});
+    m_steps[lane].push_back({rect, isDot});
 }
 
 void ArrowRouter::addPath(const ArrowPath& path)
@@ -76,6 +82,31 @@ void ArrowRouter::addPath(const ArrowPath& path)
         const double right = m_segments.empty() ? path[i].x : m_segments.back().maxRight;
         m_segments.push_back({path[i - 1], path[i], std::max(right, path[i].x)});
     }
+}
+
+void ArrowRouter::addCross(Point centre)
+{
+    const double right = m_segments.empty() ? centre.x : m_segments.back().maxRight;
+    m_segments.push_back({centre, centre, std::max(right, centre.x), true});
+}
+
+bool ArrowRouter::isOccupied(Point point) const
+{
+    const auto area = crossAt(point);
+    for (auto each = m_segments.rbegin();
+         each != m_segments.rend() && each->maxRight >= area.x - area.width; ++each) {
+        if (crossesRect(each->from, each->to, each->isCross ? area.grown(4) : area)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool ArrowRouter::overlaps(const ArrowPath& path) const
+{
+    return std::ranges::adjacent_find(
+               path, [this](Point from, Point to) { return liesOnArrow(from, to); })
+        != path.end();
 }
 
 /// An arrow may graze the dots on the lanes of its own ends, because it meets those lanes anyway.
@@ -88,9 +119,9 @@ bool ArrowRouter::passesStep(const Request& request, Point from, Point to) const
         if (std::max(from.y, to.y) < y - reach || std::min(from.y, to.y) > y + reach) {
             continue;
         }
-        const auto& steps = m_obstacles[lane];
+        const auto& steps = m_steps[lane];
         auto each =
-            std::ranges::lower_bound(steps, from.x - stepClearance, {}, [](const Obstacle& step) {
+            std::ranges::lower_bound(steps, from.x - stepClearance, {}, [](const StepShape& step) {
                 return step.rect.x + step.rect.width;
             });
         for (; each != steps.end() && each->rect.x <= to.x + stepClearance; ++each) {
@@ -111,9 +142,10 @@ bool ArrowRouter::liesOnArrow(Point from, Point to) const
     const auto [top, bottom] = std::minmax(from.y, to.y);
     for (auto each = m_segments.rbegin(); each != m_segments.rend() && each->maxRight >= from.x - 2;
          ++each) {
-        if (std::max(each->from.y, each->to.y) >= top - 2
-            && std::min(each->from.y, each->to.y) <= bottom + 2
-            && lieOnOneLine(from, to, each->from, each->to)) {
+        if (each->isCross ? crossesRect(from, to, crossAt(each->from))
+                          : std::max(each->from.y, each->to.y) >= top - 2
+                    && std::min(each->from.y, each->to.y) <= bottom + 2
+                    && lieOnOneLine(from, to, each->from, each->to)) {
             return true;
         }
     }
@@ -129,8 +161,8 @@ bool ArrowRouter::isStraightFree(const Request& request) const
 /// Returns the first x from the given one on at which a path can cross the lane.
 double ArrowRouter::nextGap(std::size_t lane, double x) const
 {
-    const auto& steps = m_obstacles[lane];
-    auto each = std::ranges::lower_bound(steps, x - gapMargin, {}, [](const Obstacle& step) {
+    const auto& steps = m_steps[lane];
+    auto each = std::ranges::lower_bound(steps, x - gapMargin, {}, [](const StepShape& step) {
         return step.rect.x + step.rect.width;
     });
     for (; each != steps.end() && each->rect.x - gapMargin < x; ++each) {
@@ -141,9 +173,9 @@ double ArrowRouter::nextGap(std::size_t lane, double x) const
 
 double ArrowRouter::previousGap(std::size_t lane, double x) const
 {
-    const auto& steps = m_obstacles[lane];
+    const auto& steps = m_steps[lane];
     auto each = std::ranges::lower_bound(steps, x + gapMargin, {},
-                                         [](const Obstacle& step) { return step.rect.x; });
+                                         [](const StepShape& step) { return step.rect.x; });
     while (each != steps.begin()
            && std::prev(each)->rect.x + std::prev(each)->rect.width + gapMargin > x) {
         x = (--each)->rect.x - gapMargin;

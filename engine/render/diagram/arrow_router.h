@@ -39,10 +39,16 @@ public:
     explicit ArrowRouter(const LaneGeometry&);
 
     /// Adds a step that later arrows must avoid. The steps of a lane must come from left to right.
-    void addObstacle(std::size_t lane, const Rect&, bool isDot);
+    void addStep(std::size_t lane, const Rect&, bool isDot);
 
     /// Adds an arrow that later arrows must not lie on.
     void addPath(const ArrowPath&);
+
+    /// Adds the cross of a lost message, which later arrows avoid if they can.
+    void addCross(Point);
+
+    /// Returns whether a cross at this point would touch an arrow or another cross.
+    [[nodiscard]] bool isOccupied(Point) const;
 
     /// An arrow from a point on one lane. The point `to` is on `toLane`, or in the channel before
     /// that lane.
@@ -60,8 +66,11 @@ public:
     /// arrow's ends.
     [[nodiscard]] std::optional<ArrowPath> bentPath(const Request&) const;
 
+    /// Returns whether the path lies on an earlier arrow, or runs through a cross.
+    [[nodiscard]] bool overlaps(const ArrowPath&) const;
+
 private:
-    struct Obstacle
+    struct StepShape
     {
         Rect rect;
         bool isDot = false;
@@ -71,6 +80,7 @@ private:
         Point from;
         Point to;
         double maxRight = 0; ///< of this segment and all earlier ones
+        bool isCross = false; ///< if true, `from` and `to` are the cross's centre
     };
 
     [[nodiscard]] bool passesStep(const Request&, Point from, Point to) const;
@@ -83,7 +93,7 @@ private:
     [[nodiscard]] ArrowPath loop(const Request&) const;
 
     LaneGeometry m_lanes;
-    std::vector<std::vector<Obstacle>> m_obstacles; ///< by lane, from left to right
+    std::vector<std::vector<StepShape>> m_steps; ///< by lane, from left to right
     std::vector<Segment> m_segments;
 };
 

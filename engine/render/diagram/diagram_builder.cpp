@@ -41,7 +41,7 @@ MessageDiagram DiagramBuilder::build()
         for (; extra != m_selection.extraSteps.end() && extra->event <= id; ++extra) {
             isReplaced =
                 isReplaced || (extra->event == id && extra->lane == laneOf(m_trace[id].node));
-            m_diagram.steps.push_back(*extra);
+            addExtraStep(*extra);
         }
         if (isReplaced) {
             m_stepOf[id] = m_diagram.steps.size() - 1;
@@ -52,7 +52,8 @@ MessageDiagram DiagramBuilder::build()
             markLostWrites(id);
         }
     }
-    m_diagram.steps.insert(m_diagram.steps.end(), extra, m_selection.extraSteps.end());
+    std::for_each(extra, m_selection.extraSteps.end(),
+                  [this](const DiagramStep& step) { addExtraStep(step); });
     endOpenArrows();
     addRounds();
     fadeAfterCursor();
@@ -89,9 +90,9 @@ void DiagramBuilder::chooseRounds()
     for (std::size_t i = 0; i < rounds.size() && m_selection.hasRoundRows; ++i) {
         const auto& round = rounds[i];
         const auto request = m_rounds.firstRequestOf(i);
-        const bool isVisible = request
-            ? !isBackground(request) && showsAnyRequestLike(request)
-            : !isBackground(round.begin) && staging.messages.isVisible(round.card->request);
+        const bool isVisible = request ? !isBackground(request) && showsAnyRequestLike(request)
+                                       : round.outcome != RoundOutcome::Abandoned
+                && !isBackground(round.begin) && staging.messages.isVisible(round.card->request);
         auto title = isVisible && laneOf(round.node)
             ? roundTitleOf(m_trace, round, request, m_vocabulary)
             : std::string();
@@ -138,6 +139,14 @@ std::vector<std::size_t> DiagramBuilder::shownRoundsOf(EventId send) const
         }
     }
     return shown;
+}
+
+void DiagramBuilder::addExtraStep(const DiagramStep& step)
+{
+    if (m_trace[step.event].kind == Kind::Crash) {
+        markLostWrites(step.event);
+    }
+    m_diagram.steps.push_back(step);
 }
 
 void DiagramBuilder::addEvent(EventId id)

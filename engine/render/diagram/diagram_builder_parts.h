@@ -29,6 +29,7 @@ private:
     void chooseRounds();
     [[nodiscard]] bool showsAnyRequestLike(EventId request) const;
     [[nodiscard]] std::vector<std::size_t> shownRoundsOf(EventId send) const;
+    void addExtraStep(const DiagramStep& step);
     void addEvent(EventId id);
     DiagramStep& addStep(EventId id);
     [[nodiscard]] std::optional<std::size_t> stepOf(EventId id) const;

@@ -15,7 +15,7 @@ constexpr double boxPadding = 7;
 constexpr double boxIconWidth = 16;
 constexpr double laneGap = 12; ///< between two steps on a lane; an arrow fits through
 constexpr double intervalMargin = 12;
-constexpr double minIntervalWidth = 40;
+constexpr double minIntervalWidth = 44;
 constexpr double unbounded = std::numeric_limits<double>::max() / 4;
 
 /// Longer arrows never move their step, so that a step's position does not depend on events far
@@ -51,6 +51,7 @@ public:
         , m_measure(measure)
         , m_router(geometry.lanes)
         , m_laneRight(geometry.lanes.count, -unbounded)
+        , m_laneLeft(geometry.lanes.count, -unbounded)
         , m_rowRounds(geometry.roundRows.count)
     {
         m_layout.arrows.resize(diagram.arrows.size());
@@ -68,7 +69,7 @@ public:
             if (const auto step = diagram.rounds[i].step) {
                 m_roundsOfSteps.emplace(*step, i);
             } else {
-                placeRound(i, DiagramLayout::farLeft);
+                placeRound(i, leftOfEarlierSteps());
             }
         }
     }
@@ -89,6 +90,12 @@ public:
     }
 
 private:
+    /// A figure cannot scroll, so what began before its first step enters at its left edge.
+    [[nodiscard]] double leftOfEarlierSteps() const
+    {
+        return m_geometry.rowWidth > 0 ? 0 : DiagramLayout::farLeft;
+    }
+
     /// Places the losses and intervals that precede the event.
     void catchUpTo(EventId event)
     {
@@ -107,7 +114,7 @@ private:
                 continue;
             }
             const double width = std::max(
-                minIntervalWidth, m_measure.width(interval.duration, Typeface::Ui, 10.5) + 8);
+                minIntervalWidth, m_measure.width(interval.duration, Typeface::Ui, 10.5) + 6);
             if (!std::exchange(m_isInInterval, true)) {
                 placed.left = withinRow(m_maxRight + intervalMargin, width);
                 m_minLeft = placed.left + intervalMargin / 2;
@@ -137,7 +144,7 @@ private:
 
     [[nodiscard]] Point tailOf(const DiagramArrow& arrow) const
     {
-        return {arrow.source ? m_layout.steps[*arrow.source].right() : DiagramLayout::farLeft,
+        return {arrow.source ? m_layout.steps[*arrow.source].right() : leftOfEarlierSteps(),
                 m_lanes.y(arrow.fromLane)};
     }
 
@@ -165,12 +172,14 @@ private:
         placed.rect.y += step.lane ? m_lanes.y(*step.lane) : DiagramGeometry::topRowHeight / 2;
         m_minLeft = x;
         if (step.lane) {
+            m_laneLeft[*step.lane] = x;
             m_laneRight[*step.lane] = placed.right();
             m_maxRight = std::max(m_maxRight, placed.right());
             if (!step.isInvisible && !(placed.isDot && step.density == StepDensity::Background)) {
-                m_router.addObstacle(*step.lane, placed.rect, placed.isDot);
+                m_router.addStep(*step.lane, placed.rect, placed.isDot);
             }
         } else { // The fault's line runs down from its icon.
+            m_faultLeft = x;
             m_topRowRight = placed.right();
             m_minLeft = m_maxRight = x + boxPadding + boxIconWidth;
         }
@@ -208,7 +217,7 @@ private:
         const auto tail = tailOf(arrow);
         const double y = m_lanes.y(arrow.toLane);
         const double hop = std::min(28 + 0.1 * std::abs(y - tail.y), 54.0);
-        x = withinRow(std::max(x, tail.x + factor * m_geometry.stretch * hop), width);
+        x = withinRow(std::max(x, tail.x + factor * m_geometry.spacingFactor * hop), width);
         const bool mayPush = factor > 0.5 && x - tail.x < maxPushingLength;
         return route(index, {x, y}, mayPush ? 42 : 0, width);
     }
@@ -231,13 +240,15 @@ private:
         for (request.to.x = head.x; !path;
              request.to.x = withinRow(request.to.x + 2 * pushStep, width)) {
             path = m_router.bentPath(request);
+            if (path && request.to.x < head.x + maxPush && m_router.overlaps(*path)) {
+                path.reset();
+                continue;
+            }
             if (!path && request.to.x > limit) {
                 path = {request.from, request.to};
             }
         }
-        if (arrow.stroke.opacity > 0.5) {
-            m_router.addPath(*path);
-        }
+        m_router.addPath(*path);
         m_layout.arrows[index] = std::move(*path);
         return m_layout.arrows[index].back().x;
     }
@@ -255,7 +266,15 @@ private:
             ? std::min(m_lanes.boxHeight / 2 + 7, m_lanes.spacing / 2)
             : m_lanes.spacing / 2;
         const double y = target - std::copysign(away, target - tail.y);
-        const double x = route(index, {tail.x + 8 + 0.12 * std::abs(y - tail.y), y}, 21, 0);
+        // The cross stands behind the crash or the cut that may have caused the loss.
+        const double cause =
+            arrow.end == ArrowEnd::LostAtReceiver ? m_laneLeft[arrow.toLane] : m_faultLeft;
+        Point cross{std::max(tail.x + 8 + 0.12 * std::abs(y - tail.y), cause + 22), y};
+        for (int i = 0; i < 8 && m_router.isOccupied(cross); ++i) {
+            cross.x += 7;
+        }
+        const double x = route(index, cross, 21, 0);
+        m_router.addCross({x, y});
         const auto [low, high] = std::minmax(arrow.fromLane, arrow.toLane);
         for (auto lane = low + 1; lane < high; ++lane) {
             m_laneRight[lane] = std::max(m_laneRight[lane], x - laneGap / 2);
@@ -363,7 +382,7 @@ private:
             chip.rect.x = next[choice.lane];
             if (chip.right() <= right - (isTight ? countWidth : 0)) {
                 next[choice.lane] = chip.right() + laneGap;
-                m_router.addObstacle(choice.lane, chip.rect, false);
+                m_router.addStep(choice.lane, chip.rect, false);
                 m_layout.choices[i] = std::move(chip);
             }
         }
@@ -386,12 +405,14 @@ private:
                 continue;
             }
             const double y = m_lanes.y(arrow.toLane);
+            const double head = m_layout.end + 12;
             if (const auto chip = chipLefts.find(i); chip != chipLefts.end() && arrow.isExpanded) {
                 route(i, {chip->second, y}, 0, 0);
             } else if (arrow.end == ArrowEnd::Arrives) { // after the last step
                 route(i, {m_layout.end - DiagramLayout::farLeft, y}, 0, 0);
-            } else if (arrow.end == ArrowEnd::InFlight && arrow.isExpanded) {
-                const double x = route(i, {m_layout.end + 12, y}, 0, 0);
+            } else if (arrow.end == ArrowEnd::InFlight && withinRow(head, 0) == head
+                       && (arrow.isExpanded || (!arrow.source && m_geometry.rowWidth > 0))) {
+                const double x = route(i, {head, y}, 0, 0);
                 m_layout.extent = std::max(m_layout.extent, x + 4);
             } else {
                 placeStub(i);
@@ -409,10 +430,12 @@ private:
     std::multimap<EventId, std::size_t> m_losses; ///< the lost arrows that are not placed yet
     std::multimap<std::size_t, std::size_t> m_roundsOfSteps;
     std::vector<double> m_laneRight;
+    std::vector<double> m_laneLeft; ///< the left edge of each lane's newest step
     std::vector<std::optional<std::size_t>> m_rowRounds; ///< the newest round of each row
     double m_minLeft = 0; ///< the left edge of the newest step
     double m_maxRight = 0;
     double m_topRowRight = -unbounded;
+    double m_faultLeft = -unbounded; ///< of the newest fault of the network
     std::size_t m_nextInterval = 0;
     bool m_isInInterval = false;
 };

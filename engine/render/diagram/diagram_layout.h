@@ -14,7 +14,7 @@ struct DiagramGeometry
     RoundRows roundRows{};
     double height = 0;
     double fontSize = 12;
-    double stretch = 1; ///< multiplies the length of the arrows
+    double spacingFactor = 1; ///< multiplies the length of the arrows
     double maxTextWidth = 300;
     double rowWidth = 0; ///< if positive, no box or label crosses a multiple of this width
     double choicesWidth = 0; ///< the room for MessageDiagram::choices

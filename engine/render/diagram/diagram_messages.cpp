@@ -110,8 +110,11 @@ std::string DiagramBuilder::nameOfMessage(EventId id, const MessageLabel& label,
 {
     const auto& event = m_trace[id];
     const auto* step = source ? &m_diagram.steps[*source] : nullptr;
-    const bool isNamed =
-        step != nullptr && hasLabel(*step) && !(isNewest(source) && m_hasProvisionalText);
+    // "restarts" does not say what the node sends.
+    const bool hasOnlyFault =
+        step != nullptr && step->icon && step->texts.size() == 1 && label.voice != Voice::Routine;
+    const bool isNamed = !hasOnlyFault && step != nullptr && hasLabel(*step)
+        && !(isNewest(source) && m_hasProvisionalText);
     if (isBackground(id) || (isClient(event.peer) && label.voice != Voice::Refusal)) {
         return {};
     }

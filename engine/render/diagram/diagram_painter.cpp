@@ -92,7 +92,7 @@ void paintStep(Drawing& drawing, const DiagramStep& step, const PlacedStep& plac
     const auto color = step.hasLostWrite ? ColorRole::Bad : step.color;
     const auto dash = step.hasLostWrite ? Dash::Dashed : step.outline;
     const Rect box{left, rect.y, right - left, rect.height};
-    drawing.add(RectItem{box, 5, {ColorRole::Background}}, step.hitTarget);
+    drawing.add(RectItem{box, 5, {ColorRole::Background}});
     drawing.add(RectItem{box,
                          5,
                          {color, (dash == Dash::Solid ? 0.16 : 0.04) * opacity},
@@ -300,22 +300,23 @@ void DiagramPainter::paintChoices(Drawing& drawing) const
         if (!showsLane(choice.lane) || !isInside(rect.x, rect.x + rect.width)) {
             continue;
         }
-        const auto ink = choice.isSelected ? ColorRole::Background : choice.color;
-        drawing.add(RectItem{rect,
-                             rect.height / 2,
+        const bool isFilled = choice.isSelected && !choice.icon;
+        const auto textColor = isFilled ? ColorRole::Background : choice.color;
+        drawing.add(RectItem{choice.isSelected && choice.icon ? rect.grown(2) : rect,
+                             rect.height / 2 + 2,
                              {choice.isSelected ? choice.color : ColorRole::Panel},
                              true,
                              {choice.color, 1.1, Dash::Solid, choice.isFaint ? 0.45 : 1},
                              !choice.icon},
                     choice.hitTarget);
         if (choice.icon) {
-            drawing.add(IconItem{*choice.icon, rect.centre(), rect.height - 4, ink},
+            drawing.add(IconItem{*choice.icon, rect.centre(), rect.height - 4, textColor},
                         choice.hitTarget);
         }
         for (const auto& [relative, target] : chip->texts) {
             auto text = relative;
             text.at = {rect.x + text.at.x, rect.centre().y + text.at.y};
-            text.color = ink;
+            text.color = textColor;
             drawing.add(std::move(text), target);
         }
     }
@@ -336,8 +337,9 @@ void DiagramPainter::paintRound(Drawing& drawing, const DiagramRound& round,
     const auto& rows = m_geometry.roundRows;
     const double left = placed.left + m_view.offset;
     const double right = placed.right + m_view.offset;
-    // In a wrapped figure, the row in which a round begins has named it.
-    const bool mayStick = m_geometry.rowWidth <= 0 || !round.end;
+    // In a wrapped figure, only a long rest of a bracket repeats the round's name.
+    const bool mayStick =
+        m_geometry.rowWidth <= 0 || !round.end || right >= m_view.left + rows.labelWidth();
     if (!placed.row || left > m_view.right || right < m_view.left + 8) {
         return;
     }

@@ -72,16 +72,18 @@ std::string roundResultOf(const trace::Trace& trace, const Round& round, EventId
     const std::string_view words = round.card == nullptr ? "{1} of {2} replied"
         : hasRenamedRequest(round, vocabulary)           ? "{1} of {2}"
                                                          : std::string_view(round.card->tally);
-    auto tally =
-        fillNumbered(vocabulary.translate(words),
-                     {std::to_string(count), std::to_string(std::max(count, round.voters.size()))});
+    const auto counted = std::to_string(count);
+    const auto voters = std::to_string(std::max(count, round.voters.size()));
+    auto tally = fillNumbered(vocabulary.translate(words), {counted, voters});
     switch (round.outcomeAt(at)) {
     case RoundOutcome::Won:
         return "✓ " + tally;
     case RoundOutcome::Refused:
         return fillNumbered(vocabulary.translate("refused: {1}"), {tally});
     case RoundOutcome::Abandoned:
-        return fillNumbered(vocabulary.translate("abandoned: {1}"), {tally});
+        // Peers may have done more than the round's node has heard of.
+        return fillNumbered(vocabulary.translate("abandoned: {1} of {2} counted"),
+                            {counted, voters});
     case RoundOutcome::Open:
         break;
     }

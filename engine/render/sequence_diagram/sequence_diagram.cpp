@@ -333,7 +333,8 @@ private:
                             .text = trace::durationText(wait.to - wait.from),
                             .color = wait.color,
                             .event = lastBefore(wait.from),
-                            .end = end});
+                            .end = end,
+                            .lastInside = lastBefore(wait.to - Duration(1))});
         }
     }
 

@@ -68,6 +68,7 @@ struct SequenceDiagram
         EventId event{}; ///< the first of the repeats; for a wait, the event before the wait
         EventId end{}; ///< where that message arrived or was lost; for a wait, its last event
         bool isGuess = false; ///< true if the message or its cause is a guess
+        EventId lastInside{}; ///< for a wait, the last event before the instant at which it ends
     };
 
     /// An interval in which a node was down, paused or cut off, or in which a client waited.

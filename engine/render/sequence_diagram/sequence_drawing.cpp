@@ -27,6 +27,7 @@ public:
                        height <= 0 || roundRowsWithin(lanes, height).hasTwoLines};
         layOut(rows, height, wrapWidth);
         rows.count = usedRoundRows(m_layout);
+        m_isLong = wrapWidth > 0 && m_layout.end > 3 * rowWidth();
         layOut(rows, height, wrapWidth);
     }
 
@@ -57,7 +58,7 @@ private:
         const auto lanes = static_cast<double>(std::max<std::size_t>(m_diagram.lanes.size(), 1));
         const double margins = laneMargins + rows.height();
         const double spacing = height > 0 ? std::clamp((height - margins) / lanes, 24.0, 66.0)
-            : lanes > 8                   ? 34
+            : lanes > 8 || m_isLong       ? 36
                                           : 48;
         m_geometry = diagramGeometryFor(m_diagram.lanes.size(),
                                         margins - DiagramGeometry::footerHeight + spacing / 2,
@@ -130,6 +131,7 @@ private:
     const SequenceDiagram& m_diagram;
     const TextMeasure& m_measure;
     double m_left = 40; ///< where the lanes begin
+    bool m_isLong = false; ///< if true, the lanes are closer, so that the rows fit on a page
     DiagramGeometry m_geometry;
     DiagramLayout m_layout;
 };
@@ -154,7 +156,7 @@ std::vector<Drawing> drawSequenceRows(const SequenceDiagram& diagram, double wid
         return rows;
     }
     // Slightly smaller text reads better than a second row with only the last steps.
-    constexpr double minScale = 0.83;
+    constexpr double minScale = 0.92;
     const SequenceDrawer unwrapped(diagram, 0, 0, measure);
     if (const double scale = width / (unwrapped.neededWidth() + 4); scale >= minScale) {
         auto row = unwrapped.draw(-4, width / std::min(scale, 1.0), {});

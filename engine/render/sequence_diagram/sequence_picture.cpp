@@ -214,7 +214,7 @@ private:
                     ? row.event
                     : std::max(row.event, picture.intervals.back().last);
                 picture.intervals.push_back({.after = after,
-                                             .last = std::max(after, row.end),
+                                             .last = std::max(after, row.lastInside),
                                              .duration = row.text,
                                              .fill = {row.color, 0.08},
                                              .textColor = row.color});

@@ -29,7 +29,7 @@ struct PlacedDiagram
 };
 
 /// A lesson with few nodes has few events, so its arrows can be longer.
-double stretchOf(const TimelineFrame& frame, const StepAxisView& view)
+double spacingFactorOf(const TimelineFrame& frame, const StepAxisView& view)
 {
     if (hasWholeStage(frame.options)) {
         return view.spacingFactor * (frame.options.lanes.size() > 3 ? 1 : 1.3);
@@ -49,7 +49,7 @@ PlacedDiagram placeEvents(const TimelineFrame& frame, const StepAxisView& view, 
                                        lanes.spacing, frame.scale.height, lanes.roundRows),
         .now = std::max(view.now, frame.trace[frame.lastKnown].at)};
     const bool hasChoices = view.pending && placed.chosen.toEnd;
-    placed.geometry.stretch = stretchOf(frame, view);
+    placed.geometry.spacingFactor = spacingFactorOf(frame, view);
     placed.geometry.maxTextWidth = std::min(placed.geometry.maxTextWidth, 0.7 * plot);
     placed.geometry.rowWidth = rowWidth;
     placed.geometry.choicesWidth = hasChoices ? std::clamp(0.3 * plot, 150.0, 360.0) : 0;
@@ -68,8 +68,8 @@ PlacedDiagram placeEvents(const TimelineFrame& frame, const StepAxisView& view, 
         const auto& box = placed.layout.steps[static_cast<std::size_t>(heartbeats - steps.begin())];
         const auto members =
             static_cast<double>(std::min<std::size_t>(frame.options.lanes.size(), 12));
-        placed.extent =
-            std::max(placed.extent, box.rect.x + 140 + 80 * placed.geometry.stretch + 11 * members);
+        placed.extent = std::max(
+            placed.extent, box.rect.x + 140 + 80 * placed.geometry.spacingFactor + 11 * members);
     }
     return placed;
 }
@@ -357,7 +357,7 @@ StepAxisPicture drawStepTimeline(const TimelineIndex& index, const TimeScale& si
     }
     // The picture is laid out in less room, and enlarged.
     const double needed = 42 + 60 * static_cast<double>(options.lanes.size());
-    const double factor = std::clamp(std::min(size.width / 800, size.height / needed), 1.0, 1.8);
+    const double factor = std::clamp(std::min(size.width / 760, size.height / needed), 1.0, 1.8);
     const TimeScale less{
         .width = size.width / factor, .height = size.height / factor, .gutter = size.gutter};
     auto near = view;
@@ -398,7 +398,7 @@ std::optional<Drawing> drawStepFigure(const TimelineIndex& index, const StepFigu
     options.roundRows->count = usedRoundRows(placed.layout);
     scale.height = heightOfRow();
     if (figure.maxRows == 1) {
-        scale.width = std::min(scale.width, std::ceil(scale.gutter + placed.layout.end + 40));
+        scale.width = std::min(scale.width, std::ceil(scale.gutter + placed.extent + 20));
     }
     const TimelineFrame lanes(index, scale, options, measure, figure.last);
     placed = placeEvents(lanes, view, std::move(chosen), rowWidth);

@@ -280,7 +280,8 @@ EventId labelSelected(TimelineFrame& frame)
     for (const auto id : candidates) {
         const auto y = frame.yOf(frame.trace[id].node);
         if (frame.trace[id].kind == Kind::Note && y
-            && labelNote(frame, id, *y, ColorRole::Cursor, Typeface::UiBold, 11.5)) {
+            && (frame.namedEvents.contains(id)
+                || labelNote(frame, id, *y, ColorRole::Cursor, Typeface::UiBold, 11.5))) {
             return id;
         }
     }

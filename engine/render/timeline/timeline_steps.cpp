@@ -83,6 +83,9 @@ void drawBoxes(TimelineFrame& frame, const MessageDiagram& diagram)
         frame.labels.reserve(placed.rect);
         boxes.push_back(placed.rect);
         frame.namedEvents.insert(step.event);
+        for (const auto& text : step.texts) {
+            frame.namedEvents.insert(text.hitTarget.event);
+        }
         frame.namedEvents.insert(messagesOf[i].begin(), messagesOf[i].end());
         paintStep(frame.drawing, step, placed, {0, frame.scale.gutter, frame.scale.width});
     }

@@ -471,7 +471,7 @@ private:
         if (isSilent()) {
             return wrappedFact(base, right);
         }
-        // The name of a missing peer says more than a count, but an alarm says more than either.
+        // What a busy node waits for replaces its other facts, but not an alarm.
         const auto missing = shortfall();
         for (const auto& card : m_context.about.card.pictures.facts) {
             if (m_down || m_context.isHiddenByQuestion(card.when)
@@ -479,7 +479,8 @@ private:
                 || !m_scope.holds(card.when)) {
                 continue;
             }
-            if (missing.namesPeers && card.voice != node::Voice::Refusal) {
+            if ((missing.namesPeers || (m_role.tone == Tone::Busy && !missing.text.empty()))
+                && card.voice != node::Voice::Refusal) {
                 break;
             }
             auto text = m_scope.fillTemplate(card.words, m_vocabulary);

@@ -148,7 +148,7 @@ TEST(LogsBoard, ACellLeadsToTheStepThatWroteIt)
     const auto id = findWritingEvent(*cell, *stops.recording().states, stops.text(last).at);
     EXPECT_EQ(stops.trace()[id].node, NodeId(4));
     EXPECT_EQ(stops.trace()[id].peer, NodeId(3));
-    EXPECT_THAT(labelOf(stops.trace(), id, {}).text, testing::StartsWith("append x=5"));
+    EXPECT_THAT(labelOf(stops.trace(), id, {}).text, testing::StartsWith("AppendEntries x=5"));
 }
 
 TEST(LogsBoard, ANewCellFadesInAndGlows)

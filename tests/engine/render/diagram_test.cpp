@@ -31,8 +31,9 @@ void PrintTo(const TextbookCase& each, std::ostream* out)
     *out << each.name;
 }
 
-constexpr const char* heldVote = "cluster two_phase_commit clients=1\nrule hold VoteYes from "
-                                 "p2\nrequest transfer a b 10\nrun 60ms\n";
+constexpr const char* heldVote =
+    "cluster two_phase_commit data=\"p1: a=100; p2: b=100\"\nrule hold VoteYes from "
+    "p2\nrequest transfer a b 10\nrun 60ms\n";
 constexpr const char* stalledCommit =
     "cluster raft nodes=3 clients=1 checkQuorum=false clientTimeout=10s "
     "clientPatience=20s\nrequest campaign to n1\n"
@@ -79,7 +80,7 @@ INSTANTIATE_TEST_SUITE_P(
         TextbookCase{"compensation",
                      "cluster saga seed=1\nrun 1ms\nrequest start trip {price=9000}\nuntil replied "
                      "within 1s\nrun 2ms\n",
-                     {"do seat", "seat done", "pay declined", "undo room", "room compensated"}},
+                     {"seat done", "do room", "pay declined", "room compensated", "undo seat"}},
         TextbookCase{"quorum",
                      "cluster replication strategy=quorum nodes=3 n=3 r=2 w=2 seed=1 "
                      "antiEntropy=20s\nrun 1ms\n"
@@ -95,6 +96,55 @@ TEST(DiagramOfARun, TheCardOfAWaitingNodeSaysWhatIsMissing)
 {
     EXPECT_THAT(allTexts(FreeRun(heldVote).nodes()), testing::Contains("waits for p2"));
     EXPECT_THAT(allTexts(FreeRun(stalledCommit).nodes()), testing::Contains("waits for 1 more"));
+    const FreeRun election("cluster raft nodes=5 preVote=false\nuntil any(role == candidate)\n");
+    EXPECT_THAT(allTexts(election.nodes()), testing::Contains("waits for 2 more"));
+}
+
+constexpr const char* slowDisks =
+    "cluster raft nodes=3 seed=3 sync=10ms latency=2ms\nuntil any(role "
+    "== leader)\nrun 60ms\nrequest put x 1 to leader\n";
+
+TEST(DiagramOfARun, AnAbandonedRoundClaimsOnlyWhatItsNodeHasCounted)
+{
+    const FreeRun run(std::string(slowDisks) + "run 25ms\ncrash leader\nrun 5ms\n");
+    const auto drawing = figureOfRun(run);
+    EXPECT_THAT(allTexts(drawing), testing::Contains("abandoned: 1 of 3 counted"));
+    std::vector<double> crosses;
+    double crash = 0;
+    for (const auto& item : drawing.items) {
+        if (const auto* icon = std::get_if<IconItem>(&item.shape)) {
+            if (icon->icon == IconKind::MessageLost) {
+                crosses.push_back(icon->centre.x);
+            } else if (item.hitTarget.kind == HitTarget::Kind::Fault) {
+                crash = icon->centre.x;
+            }
+        }
+    }
+    EXPECT_GT(crash, 0);
+    EXPECT_THAT(crosses, testing::ElementsAre(testing::Gt(crash), testing::Gt(crash)));
+}
+
+TEST(DiagramOfARun, ARoundThatEndsBeforeItsFirstMessageIsNotNamed)
+{
+    const FreeRun run(std::string(slowDisks) + "run 7ms\ncrash leader\nrun 5ms\n");
+    EXPECT_THAT(allTexts(figureOfRun(run)),
+                testing::Each(testing::Not(testing::StartsWith("abandoned"))));
+}
+
+TEST(DiagramOfARun, ARangeHasTheMessagesAndRoundsThatBeganBeforeIt)
+{
+    const FreeRun run(std::string(slowDisks) + "run 14500us\n");
+    auto lastDelivery = run.state.event;
+    while ((*run.trace)[lastDelivery].kind != trace::Kind::Deliver) {
+        --lastDelivery.value;
+    }
+    const auto drawing = timelinePicture(run.trace, {.first = lastDelivery}, SvgMeasure()).value();
+    EXPECT_THAT(allTexts(drawing), testing::Contains("AppendEntries x=1"));
+    const auto arrows = arrowsOf(drawing);
+    EXPECT_FALSE(arrows.empty());
+    for (const auto& [message, segments] : arrows) {
+        EXPECT_GT(std::abs(segments.back().to.y - segments.front().from.y), 10) << message.value;
+    }
 }
 
 TEST(DiagramOfARun, ABoxShowsThatACrashLostItsWrite)

@@ -64,7 +64,7 @@ protected:
     [[nodiscard]] Drawing drawn(bool steps) const
     {
         auto expected = options;
-        expected.timelineOptions.steps = steps;
+        expected.axis = steps ? FigureAxis::Steps : FigureAxis::Time;
         return timelinePicture(author.trace(), expected, sample::FixedMeasure()).value();
     }
 

@@ -27,7 +27,8 @@ double widthOfUnendedArrow(std::string_view origin)
     auto author = authorOfOrigin(origin);
     const auto send = author.put(0ms, NodeId(1), Kind::Send, {}, NodeId(2));
     author.put(5s, NodeId(3), Kind::Note);
-    const auto drawing = timelinePicture(author.trace(), {}, sample::FixedMeasure()).value();
+    const auto drawing =
+        timelinePicture(author.trace(), {.axis = FigureAxis::Time}, sample::FixedMeasure()).value();
     double width = 0;
     for (const auto& item : drawing.items) {
         if (const auto* line = std::get_if<LineItem>(&item.shape); line != nullptr

@@ -122,7 +122,14 @@ TEST(Timeline, AnArrowsEndsStandAtItsInstants)
             continue;
         }
         const auto end = run.index.index().endOf(item.hitTarget.event);
-        EXPECT_NEAR(line->from.x, scale.x((*run.trace)[item.hitTarget.event].at), 0.01);
+        const auto& send = (*run.trace)[item.hitTarget.event];
+        const bool leavesItsBox = std::ranges::any_of(drawing.items, [&](const DrawingItem& each) {
+            const auto* box = std::get_if<RectItem>(&each.shape);
+            return box != nullptr && each.hitTarget.event == send.cause
+                && std::abs(box->rect.x - scale.x((*run.trace)[send.cause].at)) < 0.01
+                && std::abs(box->rect.x + box->rect.width - line->from.x) < 0.01;
+        });
+        EXPECT_TRUE(leavesItsBox || std::abs(line->from.x - scale.x(send.at)) < 0.01);
         EXPECT_NEAR(line->to.x, scale.x((*run.trace)[end].at), 0.01);
         ++looked;
     }
@@ -143,7 +150,8 @@ TEST(Timeline, AMessageThatMayHaveArrivedIsAShortDashedLine)
         drawTimeline(index, run.scale.fitted({}, Instant(1s)), run.options, run.measure);
     std::size_t lines = 0;
     for (const auto& item : drawing.items) {
-        if (item.hitTarget.kind == HitTarget::Kind::Message) {
+        if (item.hitTarget.kind == HitTarget::Kind::Message
+            && !std::holds_alternative<TextItem>(item.shape)) {
             const auto* line = std::get_if<LineItem>(&item.shape);
             ASSERT_NE(line, nullptr) << "it has no cross";
             EXPECT_FALSE(line->arrow);

@@ -627,7 +627,8 @@ TEST(Topology, WhatMovesWithTheInstantKeepsItsKey)
         }
         return keys;
     };
-    EXPECT_EQ(keysAt(435ms).size(), 4U + 3 * 3) << "timers; tail, pill and text of each message";
+    EXPECT_EQ(keysAt(435ms).size(), 4U + 3 * 4)
+        << "timers; tail, arrowhead, pill and text of each message";
     EXPECT_EQ(keysAt(435ms), keysAt(438ms));
 }
 

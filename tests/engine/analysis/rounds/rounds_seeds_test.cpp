@@ -71,7 +71,7 @@ std::size_t expectCountsOfThePapers(const trace::Trace& trace)
         trace::forEach(
             trace, EventId(round.begin.value + 1), end, [&](EventId, const trace::Event& event) {
                 if (event.kind == trace::Kind::Deliver && event.node == round.node
-                    && event.peer != round.node && !isClient(event.peer)
+                    && event.peer != round.node && std::ranges::count(round.voters, event.peer) > 0
                     && countsByPaper(*event.payload, round.card->name, round.number, epoch)) {
                     recount.insert(event.peer);
                 }

@@ -130,7 +130,7 @@ TEST(FigureOfEpisode, ShowsFromWhomANodeCatchesUp)
     const ExplainedRun run("cluster raft clients=9\nrun 10ms\nfire n1 election\nload rate=30/s\n"
                            "at 1s crash n2\nat 3s restart n2\nrun 1s\n");
     EXPECT_THAT(mermaidOf(figuresOfRun(run).figuresByName("", "3s").value(), {}),
-                testing::ContainsRegex("caught up.*: restarts.*append.*ok, up to"));
+                testing::ContainsRegex("caught up.*: restarts.*AppendEntries.*ok, up to"));
 }
 
 // The cut-off nodes miss the new leader, from which they last heard in the previous election.
@@ -223,13 +223,13 @@ TEST(FigureOfEpisode, AWaitGoesOnAfterTheElectionWithinIt)
         "cluster raft clientTimeout=900ms\nload rate=30/s\nat 1s pause leader\nrun 2s\n");
     const auto rows = figuresOfRun(run).figuresByName("", "1s").value().front().diagram.rows;
     using Row = render::SequenceDiagram::Row;
-    const auto isClientWait = [](const Row& row) {
-        return row.kind == Row::Kind::Wait && row.color == render::ColorRole::Bad;
-    };
     const auto election = std::ranges::find_if(
         rows, [](const Row& row) { return row.text.starts_with("RequestVote"); });
-    EXPECT_TRUE(std::any_of(rows.begin(), election, isClientWait));
-    EXPECT_TRUE(std::any_of(election, rows.end(), isClientWait));
+    ASSERT_NE(election, rows.end());
+    EXPECT_TRUE(std::ranges::any_of(rows, [&](const Row& row) {
+        return row.kind == Row::Kind::Wait && row.color == render::ColorRole::Bad
+            && row.lastInside > election->end;
+    }));
 }
 
 TEST(FigureOfEpisode, NoLineEndsBetweenANumberAndItsUnit)
@@ -242,7 +242,7 @@ TEST(FigureOfEpisode, NoLineEndsBetweenANumberAndItsUnit)
 TEST(FigureOfRequest, ARetryLeavesAfterTheFirstTryWasLost)
 {
     const ExplainedRun run("cluster raft nodes=3 clients=1\nrun 10ms\nfire n2 election\nrun 50ms\n"
-                           "crash n1\nrequest put x 1 to n1\nrun 2s\n");
+                           "crash n1\nrequest put x 1\nrun 2s\n");
     const auto diagram = figuresOfRun(run).figuresByName("c1#1", "").value().front().diagram;
     const auto drawing = render::drawSequenceDiagram(diagram, {}, render::SvgMeasure());
     std::map<EventId, render::LineItem> attempts;
@@ -271,13 +271,31 @@ TEST(FigureOfRequest, OmitsNoMessageOfStepsThatTakeNoTime)
     }
 }
 
+TEST(FigureOfRequest, ShowsALostWriteAndTheCrashBetweenItsWaits)
+{
+    const ExplainedRun run(
+        "cluster raft nodes=3 seed=3 sync=10ms latency=2ms\nuntil any(role == "
+        "leader)\nrun 60ms\nrequest put x 1 to leader\nrun 7ms\ncrash leader for 20ms\nrun 30ms\n");
+    const auto picture =
+        figuresOfRun(run).figuresByName("c1#1", "").value().front().diagram.picture;
+    EXPECT_EQ(std::ranges::count(picture.steps, true, &render::DiagramStep::hasLostWrite), 1);
+    ASSERT_GE(picture.intervals.size(), 2U);
+    for (const auto& step : picture.steps) {
+        for (const auto& wait : picture.intervals) {
+            EXPECT_FALSE(step.event > wait.after && step.event <= wait.last) << step.event.value;
+        }
+    }
+}
+
 TEST(FigureOfEpisode, AnElectionHasTheVotesOfAMajority)
 {
     const ExplainedRun run("cluster raft nodes=5\nrun 2s\ncrash leader\nrun 2s\n");
     const auto figure = figuresOfRun(run).figureFor(run.story.episodes.at(1));
     std::set<NodeId> voters;
     for (const auto& row : figure.diagram.rows) {
-        if (row.peer == run.story.status.leaders.at(0) && row.color == render::ColorRole::Good) {
+        if (row.peer == run.story.status.leaders.at(0)
+            && row.kind == render::SequenceDiagram::Row::Kind::Message
+            && run.trace()[row.event].payload->name() == "Vote") {
             voters.insert(row.node);
         }
     }
@@ -289,14 +307,13 @@ TEST(FigureOfEpisode, AnElectionHasTheVotesOfAMajority)
 TEST(FigureOfEpisode, ALongStrandGoesOnInBandsAndLosesNoWord)
 {
     Figure figure{"Long", {}, {{{NodeId(1), "a"}, {NodeId(2), "b"}}}};
+    figure.diagram.rows.push_back({.node = NodeId(1), .peer = NodeId(2)});
     std::vector<std::string> words;
     for (std::uint32_t i = 1; i <= 60; ++i) {
-        figure.diagram.rows.push_back(
-            {.node = NodeId(1 + i % 2),
-             .peer = NodeId(2 - i % 2),
-             .text = words.emplace_back(fmt::format("message number {}", i)),
-             .event = EventId(2 * i),
-             .end = EventId(2 * i + 1)});
+        figure.diagram.picture.steps.push_back(
+            {.event = EventId(i),
+             .lane = i % 2,
+             .texts = {{words.emplace_back(fmt::format("message number {}", i))}}});
     }
     EXPECT_THAT(expectReadableFigure(drawFigures({&figure, 1}, {}, render::SvgMeasure())),
                 testing::IsSupersetOf(words));

@@ -433,12 +433,10 @@ run 2s
 TEST(IncidentCard, ALongRequestIsCutToOneBand)
 {
     episodes::Figure figure{.diagram = {.lanes = {{NodeId(1), "n1"}, {NodeId(2), "n2"}}}};
+    figure.diagram.rows.push_back({.node = NodeId(1), .peer = NodeId(2)});
     for (std::uint64_t i = 1; i <= 200; ++i) {
-        figure.diagram.rows.push_back({.node = NodeId(1),
-                                       .peer = NodeId(2),
-                                       .text = "prepare",
-                                       .event = EventId(2 * i),
-                                       .end = EventId(2 * i + 1)});
+        figure.diagram.picture.steps.push_back(
+            {.event = EventId(i), .lane = 0, .texts = {{"prepares"}}});
     }
     EXPECT_GT(drawDiagramOf(figure, 900, render::SvgMeasure()).size(), 1U);
     figure.card = episodes::Figure::Card{.omissionNote = "More follows."};

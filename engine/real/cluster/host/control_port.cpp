@@ -102,11 +102,11 @@ public:
 
     void onClosed(const std::string& /*why*/) override
     {
-        m_connection.reset();
+        m_isOpen = false;
         m_checkpoints.clear();
     }
 
-    [[nodiscard]] bool open() const { return m_connection != nullptr; }
+    [[nodiscard]] bool open() const { return m_isOpen; }
 
     void flush(Now now)
     {
@@ -154,15 +154,9 @@ public:
     void end(const std::string& why)
     {
         m_checkpoints.clear();
-        if (open()) {
-            std::exchange(m_connection, nullptr)->close(why);
+        if (std::exchange(m_isOpen, false)) {
+            m_connection->close(why);
         }
-    }
-
-    void forgetNode()
-    {
-        m_watched = nullptr;
-        m_connection.reset();
     }
 
 private:
@@ -385,7 +379,8 @@ private:
     ControlLimits m_limits;
     std::uint32_t m_wire;
     std::optional<LegacyNodeFormat> m_form;
-    ConnectionPtr m_connection;
+    const ConnectionPtr m_connection; ///< stays valid after a failed send has closed it
+    bool m_isOpen = true; ///< once this is false, the node and the encoder may be gone
     RequestAges m_ages{steadyNow()};
     struct PendingCheckpoint
     {
@@ -417,7 +412,6 @@ ControlPort::~ControlPort()
     for (const auto& each : m_connections) {
         if (const auto conversation = each.lock()) {
             conversation->end("the node is gone");
-            conversation->forgetNode();
         }
     }
 }

@@ -200,9 +200,6 @@ public:
         if (!request) {
             return request.error();
         }
-        if (!m_connection) {
-            return {}; // The connection is closing, so no reply could be sent.
-        }
         const auto now = host->readClock();
         auto times = m_ages.timesOf(request->header, now, host->lastInterruption(), *m_connection);
         times.queueDelay += m_sendDelay.measure(now, m_connection->queued());
@@ -212,9 +209,6 @@ public:
 
     void onAnswer(RequestId request, node::Answer answer, const node::PayloadPtr& body) override
     {
-        if (!m_connection) {
-            return;
-        }
         m_body.clear();
         ReplyHeader header{request, encodeAnswer(answer, *body, m_body), {}};
         if (const auto* redirect = node::payloadIf<node::Redirect>(body.get())) {
@@ -224,7 +218,7 @@ public:
         append(header, m_head);
         m_sendDelay.addBytes(frameHeadBytes + m_head.size() + m_body.size());
         if (!m_connection->send(FrameKind::Reply, m_head, m_body)) {
-            std::exchange(m_connection, nullptr)->close("too many replies are waiting to be read");
+            m_connection->close("too many replies are waiting to be read");
         }
     }
 
@@ -232,10 +226,8 @@ public:
 
     void onClosed(const std::string& why) override
     {
-        if (const auto connection = std::exchange(m_connection, nullptr)) {
-            m_log(LogLevel::Debug, "client disconnected",
-                  {{"from", connection->remote().address}, {"why", why}});
-        }
+        m_log(LogLevel::Debug, "client disconnected",
+              {{"from", m_connection->remote().address}, {"why", why}});
     }
 
     [[nodiscard]] bool acceptsFrames() const override
@@ -259,7 +251,7 @@ private:
     std::shared_ptr<const std::vector<MemberAddress>> m_members;
     Log m_log;
     bool m_isOperator; ///< without TLS, every user of the machine is
-    ConnectionPtr m_connection;
+    const ConnectionPtr m_connection;
     RequestAges m_ages{steadyNow()};
     SendQueueDelay m_sendDelay;
     Bytes m_head; ///< kept to reuse its memory

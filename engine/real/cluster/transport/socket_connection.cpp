@@ -311,13 +311,16 @@ void SocketConnection::onHello(const Hello& hello)
     }
     m_purpose = hello.purpose;
     auto answer = owner->onHello(hello, shared_from_this());
-    if (const auto* rejected = std::get_if<Rejected>(&answer)) {
-        m_link->reject(now, *rejected);
-        return;
+    auto* admission = std::get_if<Gatekeeper::Admission>(&answer);
+    m_receiver = admission != nullptr ? std::move(admission->receiver) : nullptr;
+    if (m_link->phase() != LinkStateMachine::Phase::HelloReceived) {
+        return; // The owner has closed the connection during the call.
     }
-    auto& admission = std::get<Gatekeeper::Admission>(answer);
-    m_receiver = std::move(admission.receiver);
-    m_link->welcome(now, std::move(admission.welcome));
+    if (admission != nullptr) {
+        m_link->welcome(now, std::move(admission->welcome));
+    } else {
+        m_link->reject(now, std::get<Rejected>(answer));
+    }
 }
 
 void SocketConnection::onWelcome(const Welcome& welcome)

@@ -34,6 +34,10 @@ struct RemoteIdentity
 
 /// An open connection, on which both sides have completed the greeting. A connection belongs to one
 /// io_context, and all its functions must be called there.
+///
+/// Any call of send() can find the connection closed. All functions stay safe to call after that,
+/// so a FrameReceiver keeps its pointer for life. The connection releases its receiver when it
+/// ends, which breaks the cycle between the two.
 class Connection
 {
 public:

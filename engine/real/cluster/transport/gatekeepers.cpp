@@ -98,7 +98,8 @@ public:
     }
 
     /// Another process claims to be this member. Either the member has restarted, and this
-    /// connection will end, or the member runs twice. Reports that keep coming prove the latter.
+    /// connection will end, or the member runs twice. Only the answer to a challenge proves the
+    /// latter: a congested link still delivers the frames of a process that has ended.
     std::optional<Rejected> checkDuplicate(const Hello& hello)
     {
         const auto connection = m_connection.lock();
@@ -108,9 +109,9 @@ public:
             return std::nullopt;
         }
         if (std::exchange(m_rival, boot) != boot) {
-            m_firstReport.reset();
+            connection->challenge();
         }
-        if (m_firstReport && m_lastReport - *m_firstReport >= std::chrono::seconds(1)) {
+        if (connection->isChallengeAnswered()) {
             return Rejected{Rejection::Duplicate,
                             m_peer.name + " runs twice: an older process is connected from "
                                 + connection->remote().address};
@@ -146,10 +147,6 @@ private:
         if (!report) {
             return report.error();
         }
-        if (m_rival != 0) {
-            m_lastReport = steadyNow();
-            m_firstReport = m_firstReport.value_or(m_lastReport);
-        }
         m_port->onReport(m_peer.id, report->header);
         return report->rest.empty() ? Result<void>()
                                     : m_port->onDataReport(m_peer.id, report->rest);
@@ -165,8 +162,6 @@ private:
     std::size_t m_earlyBytes = 0;
     std::weak_ptr<Connection> m_connection; ///< empty once it has ended
     std::uint64_t m_rival = 0; ///< the boot of another process that claims to be this member
-    std::optional<Instant> m_firstReport; ///< since the rival came
-    Instant m_lastReport{};
 };
 
 namespace {

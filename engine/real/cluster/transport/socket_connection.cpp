@@ -217,6 +217,19 @@ Duration SocketConnection::roundTrip() const
     return m_link ? m_link->roundTrip() : Duration();
 }
 
+void SocketConnection::challenge()
+{
+    if (m_link) {
+        m_link->challenge();
+        flushSoon();
+    }
+}
+
+bool SocketConnection::isChallengeAnswered() const
+{
+    return m_link && m_link->isChallengeAnswered();
+}
+
 Duration SocketConnection::sinceLastArrival()
 {
     tcp_info info{};

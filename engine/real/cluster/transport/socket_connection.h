@@ -74,6 +74,8 @@ public:
     bool send(FrameKind, BytesView head, BytesView rest) override;
     [[nodiscard]] std::size_t queued() const override;
     [[nodiscard]] Duration roundTrip() const override;
+    void challenge() override;
+    [[nodiscard]] bool isChallengeAnswered() const override;
     [[nodiscard]] Duration sinceLastArrival() override;
     [[nodiscard]] std::size_t unreadBytes() override;
     void close(std::string why) override;

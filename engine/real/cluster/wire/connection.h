@@ -62,6 +62,10 @@ public:
     /// See LinkStateMachine::roundTrip().
     [[nodiscard]] virtual Duration roundTrip() const { return {}; }
 
+    /// See LinkStateMachine::challenge().
+    virtual void challenge() { }
+    [[nodiscard]] virtual bool isChallengeAnswered() const { return false; }
+
     /// Returns the time since bytes last reached this machine on this connection, whether or not
     /// they have been read. Returns 0 if unknown.
     [[nodiscard]] virtual Duration sinceLastArrival() { return {}; }

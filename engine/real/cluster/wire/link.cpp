@@ -94,7 +94,7 @@ std::optional<LinkEvent> LinkStateMachine::onFrame(const Frame& frame)
         }
         return std::nullopt;
     case FrameKind::Pong:
-        recordRoundTrip();
+        onPong();
         return std::nullopt;
     case FrameKind::Goodbye:
         end("it said: " + shortened(frame.body));
@@ -302,9 +302,35 @@ void LinkStateMachine::tick(Instant now)
     } else if (m_pinged) {
         end("silent for " + toText(m_settings.idleTimeout));
     } else {
-        push(FrameKind::Ping, {});
+        ping();
         m_pinged = now;
         m_asked = m_asked.value_or(now);
+    }
+}
+
+void LinkStateMachine::challenge()
+{
+    m_pongsUntilAnswer.reset();
+    if (m_phase == Phase::Open) {
+        ping();
+        m_pongsUntilAnswer = m_unansweredPings;
+    }
+}
+
+void LinkStateMachine::ping()
+{
+    push(FrameKind::Ping, {});
+    ++m_unansweredPings;
+}
+
+void LinkStateMachine::onPong()
+{
+    recordRoundTrip();
+    if (m_unansweredPings > 0) {
+        --m_unansweredPings;
+    }
+    if (m_pongsUntilAnswer && *m_pongsUntilAnswer > 0) {
+        --*m_pongsUntilAnswer;
     }
 }
 

@@ -117,6 +117,14 @@ public:
     /// timeout.
     void close(Instant now, const std::string& why);
 
+    /// Sends a Ping to find out whether the other process still lives. Other frames do not prove
+    /// that, because they may have waited in a queue since before the process ended. Pongs answer
+    /// Pings in order, so the other side must be one that never suspends reading.
+    void challenge();
+
+    /// Returns true if the Pong to the newest challenge() has arrived.
+    [[nodiscard]] bool isChallengeAnswered() const { return m_pongsUntilAnswer == 0U; }
+
     // Time
 
     /// Returns the latest time at which tick() must be called, or nullopt once the link has ended.
@@ -138,6 +146,8 @@ private:
     std::optional<LinkEvent> onGreeting(const Frame&);
     std::optional<LinkEvent> onHello(const Frame&);
     void push(FrameKind, BytesView head, BytesView rest = {});
+    void ping();
+    void onPong();
     void open(Instant now);
     void recordRoundTrip();
     void beginClose(Instant now, std::string why);
@@ -157,6 +167,8 @@ private:
     std::optional<Instant> m_pinged;
     std::optional<Instant> m_asked; ///< when the pending Hello or Ping was sent
     std::array<Duration, 3> m_roundTrips{}; ///< newest first; 0 for an unused slot
+    std::uint64_t m_unansweredPings = 0;
+    std::optional<std::uint64_t> m_pongsUntilAnswer; ///< nullopt without a challenge
     bool m_reading = true;
     std::uint32_t m_version = 0;
     std::optional<LinkEnded> m_ended; ///< the reason for the end, until it has been reported

@@ -71,6 +71,7 @@ constexpr StepChange allStepChanges[] = {
     {"two_phase_commit", "0.6", Undo::Settings, "logsAborts=false", "", true},
     {"two_phase_commit", "0.6", Undo::Code, "recoversFromOverload"},
     {"two_phase_commit", "0.7", Undo::Code, "toleratesSlowNodes"},
+    {"two_phase_commit", "0.8", Undo::Code, "keepsRefusals"},
 };
 
 /// An empty or unknown release comes after all others.

@@ -128,7 +128,7 @@ struct Pact
 BOOST_DESCRIBE_STRUCT(Pact, (), (outcome, participants, request, values))
 
 /// A client's newest transaction and its outcome. A commit survives a crash, and with logsAborts so
-/// does a final abort.
+/// does a final abort. An abort without a reason stands for a refusal, which always survives.
 struct Session
 {
     std::uint32_t sequence = 0;

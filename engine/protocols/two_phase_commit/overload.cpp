@@ -74,7 +74,7 @@ void TwoPhaseCommit::recordVote(NodeId participant, Duration took)
 }
 
 /// Refuses a new transaction and returns true if one of its participants has reached its limit.
-bool TwoPhaseCommit::refusesForOverload(RequestId id, const Operations& operations, Out& out) const
+bool TwoPhaseCommit::refusesForOverload(RequestId id, const Operations& operations, Out& out)
 {
     for (const auto& each : m_limits.of) {
         const auto participant = each.first;
@@ -83,7 +83,7 @@ bool TwoPhaseCommit::refusesForOverload(RequestId id, const Operations& operatio
             && undecidedAt(participant) >= *limit) {
             out.applies("limitsTransactions", participant, *limit);
             out.misses(id, "limit", participant, parameters().voteTimeout);
-            out.refuse(id, fmt::format("{} is overloaded", nameOf(participant)));
+            refuseFinally(id, fmt::format("{} is overloaded", nameOf(participant)), out);
             return true;
         }
     }

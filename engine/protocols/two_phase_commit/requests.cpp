@@ -1,3 +1,4 @@
+#include "engine/node/releases.h"
 #include "engine/protocols/two_phase_commit/two_phase_commit.h"
 
 #include <algorithm>
@@ -76,7 +77,11 @@ bool TwoPhaseCommit::handleDuplicate(RequestId id, Out& out)
     const auto known = m_sessions.find(id.client);
     if (known != m_sessions.end() && known->second.sequence > id.sequence) {
         out.applies("refusesOvertaken");
-        out.refuse(id, "the client has gone on to another request since");
+        if (keepsRefusals()) { // An earlier copy may have committed, or may still commit.
+            out.ignoresBecause("the client has gone on to another request since");
+        } else {
+            out.refuse(id, "the client has gone on to another request since");
+        }
         return true;
     }
     if (known != m_sessions.end() && known->second.sequence == id.sequence
@@ -85,6 +90,8 @@ bool TwoPhaseCommit::handleDuplicate(RequestId id, Out& out)
         out.applies("repeatsOutcome", session.transaction);
         if (*session.outcome == Outcome::Committed) {
             out.reply(id, Committed{session.transaction, session.values});
+        } else if (session.reason == Reason::None && keepsRefusals()) {
+            out.refuse(id, "it was refused already");
         } else {
             out.reply(id, Aborted{session.transaction, session.reason});
         }
@@ -99,7 +106,24 @@ bool TwoPhaseCommit::handleDuplicate(RequestId id, Out& out)
     return false;
 }
 
-void TwoPhaseCommit::beginTransaction(const Moment& moment, Rerun requested, Out& out)
+bool TwoPhaseCommit::keepsRefusals() const
+{
+    return node::hasChange(parameters().release, "keepsRefusals");
+}
+
+/// Refuses a valid transaction. The cause can pass, so without a record a late copy of the request
+/// would commit. The record is the abort of a transaction without work and without a reason.
+void TwoPhaseCommit::refuseFinally(RequestId request, std::string why, Out& out)
+{
+    if (keepsRefusals()) {
+        const auto id = takeTransactionId(out);
+        out.write(DecisionRecord{id, Outcome::Aborted, {}, request, finalAbort(Reason::None)});
+        m_sessions[request.client] = {request.sequence, id, Outcome::Aborted, Reason::None, {}};
+    }
+    out.refuse(request, std::move(why));
+}
+
+TransactionId TwoPhaseCommit::takeTransactionId(Out& out)
 {
     constexpr TransactionId block = 100;
     const auto id = m_placement->nextId(self(), m_newest);
@@ -108,8 +132,17 @@ void TwoPhaseCommit::beginTransaction(const Moment& moment, Rerun requested, Out
         out.write(NumbersRecord{m_numbers});
     }
     m_newest = id;
+    return id;
+}
+
+void TwoPhaseCommit::beginTransaction(const Moment& moment, Rerun requested, Out& out)
+{
+    const auto id = takeTransactionId(out);
+    // The rerun of an abandoned request must not erase the outcome of the client's newer request.
     auto& session = m_sessions[requested.request.client];
-    session = {requested.request.sequence, id, {}, Reason::None, {}};
+    if (session.sequence <= requested.request.sequence || !keepsRefusals()) {
+        session = {requested.request.sequence, id, {}, Reason::None, {}};
+    }
     Transaction transaction;
     transaction.request = requested.request;
     transaction.age = requested.age == 0 ? id : requested.age;

@@ -89,6 +89,9 @@ private:
     void handleRequest(const Moment&, RequestId, const Heuristic&, Out&);
     void transact(const Moment&, RequestId, Operations, Out&);
     [[nodiscard]] bool handleDuplicate(RequestId, Out&);
+    [[nodiscard]] bool keepsRefusals() const;
+    void refuseFinally(RequestId, std::string why, Out&);
+    TransactionId takeTransactionId(Out&);
     void beginTransaction(const Moment&, Rerun, Out&);
 
     // work.cpp: reads and writes, on the coordinator and the participants
@@ -120,7 +123,7 @@ private:
     void recordTimeouts(TransactionId, bool isAbort);
     void recordLate(NodeId participant);
     void recordVote(NodeId participant, Duration took);
-    bool refusesForOverload(RequestId, const Operations&, Out&) const;
+    bool refusesForOverload(RequestId, const Operations&, Out&);
     [[nodiscard]] std::uint64_t loadOn(NodeId participant) const;
 
     // decision.cpp

@@ -155,7 +155,7 @@ void printRepairChoices(const RepairOptions& repair, const OfflineDirectory& off
                   ? "to keep this history, and lose the writes that only the other history contains"
                   : "if the other members have lost their data, and this member has the latest log",
               commandFor(repair, needsAlone(repair, offline) ? "recover --alone" : "recover"));
-    } else if (hasKeys && can.hasSurvivor) {
+    } else if (hasKeys && can.hasSurvivor()) {
         offer("if the other members have lost their data, save these keys, start a new cluster, "
               "then run",
               "lightcone-cli restore OPERATOR/cluster.toml FILE");

@@ -1,7 +1,6 @@
 #include "engine/real/cluster/host/disk_guard.h"
 
 #include "engine/describe/described.h"
-#include "engine/node/replicated.h"
 #include "engine/real/cluster/host/advice/advice.h"
 
 #include <algorithm>
@@ -14,27 +13,6 @@ namespace {
 
 /// A greeting has at most 1,024 bytes. The first report has all boots, before any message.
 constexpr std::size_t bootsInGreeting = 16;
-
-/// How the operator settles two histories of a cluster.
-enum class ForkResolution : std::uint8_t {
-    Merge, ///< no member has all data, so `unmark` lets both go on together
-    ChooseLog, ///< by `recover`; `unmark` refuses a copy whose log has gone on
-    ChooseReplica, ///< by `recover`; nothing tells `unmark` whether a copy has taken writes
-};
-
-ForkResolution settlementOf(const node::Protocol& protocol, const node::Setup& setup, NodeId self)
-{
-    if (!repairAbilitiesOf(protocol, setup, self).hasSurvivor) {
-        return ForkResolution::Merge;
-    }
-    const node::SetupPtr borrowed(node::SetupPtr(), &setup);
-    const auto empty = node::nodeOnDisk(protocol, self, borrowed, *protocol.makeDisk());
-    const auto* replicated = node::replicatedOf(protocol);
-    return replicated != nullptr
-            && replicated->replicaOf(*empty).kind == node::Replica::Kind::Unordered
-        ? ForkResolution::ChooseReplica
-        : ForkResolution::ChooseLog;
-}
 
 } // namespace
 
@@ -86,7 +64,7 @@ void DiskGuard::boot(const Storage& storage, const node::Setup& setup, node::Foo
     auto known = m_guard.knowledge();
     const bool isNewDisk = !known.contains(m_self) || known.at(m_self).back().disk != disk;
     const auto settlement = isNewDisk && footing == node::Footing::Restored
-        ? settlementOf(storage.protocol(), setup, m_self)
+        ? repairAbilitiesOf(storage.protocol(), setup, m_self).forkResolution
         : ForkResolution::Merge;
     if (settlement != ForkResolution::Merge) {
         known.erase(m_self);
@@ -189,7 +167,7 @@ bool DiskGuard::setPeerDurable(NodeId id, std::uint64_t durable)
 }
 
 Result<bool> DiskGuard::mergeKnownDisks(const std::string& name, NodeId id, BytesView bytes,
-                                        bool hasLog)
+                                        bool canDiverge)
 {
     if (bytes.empty()) {
         return false;
@@ -210,7 +188,7 @@ Result<bool> DiskGuard::mergeKnownDisks(const std::string& name, NodeId id, Byte
     if (auto why = refusalFacts(m_guard.whyRefused(name, id, sender)); !why.empty()) {
         // It took the Welcome for consent, so it cannot tell what it has written without this node.
         sender.keepNewest(bootsInGreeting);
-        if (hasLog && m_guard.whyRefused(name, id, sender).empty()) {
+        if (canDiverge && m_guard.whyRefused(name, id, sender).empty()) {
             why += fmt::format("; it has been started many times since, so {}", twoHistories);
         }
         refuse(name, peer, peer.boot, why);

@@ -44,9 +44,9 @@ public:
     bool setPeerDurable(NodeId peer, std::uint64_t durable);
 
     /// Merges the result of a peer's knownDisks(), and returns true if it contained new boots. An
-    /// error closes the connection. `hasLog` is true if the peer's protocol has a log and that log
-    /// has entries.
-    Result<bool> mergeKnownDisks(const std::string& name, NodeId peer, BytesView, bool hasLog);
+    /// error closes the connection. `canDiverge` is true if writes that the peer has taken without
+    /// this node would be a second history.
+    Result<bool> mergeKnownDisks(const std::string& name, NodeId peer, BytesView, bool canDiverge);
 
     /// Discards what is known about other disks, because the cluster was recovered from a single
     /// surviving node.

@@ -138,6 +138,10 @@ std::optional<Rejected> RejoinCoordinator::checkPeerData(const std::string& name
 void RejoinCoordinator::onPeerConnected(const Hello& hello)
 {
     m_peers.byNode.erase(hello.from); // What it told before may be of another disk.
+    // Both nodes have accepted each other, and learn each other's boots from here on.
+    if (choosesReplica()) {
+        recordAbsentPeers();
+    }
     m_guard->onPeerConnected(nameOf(hello.from), hello);
     applyReplacements(m_gossip.onPeerConnected(hello));
     if (!hello.origin && m_footing.lineage == 0) {
@@ -159,23 +163,41 @@ void RejoinCoordinator::setPeerDurable(NodeId peer, std::uint64_t durable)
     }
 }
 
-/// Older copies accept each other. If they are a majority, they write on until a peer refuses them.
+bool RejoinCoordinator::choosesReplica() const
+{
+    return m_abilities.forkResolution == ForkResolution::ChooseReplica;
+}
+
 void RejoinCoordinator::acceptedBy(NodeId peer)
 {
+    m_acceptingPeers.insert(peer);
+    if (std::erase_if(m_footing.without, [&](auto& each) { return each.peer == peer; }) != 0) {
+        // A full disk has its own alarm, and this boot remembers the list.
+        static_cast<void>(store(m_footing));
+    }
+    if (!choosesReplica()) {
+        recordAbsentPeers();
+    }
+}
+
+/// Records which members have not accepted this data when the node begins to work with a peer.
+/// Older copies accept each other, and write on until one of those members refuses them.
+void RejoinCoordinator::recordAbsentPeers()
+{
+    if (std::exchange(m_hasWorkedWithPeer, true) || m_footing.footing != node::Footing::Whole) {
+        return;
+    }
     auto& without = m_footing.without;
-    bool hasChanged = std::erase_if(without, [&](auto& each) { return each.peer == peer; }) != 0;
-    if (!std::exchange(m_wasAccepted, true) && m_footing.footing == node::Footing::Whole) {
-        const auto [lastEpoch, last] = m_rescue->positionOf(m_host->node(), false).end();
-        for (const auto& member : m_membership->members) {
-            if (last != 0 && member.id != peer && member.id != m_host->self()
-                && std::ranges::count(without, member.id, &WithoutPeer::peer) == 0) {
-                without.push_back({member.id, lastEpoch, last});
-                hasChanged = true;
-            }
+    const auto before = without.size();
+    const auto [lastEpoch, last] = m_rescue->positionOf(m_host->node(), false).end();
+    for (const auto& member : m_membership->members) {
+        if ((last != 0 || choosesReplica()) && member.id != m_host->self()
+            && !m_acceptingPeers.contains(member.id)
+            && std::ranges::count(without, member.id, &WithoutPeer::peer) == 0) {
+            without.push_back({member.id, lastEpoch, last});
         }
     }
-    if (hasChanged) {
-        // A full disk has its own alarm, and this boot remembers the list.
+    if (without.size() != before) {
         static_cast<void>(store(m_footing));
     }
 }
@@ -183,8 +205,15 @@ void RejoinCoordinator::acceptedBy(NodeId peer)
 std::string RejoinCoordinator::progressWithoutPeer(NodeId peer) const
 {
     const auto then = std::ranges::find(m_footing.without, peer, &WithoutPeer::peer);
+    if (then == m_footing.without.end()) {
+        return {};
+    }
+    if (choosesReplica()) {
+        return fmt::format("; without {} it has worked with other members, so {}", nameOf(peer),
+                           twoHistories);
+    }
     const auto now = m_rescue->positionOf(m_host->node(), false);
-    if (then == m_footing.without.end() || now.end() == std::pair(then->lastEpoch, then->last)) {
+    if (now.end() == std::pair(then->lastEpoch, then->last)) {
         return {};
     }
     return fmt::format("; without {} its log has gone on from entry {} to {}, so {}", nameOf(peer),
@@ -239,7 +268,7 @@ Result<void> RejoinCoordinator::handleKnownDisks(NodeId peer, BytesView disks,
                                                  const node::Position& position)
 {
     const auto hasNewBoots =
-        m_guard->mergeKnownDisks(nameOf(peer), peer, disks, position.last != 0);
+        m_guard->mergeKnownDisks(nameOf(peer), peer, disks, position.last != 0 || choosesReplica());
     if (!hasNewBoots) {
         return hasNewBoots.error();
     }

@@ -99,6 +99,8 @@ public:
 private:
     RejoinCoordinator(Filesystem&, const Storage&, PeerGossip, Log);
 
+    [[nodiscard]] bool choosesReplica() const;
+    void recordAbsentPeers();
     void advance();
     void applyReplacements(const std::vector<NodeId>& replaced);
     bool storeDiskUpdates();
@@ -132,7 +134,8 @@ private:
     /// rejoin.
     bool m_isNewSpare = false;
     bool m_mayBoot = false;
-    bool m_wasAccepted = false; ///< true once any peer has accepted the data in this boot
+    std::set<NodeId> m_acceptingPeers; ///< peers that have accepted the data in this boot
+    bool m_hasWorkedWithPeer = false; ///< in this boot
     bool m_hasCaughtUp = false;
     std::string m_whyWithdrawn;
     /// The argument of withdraw(). If an alarm has the same text, m_whyWithdrawn replaces that

@@ -23,7 +23,7 @@ std::string replacementOr(const RepairAbilities& can)
 
 std::string adviceForTwoHistories(const RepairAbilities& can)
 {
-    if (!can.hasSurvivor) {
+    if (!can.hasSurvivor()) {
         return "start all nodes, and run 'lightcone-node unmark' on each node that stops";
     }
     return std::string(
@@ -47,11 +47,14 @@ RepairAbilities repairAbilitiesOf(const node::Protocol& protocol, const node::Se
     const node::SetupPtr borrowed(node::SetupPtr(), &setup);
     for (const auto& each : setup.members) {
         const auto empty = node::nodeOnDisk(protocol, each.id, borrowed, *protocol.makeDisk());
-        const bool hasReplica = replicated != nullptr
-            && replicated->replicaOf(*empty).kind != node::Replica::Kind::None;
+        const auto replica =
+            replicated != nullptr ? replicated->replicaOf(*empty).kind : node::Replica::Kind::None;
+        const bool hasReplica = replica != node::Replica::Kind::None;
         can.hasReplica = each.id == member ? hasReplica : can.hasReplica;
         if (rescue.found(*empty, false) || rescue.found(*empty, true)) {
-            can.hasSurvivor = true;
+            can.forkResolution = replica == node::Replica::Kind::Unordered
+                ? ForkResolution::ChooseReplica
+                : ForkResolution::ChooseLog;
             can.canRecover =
                 can.canRecover || std::ranges::all_of(setup.members, [&](const auto& other) {
                     return other.id == each.id || isReplaceable(other.id);

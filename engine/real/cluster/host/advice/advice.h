@@ -10,15 +10,27 @@
 /// the facts; `status`, `inspect` and the node's log add the advice from here.
 namespace lightcone::real::cluster {
 
+/// How the operator settles two histories of a cluster.
+enum class ForkResolution : std::uint8_t {
+    Merge, ///< no member has all data, so `unmark` lets both go on together
+    ChooseLog, ///< by `recover`; `unmark` refuses a copy whose log has gone on
+    /// By `recover`. No log shows whether a copy has taken writes, so `unmark` refuses a copy that
+    /// has worked with another member.
+    ChooseReplica,
+};
+
 /// The repair subcommands that work for one member, by the rules of its protocol.
 struct RepairAbilities
 {
     bool canReplace = false;
     bool hasReplica = false; ///< true if `snapshot` saves a copy of the cluster's keys
-    bool hasSurvivor = false; ///< true if some member has all data, so that `recover` accepts it
-    bool canRecover = false; ///< true if all other members can then be replaced, too
+    ForkResolution forkResolution = ForkResolution::Merge;
+    bool canRecover = false; ///< true if there is a survivor, and all others can be replaced
     bool hasOtherReplicas = false; ///< true if `recover` refuses some member that has keys
     bool canRemoveMembers = false;
+
+    /// Returns true if some member has all data, so that `recover` accepts it.
+    [[nodiscard]] bool hasSurvivor() const { return forkResolution != ForkResolution::Merge; }
 };
 RepairAbilities repairAbilitiesOf(const node::Protocol&, const node::Setup&, NodeId member);
 

@@ -66,6 +66,7 @@ constexpr StepChange allStepChanges[] = {
     {"saga", "0.5", Undo::Settings, "countsOnce=false logsSettles=false"},
     {"saga", "0.6", Undo::Code, "recoversFromOverload"},
     {"saga", "0.7", Undo::Code, "toleratesSlowNodes"},
+    {"saga", "0.8", Undo::Code, "loadFollowsScript", "", true},
 
     {"two_phase_commit", "0.5", Undo::Settings, "checksGuesses=false"},
     {"two_phase_commit", "0.6", Undo::Settings, "logsAborts=false", "", true},

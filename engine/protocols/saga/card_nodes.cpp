@@ -31,11 +31,12 @@ void describeNodes(node::Pictures& pictures)
         {"completes", "", "saga {1} completed", Voice::Consent},
         {"endsUndone", "", "saga {1} compensated", Voice::Refusal},
     };
-    // The default script declines the second price.
+    // The default script declines the second price. A plain `start` fits any script.
     pictures.examples = {{"start", "", "start trip {price=120}"},
                          {"start", "", "start trip {price=9000}"},
                          {"get", "", "get balance"},
-                         {"cancel", "mode=orchestrated", "cancel 1"}};
+                         {"cancel", "mode=orchestrated", "cancel 1"},
+                         {"start", "", "start"}};
     pictures.traffic = {{"", "Clients start sagas, and wait for their outcomes.", "arrivals=even",
                          10, "clientTimeout=2s clientPatience=10s"}};
     pictures.meters = {

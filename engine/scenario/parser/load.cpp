@@ -1,6 +1,7 @@
 #include "engine/scenario/parser/load.h"
 
 #include "engine/core/dice.h"
+#include "engine/node/releases.h"
 #include "engine/scenario/parser/binding.h"
 #include "engine/scenario/parser/plan.h"
 #include "engine/scenario/parser/workload.h"
@@ -45,7 +46,19 @@ struct LoadContext
     const node::Protocol& protocol;
     const describe::NodeNames& names;
     std::optional<std::uint32_t> clients{}; ///< the number of clients in a simulated cluster
+    node::SetupPtr setup{}; ///< nullptr if unknown
 };
+
+/// Up to release 0.7, a simulated load sent the first request's sample even if it was refused.
+Result<std::vector<node::RequestShare>> defaultMixOf(const LoadContext& context)
+{
+    const auto& card = context.protocol.card();
+    const bool isOld = context.clients && node::hasReleases(card) && !card.requests.empty()
+        && !node::hasChange(context.setup->parameters.find(node::releaseParameter)->asText(),
+                            "loadFollowsScript");
+    return isOld ? parseMix(card.requests.front().name, context.protocol, context.names)
+                 : plainMix(context.protocol, context.names, context.setup);
+}
 
 /// Reads the settings of one line. Errors are thrown; the caller catches them.
 class LoadSettingsReader
@@ -61,7 +74,7 @@ public:
         }
         checkConsistency();
         if (m_model.workload.mix.empty()) {
-            auto mix = plainMix(context.protocol, context.names);
+            auto mix = defaultMixOf(context);
             if (!mix) {
                 throw mix.error();
             }
@@ -322,7 +335,7 @@ Result<sim::Action> loadOf(const Load& load, const Plan& plan)
     }
     try {
         const auto names = plan.about.names();
-        const LoadContext context{*plan.protocol, names, plan.settings.clients};
+        const LoadContext context{*plan.protocol, names, plan.settings.clients, plan.setup};
         return sim::Action(
             simulated(LoadSettingsReader(context, load.settings), Dice(plan.settings.seed)));
     } catch (const Error& error) {
@@ -332,10 +345,10 @@ Result<sim::Action> loadOf(const Load& load, const Plan& plan)
 
 Result<node::LoadPlan> liveLoadOf(const std::vector<Setting>& settings,
                                   const node::Protocol& protocol, const describe::NodeNames& names,
-                                  const std::string& keyPrefix)
+                                  const std::string& keyPrefix, const node::SetupPtr& setup)
 {
     try {
-        const LoadContext context{protocol, names, {}};
+        const LoadContext context{protocol, names, {}, setup};
         return real(LoadSettingsReader(context, settings), keyPrefix);
     } catch (const Error& error) {
         return fail(error.message);

@@ -23,8 +23,10 @@ Result<sim::Action> loadOf(const Load&, const Plan&);
 std::string replacedAmountWarning(const Act&, const Plan&);
 
 /// Parses the settings of a load on real nodes. Without a rate, each client sends as soon as
-/// it gets a response. Text keys begin with `keyPrefix`. An error has no source position.
+/// it gets a response. Text keys begin with `keyPrefix`. An error has no source position. `setup`
+/// is nullptr if the cluster's parameters are unknown, as they are to a client.
 Result<node::LoadPlan> liveLoadOf(const std::vector<Setting>&, const node::Protocol&,
-                                  const describe::NodeNames&, const std::string& keyPrefix = "k");
+                                  const describe::NodeNames&, const std::string& keyPrefix = "k",
+                                  const node::SetupPtr& setup = {});
 
 } // namespace lightcone::scenario::parser

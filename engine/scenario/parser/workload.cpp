@@ -99,6 +99,24 @@ Result<node::RequestShare> readShare(std::string_view part, const node::Protocol
     return node::RequestShare{std::move(*sample), weight};
 }
 
+/// Returns true if no newly booted member refuses the request.
+bool isAccepted(const node::Payload& request, const node::Protocol& protocol,
+                const node::SetupPtr& setup)
+{
+    Dice dice;
+    const node::Moment moment{Instant(), dice};
+    node::Effects effects;
+    for (const auto& member : setup->members) {
+        const auto fresh = protocol.makeNode(member.id, setup);
+        fresh->onStart(moment, *protocol.makeDisk(), effects);
+        fresh->onRequest(moment, {clientId(1), 1}, request, effects);
+    }
+    return std::ranges::none_of(effects, [](const node::Effect& effect) {
+        const auto* reply = std::get_if<node::Reply>(&effect);
+        return reply != nullptr && reply->answer == node::Answer::Refused;
+    });
+}
+
 } // namespace
 
 Result<std::vector<node::RequestShare>>
@@ -134,13 +152,21 @@ std::vector<std::string_view> writtenRequestsIn(std::string_view mix)
 }
 
 Result<std::vector<node::RequestShare>> plainMix(const node::Protocol& protocol,
-                                                 const describe::NodeNames& names)
+                                                 const describe::NodeNames& names,
+                                                 const node::SetupPtr& setup)
 {
     const auto& card = protocol.card();
     if (card.requests.empty()) {
         return fail(card.id + " takes no requests");
     }
-    return parseMix(card.requests.front().name, protocol, names);
+    const auto& first = card.requests.front();
+    if (std::ranges::count(card.pictures.examples, first.name, &node::WordsCard::words) != 0) {
+        const auto sample = requestOf(SourceText{first.sample}, protocol, names);
+        if (!sample || !setup || !isAccepted(**sample, protocol, setup)) {
+            return parseMix("{" + first.name + "}", protocol, names);
+        }
+    }
+    return parseMix(first.name, protocol, names);
 }
 
 Result<node::KeyChoice> parseKeyChoice(std::string_view text)

@@ -20,8 +20,12 @@ Result<std::vector<node::RequestShare>> parseMix(std::string_view, const node::P
 /// Returns the words of each request that a mix has in braces. The results point into the mix.
 std::vector<std::string_view> writtenRequestsIn(std::string_view mix);
 
-/// Returns a mix of only the card's first request, or an error if the card has no request.
-Result<std::vector<node::RequestShare>> plainMix(const node::Protocol&, const describe::NodeNames&);
+/// Returns a mix of only the card's first request, or an error if the card has no request. The
+/// request's sample can name something that a cluster lacks, such as a saga. If the card has the
+/// request's bare name as an example, the mix takes that example unless `setup` accepts the sample.
+/// `setup` is nullptr if the cluster's parameters are unknown.
+Result<std::vector<node::RequestShare>> plainMix(const node::Protocol&, const describe::NodeNames&,
+                                                 const node::SetupPtr& setup);
 
 /// Parses a key distribution: "uniform", "zipf 0.99" or "hot 10% 90%".
 Result<node::KeyChoice> parseKeyChoice(std::string_view);

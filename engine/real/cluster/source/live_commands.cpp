@@ -252,7 +252,7 @@ void LiveSource::setLoad(const scenario::parser::Load& load, const std::string& 
         // A cluster that runs elsewhere has keys of its own, which traffic must not overwrite.
         const auto plan = scenario::parser::liveLoadOf(
             load.settings, *m_plan->protocol, m_plan->about.names(),
-            m_cluster.connectPlan.supervisor ? "k" : "lightcone-traffic-");
+            m_cluster.connectPlan.supervisor ? "k" : "lightcone-traffic-", m_plan->setup);
         if (!plan) {
             reportCommandError(line, plan.error().message);
             return;

@@ -160,6 +160,32 @@ struct Visit
     }
 };
 
+TEST(ControlPort, SurvivesAConnectionThatClosesBeforeAnySend)
+{
+    const std::vector<ExplorerMessage> messages{Watch{WatchFrom::After, 1, 1},
+                                                Inspect{1, Topic::State},
+                                                Inspect{2, Topic::Configuration},
+                                                Submit{3, {clientId(1), 1}, "put"},
+                                                InjectFault{4, faults::network::HealAll{}, "heal"},
+                                                ChangeRoster{5, {}}};
+    for (std::size_t first = 0; first <= messages.size(); ++first) {
+        for (std::size_t room = 0; room < 200; ++room) {
+            FakeNode node;
+            ControlPort port(node);
+            Visit visit(port, Role::Operator);
+            visit.connection->takesAll = false;
+            visit.connection->maximum = room;
+            for (auto i = first; i < messages.size(); ++i) {
+                visit.say(messages[i]);
+            }
+            node.happen(3, 200);
+            port.flush(milliseconds(1));
+            port.flush(milliseconds(100));
+            EXPECT_EQ(port.explorerCount(), visit.connection->closed ? 0U : 1U);
+        }
+    }
+}
+
 TEST(ControlPort, SendsTermsFirst)
 {
     FakeNode node;

@@ -310,6 +310,24 @@ TEST(Link, GreetingHasATimeout)
     EXPECT_EQ(std::get<LinkEnded>(*event).why, "no greeting within 5 s");
 }
 
+TEST(Link, OnlyThePongToAChallengeAnswersIt)
+{
+    auto link = LinkStateMachine::dialed({}, {}, helloOf());
+    (void)say(link, {}, frameOf(FrameKind::Welcome, toBody(Welcome{})));
+    const auto receivePong = [&] { (void)say(link, Instant(5s), frameOf(FrameKind::Pong, {})); };
+    receivePong();
+    EXPECT_FALSE(link.isChallengeAnswered());
+    link.tick(Instant(7s)); // sends a Ping
+    link.challenge();
+    (void)say(link, Instant(7s), frameOf(FrameKind::Report, "queued"));
+    receivePong();
+    EXPECT_FALSE(link.isChallengeAnswered()) << "that Pong answers the earlier Ping";
+    receivePong();
+    EXPECT_TRUE(link.isChallengeAnswered());
+    link.challenge();
+    EXPECT_FALSE(link.isChallengeAnswered());
+}
+
 TEST(Link, PingsAfterIdleTimeAndThenEnds)
 {
     LinkSettings settings;

@@ -173,6 +173,71 @@ TEST(TwoPhaseCommitClients, NumbersAreCheckedWithTheVote)
     EXPECT_EQ(cluster.problem(), "");
 }
 
+/// Lets the work of p1 time out and then arrive, until tm1 has a limit for p1. Returns the first
+/// request that tm1 refuses, which is from client 1 and writes a.
+RequestId refusedForOverload(Process& tm)
+{
+    std::uint32_t client = 10;
+    for (int round = 0; round < 8; ++round) {
+        tm.ask(Write{"a", "1"}, ++client);
+        tm.ask(Write{"a", "1"}, ++client);
+        const auto late = tm.machine().transactions().rbegin()->first;
+        tm.wait(1s);
+        tm.fire(Timer::Work, late);
+        tm.receive(2, Worked{late, 1, 1, {}});
+    }
+    const auto id = tm.ask(Write{"a", "refused"});
+    EXPECT_EQ(tm.refusal(id), "p1 is overloaded");
+    return id;
+}
+
+TEST(TwoPhaseCommitClients, ARefusalIsFinal)
+{
+    for (const bool logsAborts : {true, false}) {
+        auto parameters = withMoney();
+        parameters.logsAborts = logsAborts;
+        Process tm(1, parameters);
+        const auto id = refusedForOverload(tm);
+        ASSERT_EQ(tm.written<DecisionRecord>().size(), 1U);
+        EXPECT_EQ(tm.written<DecisionRecord>()[0].second, node::Sync::Forced);
+        for (int boot = 0; boot < 2; ++boot) {
+            tm.askAgain(id, Write{"a", "refused"});
+            EXPECT_EQ(tm.refusal(id), "it was refused already");
+            EXPECT_TRUE(tm.sent<Work>().empty());
+            tm.start(); // ends the overload
+        }
+        tm.ask(Write{"a", "new"});
+        EXPECT_EQ(tm.sent<Work>().size(), 1U);
+    }
+}
+
+TEST(TwoPhaseCommitClients, ARerunOfAnOlderRequestKeepsARefusal)
+{
+    Process tm(1);
+    tm.ask(Write{"b", "abandoned"});
+    tm.receive(3, WorkFailed{1, Reason::Died});
+    const auto id = refusedForOverload(tm);
+    tm.fire(Timer::Rerun, 1);
+    ASSERT_EQ(tm.sent<Work>().size(), 1U);
+    tm.askAgain(id, Write{"a", "refused"});
+    EXPECT_EQ(tm.refusal(id), "it was refused already");
+}
+
+TEST(TwoPhaseCommitClients, AnEarlierReleaseForgetsARefusal)
+{
+    auto parameters = withMoney();
+    parameters.release = "0.7";
+    Process tm(1, parameters);
+    const auto id = refusedForOverload(tm);
+    EXPECT_TRUE(tm.written<DecisionRecord>().empty());
+    tm.start();
+    tm.askAgain(id, Write{"a", "refused"});
+    EXPECT_EQ(tm.sent<Work>().size(), 1U);
+    tm.ask(Write{"a", "new"});
+    tm.askAgain(id, Write{"a", "refused"});
+    EXPECT_EQ(tm.refusal(id), "the client has gone on to another request since");
+}
+
 TEST(TwoPhaseCommitClients, ARetryIsAnsweredOnceForAll)
 {
     Process tm(1);
@@ -191,7 +256,8 @@ TEST(TwoPhaseCommitClients, ARetryIsAnsweredOnceForAll)
     const auto later = tm.ask(Write{"a", "2"});
     EXPECT_EQ(tm.sent<Work>().size(), 1U);
     tm.askAgain(id, Write{"a", "1"});
-    EXPECT_EQ(tm.refusal(id), "the client has gone on to another request since");
+    EXPECT_TRUE(tm.replies().empty()) << "a refusal would deny the commit";
+    EXPECT_TRUE(tm.sent<Work>().empty());
     tm.receive(2, WorkFailed{101, Reason::Silence});
     EXPECT_EQ(tm.answer<Aborted>(later)->reason, Reason::Silence);
     tm.askAgain(later, Write{"a", "2"});

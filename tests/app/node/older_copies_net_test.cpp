@@ -151,6 +151,52 @@ TEST_P(OlderMajority, ErasesNothingAfterARestartOfAll)
     EXPECT_EQ(keysIn("n2.snapshot")["y"], "1");
 }
 
+TEST_F(OlderCopies, OfAQuorumStoreGetOneAdviceThatWorks)
+{
+    begin("--protocol replication --set strategy=quorum");
+    nodes->startAll();
+    untilHealthy();
+    killAll();
+    for (const auto node : {2U, 3U}) {
+        std::filesystem::copy(dataOf(node), dataOf(node) + ".copy");
+    }
+    std::filesystem::copy(dataOf(2), dataOf(2) + ".alone");
+    nodes->startAll();
+    untilHealthy();
+    ask("put x 2", "--node n1");
+
+    // A copy that has worked with no other member is only outdated.
+    nodes->kill(2);
+    std::filesystem::remove_all(dataOf(2));
+    std::filesystem::rename(dataOf(2) + ".alone", dataOf(2));
+    nodes->start(2);
+    ASSERT_EQ(exitStatusOf(2), 2);
+    succeed(commandFor("unmark", 2));
+    nodes->start(2);
+    untilHealthy();
+
+    killAll();
+    for (const auto node : {2U, 3U}) {
+        putBack(node);
+        nodes->start(node);
+    }
+    ask("put y 1", "--node n2");
+    nodes->start(1);
+    const auto advice = ::testing::AllOf(HasSubstr("'lightcone-node recover' on the side that you"),
+                                         ::testing::Not(HasSubstr("unmark")));
+    for (const auto node : {2U, 3U}) {
+        EXPECT_EQ(exitStatusOf(node), 2);
+        const auto log = nodes->node(node).output();
+        EXPECT_THAT(log.substr(log.rfind("the node cannot take part")), advice);
+        EXPECT_THAT(succeed(commandFor("inspect", node)), advice);
+        EXPECT_THAT(type(commandFor("unmark", node)).output, HasSubstr("there are two histories"));
+    }
+    untilStatus("it refuses n2: .*two histories.*'lightcone-node inspect'");
+    chooseTheFirst();
+    EXPECT_THAT(ask("get x"), HasSubstr("value 2"));
+    EXPECT_EQ(keysIn("n2.snapshot")["y"], "1");
+}
+
 /// n1 never meets the copy. It only meets n3, whose disk is intact and whose log has a later term.
 TEST_F(OlderCopies, AMemberThatOneHasElectedErasesNothing)
 {

@@ -55,6 +55,26 @@ std::map<std::string, int> asked(const trace::Trace& trace)
     return counts;
 }
 
+/// Returns the name of the saga that a simulated load starts by default.
+std::string defaultSagaOf(const std::string& settings)
+{
+    const auto plan = preparePlan(parseScenario("cluster saga " + settings + "\n").value()).value();
+    const auto load = std::get<sim::Load>(loadOf(Load{}, *plan).value());
+    return load.workload->mix().front().sample.held().find("saga")->asText();
+}
+
+TEST(LoadLine, FollowsTheScriptOfSagas)
+{
+    const auto script = [](const std::string& saga) {
+        return "script=\"service a x=0 saga " + saga + " step s on a: add x 1 pivot\"";
+    };
+    EXPECT_EQ(defaultSagaOf(""), "trip");
+    EXPECT_EQ(defaultSagaOf(script("trip(price=1)")), "trip");
+    EXPECT_EQ(defaultSagaOf(script("buy")), "") << "the script's first saga";
+    EXPECT_EQ(defaultSagaOf(script("trip") + " mode=choreographed"), "") << "it has no price";
+    EXPECT_EQ(defaultSagaOf(script("buy") + " release=0.7"), "trip");
+}
+
 TEST(LoadLine, SaysWhatIsWrongAndWhere)
 {
     EXPECT_EQ(error("load loop=opn"),

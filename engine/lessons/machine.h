@@ -152,6 +152,9 @@ public:
     /// If true, suspends the lesson and lets the run play on. If false, keeps the run from playing
     /// on by itself.
     void setPlaying(bool plays = true);
+    /// Reports that manual stepping has begun or ended. While it lasts, an action starts no
+    /// playback.
+    void setStepsManually(bool manually);
     /// Reports that the reader has sent an action to the session.
     void handleUserAct();
     /// Forgets where the reader left the lesson. Call this when the run has been replaced.
@@ -354,6 +357,7 @@ private:
 
     // machine_offers.cpp: tries, tasks and controls
     void resetAttempt();
+    void beginSteppingIfNeeded();
     void compareChoices();
     void dropChecker();
     void createChecker();
@@ -394,6 +398,8 @@ private:
     PendingVariant m_variant = PendingVariant::Nothing;
     bool m_plays = false; ///< true if the run plays on while the lesson is suspended, on any branch
     bool m_wantsPlay = false; ///< true to start playback once the engine has executed all commands
+    bool m_stepsManually = false;
+    bool m_taskBeganStepping = false; ///< if true, manual stepping ends with the attempt
 
     AttemptState m_attempt;
     /// The branch of a resumed attempt. It is not forked from the lesson's branch, but has equal

@@ -29,6 +29,18 @@ std::size_t choiceAfter(const std::vector<std::string>& lines,
     return chosen;
 }
 
+/// A task needs manual stepping if its solution chooses which message arrives next.
+bool needsManualStepping(const scenario::parser::Task& task)
+{
+    using faults::actions::Verb;
+    return std::ranges::any_of(task.solution, [](const std::string& text) {
+        const auto line = scenario::parser::parseLine(text);
+        const auto* act = line ? std::get_if<scenario::parser::Act>(&line->statement) : nullptr;
+        return act != nullptr
+            && (verbOf(*act) == Verb::DeliverMessage || verbOf(*act) == Verb::Pick);
+    });
+}
+
 } // namespace
 
 std::vector<scenario::parser::ExerciseDiagnostic> LessonMachine::typos() const
@@ -48,7 +60,20 @@ void LessonMachine::resetAttempt()
     }
     dropChecker();
     ++m_jobs.at(static_cast<std::size_t>(LessonJob::Kind::Comparing));
+    if (std::exchange(m_taskBeganStepping, false)) {
+        setStepsManually(false);
+        send({.kind = Command::StepManually, .number = 0});
+    }
     m_output.changed = true;
+}
+
+void LessonMachine::beginSteppingIfNeeded()
+{
+    if (m_attempt.task && needsManualStepping(offers().tasks[*m_attempt.task])) {
+        m_taskBeganStepping = true;
+        setStepsManually(true);
+        send({.kind = Command::StepManually, .number = 1});
+    }
 }
 
 void LessonMachine::startTry(std::size_t index)
@@ -99,6 +124,7 @@ void LessonMachine::startTask(std::size_t index)
           .event = m_resumePoint->last,
           .text = render::fillPlaceholders(m_translations.task, {std::to_string(index + 1)})});
     followEnd();
+    beginSteppingIfNeeded();
 }
 
 void LessonMachine::resumeTask(std::size_t index, session::BranchId branch,
@@ -118,6 +144,7 @@ void LessonMachine::resumeTask(std::size_t index, session::BranchId branch,
     suspendLesson();
     send({.kind = Command::SwitchTo, .number = branch.value});
     followEnd();
+    beginSteppingIfNeeded();
 }
 
 void LessonMachine::showHint()

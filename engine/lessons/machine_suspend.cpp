@@ -102,11 +102,20 @@ void LessonMachine::suspendLesson()
     setPhase(Phase::Trying);
 }
 
+void LessonMachine::setStepsManually(bool manually)
+{
+    m_stepsManually = manually;
+    if (manually) {
+        setPlaying(false);
+    }
+}
+
 void LessonMachine::handleUserAct()
 {
     if (isNarrating()) {
         suspendLesson();
-        m_waits = m_plays = m_wantsPlay = true;
+        m_waits = true;
+        m_plays = m_wantsPlay = !m_stepsManually;
         // A solution that the reader goes on from is not the reader's own.
         m_attempt.task =
             m_attempt.mode == AttemptState::Mode::Solution ? std::nullopt : m_attempt.task;
@@ -126,6 +135,7 @@ void LessonMachine::setPlaying(bool plays)
     stopRepeating();
     const bool parts = isOnLessonPath() || m_transition;
     suspendLesson();
+    m_stepsManually = false;
     m_plays = m_wantsPlay = true;
     if (parts) {
         // The story keeps its branch as it is.
@@ -174,7 +184,7 @@ void LessonMachine::enterVariant()
     followEnd();
     const auto* story = lessonBranch();
     if (how == PendingVariant::FromItsEnd || story == nullptr) {
-        setPlaying();
+        setPlaying(!m_stepsManually);
         return;
     }
     const auto end = lastEvent();

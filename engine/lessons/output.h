@@ -37,6 +37,7 @@ struct LessonCommand
         // For the player's controls and the views.
         StartPlayback, ///< from the cursor on, at the reader's pace
         StopPlayback,
+        StepManually, ///< turns manual stepping on if `number` is not 0, otherwise off
         HideAfter, ///< views see the branch only up to `event` and `instant`
         HideNothing,
         MoveCursor, ///< to `event` and `instant`

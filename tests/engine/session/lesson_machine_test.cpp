@@ -271,6 +271,50 @@ TEST(LessonTasks, AStepLastsAlsoWhenNothingMoreCanHappen)
     EXPECT_TRUE(driver.machine().isSolved(0));
 }
 
+/// Discards the machine's commands for the session, and returns the commands for the player.
+std::vector<std::string> playerCommandsOf(lessons::LessonMachine& machine)
+{
+    using Kind = lessons::LessonCommand::Kind;
+    machine.engineReported(true);
+    std::vector<std::string> commands;
+    for (const auto& command : machine.takeOutput().commands) {
+        if (command.kind == Kind::StartPlayback) {
+            commands.emplace_back("play");
+        } else if (command.kind == Kind::StepManually) {
+            commands.emplace_back(command.number != 0 ? "manual" : "automatic");
+        }
+    }
+    return commands;
+}
+
+TEST(LessonTasks, AnActStartsNoPlaybackInManualStepping)
+{
+    using testing::ElementsAre;
+    lessons::LessonDriver driver(
+        machinePlanOf("# T\n# task: Crash.\n#   goal: count(up) == 2\n#   solution: crash n1\n"
+                      "# task: Elect.\n#   goal: n2.term == 1\n"
+                      "#   solution: fire n1 election; deliver RequestVote from n1 to n2\n"
+                      "cluster raft nodes=3 seed=1 preVote=false\nrun 1ms\nsay \"Done.\"\n"));
+    driver.finish();
+    auto& machine = driver.machine();
+    const auto act = [&] {
+        machine.handleUserAct();
+        return playerCommandsOf(machine);
+    };
+    machine.startTask(1);
+    EXPECT_THAT(playerCommandsOf(machine), ElementsAre("manual"));
+    EXPECT_THAT(act(), ElementsAre());
+    EXPECT_THAT(act(), ElementsAre());
+
+    machine.startTask(0);
+    EXPECT_THAT(playerCommandsOf(machine), ElementsAre("automatic"));
+    EXPECT_THAT(act(), ElementsAre("play"));
+    machine.setStepsManually(true);
+    EXPECT_THAT(act(), ElementsAre()) << "the reader has chosen the mode";
+    machine.setStepsManually(false);
+    EXPECT_THAT(act(), ElementsAre("play"));
+}
+
 TEST(LessonTasks, AChoiceDoesNotShowTheLessonAgain)
 {
     lessons::LessonDriver driver(

@@ -3,6 +3,7 @@
 #include "engine/trace/index.h"
 #include "views/common/run/event_formatter.h"
 #include "views/common/run/staged_run.h"
+#include "views/common/run/stepping/manual_stepper.h"
 #include "views/common/theme/text.h"
 
 #include <QScopedValueRollback>
@@ -42,6 +43,8 @@ LessonPlayer::LessonPlayer(const common::theme::Theme& theme, common::theme::Cur
             [this] { setShowsEverything(m_run.staged().showsEverything()); });
     connect(&run, &common::run::RunView::actAccepted, this,
             [this] { sendInput(&Machine::handleUserAct); });
+    connect(&run.stepper(), &common::run::ManualStepper::modeChanged, this,
+            [this] { sendInput(&Machine::setStepsManually, m_run.stepper().isActive()); });
     connect(&run, &common::run::RunView::changed, this, [this] {
         syncWithRun();
         if (!m_isExecuting && m_run.isOpen()) {
@@ -175,6 +178,9 @@ void LessonPlayer::execute(const lessons::LessonCommand& command)
         break;
     case Kind::StopPlayback:
         emit pauseRequested();
+        break;
+    case Kind::StepManually:
+        emit manualSteppingRequested(command.number != 0);
         break;
     case Kind::HideAfter:
         m_run.hideAfter(command.event, command.instant);

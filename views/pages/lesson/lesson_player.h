@@ -101,6 +101,7 @@ signals:
     /// The lesson asks to play the run from the cursor.
     void playRequested();
     void pauseRequested();
+    void manualSteppingRequested(bool manually);
 
 private:
     template <class Input, class... Arguments>

@@ -93,6 +93,8 @@ void LessonStage::connectLesson()
             &common::run::PlaybackController::play);
     connect(&m_player, &LessonPlayer::pauseRequested, &transport,
             &common::run::PlaybackController::pause);
+    connect(&m_player, &LessonPlayer::manualSteppingRequested, &transport,
+            &common::run::PlaybackController::setManual);
     connect(&transport, &common::run::PlaybackController::changed, this,
             [this] { m_panel->setPlaying(m_shared.playback.isPlaying()); });
     // Free playback leaves the story.

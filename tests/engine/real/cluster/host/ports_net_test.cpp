@@ -5,6 +5,7 @@
 #include "engine/scenario/parser/binding.h"
 #include "tests/engine/real/cluster/loopback.h"
 #include "tests/engine/real/cluster/wallet.h"
+#include "tests/support/sample.h"
 
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/ssl/stream.hpp>
@@ -109,20 +110,6 @@ Bytes wholeFrame(FrameKind kind, BytesView head, BytesView rest = {})
 }
 
 constexpr BytesView welcomeStart = "\2LIGHTCONE";
-
-/// Returns the first member of each role.
-std::vector<NodeId> oneOfEachRole(const std::string& protocol)
-{
-    std::set<std::string> roles;
-    std::vector<NodeId> members;
-    const auto setup = testing::setupOf(*node::findProtocol(protocol), {});
-    for (const auto& member : setup->members) {
-        if (roles.insert(member.role).second) {
-            members.push_back(member.id);
-        }
-    }
-    return members;
-}
 
 /// A cluster in which one member, the target, gets a test's connections. Another member is down, so
 /// that the test can take its place.
@@ -319,42 +306,61 @@ private:
     NodeId m_absent;
 };
 
-class GarbageOnAPort : public ::testing::TestWithParam<std::string>
+struct PortOwner
+{
+    std::string protocol;
+    node::Member member;
+
+    friend std::ostream& operator<<(std::ostream& out, const PortOwner& owner)
+    {
+        return out << owner.protocol << '_' << owner.member.name;
+    }
+};
+
+/// Returns the first member of each role of each protocol.
+std::vector<PortOwner> oneOfEachRole()
+{
+    std::vector<PortOwner> owners;
+    for (const auto* protocol : node::catalog()) {
+        std::set<std::string> roles;
+        const auto setup = testing::setupOf(*protocol, {});
+        for (const auto& member : setup->members) {
+            if (roles.insert(member.role).second) {
+                owners.push_back({protocol->card().id, member});
+            }
+        }
+    }
+    return owners;
+}
+
+class GarbageOnAPort : public ::testing::TestWithParam<PortOwner>
 {
 };
 
-INSTANTIATE_TEST_SUITE_P(All, GarbageOnAPort,
-                         ::testing::Values("raft", "paxos", "replication", "partitioning",
-                                           "two_phase_commit", "saga", "load_balancer"),
-                         [](const auto& each) { return each.param; });
+INSTANTIATE_TEST_SUITE_P(All, GarbageOnAPort, ::testing::ValuesIn(test::sampleOf(oneOfEachRole())),
+                         ::testing::PrintToStringParamName());
 
 TEST_P(GarbageOnAPort, FromAClientEndsNoNode)
 {
-    for (const auto target : oneOfEachRole(GetParam())) {
-        NodePorts node(GetParam(), target);
-        node.sendAllVariants(node.peerPort(), node.clientFrames());
-        node.expectServes();
-    }
+    NodePorts node(GetParam().protocol, GetParam().member.id);
+    node.sendAllVariants(node.peerPort(), node.clientFrames());
+    node.expectServes();
 }
 
 TEST_P(GarbageOnAPort, FromAPeerEndsNoNode)
 {
-    for (const auto target : oneOfEachRole(GetParam())) {
-        NodePorts node(GetParam(), target);
-        const auto frames = node.peerFrames();
-        node.sendAllVariants(node.peerPort(), frames);
-        EXPECT_GT(node.daemon().status().messages, 10 * std::ssize(frames)) << "the peer is heard";
-        node.expectServes();
-    }
+    NodePorts node(GetParam().protocol, GetParam().member.id);
+    const auto frames = node.peerFrames();
+    node.sendAllVariants(node.peerPort(), frames);
+    EXPECT_GT(node.daemon().status().messages, 10 * std::ssize(frames)) << "the peer is heard";
+    node.expectServes();
 }
 
 TEST_P(GarbageOnAPort, FromAnExplorerEndsNoNode)
 {
-    for (const auto target : oneOfEachRole(GetParam())) {
-        NodePorts node(GetParam(), target);
-        node.sendAllVariants(node.controlPort(), node.explorerFrames());
-        node.expectServes();
-    }
+    NodePorts node(GetParam().protocol, GetParam().member.id);
+    node.sendAllVariants(node.controlPort(), node.explorerFrames());
+    node.expectServes();
 }
 
 TEST(Ports, SurviveGarbageFromAScraper)

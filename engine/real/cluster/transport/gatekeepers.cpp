@@ -98,7 +98,8 @@ public:
     }
 
     /// Another process claims to be this member. Either the member has restarted, and this
-    /// connection will end, or the member runs twice. Reports that keep coming prove the latter.
+    /// connection will end, or the member runs twice. Only the answer to a challenge proves the
+    /// latter: a congested link still delivers the frames of a process that has ended.
     std::optional<Rejected> checkDuplicate(const Hello& hello)
     {
         const auto connection = m_connection.lock();
@@ -108,9 +109,9 @@ public:
             return std::nullopt;
         }
         if (std::exchange(m_rival, boot) != boot) {
-            m_firstReport.reset();
+            connection->challenge();
         }
-        if (m_firstReport && m_lastReport - *m_firstReport >= std::chrono::seconds(1)) {
+        if (connection->isChallengeAnswered()) {
             return Rejected{Rejection::Duplicate,
                             m_peer.name + " runs twice: an older process is connected from "
                                 + connection->remote().address};
@@ -146,10 +147,6 @@ private:
         if (!report) {
             return report.error();
         }
-        if (m_rival != 0) {
-            m_lastReport = steadyNow();
-            m_firstReport = m_firstReport.value_or(m_lastReport);
-        }
         m_port->onReport(m_peer.id, report->header);
         return report->rest.empty() ? Result<void>()
                                     : m_port->onDataReport(m_peer.id, report->rest);
@@ -165,8 +162,6 @@ private:
     std::size_t m_earlyBytes = 0;
     std::weak_ptr<Connection> m_connection; ///< empty once it has ended
     std::uint64_t m_rival = 0; ///< the boot of another process that claims to be this member
-    std::optional<Instant> m_firstReport; ///< since the rival came
-    Instant m_lastReport{};
 };
 
 namespace {
@@ -200,9 +195,6 @@ public:
         if (!request) {
             return request.error();
         }
-        if (!m_connection) {
-            return {}; // The connection is closing, so no reply could be sent.
-        }
         const auto now = host->readClock();
         auto times = m_ages.timesOf(request->header, now, host->lastInterruption(), *m_connection);
         times.queueDelay += m_sendDelay.measure(now, m_connection->queued());
@@ -212,9 +204,6 @@ public:
 
     void onAnswer(RequestId request, node::Answer answer, const node::PayloadPtr& body) override
     {
-        if (!m_connection) {
-            return;
-        }
         m_body.clear();
         ReplyHeader header{request, encodeAnswer(answer, *body, m_body), {}};
         if (const auto* redirect = node::payloadIf<node::Redirect>(body.get())) {
@@ -224,7 +213,7 @@ public:
         append(header, m_head);
         m_sendDelay.addBytes(frameHeadBytes + m_head.size() + m_body.size());
         if (!m_connection->send(FrameKind::Reply, m_head, m_body)) {
-            std::exchange(m_connection, nullptr)->close("too many replies are waiting to be read");
+            m_connection->close("too many replies are waiting to be read");
         }
     }
 
@@ -232,10 +221,8 @@ public:
 
     void onClosed(const std::string& why) override
     {
-        if (const auto connection = std::exchange(m_connection, nullptr)) {
-            m_log(LogLevel::Debug, "client disconnected",
-                  {{"from", connection->remote().address}, {"why", why}});
-        }
+        m_log(LogLevel::Debug, "client disconnected",
+              {{"from", m_connection->remote().address}, {"why", why}});
     }
 
     [[nodiscard]] bool acceptsFrames() const override
@@ -259,7 +246,7 @@ private:
     std::shared_ptr<const std::vector<MemberAddress>> m_members;
     Log m_log;
     bool m_isOperator; ///< without TLS, every user of the machine is
-    ConnectionPtr m_connection;
+    const ConnectionPtr m_connection;
     RequestAges m_ages{steadyNow()};
     SendQueueDelay m_sendDelay;
     Bytes m_head; ///< kept to reuse its memory

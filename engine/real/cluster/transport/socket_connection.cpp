@@ -217,6 +217,19 @@ Duration SocketConnection::roundTrip() const
     return m_link ? m_link->roundTrip() : Duration();
 }
 
+void SocketConnection::challenge()
+{
+    if (m_link) {
+        m_link->challenge();
+        flushSoon();
+    }
+}
+
+bool SocketConnection::isChallengeAnswered() const
+{
+    return m_link && m_link->isChallengeAnswered();
+}
+
 Duration SocketConnection::sinceLastArrival()
 {
     tcp_info info{};
@@ -311,13 +324,16 @@ void SocketConnection::onHello(const Hello& hello)
     }
     m_purpose = hello.purpose;
     auto answer = owner->onHello(hello, shared_from_this());
-    if (const auto* rejected = std::get_if<Rejected>(&answer)) {
-        m_link->reject(now, *rejected);
-        return;
+    auto* admission = std::get_if<Gatekeeper::Admission>(&answer);
+    m_receiver = admission != nullptr ? std::move(admission->receiver) : nullptr;
+    if (m_link->phase() != LinkStateMachine::Phase::HelloReceived) {
+        return; // The owner has closed the connection during the call.
     }
-    auto& admission = std::get<Gatekeeper::Admission>(answer);
-    m_receiver = std::move(admission.receiver);
-    m_link->welcome(now, std::move(admission.welcome));
+    if (admission != nullptr) {
+        m_link->welcome(now, std::move(admission->welcome));
+    } else {
+        m_link->reject(now, std::get<Rejected>(answer));
+    }
 }
 
 void SocketConnection::onWelcome(const Welcome& welcome)

@@ -21,7 +21,10 @@ struct ReleasedProtocol
     std::uint32_t behaviour;
     std::uint32_t parameters;
     std::string_view lastField; ///< of the state
-    bool hasReleaseParameter = false; ///< if true, that parameter follows the counted ones
+    std::uint32_t wire = adjustingWire; ///< its newest wire version; one value up to release 0.5
+
+    /// Release 0.6 brought both wire 4 and the parameter `release`, which follows the counted ones.
+    [[nodiscard]] bool hasReleaseParameter() const { return wire >= deadlineWire; }
 };
 constexpr ReleasedProtocol releasedProtocols[] = {
     // Release 0.2
@@ -49,13 +52,21 @@ constexpr ReleasedProtocol releasedProtocols[] = {
     {"saga", 2, 13, "accepted"},
     {"two_phase_commit", 4, 17, "forgettable"},
     // Release 0.6. The parameter `release` is not counted, because it is only encoded if it is set.
-    {"load_balancer", 4, 46, "openLimit", true},
-    {"partitioning", 7, 24, "probes", true},
-    {"paxos", 11, 27, "waiting", true},
-    {"raft", 10, 20, "pace", true},
-    {"replication", 16, 37, "congestedAt", true},
-    {"saga", 3, 13, "repeats", true},
-    {"two_phase_commit", 5, 17, "repeats", true},
+    {"load_balancer", 4, 46, "openLimit", deadlineWire},
+    {"partitioning", 7, 24, "probes", deadlineWire},
+    {"paxos", 11, 27, "waiting", deadlineWire},
+    {"raft", 10, 20, "pace", deadlineWire},
+    {"replication", 16, 37, "congestedAt", deadlineWire},
+    {"saga", 3, 13, "repeats", deadlineWire},
+    {"two_phase_commit", 5, 17, "repeats", deadlineWire},
+    // Release 0.7
+    {"load_balancer", 5, 46, "probedAt", admissionWire},
+    {"partitioning", 8, 24, "probes", admissionWire},
+    {"paxos", 12, 27, "lateSince", admissionWire},
+    {"raft", 11, 20, "pace", admissionWire},
+    {"replication", 17, 37, "readmitted", admissionWire},
+    {"saga", 4, 13, "repeats", admissionWire},
+    {"two_phase_commit", 6, 17, "distant", admissionWire},
 };
 
 using Undo = node::StepChange::Undo;
@@ -92,7 +103,8 @@ ReplayParameters repetitionOfRelease(const node::Card& card, const ReleasedProto
         return {parameters};
     }
     auto release = newestReleaseLike(card, released);
-    if (released.hasReleaseParameter) { // The node may itself take the steps of an earlier release.
+    // The node may itself take the steps of an earlier release.
+    if (released.hasReleaseParameter()) {
         const auto all = node::knownReleases();
         release = *std::min(
             std::ranges::find(all, release),
@@ -223,8 +235,7 @@ std::optional<LegacyNodeFormat>
 legacyFormatOf(const node::Card& card, const describe::Value& parameters, std::uint32_t wire)
 {
     for (const auto& released : releasedProtocols) {
-        // Release 0.6 brought both wire 4 and the parameter `release`.
-        if (released.id != card.id || released.hasReleaseParameter != (wire >= deadlineWire)
+        if (released.id != card.id || released.wire != std::max(wire, adjustingWire)
             || changesAfter(card, released, parameters).empty()) {
             continue;
         }
@@ -233,7 +244,7 @@ legacyFormatOf(const node::Card& card, const describe::Value& parameters, std::u
             continue;
         }
         LegacyNodeFormat form{shapesInRelease(card, released)};
-        const bool namesEarlierRelease = released.hasReleaseParameter
+        const bool namesEarlierRelease = released.hasReleaseParameter()
             && parameters.find(node::releaseParameter)->asText()
                 != newestReleaseLike(card, released);
         for (std::size_t i = 0; i < released.parameters + (namesEarlierRelease ? 1 : 0); ++i) {

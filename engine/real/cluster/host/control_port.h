@@ -110,7 +110,7 @@ public:
     /// sees the node unchanged.
     [[nodiscard]] std::optional<LegacyNodeFormat> legacyFormatFor(std::uint32_t wire) const
     {
-        return wire < newestWire ? m_watched.legacyFormat(wire) : std::nullopt;
+        return m_watched.legacyFormat(wire);
     }
 
     /// Returns why this role may not use the control port, or an empty string if it may.

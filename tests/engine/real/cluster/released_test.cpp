@@ -276,6 +276,44 @@ TEST(ReleasedSteps, OfRelease06AreRepeatedToo)
     }
 }
 
+TEST(ReleasedSteps, OfRelease07AreRepeatedToo)
+{
+    const std::vector<std::pair<std::string, std::uint64_t>> announcements{
+        {"load_balancer", 0x5311FCEE579BBD78},
+        {"partitioning", 0x35467381FFD8F811},
+        {"paxos", 0x05907EFDEFA41DAD},
+        {"raft", 0x13C0FCF05635B91E},
+        {"replication", 0x3EBC4B178D2C86BF},
+        {"saga", 0x150B15AFF7027212},
+        {"two_phase_commit", 0xD7EB83AEB726468C},
+    };
+    for (const auto& [id, announced] : announcements) {
+        const auto& protocol = *node::findProtocol(id);
+        const auto& card = protocol.card();
+        ASSERT_TRUE(hasCompatibleTypes(card, announced)) << id;
+        const auto repeat = [&, shapes = announced](BytesView parameters) {
+            const auto repetition = replayParametersOf(protocol, shapes, parameters).value();
+            EXPECT_TRUE(repetition.exact);
+            return repetition.parameters;
+        };
+        const auto today = parametersOf(id, "");
+        const auto same = parametersOf(id, "release=0.7");
+        const bool hasNewSteps = announcedShapes(card, today) != announced;
+        EXPECT_TRUE(repeat(encodeParameters(card, today)) == (hasNewSteps ? same : today)) << id;
+
+        // Explorers of 0.7 can watch a node that takes steps which they know, and no other.
+        EXPECT_FALSE(legacyFormatOf(card, today, admissionWire)) << id;
+        if (!hasNewSteps) {
+            continue;
+        }
+        for (const auto& parameters : {same, parametersOf(id, "release=0.3")}) {
+            const auto form = legacyFormatOf(card, parameters, admissionWire).value();
+            EXPECT_EQ(form.shapes, announced) << id;
+            EXPECT_TRUE(repeat(form.parameters) == parameters) << id;
+        }
+    }
+}
+
 TEST(ReleasedSteps, OfAQuorumStoreDifferFromRelease05)
 {
     const auto& protocol = *node::findProtocol("replication");

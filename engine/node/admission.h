@@ -4,8 +4,8 @@
 
 namespace lightcone::node {
 
-/// Admission control, which the simulator and the host of real nodes apply before a protocol's
-/// step. New work that waits in a long queue times out, and its retries keep the queue full.
+/// The part of AdmissionControl that keeps a node's own queues short. New work that waits in a long
+/// queue times out, and its retries keep the queue full.
 ///
 /// As in CoDel, a burst may fill the queue, but a lasting overload keeps the queue short. With a
 /// client timeout of 320 ms, a node sheds work that would wait over 80 ms, and from then on work

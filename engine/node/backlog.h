@@ -10,8 +10,8 @@
 
 namespace lightcone::node {
 
-/// The requests that a node has admitted and not answered yet. With a Backlog, a driver admits no
-/// work that cannot finish in time, also if the bottleneck is another node.
+/// The requests that a node has admitted and not answered yet, with the estimate by which release
+/// 0.7 shed requests. Only simulations of that release use this class; see AdmissionControl.
 ///
 /// The estimate follows Little's law. If a request that was the 10th in the backlog took 400 ms,
 /// the 100th will take 4 s. Each kind of request has its own estimate.

@@ -68,6 +68,10 @@ struct RequestCard
     /// request only from an operator, but any simulated client may send it. Trace files do not
     /// store this flag.
     bool needsOperator = false;
+
+    /// Names a field whose value says how much work the request is, such as the type of a saga.
+    /// Admission control treats each value separately. Trace files do not store this name.
+    std::string classField{};
 };
 
 struct InvariantCard

@@ -73,6 +73,9 @@ void completeRequests(Card& card, const std::vector<RequestCard>& requests)
     for (const auto& request : card.requests) {
         require(request.byDefault.exists(),
                 fmt::format("'{}', which has a card, is a request of {}", request.name, card.id));
+        require(request.classField.empty() || request.byDefault.find(request.classField) != nullptr,
+                fmt::format("'{}' is a field of the request '{}' of {}", request.classField,
+                            request.name, card.id));
     }
 }
 

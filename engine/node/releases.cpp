@@ -26,22 +26,26 @@ using Undo = StepChange::Undo;
 
 /// To mend a step, add a row with Undo::Code after the protocol's last one, and keep the old step
 /// where hasChange() is false. Each row raises Card::behaviour, unless it is `keepsBehaviour`.
+/// "shedsOnEvidence" changes which requests reach a protocol, and none of its steps.
 constexpr StepChange allStepChanges[] = {
     {"load_balancer", "0.3", Undo::Settings, "keepsTurns=false forgiveEvery=0s"},
     {"load_balancer", "0.4", Undo::Settings, "passOnAfter=0"},
     {"load_balancer", "0.6", Undo::Code, "recoversFromOverload"},
     {"load_balancer", "0.7", Undo::Code, "toleratesSlowNodes"},
+    {"load_balancer", "0.8", Undo::Code, "shedsOnEvidence", "", true},
 
     {"partitioning", "0.4", Undo::Settings, "cancelsMoves=false"},
     {"partitioning", "0.5", Undo::Settings, "silentAfter=0 loadMemory=0"},
     {"partitioning", "0.6", Undo::Code, "recoversFromOverload"},
     {"partitioning", "0.7", Undo::Code, "toleratesSlowNodes"},
+    {"partitioning", "0.8", Undo::Code, "shedsOnEvidence", "", true},
 
     {"paxos", "0.3", Undo::Impossible, "", "reads=lease"},
     {"paxos", "0.3", Undo::Settings, "catchUpWindow=0 preVote=false", "mode=multi"},
     {"paxos", "0.5", Undo::NewInput, "forgetsLostPromises"},
     {"paxos", "0.6", Undo::Code, "recoversFromOverload"},
     {"paxos", "0.7", Undo::Code, "toleratesSlowNodes"},
+    {"paxos", "0.8", Undo::Code, "shedsOnEvidence", "", true},
 
     {"raft", "0.3", Undo::Code, "leaseGuardsOwnTerm", "readMode=lease"},
     {"raft", "0.3", Undo::Settings, "catchUpWindow=0"},
@@ -50,6 +54,7 @@ constexpr StepChange allStepChanges[] = {
     {"raft", "0.5", Undo::NewInput, "forgetsLostVotes", "", true},
     {"raft", "0.6", Undo::Code, "recoversFromOverload"},
     {"raft", "0.7", Undo::Code, "toleratesSlowNodes"},
+    {"raft", "0.8", Undo::Code, "shedsOnEvidence", "", true},
 
     {"replication", "0.3", Undo::Settings, "fallBack=true dropAfter=0s"},
     {"replication", "0.3", Undo::Settings, "catchUpWindow=0"},
@@ -62,15 +67,18 @@ constexpr StepChange allStepChanges[] = {
     {"replication", "0.6", Undo::NewInput, "forgetsLostCopies", "strategy=quorum"},
     {"replication", "0.6", Undo::Code, "recoversFromOverload"},
     {"replication", "0.7", Undo::Code, "toleratesSlowNodes"},
+    {"replication", "0.8", Undo::Code, "shedsOnEvidence", "", true},
 
     {"saga", "0.5", Undo::Settings, "countsOnce=false logsSettles=false"},
     {"saga", "0.6", Undo::Code, "recoversFromOverload"},
     {"saga", "0.7", Undo::Code, "toleratesSlowNodes"},
+    {"saga", "0.8", Undo::Code, "shedsOnEvidence", "", true},
 
     {"two_phase_commit", "0.5", Undo::Settings, "checksGuesses=false"},
     {"two_phase_commit", "0.6", Undo::Settings, "logsAborts=false", "", true},
     {"two_phase_commit", "0.6", Undo::Code, "recoversFromOverload"},
     {"two_phase_commit", "0.7", Undo::Code, "toleratesSlowNodes"},
+    {"two_phase_commit", "0.8", Undo::Code, "shedsOnEvidence", "", true},
 };
 
 /// An empty or unknown release comes after all others.

@@ -59,6 +59,12 @@ inline bool toleratesSlowNodes(std::string_view release)
     return release.empty() || hasChange(release, "toleratesSlowNodes");
 }
 
+/// Returns true if nodes of this release limit or shed requests only on evidence of a queue.
+inline bool shedsOnEvidence(std::string_view release)
+{
+    return release.empty() || hasChange(release, "shedsOnEvidence");
+}
+
 /// Returns the changes that were made after the given release.
 std::vector<StepChange> changesSince(const Card&, std::string_view release);
 

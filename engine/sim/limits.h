@@ -1,7 +1,6 @@
 #pragma once
 
 #include "engine/faults/network/conditions.h"
-#include "engine/node/admission.h"
 #include "engine/sim/event_queue.h"
 
 #include <algorithm>
@@ -53,7 +52,6 @@ struct Processor
     /// The order number of the event that ends the current work; 0 if there is none.
     std::uint64_t order = 0;
     BusyTime busy{};
-    node::Admission admission{};
 };
 
 } // namespace lightcone::sim

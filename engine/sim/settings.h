@@ -45,6 +45,9 @@ struct Settings
     /// runs need this setting, so it has no card and is not a described member.
     bool oldRepairs = false;
 
+    /// Only tests turn admission control off, to compare runs with and without it.
+    bool hasAdmissionControl = true;
+
     /// Returns true if the nodes have a CPU or bandwidth limit. Only such nodes lose unsent bytes
     /// in a crash.
     [[nodiscard]] bool hasLimits() const

@@ -2,7 +2,6 @@
 
 #include "engine/core/check.h"
 #include "engine/faults/actions/regions.h"
-#include "engine/node/releases.h"
 #include "engine/sim/client_port.h"
 #include "engine/sim/disk_backups.h"
 #include "engine/sim/recovery_port.h"
@@ -78,20 +77,13 @@ faults::actions::ClusterLayout simulatedLayoutOf(const node::Setup& setup, std::
     return faults::actions::clusterLayoutOf(about);
 }
 
-/// A protocol without the parameter `release` could not get its old traces back, so it keeps them.
-bool limitsBacklogs(const node::Protocol& protocol, const node::Setup& setup)
-{
-    return node::hasReleases(protocol.card())
-        && node::toleratesSlowNodes(setup.parameters.find(node::releaseParameter)->asText());
-}
-
 } // namespace
 
 Simulation::Simulation(const node::Protocol& protocol, node::SetupPtr setup,
                        const Settings& settings)
-    : m_config(std::make_shared<const Config>(Config{
-        &protocol, setup, settings, memberSlotsOf(setup->members), unstartedNodes(protocol, setup),
-        checkedRegions(*setup, settings), limitsBacklogs(protocol, *setup)}))
+    : m_config(std::make_shared<const Config>(
+        Config{&protocol, setup, settings, memberSlotsOf(setup->members),
+               unstartedNodes(protocol, setup), checkedRegions(*setup, settings)}))
     , m_clients(protocol, *setup, settings)
     , m_network(endsOf(*setup, settings.clients), settings.link(),
                 diceFor(settings, DiceStream::Network))
@@ -105,7 +97,8 @@ Simulation::Simulation(const node::Protocol& protocol, node::SetupPtr setup,
              trace::Life::NotStarted,
              {},
              SimulatedDisk(protocol.makeDisk(), diceFor(settings, DiceStream::Disk, number)),
-             diceFor(settings, DiceStream::Node, number)});
+             diceFor(settings, DiceStream::Node, number),
+             MemberAdmission(protocol.card(), *setup)});
     }
     for (Slot place = 0; place < m_machines.size(); ++place) {
         m_sights.push_back(

@@ -5,7 +5,6 @@
 #include "engine/core/ids.h"
 #include "engine/core/time.h"
 #include "engine/faults/network/network.h"
-#include "engine/node/backlog.h"
 #include "engine/node/invariant.h"
 #include "engine/node/protocol.h"
 #include "engine/sim/actions.h"
@@ -17,6 +16,7 @@
 #include "engine/sim/faults.h"
 #include "engine/sim/limits.h"
 #include "engine/sim/load_generator.h"
+#include "engine/sim/member_admission.h"
 #include "engine/sim/packet.h"
 #include "engine/sim/settings.h"
 #include "engine/sim/simulated_disk.h"
@@ -208,7 +208,6 @@ private:
         /// Initial nodes; a boot copies one, which is faster than constructing it.
         std::vector<CopyOnWrite<node::Node>> unstarted;
         std::vector<trace::Region> regions;
-        bool limitsBacklogs; ///< see node::Backlog
     };
 
     struct Timer
@@ -242,6 +241,7 @@ private:
         CopyOnWrite<node::Node> node{};
         SimulatedDisk storage;
         Dice dice;
+        MemberAdmission admission;
         DriftingClock clock{};
         EventId lastStep{};
         std::vector<OutboxEntry> outbox{};
@@ -250,7 +250,6 @@ private:
         std::vector<QueueEntry> parked{}; ///< events that wait for Resume
         std::uint32_t boots = 0;
         EventId bootCause{}; ///< set if the member boots next: the action that restarted its region
-        node::Backlog backlog{};
     };
 
     template <class Make>
@@ -318,8 +317,9 @@ private:
     // Processors, and the marks of all queues: simulation_limits.cpp
     void addProcessors();
     [[nodiscard]] bool needsCpu(Slot, const QueueEntry&) const;
-    [[nodiscard]] bool shouldShed(const QueueEntry& message) const;
-    [[nodiscard]] bool exceedsBacklog(const Packet&, Instant now) const;
+    [[nodiscard]] std::pair<Duration, trace::Resource> queueDelayAt(Slot, Instant now) const;
+    [[nodiscard]] node::AdmissionControl::Arrival arrivalOf(const Packet&, Instant now) const;
+    [[nodiscard]] node::AdmissionControl::Decision admissionOf(const QueueEntry& message) const;
     bool dropOverflow(const QueueEntry& message, trace::EventSink*);
     [[nodiscard]] bool isStillDue(const QueueEntry&) const;
     bool enqueue(Slot);

@@ -1,11 +1,12 @@
 #include "engine/sim/simulation_acts.h"
-#include "engine/trace/backlog_drops.h"
+#include "engine/trace/shed_requests.h"
 
 #include <algorithm>
 
 /// Processors, and the marks of all queues.
 namespace lightcone::sim {
 
+using Decision = node::AdmissionControl::Decision;
 using trace::Life;
 using trace::Resource;
 
@@ -77,52 +78,66 @@ bool Simulation::isStillDue(const QueueEntry& due) const
                                          : m_packets[due.index].order);
 }
 
-/// Whether the receiver turns this message away, because it is new work for a client that would
-/// stand in a long queue. See node::Admission.
-bool Simulation::shouldShed(const QueueEntry& message) const
+/// Returns how long new work would wait in the member's longest queue, and that queue's resource.
+std::pair<Duration, Resource> Simulation::queueDelayAt(Slot member, Instant now) const
+{
+    if (m_processors.empty()) {
+        return {};
+    }
+    const auto& cpu = m_processors[member];
+    const auto waiting = std::max<std::ptrdiff_t>(std::ssize(cpu.queue) - 1, 0);
+    const auto cpuDelay = faults::network::queueTime(static_cast<double>(cpu.stepTime.count())
+                                                     * static_cast<double>(waiting));
+    const auto uplink = m_busyLinks.find({member, member});
+    return uplink != m_busyLinks.end() && uplink->second.until() - now > cpuDelay
+        ? std::pair(uplink->second.until() - now, Resource::Uplink)
+        : std::pair(cpuDelay, Resource::Cpu);
+}
+
+node::AdmissionControl::Arrival Simulation::arrivalOf(const Packet& packet, Instant now) const
+{
+    return {.request = packet.channel == trace::Channel::Request ? packet.payload.get() : nullptr,
+            .id = packet.requestAtNodes(),
+            .timeLeft = packet.timeLeft,
+            .patience = settings().clientPatience,
+            .timeout = settings().clientTimeout,
+            .queueDelay = queueDelayAt(packet.to, now).first};
+}
+
+/// Only new work for a client is shed, and only if it reaches a running member.
+Decision Simulation::admissionOf(const QueueEntry& message) const
 {
     const auto& packet = m_packets[message.index];
     const bool isNewWork =
         packet.channel == trace::Channel::Request || packet.timeLeft > Duration::zero();
     if (!isNewWork || !isMember(packet.to) || packet.lost || m_machines[packet.to].life != Life::Up
-        || m_network.isCut(idOf(packet.from), idOf(packet.to))) {
-        return false;
+        || !settings().hasAdmissionControl || m_network.isCut(idOf(packet.from), idOf(packet.to))) {
+        return Decision::Admit;
     }
     const auto now = std::max(message.at, m_instant);
-    const auto& cpu = m_processors[packet.to];
-    const auto maxWait = cpu.admission.maxDelay(now, settings().clientTimeout);
-    const auto waiting = std::ssize(cpu.queue) - 1;
-    const auto uplink = m_busyLinks.find({packet.to, packet.to});
-    return (waiting > 0 && cpu.stepTime > maxWait / waiting)
-        || (uplink != m_busyLinks.end() && uplink->second.until() - now > maxWait);
-}
-
-bool Simulation::exceedsBacklog(const Packet& packet, Instant now) const
-{
-    return packet.channel == trace::Channel::Request
-        && m_machines[packet.to].backlog.shouldShed(
-            now, {packet.requestAtNodes(), packet.payload->tag(), packet.timeLeft},
-            settings().clientTimeout)
-        && !packet.lost && !m_network.isCut(idOf(packet.from), idOf(packet.to));
+    return m_machines[packet.to].admission.decide(now, arrivalOf(packet, now));
 }
 
 /// A message that needs the processor is still on the agenda only if enqueue() has refused it.
 bool Simulation::dropOverflow(const QueueEntry& message, trace::EventSink* sink)
 {
     const auto& packet = m_packets[message.index];
-    const auto to = packet.to;
-    const bool hasProcessors = !m_processors.empty();
-    bool isBacklog = false;
-    if (hasProcessors && shouldShed(message)) {
-        m_processors[to].admission.recordShed(m_instant, settings().clientTimeout);
-    } else if (exceedsBacklog(packet, m_instant)) {
-        isBacklog = true;
-    } else if (!hasProcessors || !needsCpu(to, message)) {
-        return false;
+    const auto decision = admissionOf(message);
+    if (decision == Decision::Admit) {
+        if (m_processors.empty() || !needsCpu(packet.to, message)) {
+            return false;
+        }
+        drop(message.index, static_cast<trace::DropReason>(trace::droppedByOverflow), sink);
+        return true;
     }
-    drop(message.index, static_cast<trace::DropReason>(trace::droppedByOverflow), sink);
-    if (auto* marks = isBacklog && sink != nullptr ? sink->markerOf(m_last) : nullptr) {
-        trace::markBacklogDrop(*marks);
+    auto& admission = m_machines[packet.to].admission;
+    admission.record(m_instant, arrivalOf(packet, m_instant), decision);
+    const auto resource = decision == Decision::ShedForQueue
+        ? queueDelayAt(packet.to, m_instant).second
+        : Resource::None;
+    drop(message.index, admission.dropReason(), sink);
+    if (auto* marks = sink != nullptr ? sink->markerOf(m_last) : nullptr) {
+        trace::markShed(*marks, resource, m_instant);
     }
     return true;
 }
@@ -136,8 +151,7 @@ bool Simulation::enqueue(Slot owner)
     if (due.kind == EntryKind::Timer) {
         m_timers[due.index].alarm.entryOrder = 0;
     } else if ((queue.size() > settings().cpuQueue && m_packets[due.index].from != owner)
-               || shouldShed(due)
-               || exceedsBacklog(m_packets[due.index], std::max(due.at, m_instant))) {
+               || admissionOf(due) != Decision::Admit) {
         return false;
     }
     m_eventQueue.pop();

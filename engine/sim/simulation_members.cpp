@@ -67,7 +67,7 @@ void Simulation::crash(Slot place, trace::CrashReason reason, EventId cause, tra
     machine.storage.crash();
     m_sights[place].disk = &machine.storage.disk();
     machine.outbox.clear();
-    machine.backlog = {};
+    machine.admission.restart();
     for (const auto& [id, slot] : machine.timers) {
         m_timers[slot].alarm.disarm();
         m_freeTimers.push_back(slot);
@@ -360,9 +360,8 @@ void Simulation::stepOnRequest(const Packet& packet, EventId event, trace::Event
 {
     const auto place = packet.to;
     const auto request = packet.requestAtNodes();
-    if (m_config->limitsBacklogs) {
-        m_machines[place].backlog.add(m_instant, {request, packet.payload->tag(), packet.timeLeft});
-    }
+    m_machines[place].admission.record(m_instant, arrivalOf(packet, m_instant),
+                                       MemberAdmission::Decision::Admit);
     makeStep(place, event, false, sink, [&](node::Node& node, node::Moment moment) {
         moment.deadline = node::Deadline::after(moment.now, packet.timeLeft);
         if (m_recovery.isRejoining(place)) {

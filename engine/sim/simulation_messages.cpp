@@ -37,8 +37,8 @@ EventId Simulation::sendPacket(Packet packet, EventId cause, trace::EventSink* s
     const auto name = packet.id;
     packet.sent = m_instant;
     if (packet.channel == Channel::Reply) {
-        m_machines[packet.from].backlog.answer(m_instant, packet.requestAtNodes(),
-                                               packet.answer == node::Answer::Done);
+        m_machines[packet.from].admission.recordReply(m_instant, packet.requestAtNodes(),
+                                                      packet.answer);
     }
     if (m_recovery.isRejoining(packet.from) && !m_recovery.maySend(packet)) {
         packet.due = m_instant;

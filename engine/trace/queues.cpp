@@ -1,6 +1,6 @@
 #include "engine/trace/queues.h"
 
-#include "engine/trace/backlog_drops.h"
+#include "engine/trace/shed_requests.h"
 #include "engine/trace/utilisation.h"
 
 #include <algorithm>
@@ -61,21 +61,22 @@ void markQueueWait(node::MarkSink& marks, const QueueWait& wait)
                .needed = static_cast<std::size_t>(wait.resource)});
 }
 
-void markBacklogDrop(node::MarkSink& marks)
+void markShed(node::MarkSink& marks, Resource resource, Instant now)
 {
-    markQueueWait(marks, {});
+    markQueueWait(marks, {resource, now, now});
 }
 
-bool isBacklogDrop(const Trace& trace, EventId drop)
+std::optional<Resource> shedResourceOf(const Trace& trace, EventId drop)
 {
     const auto& marks = trace.marks();
     for (auto i = firstMarkOfEvent(marks, drop); i < marks.size() && marks[i].step == drop.value;
          ++i) {
-        if (marks.nameAt(marks[i].subjectName) == queueWaitSubject) {
-            return true;
+        if (marks.nameAt(marks[i].subjectName) == queueWaitSubject
+            && marks[i].needed <= static_cast<std::uint16_t>(Resource::Link)) {
+            return static_cast<Resource>(marks[i].needed);
         }
     }
-    return false;
+    return std::nullopt;
 }
 
 void markUtilisation(node::MarkSink& marks, const Utilisation& busy)

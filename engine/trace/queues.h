@@ -21,8 +21,10 @@ enum class Resource : std::uint8_t {
 /// the wire protocol.
 constexpr std::uint8_t droppedUnsent = 254; ///< the sender crashed before the last byte had left
 constexpr std::uint8_t droppedByOverflow = 253; ///< the receiver's queue was full
+constexpr std::uint8_t droppedByAdmission = 252; ///< the receiver's admission control shed it
 constexpr std::string_view unsentWord = "unsent";
 constexpr std::string_view overflowWord = "overflow";
+constexpr std::string_view shedWord = "shed";
 
 /// The interval that a message or timer spent in a queue. After a CPU queue, the CPU works on it
 /// from `to` until the event of its step.

@@ -2453,6 +2453,10 @@
         <translation>接收方的队列已满</translation>
     </message>
     <message>
+        <source>shed by the receiver&apos;s admission control</source>
+        <translation>被接收方的准入控制丢弃</translation>
+    </message>
+    <message>
         <source>packet loss</source>
         <translation>丢包</translation>
     </message>

@@ -44,6 +44,9 @@ Datum detailOf(const std::string_view name, const trace::Event& event)
         if (kind == Kind::Drop && event.detail == trace::droppedByOverflow) {
             return wordDatum(trace::overflowWord);
         }
+        if (kind == Kind::Drop && event.detail == trace::droppedByAdmission) {
+            return wordDatum(trace::shedWord);
+        }
         return trace::isDeliveryUnknown(event) ? wordDatum(trace::unknownDeliveryWord)
             : kind == Kind::Drop               ? enumeratorDatum<trace::DropReason>(event.detail)
             : kind == Kind::Crash              ? enumeratorDatum<trace::CrashReason>(event.detail)

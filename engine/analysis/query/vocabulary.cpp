@@ -123,6 +123,7 @@ std::vector<std::string> attributeValues(std::string_view attribute, const node:
         words.emplace_back(trace::unknownDeliveryWord);
         words.emplace_back(trace::unsentWord);
         words.emplace_back(trace::overflowWord);
+        words.emplace_back(trace::shedWord);
         addNames<trace::CrashReason>(words);
     } else if (attribute == "channel") {
         addNames<trace::Channel>(words);

@@ -2,7 +2,7 @@
 
 #include "engine/analysis/requests/aftermath.h"
 #include "engine/describe/value.h"
-#include "engine/trace/backlog_drops.h"
+#include "engine/trace/shed_requests.h"
 
 #include <algorithm>
 #include <map>
@@ -135,8 +135,8 @@ private:
     [[nodiscard]] Bottleneck ofRootCauses(const CauseChain& whole,
                                           std::vector<RootCause> rootCauses) const
     {
-        if (rootCauses.size() == 1 && rootCauses.front().kind == RootCause::Kind::FullQueue
-            && rootCauses.front().evidence && trace::capabilitiesOf(m_trace.about()).seesStart) {
+        if (rootCauses.size() == 1 && rootCauses.front().isOverload() && rootCauses.front().evidence
+            && trace::capabilitiesOf(m_trace.about()).seesStart) {
             return ofOverflow(rootCauses.front());
         }
         CauseChain cause{{}, std::move(rootCauses)};
@@ -163,7 +163,7 @@ private:
                 causeOf(
                     {RootCause::Kind::SlowCpu, node, {}, slow.back().fault, slow.back().event})};
         }
-        if (trace::isBacklogDrop(m_trace, overflow.evidence)) {
+        if (trace::shedResourceOf(m_trace, overflow.evidence) == trace::Resource::None) {
             return {Bottleneck::Kind::RootCauses, {}, {}, causeOf(overflow)};
         }
         for (const auto& busy : trace::utilisationAt(m_trace, overflow.evidence)) {

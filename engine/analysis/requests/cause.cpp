@@ -45,9 +45,9 @@ void addFaults(FaultIds& into, const FaultIds& faults)
 
 std::string_view toText(RootCause::Kind kind)
 {
-    constexpr std::array<std::string_view, 12> names{"down",  "paused",   "rejoining", "slowDisk",
-                                                     "clock", "operator", "closed",    "cut",
-                                                     "lost",  "late",     "slowCpu",   "fullQueue"};
+    constexpr std::array<std::string_view, 13> names{
+        "down", "paused", "rejoining", "slowDisk", "clock",     "operator", "closed",
+        "cut",  "lost",   "late",      "slowCpu",  "fullQueue", "shed"};
     return names.at(static_cast<std::size_t>(kind));
 }
 

@@ -34,6 +34,7 @@ struct RootCause
         // These kinds apply to the CPU of `node`.
         SlowCpu,
         FullQueue,
+        Shed, ///< the node's admission control dropped the request
     };
 
     Kind kind = Kind::Down;
@@ -49,6 +50,9 @@ struct RootCause
     {
         return kind == Kind::Late || kind == Kind::SlowDisk || kind == Kind::SlowCpu;
     }
+
+    /// Returns true if the node dropped a message that it had no capacity for.
+    [[nodiscard]] bool isOverload() const { return kind == Kind::FullQueue || kind == Kind::Shed; }
 
     [[nodiscard]] bool hasSameSource(const RootCause& other) const
     {

@@ -4,6 +4,7 @@
 #include "engine/trace/late_record.h"
 #include "engine/trace/origins.h"
 #include "engine/trace/queues.h"
+#include "engine/trace/shed_requests.h"
 
 #include <algorithm>
 
@@ -276,9 +277,11 @@ RootCause DisruptionLog::whyDropped(EventId id) const
                 faultOf(FaultCondition::Kind::Down, drop.node),
                 id};
     }
-    if (drop.detail == trace::droppedByOverflow) {
+    if (drop.detail == trace::droppedByOverflow || drop.detail == trace::droppedByAdmission) {
         const auto pause = faultOf(FaultCondition::Kind::Paused, drop.peer);
-        return {RootCause::Kind::FullQueue,
+        const bool isShed =
+            drop.detail == trace::droppedByAdmission || trace::shedResourceOf(*m_trace, id);
+        return {isShed ? RootCause::Kind::Shed : RootCause::Kind::FullQueue,
                 drop.peer,
                 {},
                 pause ? pause : faultOf(FaultCondition::Kind::SlowCpu, drop.peer),

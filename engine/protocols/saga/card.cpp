@@ -57,11 +57,10 @@ std::vector<node::ParameterCard> parameterCards()
 std::vector<node::RequestCard> requestCards()
 {
     return {
-        {"start",
-         "Starts the named saga, or the script's first one, and returns its outcome.",
-         "start trip {price=120}",
-         {},
-         false},
+        {.name = "start",
+         .text = "Starts the named saga, or the script's first one, and returns its outcome.",
+         .sample = "start trip {price=120}",
+         .classField = "saga"},
         {"get", "Reads a value, even while a saga is changing it.", "get balance", {}, true},
         {"cancel",
          "Cancels and compensates a saga that has not passed its pivot (orchestrated).",

@@ -168,6 +168,9 @@ QString EventFormatter::dropReason(const trace::Event& drop)
     if (drop.detail == trace::droppedByOverflow) {
         return tr("the receiver's queue is full");
     }
+    if (drop.detail == trace::droppedByAdmission) {
+        return tr("shed by the receiver's admission control");
+    }
     switch (static_cast<trace::DropReason>(drop.detail)) {
     case trace::DropReason::Loss:
         return tr("packet loss");

@@ -98,7 +98,7 @@ std::string EpisodeFormatter::clauseOfLinks(std::span<const RootCause> all) cons
 std::string EpisodeFormatter::causeClause(std::span<const RootCause> rootCauses) const
 {
     // By RootCause::Kind: of one node, and of several. Those of links are empty.
-    constexpr std::array<std::pair<const char*, const char*>, 12> patterns{
+    constexpr std::array<std::pair<const char*, const char*>, 13> patterns{
         {{"{who} had gone down", "{who} had gone down"},
          {"{who} was paused", "{who} were paused"},
          {"{who} had lost its disk", "{who} had lost their disks"},
@@ -110,7 +110,8 @@ std::string EpisodeFormatter::causeClause(std::span<const RootCause> rootCauses)
          {},
          {},
          {"the CPU of {who} was slow", "the CPUs of {who} were slow"},
-         {"the queue of {who} was full", "the queues of {who} were full"}}};
+         {"the queue of {who} was full", "the queues of {who} were full"},
+         {"admission control at {who} shed requests", "admission control at {who} shed requests"}}};
     std::map<RootCause::Kind, std::vector<RootCause>> byKind;
     for (auto each : rootCauses) {
         if (each.kind == RootCause::Kind::Cut && !trace::capabilitiesOf(m_about).seesStart) {

@@ -300,7 +300,7 @@ void addQueue(SegmentGroup& group, std::span<const PathSegment> segments)
     }
     if (queue.resource == trace::Resource::None && group.main.cause) {
         for (const auto& each : group.main.cause->rootCauses) {
-            if (each.kind == RootCause::Kind::FullQueue) {
+            if (each.isOverload()) {
                 queue = {
                     .resource = trace::Resource::Cpu, .node = each.node, .overflow = each.evidence};
             }

@@ -36,7 +36,8 @@ Host::Host(const boost::asio::any_io_executor& executor, HostPlan plan,
     , m_inputLog(
           storage->incarnation(), [this] { return snapshot(); }, m_plan.inputLogLimits,
           [this] { return m_committer->checkpointBytes(); })
-    , m_admission(
+    , m_admission(m_plan.protocol->card())
+    , m_clientTimeout(
           clientSettingsFor(roundTripOf(m_plan.protocol->card(), m_plan.setup->parameters), {})
               .timeout)
     , m_timer(executor)
@@ -351,9 +352,6 @@ void Host::scheduleWake()
     if (!m_delayed.empty() && (!due || m_delayed.begin()->first < *due)) {
         due = m_delayed.begin()->first;
     }
-    if (const auto shedding = m_admission.nextDue()) {
-        due = std::min(*shedding, due.value_or(*shedding));
-    }
     // An earlier timer stays armed: when it fires, it checks again and waits for the rest.
     if (!due || m_over || m_paused || (m_timerAt && *m_timerAt <= *due)) {
         return;
@@ -397,7 +395,7 @@ void Host::onWake()
         }
         fireTimer(*timer);
     }
-    admitWaitingRequests();
+    scheduleWake();
 }
 
 void Host::fireTimer(node::TimerId timer)

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/core/error.h"
+#include "engine/node/admission_control.h"
 #include "engine/node/node.h"
 #include "engine/node/protocol.h"
 #include "engine/node/rescue.h"
@@ -8,7 +9,7 @@
 #include "engine/real/cluster/host/faults.h"
 #include "engine/real/cluster/host/injected/ledger.h"
 #include "engine/real/cluster/host/input_log.h"
-#include "engine/real/cluster/host/requests/admission_queue.h"
+#include "engine/real/cluster/host/requests/incoming_request.h"
 #include "engine/real/cluster/host/restore/restore_fence.h"
 #include "engine/real/cluster/host/role_change_logger.h"
 #include "engine/real/cluster/log.h"
@@ -216,7 +217,7 @@ public:
         std::int64_t commits = 0;
     };
     [[nodiscard]] const Counters& counters() const { return m_counters; }
-    [[nodiscard]] std::size_t pendingRequests() const { return m_admission.pendingCount(); }
+    [[nodiscard]] std::size_t pendingRequests() const;
 
     /// Returns true if the host has shed load within the last `stallSeconds`.
     [[nodiscard]] bool isOverloaded() const;
@@ -275,9 +276,7 @@ private:
     void flushOutbox();
     Result<IncomingRequest> decodeRequest(RequestId, BytesView body, const RequestTimes&);
     void offerRequest(IncomingRequest);
-    void admitWaitingRequests();
-    void recordAnswer(const OutgoingMessage&);
-    void performDecision(AdmissionQueue::Decision);
+    [[nodiscard]] node::AdmissionControl::Arrival arrivalOf(const IncomingRequest&) const;
     void executeRequest(IncomingRequest);
     void stepOnRequest(IncomingRequest);
     void decline(IncomingRequest, node::Answer, const std::string& why = {});
@@ -361,8 +360,8 @@ private:
     std::map<RequestId, std::function<void(node::Answer, Bytes)>> m_responseHandlers;
     /// The keys of m_responseHandlers, oldest first. Some may already have been removed.
     std::deque<RequestId> m_handlerOrder;
-    AdmissionQueue m_admission;
-    bool m_isAdmissionDeferred = false;
+    node::AdmissionControl m_admission;
+    Duration m_clientTimeout; ///< how long clients of this cluster wait for one attempt by default
     Instant m_overloadedUntil{};
     std::deque<IncomingRequest> m_parked;
     std::deque<SelfMessage> m_toSelf; ///< the node's messages to itself, queued during a pause

@@ -189,7 +189,7 @@ void Host::recordDrop(const OutgoingMessage& outgoing, trace::DropReason reason)
 
 void Host::sendResponse(const OutgoingMessage& outgoing)
 {
-    recordAnswer(outgoing);
+    m_admission.recordReply(m_now, outgoing.request, outgoing.answer);
     if (outgoing.answer == node::Answer::Done && !m_fence.admitsReply(node(), outgoing.request)) {
         return; // A refusal would deny that the request was executed.
     }

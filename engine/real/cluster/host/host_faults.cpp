@@ -118,7 +118,7 @@ void Host::resume()
     for (const auto& each : std::exchange(m_toSelf, {})) {
         deliverToSelf(each.header, each.body);
     }
-    admitWaitingRequests();
+    scheduleWake();
     if (onResumed) {
         onResumed();
     }

@@ -196,7 +196,7 @@ std::string metricsText(const NodeStatus& status, const std::string& software)
         "Requests refused because of a full disk or their size.");
     add("requests_shed_total", status.shed,
         "Requests dropped under overload or after their deadline.");
-    add("requests_pending", status.pendingRequests, "Requests that await admission or a reply.");
+    add("requests_pending", status.pendingRequests, "Requests that await a reply.");
     add("messages_received_total", status.messages, "Protocol messages received.");
     add("disk_commits_total", status.commits, "Batches of writes made durable.");
     add("data_bytes", status.dataBytes, "The size of the data directory.");

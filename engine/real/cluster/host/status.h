@@ -82,7 +82,7 @@ struct NodeStatus
     std::int64_t copiedBytes = -1; ///< the bytes that the node's thread would copy for an observer
 
     std::int64_t shed = -1; ///< requests dropped since the start, under overload or as expired
-    std::int64_t pendingRequests = -1; ///< requests with a deadline that await admission or a reply
+    std::int64_t pendingRequests = -1; ///< requests with a deadline that await a reply
 };
 BOOST_DESCRIBE_STRUCT(NodeStatus, (),
                       (role, leads, roleSeconds, term, termNumber, committed, committedBefore,

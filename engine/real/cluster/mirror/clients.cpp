@@ -136,7 +136,7 @@ Result<void> ClusterMirror::applyEntry(Member& member, const cluster::RequestDec
     }
     record(sink, [&] {
         Event event{send, m_now, id.client, member.id, Kind::Drop};
-        event.detail = trace::droppedByOverflow;
+        event.detail = trace::droppedByAdmission;
         event.tag = (*body)->tag();
         event.request = id;
         event.payload = *body;

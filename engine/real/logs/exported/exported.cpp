@@ -37,7 +37,8 @@ std::uint8_t exportedDetail(Kind kind, std::string_view word)
         return word == trace::unknownDeliveryWord ? trace::unknownDelivery
             : word == trace::unsentWord           ? trace::droppedUnsent
             : word == trace::overflowWord         ? trace::droppedByOverflow
-                                          : exportedEnumerator<trace::DropReason>(word).value_or(0);
+            : word == trace::shedWord             ? trace::droppedByAdmission
+                                      : exportedEnumerator<trace::DropReason>(word).value_or(0);
     case Kind::Crash:
         return exportedEnumerator<trace::CrashReason>(word).value_or(0);
     case Kind::Write:

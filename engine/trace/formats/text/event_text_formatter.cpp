@@ -52,10 +52,11 @@ std::string EventTextFormatter::detail(const Event& event) const
     case Kind::Duplicate:
         return named<Channel>(event.detail);
     case Kind::Drop:
-        return isDeliveryUnknown(event)         ? std::string(unknownDeliveryWord)
-            : event.detail == droppedUnsent     ? std::string(unsentWord)
-            : event.detail == droppedByOverflow ? std::string(overflowWord)
-                                                : named<DropReason>(event.detail);
+        return isDeliveryUnknown(event)          ? std::string(unknownDeliveryWord)
+            : event.detail == droppedUnsent      ? std::string(unsentWord)
+            : event.detail == droppedByOverflow  ? std::string(overflowWord)
+            : event.detail == droppedByAdmission ? std::string(shedWord)
+                                                 : named<DropReason>(event.detail);
     case Kind::Crash:
         return named<CrashReason>(event.detail);
     case Kind::Write:

@@ -1,4 +1,5 @@
 #include "engine/describe/codec.h"
+#include "engine/node/client.h"
 #include "engine/real/cluster/clocks.h"
 #include "engine/real/cluster/host/host.h"
 #include "engine/real/cluster/wire/link.h"
@@ -135,59 +136,52 @@ Result<void> Host::submitOrQueue(RequestId id, BytesView body,
     return {};
 }
 
-void Host::offerRequest(IncomingRequest request)
+/// The wire carries only the deadline. A client with a later deadline than the default is assumed
+/// to wait longer for each attempt too.
+node::AdmissionControl::Arrival Host::arrivalOf(const IncomingRequest& request) const
 {
-    if (auto decision = m_admission.offer(m_now, std::move(request))) {
-        performDecision(std::move(*decision));
-    } else {
-        scheduleWake();
-    }
-}
-
-void Host::admitWaitingRequests()
-{
-    while (m_admission.nextDue() && !m_over && !m_paused) {
-        auto decision = m_admission.poll(readClock());
-        if (!decision) {
-            break;
-        }
-        performDecision(std::move(*decision));
-    }
-    scheduleWake();
-}
-
-/// A reply can leave in the middle of a step's effects, so the next request is admitted later.
-void Host::recordAnswer(const OutgoingMessage& reply)
-{
-    m_admission.recordAnswer(m_now, reply.request, reply.answer);
-    if (m_admission.nextDue() && !std::exchange(m_isAdmissionDeferred, true)) {
-        m_turn->defer([weak = std::weak_ptr(m_self)] {
-            if (const auto self = weak.lock()) {
-                (*self)->m_isAdmissionDeferred = false;
-                (*self)->admitWaitingRequests();
-            }
-        });
-    }
+    constexpr auto timeoutsInDeadline =
+        node::ClientSettings{}.patience / node::ClientSettings{}.timeout;
+    const auto patience = *request.deadline.at - request.begun;
+    return {.request = request.body.get(),
+            .id = request.id,
+            .timeLeft = request.deadline.timeLeft(m_now),
+            .patience = patience,
+            .timeout = std::min(std::max(m_clientTimeout, patience / timeoutsInDeadline), patience),
+            .queueDelay = request.queueDelay};
 }
 
 /// A shed request gets no reply: another node may have taken an earlier attempt, so a refusal could
 /// be false. Operators must be able to change an overloaded cluster, so their requests only expire.
-void Host::performDecision(AdmissionQueue::Decision decision)
+void Host::offerRequest(IncomingRequest request)
 {
-    auto& request = decision.request;
-    const bool hasExpired = request.deadline.hasPassed(m_now);
-    if (decision.isAdmitted || (!hasExpired && !whyNotForClients(*request.body).empty())) {
+    // A request also expires while the node is paused, which is no overload.
+    if (request.deadline.hasPassed(m_now)) {
+        recordDeclined(std::move(request), node::Answer::Unknown);
+        return;
+    }
+    if (!request.deadline.at || !whyNotForClients(*request.body).empty()) {
         executeRequest(std::move(request));
         return;
     }
-    if (!hasExpired) {
-        if (!isOverloaded()) {
-            m_log(LogLevel::Warning, "overloaded: shedding new requests",
-                  {{"pending", std::to_string(pendingRequests())}});
-        }
-        m_overloadedUntil = m_now + std::chrono::seconds(stallSeconds);
+    const auto arrival = arrivalOf(request);
+    const auto decision = m_admission.decide(m_now, arrival);
+    m_admission.record(m_now, arrival, decision);
+    if (decision == node::AdmissionControl::Decision::Admit) {
+        executeRequest(std::move(request));
+        return;
     }
+    if (!isOverloaded()) {
+        m_log(LogLevel::Warning, "overloaded: shedding new requests",
+              {{"pending", std::to_string(pendingRequests())}});
+    }
+    m_overloadedUntil = m_now + std::chrono::seconds(stallSeconds);
     recordDeclined(std::move(request), node::Answer::Unknown);
+}
+
+std::size_t Host::pendingRequests() const
+{
+    return m_admission.pendingCount(steadyNow());
 }
 
 bool Host::isOverloaded() const

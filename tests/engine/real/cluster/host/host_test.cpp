@@ -181,13 +181,13 @@ TEST_F(HostTest, AFullDiskDoesNotRefuseTheRetryOfStartedWork)
     EXPECT_THAT(answers->heard.back(), HasSubstr("done"));
 }
 
-TEST_F(HostTest, AdmitsABurstAsRepliesLeaveEvenIfAPeersQueueIsFull)
+TEST_F(HostTest, AdmitsABurstAtOnceEvenIfAPeersQueueIsFull)
 {
     notes.full = true;
     for (std::uint32_t client = 0; client < 300; ++client) {
         ask("say 2 x; write x; reply done", client, {.timeLeft = 10h});
     }
-    EXPECT_LT(std::ranges::count(log(), "TimedRequest"), 300);
+    EXPECT_EQ(std::ranges::count(log(), "TimedRequest"), 300);
     EXPECT_TRUE(until([&] { return answers->heard.size() == 300; }));
     EXPECT_EQ(host->pendingRequests(), 0U);
 }

@@ -80,7 +80,7 @@ TEST_F(ClientOutcomes, IncludeWhatTheHostRefusedOrShed)
     EXPECT_EQ(outcomeOf(3), Outcome::Unknown);
     EXPECT_EQ(outcomeOf(4), Outcome::Succeeded);
     EXPECT_TRUE(run.all(trace::Kind::Gap).empty());
-    EXPECT_THAT(run.narration(), ::testing::ContainsRegex("queue of n. was full"));
+    EXPECT_THAT(run.narration(), ::testing::ContainsRegex("admission control at n. shed"));
 }
 
 TEST_F(ClientOutcomes, AreNotGuessedIfTheClientMayHaveItsResponse)

@@ -33,6 +33,7 @@ constexpr StepChange allStepChanges[] = {
     {"load_balancer", "0.6", Undo::Code, "recoversFromOverload"},
     {"load_balancer", "0.7", Undo::Code, "toleratesSlowNodes"},
     {"load_balancer", "0.8", Undo::Code, "shedsOnEvidence", "", true},
+    {"load_balancer", "0.8", Undo::Code, "limitsOnlyQueues"},
 
     {"partitioning", "0.4", Undo::Settings, "cancelsMoves=false"},
     {"partitioning", "0.5", Undo::Settings, "silentAfter=0 loadMemory=0"},

@@ -50,7 +50,7 @@ void Health::onMessage(const Moment& moment, NodeId from, const ProbeAnswer& ans
     if (answer.round != m_round || upstream.probe == m_round) {
         if (m_limits.of.contains(from)) {
             out.applies("notesLateProbe");
-            m_limits.recordLate(from);
+            recordLateProbe(moment, from, answer.round);
         }
         out.ignoresBecause("this check is over already");
         return;
@@ -58,12 +58,41 @@ void Health::onMessage(const Moment& moment, NodeId from, const ProbeAnswer& ans
     out.applies("notesProbe");
     upstream.probe = m_round;
     // A probe waits only for the backend's CPU and links, and not for its service times.
-    if (!upstream.down) {
-        m_limits.recordResponse(from, moment.now - m_probedAt, parameters().probeEvery,
-                                upstream.inFlight);
+    const auto roundTrip = moment.now - m_probedAt;
+    const bool wasDown = upstream.down;
+    if (!wasDown) {
+        m_limits.recordResponse(from, roundTrip, parameters().probeEvery, upstream.inFlight);
     }
     handleReport(moment, from, answer.report, out);
     recordProbeResult(moment, from, answer.passed, out);
+    if (wasDown && !upstream.down) {
+        checkLimit(from, roundTrip);
+    }
+}
+
+void Health::recordLateProbe(const Moment& moment, NodeId backend, std::uint64_t round)
+{
+    m_limits.recordLate(backend);
+    if (round >= firstProbeRound() && round < m_round
+        && node::hasChange(parameters().release, "limitsOnlyQueues")) {
+        const auto rounds = static_cast<Duration::rep>(m_round - round);
+        auto& longest = m_lateProbes[backend];
+        longest = std::max(longest, rounds * parameters().probeEvery + (moment.now - m_probedAt));
+    }
+}
+
+/// A backend gets no requests while it is down, which is a trial of the lowest limit. If that has
+/// not even halved the round trip, distance made the probes late, and no limit can cure that.
+void Health::checkLimit(NodeId backend, Duration idleRoundTrip)
+{
+    const auto late = m_lateProbes.find(backend);
+    if (late == m_lateProbes.end()) {
+        return;
+    }
+    if (late->second < 2 * idleRoundTrip) {
+        m_limits.of.erase(backend);
+    }
+    m_lateProbes.erase(late);
 }
 
 void Health::recordProbeResult(const Moment& moment, NodeId backend, bool passed, Out& out)

@@ -27,6 +27,8 @@ public:
     [[nodiscard]] std::uint64_t firstProbeRound() const { return (m_boot - 1) << 32; }
 
 private:
+    void recordLateProbe(const Moment&, NodeId backend, std::uint64_t round);
+    void checkLimit(NodeId backend, Duration idleRoundTrip);
     void recordProbeResult(const Moment&, NodeId backend, bool passed, Out&);
     void considerEjection(const Moment&, const Errand& failed, Out&);
     void decayEjectionCount(const Moment&, NodeId backend);
@@ -43,6 +45,7 @@ private:
     std::uint64_t& m_round = m_node.m_round;
     PerNode<Throughput>& m_throughputs = m_node.m_throughputs;
     kv::ConcurrencyLimits& m_limits = m_node.m_limits;
+    PerNode<Duration>& m_lateProbes = m_node.m_lateProbes;
     Instant& m_probedAt = m_node.m_probedAt;
 };
 

@@ -184,6 +184,7 @@ private:
     /// On a balancer: for backends that respond late.
     kv::ConcurrencyLimits m_limits{};
     Instant m_probedAt{}; ///< when the current probe round began
+    PerNode<Duration> m_lateProbes{}; ///< the longest round trip of a limited backend's probes
 
     // The Maglev table and the backends that it was built from; cached because building it is
     // expensive.
@@ -195,7 +196,7 @@ private:
                           m_strays, m_silent, m_lastBalancer, m_configuration, m_backends,
                           m_errands, m_turn, m_round, m_known, m_weightsToCome, m_waiting,
                           m_running, m_slow, m_failing, m_startedAt, m_meteredAt, m_operated,
-                          m_throughputs, m_openLimit, m_limits, m_probedAt))
+                          m_throughputs, m_openLimit, m_limits, m_probedAt, m_lateProbes))
 };
 
 constexpr auto facets(Tag<LoadBalancer>)
@@ -214,7 +215,7 @@ constexpr auto facets(Tag<LoadBalancer>)
         FieldFacet{"startedAt", Facet::Detail},    FieldFacet{"meteredAt", Facet::Detail},
         FieldFacet{"operated", Facet::Detail},     FieldFacet{"throughputs", Facet::Detail},
         FieldFacet{"openLimit", Facet::Detail},    FieldFacet{"limits", Facet::Detail},
-        FieldFacet{"probedAt", Facet::Detail}};
+        FieldFacet{"probedAt", Facet::Detail},     FieldFacet{"lateProbes", Facet::Detail}};
 }
 
 } // namespace lightcone::protocols::load_balancer

@@ -1,0 +1,197 @@
+#include "engine/describe/text.h"
+#include "engine/scenario/parser/plan.h"
+#include "engine/session/runner/runner.h"
+#include "tests/support/seeds.h"
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <array>
+#include <map>
+
+namespace lightcone::sim {
+namespace {
+
+using namespace std::chrono_literals;
+
+/// The successful requests of a run, and the requests that were shed.
+class SuccessSink final : public trace::EventSink
+{
+public:
+    void record(EventId id, trace::Event event) override
+    {
+        if (event.kind == trace::Kind::Request) {
+            m_begun[id] = event.at;
+        } else if (event.kind == trace::Kind::Reply && isSuccess(event)) {
+            latencies.push_back(event.at - m_begun.at(event.cause));
+        } else if (event.kind == trace::Kind::Drop && event.detail == trace::droppedByAdmission) {
+            ++shed;
+        }
+    }
+
+    /// A request that needs a crashed node does not succeed, and so does not count.
+    [[nodiscard]] Duration p95()
+    {
+        std::ranges::sort(latencies);
+        return latencies.empty() ? Duration::zero() : latencies[latencies.size() * 95 / 100];
+    }
+
+    std::vector<Duration> latencies;
+    std::size_t shed = 0;
+
+private:
+    static bool isSuccess(const trace::Event& reply)
+    {
+        return static_cast<node::Answer>(reply.detail) == node::Answer::Done
+            && reply.payload->name() != "Aborted"
+            && (reply.payload->name() != "Ended"
+                || describe::toText(*reply.payload->describe().find("state")) != "compensated");
+    }
+
+    std::map<EventId, Instant> m_begun;
+};
+
+void runInto(SuccessSink& sink, const std::string& text, bool hasAdmissionControl = true)
+{
+    auto plan = std::make_shared<scenario::parser::Plan>(
+        *scenario::parser::preparePlan(scenario::parser::parseScenario(text).value()).value());
+    plan->settings.hasAdmissionControl = hasAdmissionControl;
+    session::ScenarioRunner runner(plan);
+    while (!runner.isOver() && runner.advance({&sink})) { }
+}
+
+constexpr std::string_view twoSagaTypes = R"(saga script="service a x=0 service b y=0
+  saga one step s on a: add x 1 pivot  saga two step s on b: add y 1 pivot")";
+
+struct UnsaturatedCluster
+{
+    std::string_view name;
+    std::string_view cluster;
+    std::string_view load;
+    std::string_view spareNode; ///< a node that some or all requests can do without
+};
+
+constexpr UnsaturatedCluster unsaturatedClusters[] = {
+    {"raft", "raft nodes=3", "keys=200", "follower"},
+    {"paxos", "paxos nodes=3 preVote=true window=64", "keys=200", "follower"},
+    {"commit", "two_phase_commit", "keys=20000", "p3"},
+    {"saga", twoSagaTypes, R"(mix="{start one}:1 {start two}:1")", "b"},
+    {"primary", "replication", "keys=200", "n3"},
+    {"chain", "replication strategy=chain", "keys=200", "n2"},
+    {"quorum", "replication strategy=quorum", "keys=200", "n3"},
+    {"partitioning", "partitioning", "keys=200", "s3"},
+    {"balancer", "load_balancer concurrency=8", "keys=200", "b1"},
+};
+
+/// Any 4 consecutive seeds have all conditions, with a long and a short deadline in turn.
+std::string unsaturatedScenario(const UnsaturatedCluster& cluster, std::uint64_t seed,
+                                std::string_view settings = {})
+{
+    Dice dice(seed);
+    const auto latency = 20 + dice.below(30);
+    const auto rise = fmt::format("network latency={}ms..{}ms", latency, latency + 10);
+    const std::array<std::string, 4> conditions{"crash target\nrun 0s\n" + rise, rise,
+                                                "crash target",
+                                                fmt::format("network latency=1ms..{}ms", latency)};
+    const bool isShort = (seed + seed / conditions.size()) % 2 == 0;
+    return fmt::format("cluster {} clients=400 seed={} {} {}\n"
+                       "at 1s load loop=open rate={}/s {}\nat 2s let target = {}\n{}\n"
+                       "at 6s load stop\nrun 1s\n",
+                       cluster.cluster, seed, settings,
+                       isShort ? "clientTimeout=600ms clientPatience=600ms" : "",
+                       100 + dice.below(100), cluster.load, cluster.spareNode,
+                       conditions.at(seed % conditions.size()));
+}
+
+class WithoutSaturation : public ::testing::TestWithParam<UnsaturatedCluster>
+{
+protected:
+    /// Compares each seed with a run that has these settings, and no admission control.
+    static void expectNoHarm(std::string_view settings)
+    {
+        std::uint64_t first = 1;
+        auto last = test::scaledSeeds(16);
+        if (const auto* only = std::getenv("LIGHTCONE_SEED")) {
+            first = last = std::strtoull(only, nullptr, 10);
+        }
+        for (auto seed = first; seed <= last; ++seed) {
+            const auto text = unsaturatedScenario(GetParam(), seed);
+            SuccessSink with;
+            SuccessSink without;
+            runInto(with, text);
+            runInto(without, unsaturatedScenario(GetParam(), seed, settings), false);
+            EXPECT_FALSE(without.latencies.empty()) << text;
+            EXPECT_GE(100 * with.latencies.size(), 99 * without.latencies.size()) << text;
+            EXPECT_LE(with.p95().count(), without.p95().count() * 11 / 10) << text;
+        }
+    }
+};
+
+TEST_P(WithoutSaturation, AdmissionControlDoesNoHarm)
+{
+    expectNoHarm("");
+}
+
+// Release 0.6 is the last one whose protocols have no limits for slow nodes.
+TEST_P(WithoutSaturation, TheLimitsOfTheProtocolDoNoHarm)
+{
+    expectNoHarm("release=0.6");
+}
+
+INSTANTIATE_TEST_SUITE_P(Protocols, WithoutSaturation, ::testing::ValuesIn(unsaturatedClusters),
+                         [](const auto& each) { return std::string(each.param.name); });
+
+void expectNoShedding(const std::string& cluster, const std::string& lines)
+{
+    SuccessSink with;
+    SuccessSink without;
+    SuccessSink release07;
+    runInto(with, cluster + lines);
+    runInto(without, cluster + " release=0.6" + lines, false);
+    runInto(release07, cluster + " release=0.7" + lines);
+    EXPECT_EQ(with.shed, 0U);
+    EXPECT_EQ(with.latencies.size(), without.latencies.size());
+    EXPECT_LT(release07.latencies.size(), without.latencies.size());
+}
+
+TEST(SimulatedAdmission, ABackendThatSlowsDownHasNoQueue)
+{
+    expectNoShedding("cluster load_balancer backends=1 clients=200 concurrency=1000 "
+                     "maxInFlight=1000 service=constant serviceTime=300ms upstreamTimeout=4s "
+                     "timeout=4500ms deadline=5s",
+                     "\nload clients=199 loop=open rate=20/s\nat 3s request slow 10 from c200 to b1"
+                     "\nat 20s load stop\nrun 6s\n");
+}
+
+TEST(SimulatedAdmission, AServiceThatMovesAwayHasNoQueue)
+{
+    expectNoShedding(fmt::format("cluster {} clients=200 timeout=4s", twoSagaTypes),
+                     "\nlink orchestrator b latency=150ms\n"
+                     "load loop=open rate=20/s mix=\"{start two}:1\"\n"
+                     "at 3s link orchestrator b latency=1400ms\nat 20s load stop\nrun 6s\n");
+}
+
+TEST(SimulatedAdmission, LateHealthChecksAreNoQueue)
+{
+    expectNoShedding("cluster load_balancer concurrency=8 clients=400 latency=45ms..55ms",
+                     "\nrun 1500ms\nload loop=open rate=200/s\nat 10s load stop\nrun 2s\n");
+}
+
+TEST(SimulatedAdmission, AQuickSagaTypeDoesNotHideAnOverloadedOne)
+{
+    const auto successesWith = [](std::string_view settings) {
+        SuccessSink sink;
+        runInto(sink,
+                fmt::format("cluster {} clients=1000 {}\ncpu b slow=30ms\n"
+                            "load loop=open rate=120/s mix=\"{{start one}}:1 {{start two}}:1\"\n"
+                            "run 30s\n",
+                            twoSagaTypes, settings));
+        const auto isSlowType = [](Duration latency) { return latency >= 30ms; };
+        return std::ranges::count_if(sink.latencies, isSlowType);
+    };
+    EXPECT_GT(successesWith(""), 900); // Steps of 30 ms allow 1,000.
+    EXPECT_LT(successesWith("release=0.7"), 500);
+}
+
+} // namespace
+} // namespace lightcone::sim

@@ -40,6 +40,7 @@ constexpr StepChange allStepChanges[] = {
     {"partitioning", "0.6", Undo::Code, "recoversFromOverload"},
     {"partitioning", "0.7", Undo::Code, "toleratesSlowNodes"},
     {"partitioning", "0.8", Undo::Code, "shedsOnEvidence", "", true},
+    {"partitioning", "0.8", Undo::Code, "refillsAverages"},
 
     {"paxos", "0.3", Undo::Impossible, "", "reads=lease"},
     {"paxos", "0.3", Undo::Settings, "catchUpWindow=0 preVote=false", "mode=multi"},

@@ -61,8 +61,17 @@ void Rebalancer::suspendAverages(const Moment& moment)
 {
     if (parameters().balance && node::toleratesSlowNodes(parameters().release)) {
         m_averages.clear();
-        m_balancedAt = moment.now + parameters().silentAfter * parameters().report;
+        m_balancedAt = moment.now + parameters().silentAfter * parameters().report + refillTime();
     }
+}
+
+/// Returns how long new averages must grow before they can move a shard. A few reports are so
+/// small a sample that even load looks skewed.
+Duration Rebalancer::refillTime() const
+{
+    return node::hasChange(parameters().release, "refillsAverages")
+        ? parameters().loadMemory * parameters().report
+        : Duration::zero();
 }
 
 void Rebalancer::addToAverage(const Moment& moment, const ShardLoad& load, Duration over)
@@ -71,7 +80,7 @@ void Rebalancer::addToAverage(const Moment& moment, const ShardLoad& load, Durat
     if (given.loadMemory == 0 || over <= Duration(0) || (!given.balance && given.splitLoad == 0)) {
         return;
     }
-    if (moment.now < m_balancedAt && node::toleratesSlowNodes(given.release)) {
+    if (moment.now < m_balancedAt - refillTime() && node::toleratesSlowNodes(given.release)) {
         return;
     }
     const auto kept = 1 - 1.0 / given.loadMemory;

@@ -19,6 +19,7 @@ public:
     void considerRebalancing(const Moment&, Out&);
 
 private:
+    [[nodiscard]] Duration refillTime() const;
     void considerSplit(const Moment&, const Place&, Out&);
     void considerMerge(const Moment&, const Place&, const Place&, Out&);
     [[nodiscard]] bool isInCooldown(const Moment&, ShardId) const;

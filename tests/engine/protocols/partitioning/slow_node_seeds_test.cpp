@@ -57,5 +57,25 @@ expect map.version == 35
     EXPECT_THAT(repliesWith("release=0.6").failures, testing::SizeIs(1));
 }
 
+TEST(PartitioningSlowNode, PausesMoveNoShard)
+{
+    const auto failuresWith = [](const std::string& settings) {
+        return test::usefulRepliesOf(
+                   "cluster partitioning " + settings
+                   + R"( strategy=range splitKeys=30 balance=true spares=0 clients=200 seed=2
+load loop=open rate=200/s mix="put:1 get:1" keys=300
+at 8s expect map.version == 35
+pause s3 for 2s
+at 12s pause s2 for 2s
+at 16s pause s1 for 2s
+run 14s
+expect map.version == 35
+)")
+            .failures;
+    };
+    EXPECT_THAT(failuresWith(""), testing::IsEmpty());
+    EXPECT_THAT(failuresWith("release=0.7"), testing::SizeIs(1));
+}
+
 } // namespace
 } // namespace lightcone::protocols::partitioning

@@ -48,6 +48,7 @@ constexpr StepChange allStepChanges[] = {
     {"paxos", "0.6", Undo::Code, "recoversFromOverload"},
     {"paxos", "0.7", Undo::Code, "toleratesSlowNodes"},
     {"paxos", "0.8", Undo::Code, "shedsOnEvidence", "", true},
+    {"paxos", "0.8", Undo::Code, "outwaitsPromises"},
 
     {"raft", "0.3", Undo::Code, "leaseGuardsOwnTerm", "readMode=lease"},
     {"raft", "0.3", Undo::Settings, "catchUpWindow=0"},

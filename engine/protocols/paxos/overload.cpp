@@ -114,6 +114,16 @@ void Paxos::countLargeBallot(std::uint64_t promisedBytes)
     }
 }
 
+/// Counts a response that arrives after this node's own timeout has ended the ballot. Without
+/// longer timeouts, the node would abandon each ballot, and pre-empt all other proposers for ever.
+void Paxos::countLateResponse(const Moment& moment, Out& out)
+{
+    if (!isSingleDecree() && node::hasChange(parameters().release, "outwaitsPromises")) {
+        m_largeBallots = std::max(m_largeBallots, 1U) + 1;
+        resetElectionTimer(moment, out);
+    }
+}
+
 Duration Paxos::backedOffTimeout(Duration timeout) const
 {
     constexpr std::uint32_t maxBallots = 4;

@@ -165,6 +165,7 @@ private:
     void countBacklogs(const Entry& chosen, const Tally&);
     [[nodiscard]] NodeSet acceptorsThatKeepUp() const;
     void countLargeBallot(std::uint64_t promisedBytes);
+    void countLateResponse(const Moment&, Out&);
     [[nodiscard]] Duration backedOffTimeout(Duration timeout) const;
     void dropExpiredRequests(const Moment&, Out&);
 
@@ -293,7 +294,7 @@ private:
     PerNode<std::uint64_t> m_backlogs{};
     /// Limits repeats of this ballot's promises, or of its single decree.
     kv::Backoffs<NodeId> m_backoffs{};
-    /// Ballots with large promises since this node last had a leader.
+    /// Ballots with large promises, and late responses, since this node last had a leader.
     std::uint32_t m_largeBallots = 0;
     std::vector<WaitingWant> m_waiting{};
     PerNode<BusyAcceptor> m_busy{};

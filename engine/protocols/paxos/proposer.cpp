@@ -80,6 +80,9 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Promise& message,
         if (!m_leader) {
             countLargeBallot(bytesIn(message.entries));
         }
+        if (m_role == Role::Preparing && message.ballot < m_ballot) {
+            countLateResponse(moment, out);
+        }
         if (!m_leader && m_largeBallots > 1) {
             // Newer promises are queued behind this promise. Another ballot would only lengthen
             // that queue.

@@ -73,6 +73,25 @@ run 60s
     EXPECT_LT(repliesWith("release=0.6").perSecond(seconds(40), seconds(60)), 10);
 }
 
+TEST(PaxosSlowNode, AHastyDistantProposerLeavesTheMajorityServing)
+{
+    const auto successesWith = [](const std::string& settings) {
+        return test::usefulRepliesOf("cluster paxos preVote=true nodes=3 clients=16 " + settings
+                                     + R"(
+clock n3 drift=3
+link n3 n1 latency=70ms
+link n3 n2 latency=70ms
+load loop=open arrivals=even rate=20/s
+run 10s
+)")
+            .times.size();
+    };
+    for (int seed = 1; seed <= 10; ++seed) {
+        EXPECT_GT(successesWith("seed=" + std::to_string(seed)), 190U) << seed;
+    }
+    EXPECT_LT(successesWith("release=0.7"), 100U);
+}
+
 TEST(PaxosSlowNode, JitterIsNoQueue)
 {
     const auto replies =

@@ -189,7 +189,8 @@ std::vector<Finding> checkOwnSentences(const Source& source)
         // of a language
         "app/cli/logs/log_expectation.", "engine/describe/text.",
         "engine/faults/network/link_model.", "engine/lessons/attempt_formatter.",
-        "engine/session/library/library.", "engine/lessons/tasks/task_condition.",
+        "engine/session/library/deciding_line.", "engine/session/library/library.",
+        "engine/lessons/tasks/task_condition.",
         // of the texts of other programs
         "app/desktop/application.", "engine/real/cluster/host/metrics_port.",
         "engine/real/support/hosting/stderr_tail.", "engine/real/logs/etcd",

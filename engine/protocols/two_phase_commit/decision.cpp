@@ -40,7 +40,7 @@ void TwoPhaseCommit::decideCommit(const Moment& moment, TransactionId id, Out& o
     }
     const bool waits = needsAck(Outcome::Committed);
     const auto sync = hasBug(Mistake::TellsBeforeLogging) ? node::Sync::Lazy : node::Sync::Forced;
-    if (sync == node::Sync::Forced) {
+    if (!hasBug(Mistake::TellsBeforeLogging)) {
         out.applies("commits", id);
     }
     out.write(DecisionRecord{id, Outcome::Committed, waits ? hearers : NodeSet{},

@@ -7,7 +7,7 @@
 
 namespace lightcone::session {
 
-/// A line of a protocol's source that marks a rule.
+/// A line of a protocol's source that implements a rule.
 struct RuleSourceLocation
 {
     std::string file; ///< the file's name
@@ -20,8 +20,9 @@ struct RuleSourceLocation
 std::filesystem::path codeFolderOf(const std::filesystem::path& resources,
                                    std::string_view protocol);
 
-/// Returns the calls of `applies` that name the rule. If there are none, the name is passed through
-/// a variable, and the result is the lines that contain the name, except in the card's files.
+/// Returns the deciding statement for each call of `applies` that names the rule. If there are no
+/// such calls, the name is passed through a variable, and the result is the lines that contain the
+/// name, except in the card's files.
 std::vector<RuleSourceLocation> codeOfRule(const std::filesystem::path& folder,
                                            std::string_view rule);
 

@@ -384,7 +384,16 @@ TEST_P(AlgorithmOf, HasTheCodeOfEachRule)
     const auto folder = session::codeFolderOf(LIGHTCONE_SOURCE_DIR "/resources", GetParam());
     for (const auto& group : run.trace->about().card.pictures.algorithm) {
         for (const auto& rule : group.rules) {
-            EXPECT_FALSE(session::codeOfRule(folder, rule.name).empty()) << rule.name;
+            const auto locations = session::codeOfRule(folder, rule.name);
+            EXPECT_FALSE(locations.empty()) << rule.name;
+            for (const auto& location : locations) {
+                std::istringstream text(location.text);
+                std::string line;
+                for (auto number = location.line; number > 0; --number) {
+                    std::getline(text, line);
+                }
+                EXPECT_THAT(line, testing::Not(HasSubstr("out.applies("))) << rule.name;
+            }
         }
     }
     EXPECT_EQ(session::codeFolderOf(LIGHTCONE_SOURCE_DIR "/resources", "../node"), "");

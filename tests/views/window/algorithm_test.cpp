@@ -183,8 +183,8 @@ TEST_F(WhyWindow, TheKeyboardShowsTheCodeAndAClickBreaksTheRule)
     }
     auto* dialog = window().findChild<panels::inspector::CodeDialog*>();
     ASSERT_NE(dialog, nullptr);
-    EXPECT_TRUE(
-        dialog->findChild<QPlainTextEdit*>()->textCursor().block().text().contains("\"commits\""));
+    EXPECT_TRUE(dialog->findChild<QPlainTextEdit*>()->textCursor().block().text().contains(
+        "m_commitIndex"));
     dialog->close();
     clickRule("Break this rule");
     EXPECT_NE(window().findChild<pages::compare::ComparePage*>(), nullptr);

@@ -1,0 +1,13 @@
+#pragma once
+
+#include <cstddef>
+#include <string_view>
+
+namespace lightcone::session {
+
+/// Returns the first line of the statement that decides the rule which `markLine` marks. That is
+/// the condition which leads to the mark, or else the action beside the mark. Lines count from 1.
+/// Blocks are recognised by their indentation; in other code the result is `markLine`.
+std::size_t decidingLineOf(std::string_view source, std::size_t markLine);
+
+} // namespace lightcone::session

@@ -6,76 +6,60 @@
 // The acceptor: §2.2, phases 1 (b) and 2 (b).
 namespace lightcone::protocols::paxos {
 
-/// §2.2, phase 1 (b).
 void Paxos::onMessage(const Moment& moment, NodeId from, const Prepare& message, Out& out)
 {
     if (!isAcceptor()) {
         out.ignoresBecause("it is no acceptor");
-        return;
-    }
-    if (message.ballot == preVoteBallot) {
+    } else if (message.ballot == preVoteBallot) {
         handlePreVote(moment, from, message.from, out);
-        return;
+    } else {
+        handlePrepare(moment, from, message, out);
     }
+}
+
+/// §2.2, phase 1 (b): unless it has promised a higher ballot, the acceptor promises to accept no
+/// lower one, and reports what it has accepted.
+void Paxos::handlePrepare(const Moment& moment, NodeId from, const Prepare& message, Out& out)
+{
     if (message.ballot < m_ballot) {
-        out.refusesBecause("it has promised ballot {}", m_ballot);
         out.applies("refusesLower", m_ballot);
-        out.send(from, Nack{message.ballot, m_ballot});
+        sendNack(from, message.ballot, out);
         return;
     }
-    if (isBoundByLease(moment, from) || (message.ballot > m_ballot && hasForgottenLease(moment))) {
-        out.applies("honoursLease");
-        out.ignoresBecause("a promise could break a leader's lease");
+    if (withholdsPromiseForLease(moment, from, message.ballot, out)) {
         return;
     }
-    auto first = std::max(message.from, m_logStart);
-    if (first <= m_chosenIndex && first + chosenBatch(first) <= m_chosenIndex) {
-        // The chosen values do not fit into one promise, so the proposer has to learn them first.
-        first = m_chosenIndex + 1;
-    }
-    auto entries =
-        first <= lastSlot() ? m_log.slice(first - m_logStart, lastSlot() + 1 - first) : Slots();
-    const auto bytes = handlesOverload() ? bytesIn(entries) : 0;
+    auto promise = promiseFor(message);
     if (message.ballot > m_ballot) {
-        if (isProposing()) {
-            out.note("gives up ballot {}: promises {} to n{}", m_ballot, message.ballot,
-                     from.value);
-        }
-        stepDown(moment, message.ballot, out);
-        countLargeBallot(bytes);
-        resetElectionTimer(moment, out);
+        yieldTo(moment, from, promise, out);
     }
-    if (!kv::admitRepeat(m_backoffs, from, moment.now,
-                         backedOffTimeout(parameters().electionTimeoutLow), bytes)) {
-        out.ignoresBecause("its answer is on the way");
+    if (isPromiseInFlight(moment, from, promise, out)) {
         return;
     }
-    // §2.5: the promise must survive a crash. A repeated Prepare gets another response, because the
-    // first response may be lost.
+    // §2.5: the promise must survive a crash. Otherwise the acceptor could accept a lower ballot
+    // after its restart, and a value could be chosen that the proposer was not told of.
     if (!hasBug(Mistake::ForgetsPromise)) {
         out.applies("promises");
         persistBallot(message.ballot, out);
     }
     out.note("promises ballot {}", message.ballot);
-    out.send(from, Promise{message.ballot, first, std::move(entries), m_chosenIndex});
+    out.send(from, std::move(promise));
 }
 
 /// §2.2, phase 2 (b): accepts the proposals, unless this acceptor has promised a higher ballot.
 void Paxos::onMessage(const Moment& moment, NodeId from, const Accept& message, Out& out)
 {
-    // A node that is further behind than this must learn before it votes, which bounds the gaps in
-    // its log.
-    constexpr Slot maxGaps = 100'000;
-    if (message.entries.empty() || message.first > lastSlot() + maxGaps) {
-        out.ignoresBecause("it is too far behind to vote");
+    if (isTooFarBehindToVote(message, out)) {
         return;
     }
+    // The higher ballot's proposer relies on the promise: it would not learn of this value.
     if (message.ballot < m_ballot) {
-        out.refusesBecause("it has promised ballot {}", m_ballot);
         out.applies("refusesLower", m_ballot);
-        out.send(from, Nack{message.ballot, m_ballot});
+        sendNack(from, message.ballot, out);
         return;
     }
+    // Accepting is a promise too. Otherwise a late proposal of a lower ballot could overwrite this
+    // one, which may be chosen.
     if (message.ballot > m_ballot) {
         stepDown(moment, message.ballot, out);
     }
@@ -86,23 +70,60 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Accept& message, 
         out.applies("accepts");
     }
     acceptProposals(message.first, message.entries, out);
-    const auto last = message.first + message.entries.size() - 1;
-    Accepted answer{message.ballot, message.first, last, {}};
-    if (parameters().learning == Learning::Everyone) {
-        answer.entries = message.entries;
-        auto learners = m_topology->learners;
-        learners.insert(from);
-        learners.erase(self());
-        out.broadcast(learners, answer);
-        if (isLearner()) {
-            countAccepted(moment, self(), answer, out);
-        }
-    } else {
-        out.send(from, std::move(answer));
-    }
+    sendAccepted(moment, from, message, out);
     learnUpTo(moment, from, message.chosen, LearnRetry::Once, out);
     if (isSingleDecree()) {
         armCatchUp(out);
+    }
+}
+
+/// Returns the promise with this acceptor's proposals for all slots that the proposer asks about.
+Promise Paxos::promiseFor(const Prepare& message) const
+{
+    auto first = std::max(message.from, m_logStart);
+    if (first <= m_chosenIndex && first + chosenBatch(first) <= m_chosenIndex) {
+        // The chosen values do not fit into one promise, so the proposer has to learn them first.
+        first = m_chosenIndex + 1;
+    }
+    return {message.ballot, first,
+            first <= lastSlot() ? m_log.slice(first - m_logStart, lastSlot() + 1 - first) : Slots(),
+            m_chosenIndex};
+}
+
+/// Adopts the higher ballot of a promise, and gives its proposer the time to win.
+void Paxos::yieldTo(const Moment& moment, NodeId proposer, const Promise& promise, Out& out)
+{
+    if (isProposing()) {
+        out.note("gives up ballot {}: promises {} to n{}", m_ballot, promise.ballot,
+                 proposer.value);
+    }
+    stepDown(moment, promise.ballot, out);
+    countLargeBallot(bytesIn(promise.entries));
+    resetElectionTimer(moment, out);
+}
+
+/// §2.2: telling the proposer is an optimisation. Ignoring its message would be safe too.
+void Paxos::sendNack(NodeId proposer, Ballot refused, Out& out) const
+{
+    out.refusesBecause("it has promised ballot {}", m_ballot);
+    out.send(proposer, Nack{refused, m_ballot});
+}
+
+/// §2.3: reports the acceptance to the proposer, or to all learners.
+void Paxos::sendAccepted(const Moment& moment, NodeId proposer, const Accept& message, Out& out)
+{
+    Accepted answer{message.ballot, message.first, message.first + message.entries.size() - 1, {}};
+    if (parameters().learning != Learning::Everyone) {
+        out.send(proposer, std::move(answer));
+        return;
+    }
+    answer.entries = message.entries;
+    auto learners = m_topology->learners;
+    learners.insert(proposer);
+    learners.erase(self());
+    out.broadcast(learners, answer);
+    if (isLearner()) {
+        countAccepted(moment, self(), answer, out);
     }
 }
 
@@ -127,23 +148,6 @@ node::Sync Paxos::voteSyncMode() const
     // learn the values from it. Nothing waits for that write.
     const bool waits = isAcceptor() && !hasBug(Mistake::AcceptsBeforeDurable);
     return waits ? node::Sync::Forced : node::Sync::Lazy;
-}
-
-/// Returns true if a leader's lease relies on this acceptor not giving `proposer` a promise now.
-bool Paxos::isBoundByLease(const Moment& moment, NodeId proposer) const
-{
-    return parameters().reads == ReadMode::Lease && m_heardLeaderAt && proposer != m_leader
-        && moment.now >= *m_heardLeaderAt
-        && moment.now < *m_heardLeaderAt + parameters().electionTimeoutLow;
-}
-
-/// Returns true while a lease from before this acceptor's restart may be valid. The acceptor does
-/// not know which leader holds that lease, and a late heartbeat can make it follow an earlier
-/// leader. So it makes no exception for the leader that it follows.
-bool Paxos::hasForgottenLease(const Moment& moment) const
-{
-    return parameters().reads == ReadMode::Lease && m_leaseUntil != Instant{}
-    && moment.now < m_leaseUntil && moment.now >= m_leaseUntil - parameters().electionTimeoutLow;
 }
 
 } // namespace lightcone::protocols::paxos

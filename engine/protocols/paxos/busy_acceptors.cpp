@@ -80,4 +80,23 @@ void Paxos::feedAcceptor(const Moment& moment, NodeId acceptor, BusyAcceptor& bu
     }
 }
 
+/// Opens a busy acceptor's feed for the next proposals. Call this with each of its acceptances.
+void Paxos::confirmBatch(const Moment& moment, NodeId acceptor, Slot last, Out& out)
+{
+    if (const auto busy = m_busy.find(acceptor); busy != m_busy.end()) {
+        busy->second.feed.confirm(moment.now, feedLimits(), last + 1);
+        feedAcceptor(moment, acceptor, busy->second, out);
+    }
+}
+
+/// A link keeps its order, so the proposals that a later heartbeat has overtaken are lost.
+void Paxos::refeedAcceptor(const Moment& moment, NodeId acceptor, BusyAcceptor& busy, Out& out)
+{
+    if (m_peers[acceptor].round > busy.feed.round) {
+        busy.feed.turnTo(std::nullopt);
+        busy.next = 0;
+        feedAcceptor(moment, acceptor, busy, out);
+    }
+}
+
 } // namespace lightcone::protocols::paxos

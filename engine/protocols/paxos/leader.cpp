@@ -1,4 +1,3 @@
-#include "engine/kv/batch.h"
 #include "engine/protocols/paxos/paxos.h"
 
 #include <algorithm>
@@ -35,7 +34,8 @@ void Paxos::becomeLeader(const Moment& moment, Out& out)
 }
 
 /// §3: the new leader executes phase 2 for each slot whose value the promises constrain, and fills
-/// the gaps between them with no-ops, so that later slots can be executed.
+/// the gaps between them with no-ops, so that later slots can be executed. Even a no-op needs phase
+/// 2: otherwise a later leader could find an old proposal in that slot, and have it chosen.
 void Paxos::proposeOpenSlots(const Moment& moment, Slot last, Out& out)
 {
     const auto first = m_chosenIndex + 1;
@@ -83,32 +83,12 @@ void Paxos::proposeOpenSlots(const Moment& moment, Slot last, Out& out)
     flush(last + 1);
 }
 
-/// Proposes waiting commands as far as the window allows. The window, α in §3, limits how far
-/// proposals run ahead of the chosen slots. The open slots together hold at most the bytes of one
-/// batch, because a promise reports them in one message.
+/// §3: gives each waiting command the next free slot, as far as the window allows.
 void Paxos::proposePending(const Moment& moment, Out& out)
 {
     while (m_role == Role::Leader) {
-        auto next = std::find_if(m_wants.begin(), m_wants.end(),
-                                 [](const Want& want) { return want.slot == 0; });
         const auto first = m_nextSlot;
-        if (next == m_wants.end() || first - m_chosenIndex > parameters().window) {
-            return;
-        }
-        kv::Batch open(parameters().window);
-        for (auto slot = m_chosenIndex + 1; slot < first; ++slot) {
-            const auto* entry = entryAt(slot);
-            if (!open.add(entry == nullptr ? 0 : kv::bytesOf(entry->command))) {
-                return;
-            }
-        }
-        Slots batch;
-        while (next != m_wants.end() && batch.size() < parameters().maxBatch
-               && open.add(kv::bytesOf(next->command))) {
-            next->slot = m_nextSlot++;
-            batch.push_back(Entry{m_ballot, next->request, next->command});
-            ++next;
-        }
+        auto batch = takeNextBatch();
         if (batch.empty()) {
             return;
         }
@@ -129,23 +109,13 @@ void Paxos::propose(const Moment& moment, Slot first, Slots entries, Out& out)
     for (auto slot = first; slot <= last; ++slot) {
         m_tallies[slot] = Tally{m_ballot, {}, {}};
     }
-    Accepted own{m_ballot, first, last, {}};
     const bool tellsAll = isAcceptor() && parameters().learning == Learning::Everyone;
-    auto acceptors = acceptorsThatKeepUp();
-    auto learners = tellsAll ? otherLearners() : NodeSet();
-    for (auto& [acceptor, busy] : m_busy) {
-        acceptors.erase(acceptor);
-        learners.erase(acceptor);
-        feedAcceptor(moment, acceptor, busy, out);
+    sendProposals(moment, first, entries, tellsAll ? otherLearners() : NodeSet(), out);
+    if (isAcceptor()) {
+        countAccepted(moment, self(),
+                      Accepted{m_ballot, first, last, tellsAll ? std::move(entries) : Slots()},
+                      out);
     }
-    m_pace.send(moment.now, last + 1, sendAccept(acceptors, learners, first, entries, out));
-    if (!isAcceptor()) {
-        return;
-    }
-    if (tellsAll) {
-        own.entries = std::move(entries);
-    }
-    countAccepted(moment, self(), own, out);
 }
 
 /// Resends the proposals of open slots below `upTo` to the acceptors that have not responded.
@@ -153,39 +123,10 @@ void Paxos::resendAccepts(const Moment& moment, Slot upTo, Out& out)
 {
     for (const auto acceptor : otherAcceptors()) {
         if (const auto busy = m_busy.find(acceptor); busy != m_busy.end()) {
-            // A link keeps its order, so what a later heartbeat has overtaken is lost.
-            if (m_peers[acceptor].round > busy->second.feed.round) {
-                busy->second.feed.turnTo(std::nullopt);
-                busy->second.next = 0;
-                feedAcceptor(moment, acceptor, busy->second, out);
-            }
-            continue;
+            refeedAcceptor(moment, acceptor, busy->second, out);
+        } else {
+            resendInBatches(acceptor, admitResends(moment, acceptor, upTo), out);
         }
-        const auto end = admitResends(moment, acceptor, upTo);
-        Slots batch;
-        kv::Batch room(parameters().maxBatch);
-        Slot begin = 0;
-        const auto flush = [&] {
-            if (!batch.empty()) {
-                out.applies("repeatsProposal", acceptor, begin);
-                sendAccept({acceptor}, {}, begin, std::exchange(batch, {}), out);
-            }
-        };
-        for (const auto& [slot, tally] : m_tallies) {
-            if (slot >= end || !isAwaitingAccepted(acceptor, slot, tally)) {
-                continue;
-            }
-            const auto* entry = entryAt(slot);
-            const auto bytes = kv::bytesOf(entry->command);
-            if (batch.empty() || slot != begin + batch.size() || !room.add(bytes)) {
-                flush();
-                begin = slot;
-                room = kv::Batch(parameters().maxBatch);
-                room.add(bytes);
-            }
-            batch.push_back(*entry);
-        }
-        flush();
     }
 }
 
@@ -195,14 +136,10 @@ void Paxos::sendHeartbeats(const Moment& moment, Out& out)
     if (m_role != Role::Leader) {
         return;
     }
-    constexpr std::size_t maxRounds = 32;
-    if (m_rounds.size() == maxRounds) {
-        m_rounds.erase(m_rounds.begin());
-    }
-    m_rounds.push_back({++m_round, moment.now});
+    beginRound(moment);
     m_heardLeaderAt = moment.now;
     out.arm(Timer::Heartbeat, parameters().heartbeat);
-    if (m_round > 1) { // The first heartbeat is part of winning the ballot.
+    if (out.isMarking() && m_round > 1) { // The first heartbeat is part of winning the ballot.
         out.applies("sendsHeartbeats", m_ballot, m_chosenIndex);
     }
     out.broadcast(others(), Heartbeat{m_ballot, m_chosenIndex, m_round});
@@ -239,9 +176,8 @@ void Paxos::checkQuorum(const Moment& moment, Out& out)
 void Paxos::onMessage(const Moment& moment, NodeId from, const Heartbeat& message, Out& out)
 {
     if (message.ballot < m_ballot) {
-        out.refusesBecause("it has promised ballot {}", m_ballot);
         out.applies("refusesLower", m_ballot);
-        out.send(from, Nack{message.ballot, m_ballot});
+        sendNack(from, message.ballot, out);
         return;
     }
     if (message.ballot > m_ballot) {
@@ -254,10 +190,7 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Heartbeat& messag
     out.applies("followsLeader");
     followLeader(moment, from, out);
     if (isAcceptor()) {
-        if (parameters().reads == ReadMode::Lease && !m_onRecord) {
-            // This node has received neither Prepare nor Accept, but its Alive is a promise too.
-            persistBallot(m_ballot, out);
-        }
+        persistLeaseGrant(out);
         out.send(from, Alive{message.ballot, message.round});
     }
     learnUpTo(moment, from, message.chosen, LearnRetry::Again, out);
@@ -294,41 +227,6 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Alive& message, O
     found->second.round = std::max(found->second.round, message.round);
     updateBusy(moment, from, found->second);
     confirmRounds();
-}
-
-/// Extends the lease for each heartbeat round that a phase 2 quorum has acknowledged. That quorum
-/// shares an acceptor with every phase 1 quorum. So no other node can complete phase 1 until one of
-/// these acceptors gives promises to other proposers again.
-void Paxos::confirmRounds()
-{
-    while (!m_rounds.empty()) {
-        NodeSet answered;
-        if (isAcceptor()) {
-            answered.insert(self());
-        }
-        for (const auto& [node, peer] : m_peers) {
-            if (peer.round >= m_rounds.front().number) {
-                answered.insert(node);
-            }
-        }
-        if (!m_topology->quorums.isPhase2Quorum(answered)) {
-            return;
-        }
-        const auto timeout = static_cast<double>(parameters().electionTimeoutLow.count());
-        const auto length = timeout / parameters().leaseDriftBound;
-        const auto until = m_rounds.front().begun + Duration(static_cast<Duration::rep>(length));
-        m_leaseUntil = until;
-        m_largeBallots = 0;
-        m_rounds.erase(m_rounds.begin());
-    }
-}
-
-bool Paxos::holdsLease(const Moment& moment) const
-{
-    // Values that earlier leaders may have chosen must be executed first. An unset m_leaseUntil is
-    // tested separately, because a skewed clock can show an even earlier time.
-    return m_role == Role::Leader && parameters().reads == ReadMode::Lease
-        && m_lastApplied >= m_inherited && m_leaseUntil != Instant{} && moment.now < m_leaseUntil;
 }
 
 void Paxos::resetElectionTimer(const Moment& moment, Out& out)

@@ -1,5 +1,4 @@
 #include "engine/kv/batch.h"
-#include "engine/node/releases.h"
 #include "engine/protocols/paxos/paxos.h"
 
 #include <algorithm>
@@ -24,14 +23,11 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Accepted& message
     } else {
         out.ignoresBecause("it has given up ballot {}", message.ballot);
     }
-    if (const auto busy = m_busy.find(from); own && busy != m_busy.end()) {
-        busy->second.feed.confirm(moment.now, feedLimits(), message.last + 1);
-        feedAcceptor(moment, from, busy->second, out);
+    if (own) {
+        confirmBatch(moment, from, message.last, out);
     }
 }
 
-/// Counts an acceptance. A value is chosen when a phase 2 quorum has accepted it in the same ballot
-/// (§2.2).
 void Paxos::countAccepted(const Moment& moment, NodeId acceptor, const Accepted& message, Out& out)
 {
     bool news = false;
@@ -39,51 +35,58 @@ void Paxos::countAccepted(const Moment& moment, NodeId acceptor, const Accepted&
     const auto end =
         own ? std::min(message.last + 1, m_nextSlot) : message.first + message.entries.size();
     for (auto slot = message.first; slot < end; ++slot) {
-        if (isChosen(slot) || slot < m_logStart) {
-            continue;
+        if (!isChosen(slot) && slot >= m_logStart
+            && countAcceptance(slot, acceptor, message, out)) {
+            news = true;
         }
-        auto& tally = m_tallies[slot];
-        if (tally.ballot > message.ballot) {
-            continue;
-        }
-        if (tally.ballot < message.ballot) {
-            tally = Tally{message.ballot, {}, {}};
-        }
-        tally.acceptors.insert(acceptor);
-        if (own && out.isMarking()) {
-            markAcceptance(slot, acceptor, tally, out);
-        }
-        const auto* mine = entryAt(slot);
-        const bool here = mine != nullptr && mine->ballot == message.ballot;
-        if (!here && slot - message.first < message.entries.size()) {
-            tally.value = message.entries[slot - message.first];
-        }
-        if (isSingleDecree() && m_role == Role::Proposing && message.ballot == m_ballot) {
-            m_votes = tally.acceptors;
-        }
-        if (!m_topology->quorums.isPhase2Quorum(tally.acceptors)
-            || (!here && tally.value.isGap())) {
-            if (acceptor != self()) {
-                out.applies("countsAcceptance", slot, tally.acceptors.size(), acceptor);
-            }
-            continue;
-        }
-        if (!here) {
-            const auto value = tally.value;
-            logRef().putChosen(slot, value);
-            out.write(Lesson{slot, {value}, m_chosenIndex}, node::Sync::Lazy);
-        }
-        if (own && here) {
-            countBacklogs(*mine, tally);
-        }
-        out.applies("seesChosen", slot, message.ballot);
-        recordChosen(slot);
-        news = true;
     }
     if (news) {
         observeChosenBallot(moment, message.ballot, out);
         applyChosen(moment, out);
     }
+}
+
+/// §2.2: a value is chosen when a phase 2 quorum has accepted it in the same ballot. Acceptances of
+/// different ballots do not add up, even for one value: a ballot between them may have another
+/// value, which a later proposer would pick. Returns true if this acceptance completes the quorum.
+bool Paxos::countAcceptance(Slot slot, NodeId acceptor, const Accepted& message, Out& out)
+{
+    auto& tally = m_tallies[slot];
+    if (tally.ballot > message.ballot) {
+        return false;
+    }
+    if (tally.ballot < message.ballot) {
+        tally = Tally{message.ballot, {}, {}};
+    }
+    tally.acceptors.insert(acceptor);
+    const bool own = isProposing() && message.ballot == m_ballot;
+    if (own && out.isMarking()) {
+        markAcceptance(slot, acceptor, tally, out);
+    }
+    const auto* mine = entryAt(slot);
+    const bool here = mine != nullptr && mine->ballot == message.ballot;
+    if (!here && slot - message.first < message.entries.size()) {
+        tally.value = message.entries[slot - message.first];
+    }
+    if (isSingleDecree() && m_role == Role::Proposing && message.ballot == m_ballot) {
+        m_votes = tally.acceptors;
+    }
+    if (m_topology->quorums.isPhase2Quorum(tally.acceptors) && (here || !tally.value.isGap())) {
+        if (!here) {
+            const auto value = tally.value;
+            logRef().putChosen(slot, value);
+            out.write(Lesson{slot, {value}, m_chosenIndex}, node::Sync::Lazy);
+        } else if (own) {
+            countBacklogs(*mine, tally);
+        }
+        out.applies("seesChosen", slot, message.ballot);
+        recordChosen(slot);
+        return true;
+    }
+    if (out.isMarking() && acceptor != self()) {
+        out.applies("countsAcceptance", slot, tally.acceptors.size(), acceptor);
+    }
+    return false;
 }
 
 void Paxos::recordChosen(Slot slot)
@@ -266,35 +269,6 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Learn& message, O
     } else {
         sendChosen(moment, from, message.from, out);
     }
-}
-
-/// Returns the feed (the catch-up transfer) for the sender of a Learn, updated with what that
-/// message acknowledges. Returns nullptr if no feed is used.
-kv::Feed* Paxos::feedFor(const Moment& moment, NodeId asker, const Learn& question)
-{
-    auto* feed = isSingleDecree() ? nullptr : m_feeds.open(asker, feedLimits());
-    if (feed == nullptr) {
-        return nullptr;
-    }
-    feed->hear(moment.now, feedLimits(), question.from);
-    // Slots that the asker has accepted in the meantime can take it past the data in flight.
-    const bool isPast = feed->snapshot
-        ? question.from > *feed->snapshot
-        : !feed->unanswered.empty() && question.from > feed->unanswered.back().end;
-    if (isPast) {
-        feed->turnTo(std::nullopt);
-    } else if (!feed->snapshot) {
-        feed->confirm(moment.now, feedLimits(), question.from);
-    } else if (question.snapshot == *feed->snapshot) {
-        feed->confirm(moment.now, feedLimits(), question.offset);
-    }
-    // Behind late proposals, the feed takes their queue for the round trip. Its messages would grow
-    // until each one holds the link for an election timeout.
-    if (m_pace.timed && moment.now - m_pace.timed->sentAt > parameters().electionTimeoutLow
-        && node::toleratesSlowNodes(parameters().release)) {
-        feed->window = std::min(feed->window, m_pace.maxBytes);
-    }
-    return feed;
 }
 
 void Paxos::sendChosen(const Moment& moment, NodeId to, Slot first, Out& out)

@@ -13,6 +13,30 @@ bool Paxos::handlesOverload() const
     return node::recoversFromOverload(parameters().release);
 }
 
+void Paxos::resetFlowControl()
+{
+    m_pace = {};
+    m_overdue.clear();
+    m_backlogs.clear();
+    m_busy.clear();
+    m_lateSince.clear();
+    m_waiting.clear();
+}
+
+/// Sends new proposals to the acceptors that keep up, and to the feeds of the busy ones.
+void Paxos::sendProposals(const Moment& moment, Slot first, const Slots& entries, NodeSet learners,
+                          Out& out)
+{
+    auto acceptors = acceptorsThatKeepUp();
+    for (auto& [acceptor, busy] : m_busy) {
+        acceptors.erase(acceptor);
+        learners.erase(acceptor);
+        feedAcceptor(moment, acceptor, busy, out);
+    }
+    m_pace.send(moment.now, first + entries.size(),
+                sendAccept(acceptors, learners, first, entries, out));
+}
+
 /// Sends the proposals to the acceptors `to`, in several parts if necessary. `learners` get this
 /// node's own Accepted after each part, not before: that message also carries the entries, but does
 /// not show that a leader is alive. Returns the bytes of the entries' keys and values.
@@ -104,6 +128,47 @@ NodeSet Paxos::acceptorsThatKeepUp() const
     return acceptors;
 }
 
+/// A node that is far behind must learn before it votes, which bounds the gaps in its log.
+bool Paxos::isTooFarBehindToVote(const Accept& message, Out& out) const
+{
+    constexpr Slot maxGaps = 100'000;
+    if (message.entries.empty() || message.first > lastSlot() + maxGaps) {
+        out.ignoresBecause("it is too far behind to vote");
+        return true;
+    }
+    return false;
+}
+
+/// A repeated Prepare gets another promise, because the first one may be lost. Returns true if the
+/// promise is so large that the first one is probably still in flight.
+bool Paxos::isPromiseInFlight(const Moment& moment, NodeId proposer, const Promise& promise,
+                              Out& out)
+{
+    if (kv::admitRepeat(m_backoffs, proposer, moment.now,
+                        backedOffTimeout(parameters().electionTimeoutLow),
+                        handlesOverload() ? bytesIn(promise.entries) : 0)) {
+        return false;
+    }
+    out.ignoresBecause("its answer is on the way");
+    return true;
+}
+
+/// Lengthens the timeouts after a promise for a ballot that this node has given up.
+void Paxos::backOffAfterLatePromise(const Moment& moment, const Promise& promise, Out& out)
+{
+    if (!m_leader) {
+        countLargeBallot(bytesIn(promise.entries));
+    }
+    if (m_role == Role::Preparing && promise.ballot < m_ballot) {
+        countLateResponse(moment, out);
+    }
+    if (!m_leader && m_largeBallots > 1) {
+        // Newer promises are queued behind this promise. Another ballot would only lengthen that
+        // queue.
+        resetElectionTimer(moment, out);
+    }
+}
+
 /// Counts a ballot with a large promise. Such a promise can take longer than an election timeout,
 /// and each new ballot asks for another promise. So the timeouts double with each such ballot after
 /// the first, until there is a leader.
@@ -130,6 +195,14 @@ Duration Paxos::backedOffTimeout(Duration timeout) const
     return kv::backedOff(timeout, std::clamp(m_largeBallots, 1U, maxBallots) - 1);
 }
 
+/// Remembers the deadline of a command that waits for room in the window.
+void Paxos::watchDeadline(const Moment& moment, RequestId id)
+{
+    if (handlesOverload()) {
+        m_waiting.push_back({id, moment.deadline});
+    }
+}
+
 /// Drops the commands that wait for room in the window and whose deadline has passed.
 void Paxos::dropExpiredRequests(const Moment& moment, Out& out)
 {
@@ -148,6 +221,35 @@ void Paxos::dropExpiredRequests(const Moment& moment, Out& out)
         }
         return true;
     });
+}
+
+/// Returns the feed (the catch-up transfer) for the sender of a Learn, updated with what that
+/// message acknowledges. Returns nullptr if no feed is used.
+kv::Feed* Paxos::feedFor(const Moment& moment, NodeId asker, const Learn& question)
+{
+    auto* feed = isSingleDecree() ? nullptr : m_feeds.open(asker, feedLimits());
+    if (feed == nullptr) {
+        return nullptr;
+    }
+    feed->hear(moment.now, feedLimits(), question.from);
+    // Slots that the asker has accepted in the meantime can take it past the data in flight.
+    const bool isPast = feed->snapshot
+        ? question.from > *feed->snapshot
+        : !feed->unanswered.empty() && question.from > feed->unanswered.back().end;
+    if (isPast) {
+        feed->turnTo(std::nullopt);
+    } else if (!feed->snapshot) {
+        feed->confirm(moment.now, feedLimits(), question.from);
+    } else if (question.snapshot == *feed->snapshot) {
+        feed->confirm(moment.now, feedLimits(), question.offset);
+    }
+    // Behind late proposals, the feed takes their queue for the round trip. Its messages would grow
+    // until each one holds the link for an election timeout.
+    if (m_pace.timed && moment.now - m_pace.timed->sentAt > parameters().electionTimeoutLow
+        && node::toleratesSlowNodes(parameters().release)) {
+        feed->window = std::min(feed->window, m_pace.maxBytes);
+    }
+    return feed;
 }
 
 } // namespace lightcone::protocols::paxos

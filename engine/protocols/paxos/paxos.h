@@ -41,8 +41,8 @@ constexpr node::Subject answer{"answer", 0};
 /// A process of Lamport's consensus algorithm, for a single decree or a log of decrees. The
 /// Topology says whether it is a proposer, an acceptor and a learner. Sections refer to "Paxos Made
 /// Simple" (2001) unless they name "The Part-Time Parliament" (1998). Each part of the protocol has
-/// its own source file: proposer (phase 1), pre_vote, acceptor, leader (phase 2, heartbeats),
-/// learner, snapshot, requests.
+/// its own source file. The paper's rules are in proposer (phase 1), acceptor, leader (phase 2) and
+/// learner; what the paper leaves open is in pre_vote, leases, batches, overload and snapshot.
 class Paxos
 {
 public:
@@ -114,6 +114,7 @@ private:
     void beginBallot(const Moment&, Out&);
     void sendPrepare(Out&);
     void onMessage(const Moment&, NodeId, const Promise&, Out&);
+    [[nodiscard]] bool learnFromPromise(const Moment&, NodeId, const Promise&, Out&);
     void forgetVotes(NodeId acceptor, Out&);
     void mergePromisedValues(Slot first, const Slots& entries);
     void beginPhase2IfQuorum(const Moment&, Out&);
@@ -133,11 +134,14 @@ private:
 
     // acceptor.cpp
     void onMessage(const Moment&, NodeId, const Prepare&, Out&);
+    void handlePrepare(const Moment&, NodeId, const Prepare&, Out&);
     void onMessage(const Moment&, NodeId, const Accept&, Out&);
+    [[nodiscard]] Promise promiseFor(const Prepare&) const;
+    void yieldTo(const Moment&, NodeId proposer, const Promise&, Out&);
+    void sendNack(NodeId proposer, Ballot refused, Out&) const;
+    void sendAccepted(const Moment&, NodeId proposer, const Accept&, Out&);
     void acceptProposals(Slot first, const Slots& entries, Out&);
     [[nodiscard]] node::Sync voteSyncMode() const;
-    [[nodiscard]] bool hasForgottenLease(const Moment&) const;
-    [[nodiscard]] bool isBoundByLease(const Moment&, NodeId proposer) const;
     void persistBallot(Ballot, Out&);
 
     // leader.cpp: phase 2 and leadership
@@ -150,13 +154,26 @@ private:
     void checkQuorum(const Moment&, Out&);
     void onMessage(const Moment&, NodeId, const Heartbeat&, Out&);
     void onMessage(const Moment&, NodeId, const Alive&, Out&);
-    void confirmRounds();
-    [[nodiscard]] bool holdsLease(const Moment&) const;
     void followLeader(const Moment&, NodeId leader, Out&);
     void resetElectionTimer(const Moment&, Out&);
 
+    // leases.cpp
+    bool withholdsPromiseForLease(const Moment&, NodeId proposer, Ballot, Out&) const;
+    [[nodiscard]] bool isBoundByLease(const Moment&, NodeId proposer) const;
+    [[nodiscard]] bool hasForgottenLease(const Moment&) const;
+    void persistLeaseGrant(Out&);
+    void beginRound(const Moment&);
+    void confirmRounds();
+    [[nodiscard]] bool holdsLease(const Moment&) const;
+
+    // batches.cpp
+    [[nodiscard]] Slots takeNextBatch();
+    void resendInBatches(NodeId acceptor, Slot end, Out&) const;
+
     // overload.cpp
     [[nodiscard]] bool handlesOverload() const;
+    void resetFlowControl();
+    void sendProposals(const Moment&, Slot first, const Slots& entries, NodeSet learners, Out&);
     std::uint64_t sendAccept(const NodeSet& to, const NodeSet& learners, Slot first,
                              const Slots& entries, Out&) const;
     [[nodiscard]] bool isAwaitingAccepted(NodeId acceptor, Slot, const Tally&) const;
@@ -164,23 +181,30 @@ private:
     [[nodiscard]] Duration lagOf(const Peer&) const;
     void countBacklogs(const Entry& chosen, const Tally&);
     [[nodiscard]] NodeSet acceptorsThatKeepUp() const;
+    bool isTooFarBehindToVote(const Accept&, Out&) const;
+    bool isPromiseInFlight(const Moment&, NodeId proposer, const Promise&, Out&);
+    void backOffAfterLatePromise(const Moment&, const Promise&, Out&);
     void countLargeBallot(std::uint64_t promisedBytes);
     void countLateResponse(const Moment&, Out&);
     [[nodiscard]] Duration backedOffTimeout(Duration timeout) const;
+    void watchDeadline(const Moment&, RequestId);
     void dropExpiredRequests(const Moment&, Out&);
+    [[nodiscard]] kv::Feed* feedFor(const Moment&, NodeId asker, const Learn&);
 
     // busy_acceptors.cpp
     void updateBusy(const Moment&, NodeId acceptor, const Peer&);
     void feedAcceptor(const Moment&, NodeId acceptor, BusyAcceptor&, Out&);
+    void confirmBatch(const Moment&, NodeId acceptor, Slot last, Out&);
+    void refeedAcceptor(const Moment&, NodeId acceptor, BusyAcceptor&, Out&);
 
     // learner.cpp
     void onMessage(const Moment&, NodeId, const Accepted&, Out&);
     void countAccepted(const Moment&, NodeId acceptor, const Accepted&, Out&);
+    bool countAcceptance(Slot, NodeId acceptor, const Accepted&, Out&);
     void recordChosen(Slot slot);
     enum class LearnRetry : std::uint8_t { Once, Again };
     void learnUpTo(const Moment&, NodeId leader, Slot chosen, LearnRetry, Out&);
     [[nodiscard]] bool isCatchingUp() const;
-    [[nodiscard]] kv::Feed* feedFor(const Moment&, NodeId asker, const Learn&);
     void sendChosen(const Moment&, NodeId to, Slot first, Out&);
     void applyChosen(const Moment&, Out&);
     void executeSlot(Slot slot, Out&);

@@ -65,7 +65,7 @@ void Paxos::countPreVote(const Moment& moment, NodeId acceptor, Out& out)
         return;
     }
     m_leaderless->insert(acceptor);
-    if (acceptor != self()) {
+    if (out.isMarking() && acceptor != self()) {
         out.applies("countsPreVote", acceptor, m_leaderless->size());
     }
     if (m_topology->quorums.isPhase1Quorum(*m_leaderless)) {

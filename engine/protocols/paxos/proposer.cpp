@@ -42,6 +42,7 @@ void Paxos::beginBallot(const Moment& moment, Out& out)
     if (!hasBug(Mistake::SharedBallots)) {
         out.applies("prepares", m_ballot);
     }
+    // §2.5: after a crash, the proposer could otherwise use this ballot again for another value.
     persistBallot(m_ballot, out);
     if (isAcceptor()) {
         // The node's own acceptor promises too. The node's messages wait until that promise is on
@@ -73,45 +74,21 @@ void Paxos::sendPrepare(Out& out)
     }
 }
 
+/// §2.2, phase 2 (a), first half: collects the promises for this ballot, and the values in them.
 void Paxos::onMessage(const Moment& moment, NodeId from, const Promise& message, Out& out)
 {
+    // A promise for an earlier ballot omits what the acceptor has accepted since.
     if (message.ballot != m_ballot) {
         out.ignoresBecause("it has given up ballot {}", message.ballot);
-        if (!m_leader) {
-            countLargeBallot(bytesIn(message.entries));
-        }
-        if (m_role == Role::Preparing && message.ballot < m_ballot) {
-            countLateResponse(moment, out);
-        }
-        if (!m_leader && m_largeBallots > 1) {
-            // Newer promises are queued behind this promise. Another ballot would only lengthen
-            // that queue.
-            resetElectionTimer(moment, out);
-        }
+        backOffAfterLatePromise(moment, message, out);
         return;
     }
     if (m_role != Role::Preparing) {
         out.ignoresBecause("it needs no more promises");
         return;
     }
-    if (message.chosen > m_chosenIndex) {
-        if (message.first > m_chosenIndex + 1) {
-            // This node misses too many chosen values, or the acceptor has discarded them.
-            out.note("gives up ballot {}: must first learn what n{} knows", m_ballot, from.value);
-            out.sleeps(subjectOfBallot(), "behind");
-            out.applies("learnsFirst", m_chosenIndex);
-            m_role = idleRole();
-            m_votes.clear();
-            out.disarm(Timer::Retry);
-            out.send(from, makeLearnRequest());
-            return;
-        }
-        learnChosen(moment, message.first, message.entries, message.chosen, out);
-        applyChosen(moment, out);
-        if (m_role != Role::Preparing) {
-            return; // There is only one value to learn.
-        }
-        m_found.erase(m_found.begin(), m_found.upper_bound(m_chosenIndex));
+    if (!learnFromPromise(moment, from, message, out)) {
+        return;
     }
     mergePromisedValues(message.first, message.entries);
     m_votes.insert(from);
@@ -120,6 +97,33 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Promise& message,
     if (m_role == Role::Preparing && message.ballot == m_ballot) {
         out.hears(subjectOfBallot(), from);
     }
+}
+
+/// Learns the chosen values that a promise reports. Returns false if that ends phase 1.
+bool Paxos::learnFromPromise(const Moment& moment, NodeId from, const Promise& message, Out& out)
+{
+    if (message.chosen <= m_chosenIndex) {
+        return true;
+    }
+    // This node misses too many chosen values, or the acceptor has discarded them. As leader, the
+    // node would take their slots for empty, and propose other values.
+    if (message.first > m_chosenIndex + 1) {
+        out.note("gives up ballot {}: must first learn what n{} knows", m_ballot, from.value);
+        out.sleeps(subjectOfBallot(), "behind");
+        out.applies("learnsFirst", m_chosenIndex);
+        m_role = idleRole();
+        m_votes.clear();
+        out.disarm(Timer::Retry);
+        out.send(from, makeLearnRequest());
+        return false;
+    }
+    learnChosen(moment, message.first, message.entries, message.chosen, out);
+    applyChosen(moment, out);
+    if (m_role != Role::Preparing) {
+        return false; // There is only one value to learn.
+    }
+    m_found.erase(m_found.begin(), m_found.upper_bound(m_chosenIndex));
+    return true;
 }
 
 /// In mode=multi, the old disk's acceptances may still count, because the replaced acceptor gives
@@ -148,7 +152,8 @@ void Paxos::forgetVotes(NodeId acceptor, Out& out)
     out.note("no longer counts the vote of n{}", acceptor.value);
 }
 
-/// Keeps the highest-numbered proposal for each slot, which may have been chosen (§2.2, P2c).
+/// Keeps the highest-numbered proposal for each slot (§2.2, P2c). If a value was chosen, that
+/// proposal has it. A lower-numbered one can have a value that was never chosen.
 void Paxos::mergePromisedValues(Slot first, const Slots& entries)
 {
     for (std::size_t i = 0; i < entries.size(); ++i) {
@@ -285,12 +290,7 @@ void Paxos::stepDown(const Moment& moment, Ballot higher, Out& out)
     m_tallies.clear();
     m_peers.clear();
     m_rounds.clear();
-    m_pace = {};
-    m_overdue.clear();
-    m_backlogs.clear();
-    m_busy.clear();
-    m_lateSince.clear();
-    m_waiting.clear();
+    resetFlowControl();
     out.disarm(Timer::Retry);
     if (isSingleDecree()) {
         backOff(moment, out);

@@ -53,9 +53,7 @@ void Paxos::submitCommand(const Moment& moment, RequestId id, Command command, O
         out.ends(id); // This node may have turned away an earlier attempt.
         proposePending(moment, out);
         if (!m_wants.empty() && m_wants.back().slot == 0) {
-            if (handlesOverload()) {
-                m_waiting.push_back({id, moment.deadline});
-            }
+            watchDeadline(moment, id);
             out.applies("waitsForWindow", m_chosenIndex + 1);
             out.waitsBehind(id, "window", subjectOf(m_nextSlot - 1));
         }

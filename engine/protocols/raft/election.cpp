@@ -242,6 +242,7 @@ void Raft::explainStaleLog(Term lastLogTerm, Out& out) const
 
 void Raft::onMessage(const Moment& moment, NodeId from, const RequestVote& message, Out& out)
 {
+    // A candidate with an older log may lack a committed entry, and would overwrite it as leader.
     const bool upToDate = isUpToDate(message.lastLogTerm, message.lastLogIndex);
     bool granted = false;
     if (message.term > m_term) {
@@ -321,6 +322,8 @@ void Raft::resetElectionTimer(const Moment& moment, Out& out)
     }
 }
 
+/// The term and the vote must survive a crash. Otherwise a server could vote twice in one term, and
+/// two candidates could win that term.
 void Raft::persistHardState(Out& out)
 {
     out.write(SetHardState{m_term, hasBug(Mistake::ForgetsVote) ? NodeId{} : m_votedFor});

@@ -107,6 +107,8 @@ void Raft::rejectEntries(NodeId leader, const AppendEntries& message, Out& out)
     out.send(leader, std::move(answer));
 }
 
+/// Only a conflict truncates the log. Otherwise a late message with fewer entries would remove
+/// entries that the leader has counted as stored.
 void Raft::storeEntries(const AppendEntries& message, Out& out)
 {
     const auto& entries = message.entries;

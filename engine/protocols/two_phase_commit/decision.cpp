@@ -16,7 +16,8 @@ bool isTriedAgain(const Transaction& aborted, const Parameters& parameters)
 } // namespace
 
 /// R*, §2: all votes are yes. The coordinator forces a commit record and then sends COMMIT to all
-/// subordinates.
+/// subordinates. Without that record, the coordinator could crash and abort a transaction that a
+/// participant has committed.
 void TwoPhaseCommit::decideCommit(const Moment& moment, TransactionId id, Out& out)
 {
     auto& transaction = m_transactions.at(id);

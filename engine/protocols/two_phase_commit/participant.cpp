@@ -71,6 +71,7 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const Prepare&
         return;
     }
     // R*, §2: a participant that can commit first forces a prepare record, and then sends its yes.
+    // Otherwise a crash could lose writes that the coordinator has decided to commit.
     const auto sync = hasBug(Mistake::VotesBeforeForced) ? node::Sync::Lazy : node::Sync::Forced;
     if (sync == node::Sync::Forced && !hasBug(Mistake::ReleasesAtPrepare)) {
         out.applies("votesYes", id);

@@ -52,8 +52,7 @@ inline std::vector<SizedCluster> sizedClusters()
             services += fmt::format("service s{} stock=2 ", i);
             steps += fmt::format(" step t{0} on s{0}: take stock 1 undo add stock 1", i);
         }
-        add("saga", fmt::format(R"(saga script="{}saga trip(){}")", services, steps),
-            R"(mix="{start trip}:1")");
+        add("saga", fmt::format(R"(saga script="{}saga trip(price=1){}")", services, steps));
     }
     all.push_back({"batching3", "raft nodes=3 grouped=true"});
     all.push_back({"threePhase3", "two_phase_commit participants=2 variant=threePhase",

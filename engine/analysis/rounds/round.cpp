@@ -132,10 +132,12 @@ private:
 
     void count(Record& record, const trace::MarkLog::Entry& mark, NodeId node) const
     {
+        // A node that has joined since the round began is no voter.
+        const auto voters = m_trace.marks().peersOf(m_trace.marks()[record.mark]);
         for (const auto peer : m_trace.marks().peersOf(mark)) {
-            if (peer != node && std::ranges::none_of(record.replies, [peer](const auto& reply) {
-                    return reply.first == peer;
-                })) {
+            if (peer != node && std::ranges::count(voters, peer) > 0
+                && std::ranges::none_of(
+                    record.replies, [peer](const auto& reply) { return reply.first == peer; })) {
                 record.replies.emplace_back(peer, mark.step);
             }
         }

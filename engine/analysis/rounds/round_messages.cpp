@@ -108,6 +108,11 @@ RoundMessages::RoundMessages(const trace::Trace& trace, std::span<const EventId>
     for (const auto id : events) {
         const auto& event = trace[id];
         if (event.kind == Kind::Deliver) {
+            const auto send = sendOfArrival(trace, id);
+            if (send && send < events.front() && trace[send].payload && !m_served.contains(send)) {
+                assignRequest(send);
+                assignReply(send);
+            }
             countUnmarkedReply(id);
         }
         if (event.kind != Kind::Send || !event.payload || isClient(event.node)

@@ -196,12 +196,21 @@ std::optional<ArrowPath> ArrowRouter::pathThrough(const Request& request, std::s
     const auto laneAt = [&](std::size_t i) {
         return descends ? request.fromLane + i : request.fromLane - i;
     };
+    const double room = std::max(0.0, m_lanes.spacing / 2 - half);
+    const auto trackY = [&](std::size_t i) {
+        return m_lanes.y(laneAt(i)) + down * (m_lanes.spacing / 2 + track * room);
+    };
     const auto distance = laneDistance(request);
 
     double early = request.from.x + 5;
     ArrowPath path{request.from, {early, request.from.y + down * half}};
     for (std::size_t i = 1; i <= channel; ++i) {
-        early = nextGap(laneAt(i), early + slant);
+        const double gap = nextGap(laneAt(i), early + slant);
+        if (gap > early + 3 * slant) { // The arrows of a broadcast pass a wide box side by side.
+            path.push_back({early + slant, trackY(i - 1)});
+            path.push_back({gap - slant, trackY(i - 1)});
+        }
+        early = gap;
         path.push_back({early, m_lanes.y(laneAt(i)) - down * half});
         path.push_back({early, m_lanes.y(laneAt(i)) + down * half});
     }
@@ -219,8 +228,7 @@ std::optional<ArrowPath> ArrowRouter::pathThrough(const Request& request, std::s
     if (early > late) {
         return std::nullopt;
     }
-    const double room = std::max(0.0, m_lanes.spacing / 2 - half);
-    const double y = m_lanes.y(laneAt(channel)) + down * (m_lanes.spacing / 2 + track * room);
+    const double y = trackY(channel);
     const double inset = std::min(slant, (late - early) / 2);
     path.push_back({early + inset, y});
     path.push_back({late - inset, y});

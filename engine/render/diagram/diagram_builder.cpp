@@ -90,9 +90,11 @@ void DiagramBuilder::chooseRounds()
     for (std::size_t i = 0; i < rounds.size() && m_selection.hasRoundRows; ++i) {
         const auto& round = rounds[i];
         const auto request = m_rounds.firstRequestOf(i);
+        // A node that crashes before its first request has asked nobody.
+        const bool endsInCrash = round.end && m_trace[round.end].kind == Kind::Crash;
         const bool isVisible = request ? !isBackground(request) && showsAnyRequestLike(request)
-                                       : round.outcome != RoundOutcome::Abandoned
-                && !isBackground(round.begin) && staging.messages.isVisible(round.card->request);
+                                       : !endsInCrash && !isBackground(round.begin)
+                && staging.messages.isVisible(round.card->request);
         auto title = isVisible && laneOf(round.node)
             ? roundTitleOf(m_trace, round, request, m_vocabulary)
             : std::string();

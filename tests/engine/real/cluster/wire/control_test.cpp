@@ -125,9 +125,9 @@ public:
         return {};
     }
 
-    [[nodiscard]] std::optional<LegacyNodeFormat> legacyFormat(std::uint32_t) const override
+    [[nodiscard]] std::optional<LegacyNodeFormat> legacyFormat(std::uint32_t wire) const override
     {
-        return form;
+        return wire < deadlineWire ? form : std::nullopt;
     }
 
     std::optional<LegacyNodeFormat> form;

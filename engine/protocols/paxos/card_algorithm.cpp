@@ -152,6 +152,9 @@ constexpr node::RuleRow electionRules[] = {
     {"countsPreVote", "Pre-vote granted: count it. With a quorum, start a ballot.",
      "Only a node that can win raises the ballot.", "Ongaro 2014, §9.6",
      "{node} counts the pre-vote of {1}. It now has {2}."},
+    {"waitsLonger", "A response arrives after its ballot has timed out: double the timeouts.",
+     "The proposer would abandon every ballot, and preempt all others.", "Common practice",
+     "{node} doubles its timeouts. The response from {from} came too late."},
 };
 
 constexpr node::RuleRow leaseRules[] = {

@@ -218,7 +218,7 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Alive& message, O
     if (m_role != Role::Leader || message.ballot != m_ballot || found == m_peers.end()) {
         out.ignoresBecause("it does not lead with ballot {}", message.ballot);
         if (message.ballot == m_ballot && !isProposing() && !m_leader) {
-            countLateResponse(moment, out); // This node has stepped down too early.
+            countLateResponse(out); // This node has stepped down too early.
         }
         return;
     }

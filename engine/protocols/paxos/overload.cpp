@@ -160,7 +160,7 @@ void Paxos::backOffAfterLatePromise(const Moment& moment, const Promise& promise
         countLargeBallot(bytesIn(promise.entries));
     }
     if (m_role == Role::Preparing && promise.ballot < m_ballot) {
-        countLateResponse(moment, out);
+        countLateResponse(out);
     }
     if (!m_leader && m_largeBallots > 1) {
         // Newer promises are queued behind this promise. Another ballot would only lengthen that
@@ -181,11 +181,11 @@ void Paxos::countLargeBallot(std::uint64_t promisedBytes)
 
 /// Counts a response that arrives after this node's own timeout has ended the ballot. Without
 /// longer timeouts, the node would abandon each ballot, and pre-empt all other proposers for ever.
-void Paxos::countLateResponse(const Moment& moment, Out& out)
+void Paxos::countLateResponse(Out& out)
 {
     if (!isSingleDecree() && node::hasChange(parameters().release, "outwaitsPromises")) {
+        out.applies("waitsLonger");
         m_largeBallots = std::max(m_largeBallots, 1U) + 1;
-        resetElectionTimer(moment, out);
     }
 }
 

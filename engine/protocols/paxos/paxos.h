@@ -185,7 +185,7 @@ private:
     bool isPromiseInFlight(const Moment&, NodeId proposer, const Promise&, Out&);
     void backOffAfterLatePromise(const Moment&, const Promise&, Out&);
     void countLargeBallot(std::uint64_t promisedBytes);
-    void countLateResponse(const Moment&, Out&);
+    void countLateResponse(Out&);
     [[nodiscard]] Duration backedOffTimeout(Duration timeout) const;
     void watchDeadline(const Moment&, RequestId);
     void dropExpiredRequests(const Moment&, Out&);

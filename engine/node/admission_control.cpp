@@ -50,20 +50,20 @@ constexpr bool isSlowerThan(const LatencySample& sample, const LatencySample& ea
 class QueueDetector
 {
 public:
-    void add(const LatencySample& sample, Duration patience)
+    void add(const LatencySample& sample, Duration timeLimit)
     {
         if (m_newest.number == 0) {
             m_roundStarts.fill(sample);
         }
         m_newest = sample;
         trackRises(sample);
-        trackReplyRate(patience);
+        trackReplyRate(timeLimit);
         const auto& start = m_roundStarts.front();
         if (sample.admittedAt >= start.repliedAt()
             && (hasEnoughRepliesSince(start) || sample.backlog < start.backlog / 2)) {
             m_roundStarts = {sample, start};
         }
-        if (sample.latency <= patience) {
+        if (sample.latency <= timeLimit) {
             m_firstLate.reset();
         } else if (!m_firstLate) {
             m_firstLate = sample;
@@ -72,20 +72,20 @@ public:
 
     /// Returns true if the replies show a queue that makes requests miss their deadline. `queued`
     /// counts the requests after the newest answered one, including a new request.
-    [[nodiscard]] bool seesQueue(Instant now, std::int64_t queued, Duration patience) const
+    [[nodiscard]] bool seesQueue(Instant now, std::int64_t queued, Duration timeLimit) const
     {
         const auto isSlower = [&](const auto& start) { return isSlowerThan(m_newest, start); };
         return isReplying(now)
-            && (keepsGrowing(queued, patience) || isBurstTooLarge(queued, patience, isSlower)
-                || staysLate(queued, patience));
+            && (keepsGrowing(queued, timeLimit) || isBurstTooLarge(queued, timeLimit, isSlower)
+                || staysLate(queued, timeLimit));
     }
 
     /// Returns true if a burst must pause, before its latency shows whether there is a queue.
     /// Without a queue, the next replies end the pause within a quarter of their latency.
-    [[nodiscard]] bool pausesBurst(Instant now, std::int64_t queued, Duration patience) const
+    [[nodiscard]] bool pausesBurst(Instant now, std::int64_t queued, Duration timeLimit) const
     {
-        return isReplying(now) && m_newest.latency < patience / 4
-            && isBurstTooLarge(queued, patience, [](const auto&) { return true; });
+        return isReplying(now) && m_newest.latency < timeLimit / 4
+            && isBurstTooLarge(queued, timeLimit, [](const auto&) { return true; });
     }
 
     /// Takes the newest latency for the latency of the service itself.
@@ -110,10 +110,10 @@ private:
     }
 
     /// An idle link passes its first bytes at once, so only several replies show a rate.
-    void trackReplyRate(Duration patience)
+    void trackReplyRate(Duration timeLimit)
     {
         if (m_newest.repliedAt() >= m_periodEnd) {
-            m_periodEnd = m_newest.repliedAt() + patience;
+            m_periodEnd = m_newest.repliedAt() + timeLimit;
             m_minReplyGaps = {Duration::max(), m_minReplyGaps.front()};
         }
         auto& minGap = m_minReplyGaps.front();
@@ -127,11 +127,11 @@ private:
         }
     }
 
-    /// Returns true if the latency has risen in three intervals in a row, at a rate that reaches
+    /// Returns true if the latency has risen in several intervals in a row, at a rate that reaches
     /// the deadline within a few round trips. One change of the service cannot cause all these
     /// rises: it hits the requests in flight in part, and these have arrived within one former
     /// latency.
-    [[nodiscard]] bool keepsGrowing(std::int64_t queued, Duration patience) const
+    [[nodiscard]] bool keepsGrowing(std::int64_t queued, Duration timeLimit) const
     {
         constexpr std::size_t minRises = 4; // the baseline, both parts of a change, and growth
         if (m_rises.size() < minRises || m_rises.back().number == m_newest.number) {
@@ -151,10 +151,12 @@ private:
         const auto growth =
             std::min({growthBetween(m_rises[first - 1], m_rises[first]),
                       growthBetween(m_rises[first], middle), growthBetween(middle, m_newest)});
-        // A queue grows evenly. Jitter before a change is far smaller than that change.
+        // A queue grows evenly. The jitter before and after a change is far smaller than the
+        // change.
+        const bool isEven = std::min(growth, growthBetween(m_rises.back(), m_newest))
+            > growthBetween(m_rises[first], m_rises.back()) / 4;
         constexpr std::int64_t roundTrips = 3;
-        return growth > growthBetween(m_rises[first], m_rises.back()) / 4
-            && growth > (patience - m_newest.latency) / (roundTrips * queued);
+        return isEven && growth > (timeLimit - m_newest.latency) / (roundTrips * queued);
     }
 
     /// A node that has stopped replying has an outage, and no overload.
@@ -167,7 +169,7 @@ private:
     /// from a growing backlog, and even the highest recent rate of replies is too low for the rest.
     /// A service that has only become slower has kept up with the arrivals before.
     template <class Condition>
-    [[nodiscard]] bool isBurstTooLarge(std::int64_t queued, Duration patience,
+    [[nodiscard]] bool isBurstTooLarge(std::int64_t queued, Duration timeLimit,
                                        Condition holdsSince) const
     {
         const auto hasGrownSince = [&](const LatencySample& start) {
@@ -176,18 +178,18 @@ private:
         };
         // The rate comes from a few replies, so the backlog must be well above its random error.
         return std::cmp_greater(queued, 4 * repliesInRow) && !m_firstLate
-            && std::ranges::min(m_minReplyGaps) > patience / queued
+            && std::ranges::min(m_minReplyGaps) > timeLimit / queued
             && std::ranges::any_of(m_roundStarts, hasGrownSince);
     }
 
     /// Returns true if replies keep missing their deadlines, and do not catch up as after an
     /// outage.
-    [[nodiscard]] bool staysLate(std::int64_t queued, Duration patience) const
+    [[nodiscard]] bool staysLate(std::int64_t queued, Duration timeLimit) const
     {
         return m_rises.size() > 1 && m_firstLate && hasEnoughRepliesSince(*m_firstLate)
             && (m_newest.repliedAt() - m_firstLate->repliedAt())
                 / (m_newest.number - m_firstLate->number)
-            > patience / queued;
+            > timeLimit / queued;
     }
 
     [[nodiscard]] bool hasEnoughRepliesSince(const LatencySample& sample) const
@@ -230,7 +232,7 @@ public:
                 && std::ranges::min(m_serviceTimes) <= target / backlog);
     }
 
-    void add(const LatencySample& sample, Duration patience)
+    void add(const LatencySample& sample, Duration timeLimit)
     {
         m_serviceTimes[m_samples++ % m_serviceTimes.size()] = sample.latency / sample.backlog;
         const auto before = m_reference.latency;
@@ -248,7 +250,7 @@ public:
             m_unimproved = 1;
             m_drainedAt = sample.repliedAt();
         } else if (sample.admittedAt >= m_drainedAt
-                   && (sample.latency <= patience || sample.backlog == 1)) {
+                   && (sample.latency <= timeLimit || sample.backlog == 1)) {
             ++m_unimproved; // While requests miss their deadlines, a lower limit costs nothing.
         }
     }
@@ -297,7 +299,7 @@ public:
     [[nodiscard]] bool hasRoomFor(Instant now, const Arrival& arrival) const
     {
         if (!isLimited(now)) {
-            return !m_detector.pausesBurst(now, queued() + 1, arrival.patience);
+            return !m_detector.pausesBurst(now, queued() + 1, arrival.timeLimit);
         }
         // The protocol may have dropped the backlog. The reply to a probe shows that.
         if (now - std::max(m_admittedAt, m_repliedAt)
@@ -327,12 +329,12 @@ public:
     {
         considerLimit(now, arrival);
         if (m_limit) {
-            const auto maxPause = 2 * std::max(arrival.patience, m_detector.newest().latency);
-            m_limit->extendTo(std::min(now, m_repliedAt + maxPause) + arrival.patience);
+            const auto maxPause = 2 * std::max(arrival.timeLimit, m_detector.newest().latency);
+            m_limit->extendTo(std::min(now, m_repliedAt + maxPause) + arrival.timeLimit);
         }
     }
 
-    void recordReply(LatencySample sample, Duration patience, Answer answer)
+    void recordReply(LatencySample sample, Duration timeLimit, Answer answer)
     {
         if (answer != Answer::Done) {
             // A request that is turned away at once has never been in the queue.
@@ -347,13 +349,13 @@ public:
             std::max<std::int64_t>(m_pending - (m_lastNumber - sample.number), 0);
         sample.backlog = std::min(sample.backlog, ++m_replies - sample.repliesBefore + stillAhead);
         if (!isOvertaken(sample)) {
-            m_detector.add(sample, patience);
+            m_detector.add(sample, timeLimit);
             if (m_limit && m_limit->isRefutedBy(sample)) {
                 m_limit.reset();
             }
         }
         if (m_limit) {
-            m_limit->add(sample, patience);
+            m_limit->add(sample, timeLimit);
             if (m_limit->isUseless()) {
                 m_limit.reset();
                 m_detector.acceptLatency();
@@ -380,9 +382,9 @@ private:
             return;
         }
         m_limit.reset();
-        if (m_detector.seesQueue(now, queued() + 1, arrival.patience)) {
+        if (m_detector.seesQueue(now, queued() + 1, arrival.timeLimit)) {
             m_limit.emplace(m_detector.newest(), LatencySample{m_lastNumber + 1, backlog() + 1},
-                            now + arrival.patience);
+                            now + arrival.timeLimit);
         }
     }
 
@@ -435,7 +437,7 @@ struct AdmissionControl::State
         RequestClassKey requestClass;
         LatencySample sample;
         Deadline deadline;
-        Duration patience;
+        Duration timeLimit;
         bool isPending = true; ///< false if only a late reply is awaited
     };
 
@@ -536,7 +538,7 @@ void AdmissionControl::record(Instant now, const Arrival& arrival, Decision deci
     }
     m_state->admitted.emplace(
         admissionKeyOf(arrival.id),
-        State::AdmittedRequest{key, requestClass.admit(now, arrival), deadline, arrival.patience});
+        State::AdmittedRequest{key, requestClass.admit(now, arrival), deadline, arrival.timeLimit});
 }
 
 void AdmissionControl::recordReply(Instant now, RequestId id, Answer answer)
@@ -562,7 +564,7 @@ void AdmissionControl::recordReply(Instant now, RequestId id, Answer answer)
         requestClass.endPending();
     }
     request.sample.latency = now - request.sample.admittedAt;
-    requestClass.recordReply(request.sample, request.patience, answer);
+    requestClass.recordReply(request.sample, request.timeLimit, answer);
 }
 
 bool AdmissionControl::hasStarted(RequestId id) const

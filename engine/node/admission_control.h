@@ -24,7 +24,7 @@ public:
         const Payload* request = nullptr; ///< nullptr for a peer's message, which gets no reply
         RequestId id{};
         Duration timeLeft{}; ///< see Deadline
-        Duration patience{}; ///< the time from the client's first attempt to its deadline
+        Duration timeLimit{}; ///< the time from the client's first attempt to its deadline
         Duration timeout{}; ///< how long the client waits before its next attempt
         Duration queueDelay{}; ///< the delay in this node's own queues
     };

@@ -99,7 +99,7 @@ node::AdmissionControl::Arrival Simulation::arrivalOf(const Packet& packet, Inst
     return {.request = packet.channel == trace::Channel::Request ? packet.payload.get() : nullptr,
             .id = packet.requestAtNodes(),
             .timeLeft = packet.timeLeft,
-            .patience = settings().clientPatience,
+            .timeLimit = settings().clientPatience,
             .timeout = settings().clientTimeout,
             .queueDelay = queueDelayAt(packet.to, now).first};
 }

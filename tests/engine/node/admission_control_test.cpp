@@ -27,7 +27,7 @@ protected:
 
     [[nodiscard]] AdmissionControl::Arrival arrivalOf(std::uint32_t client) const
     {
-        return {request.get(), {clientId(client), 1}, patience, patience, 500ms};
+        return {request.get(), {clientId(client), 1}, timeLimit, timeLimit, 500ms};
     }
 
     Decision offer(const AdmissionControl::Arrival& arrival)
@@ -56,7 +56,7 @@ protected:
             freeAt = std::max(freeAt, now) + serviceTime;
             if (const auto transit = delay()) {
                 replies.emplace(freeAt + *transit, arrival.id);
-                counts.succeeded += freeAt + *transit <= now + patience ? 1 : 0;
+                counts.succeeded += freeAt + *transit <= now + timeLimit ? 1 : 0;
             }
         }
         return counts;
@@ -68,7 +68,7 @@ protected:
     }
 
     Duration serviceTime{};
-    Duration patience = 5s;
+    Duration timeLimit = 5s;
     /// Returns nullopt for a request that gets no reply.
     std::function<std::optional<Duration>()> delay = [] { return 1ms; };
 
@@ -95,7 +95,7 @@ TEST_F(AdmittingService, StaysUsefulUnderAnyOverloadAndRecovers)
 TEST_F(AdmittingService, WastesNoWorkOnASuddenBurst)
 {
     serviceTime = 10ms;
-    patience = 1s;
+    timeLimit = 1s;
     EXPECT_GT(run(2s, 1000).succeeded, 210);
 }
 

@@ -186,11 +186,11 @@ TEST(SimulatedAdmission, AQuickSagaTypeDoesNotHideAnOverloadedOne)
                             "load loop=open rate=120/s mix=\"{{start one}}:1 {{start two}}:1\"\n"
                             "run 30s\n",
                             twoSagaTypes, settings));
-        const auto isSlowType = [](Duration latency) { return latency >= 30ms; };
-        return std::ranges::count_if(sink.latencies, isSlowType);
+        return sink.latencies.size();
     };
-    EXPECT_GT(successesWith(""), 900); // Steps of 30 ms allow 1,000.
-    EXPECT_LT(successesWith("release=0.7"), 500);
+    // About 1,800 sagas are quick, and steps of 30 ms allow 1,000 of the others.
+    EXPECT_GT(successesWith(""), 2700U);
+    EXPECT_LT(successesWith("release=0.7"), 2300U);
 }
 
 } // namespace

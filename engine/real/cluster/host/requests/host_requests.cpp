@@ -142,12 +142,13 @@ node::AdmissionControl::Arrival Host::arrivalOf(const IncomingRequest& request) 
 {
     constexpr auto timeoutsInDeadline =
         node::ClientSettings{}.patience / node::ClientSettings{}.timeout;
-    const auto patience = *request.deadline.at - request.begun;
+    const auto timeLimit = *request.deadline.at - request.begun;
     return {.request = request.body.get(),
             .id = request.id,
             .timeLeft = request.deadline.timeLeft(m_now),
-            .patience = patience,
-            .timeout = std::min(std::max(m_clientTimeout, patience / timeoutsInDeadline), patience),
+            .timeLimit = timeLimit,
+            .timeout =
+                std::min(std::max(m_clientTimeout, timeLimit / timeoutsInDeadline), timeLimit),
             .queueDelay = request.queueDelay};
 }
 

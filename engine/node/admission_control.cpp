@@ -258,10 +258,10 @@ public:
     /// Returns true if requests took as long in half of the backlog, also in the second round trip.
     [[nodiscard]] bool isUseless() const { return m_unimproved > repliesInRow; }
 
-    /// Returns true if the latency has fallen before the limit could have an effect.
-    [[nodiscard]] bool isRefutedBy(const LatencySample& sample) const
+    /// Returns true if requests are quicker and in time before the limit could have an effect.
+    [[nodiscard]] bool isRefutedBy(const LatencySample& sample, Duration timeLimit) const
     {
-        return m_trialLimit && sample.number <= m_reference.number
+        return m_trialLimit && sample.number <= m_reference.number && sample.latency <= timeLimit
             && isSlowerThan(m_evidence, sample);
     }
 
@@ -350,7 +350,7 @@ public:
         sample.backlog = std::min(sample.backlog, ++m_replies - sample.repliesBefore + stillAhead);
         if (!isOvertaken(sample)) {
             m_detector.add(sample, timeLimit);
-            if (m_limit && m_limit->isRefutedBy(sample)) {
+            if (m_limit && m_limit->isRefutedBy(sample, timeLimit)) {
                 m_limit.reset();
             }
         }

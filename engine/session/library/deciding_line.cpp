@@ -35,11 +35,13 @@ struct CodeStatement
             return text.starts_with("if ")
                 && std::ranges::all_of(body, &CodeStatement::isAnnotation);
         }
-        return startsWithAny({"out.applies(", "out.note(", "out.ignoresBecause(",
-                              "out.refusesBecause(", "out.waits", "out.hears(", "out.continuesAs(",
-                              "out.follows(", "out.sleeps(", "out.backsOff(", "out.works(",
-                              "out.ends(", "out.givesUp(", "out.misses(", "out.learns(",
-                              "out.infers(", "mark"})
+        return startsWithAny({"out.applies(",        "out.note(",          "out.ignoresBecause(",
+                              "out.refusesBecause(", "out.waits",          "out.hears(",
+                              "out.continuesAs(",    "out.follows(",       "out.sleeps(",
+                              "out.backsOff(",       "out.works(",         "out.ends(",
+                              "out.givesUp(",        "out.misses(",        "out.learns(",
+                              "out.infers(",         "out.beginsRound(",   "out.countsReply(",
+                              "out.winsRound(",      "out.abandonsRound(", "mark"})
             || mentions(".mark");
     }
 

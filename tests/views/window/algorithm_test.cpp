@@ -184,7 +184,7 @@ TEST_F(WhyWindow, TheKeyboardShowsTheCodeAndAClickBreaksTheRule)
     auto* dialog = window().findChild<panels::inspector::CodeDialog*>();
     ASSERT_NE(dialog, nullptr);
     EXPECT_TRUE(dialog->findChild<QPlainTextEdit*>()->textCursor().block().text().contains(
-        "m_commitIndex"));
+        "out.write(DecisionRecord"));
     dialog->close();
     clickRule("Break this rule");
     EXPECT_NE(window().findChild<pages::compare::ComparePage*>(), nullptr);

@@ -59,7 +59,7 @@ TEST_F(MessageDiagramWindow, AFreeRunGetsHalfOfTheHeightAndNamesItsRounds)
     start("cluster raft nodes=5 seed=1 preVote=false\n", std::chrono::milliseconds(400));
     EXPECT_GE(canvas().height(), window().height() / 2);
     EXPECT_THAT(allTexts(canvas().renderedTimeline()->drawing),
-                testing::IsSupersetOf({"RequestVote, term 1", "3 of 5 votes"}));
+                testing::IsSupersetOf({"RequestVote, term 1", "✓ 3 of 5 votes"}));
 }
 
 TEST_F(MessageDiagramWindow, TheStripAppearsOnRequestOrWithATimedFault)

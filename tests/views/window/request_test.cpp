@@ -73,10 +73,14 @@ protected:
     static QPoint placeOf(const render::Drawing& drawing, render::HitTarget::Kind kind)
     {
         for (const auto& item : drawing.items) {
-            const auto* box = std::get_if<render::RectItem>(&item.shape);
-            if (box != nullptr && item.hitTarget.kind == kind
-                && drawing.hitTest(box->rect.centre(), 6).kind == kind) {
-                return QPointF(box->rect.centre().x, box->rect.centre().y).toPoint();
+            std::optional<render::Point> middle;
+            if (const auto* box = std::get_if<render::RectItem>(&item.shape)) {
+                middle = box->rect.centre();
+            } else if (const auto* line = std::get_if<render::LineItem>(&item.shape)) {
+                middle = {(line->from.x + line->to.x) / 2, (line->from.y + line->to.y) / 2};
+            }
+            if (middle && item.hitTarget.kind == kind && drawing.hitTest(*middle, 6).kind == kind) {
+                return QPointF(middle->x, middle->y).toPoint();
             }
         }
         throw std::runtime_error("nothing of that kind is drawn");

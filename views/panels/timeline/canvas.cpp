@@ -133,11 +133,11 @@ CursorFollower::Interaction Canvas::interaction() const
 void Canvas::revealSelection()
 {
     const auto node = m_follower.takeSelectedNode(m_input.drag());
-    if (node && renderedTimeline() && !showsOverview()) {
+    if (node && m_run.trace() && renderedTimeline() && !showsOverview()) {
         const auto options = m_content.shownOptions();
-        m_viewport.revealLane(
-            options.laneOf(node), options.lanes,
-            render::layOutLanes(renderedTimeline()->trace->about(), options, height()), height());
+        m_viewport.revealLane(options.laneOf(node), options.lanes,
+                              render::layOutLanes(m_run.trace()->about(), options, height()),
+                              height());
     }
 }
 

@@ -35,9 +35,9 @@ void Menus::addMenus(const PanelSet& panels)
             {"startPage", "newRun", "ownNodes", "startCluster", "connect", "health?", "", "open",
              "recent", "mapping?", "chooseRun?", "recover", "flightRecorder", "", "saveScenario",
              "saveScenarioAs", "export", "", "quit"});
-    addMenu(tr("&Edit"),
-            {"undo", "redo", "", "copyFigure?", "copyClients?", "copyNotes?", "copyMermaid?",
-             "copyText", "pasteText", "", "note"});
+    addMenu(
+        tr("&Edit"),
+        {"undo", "redo", "", "copyFigure?", "copyMermaid?", "copyText", "pasteText", "", "note"});
     addMenu(tr("&Run"), {"play",    "step",    "stepBack",    "toStart",  "toEnd",
                          "lesson?", "",        "byHand",      "until",    "find",
                          "shrink?", "follow?", "judge?",      "",         "fork",
@@ -50,8 +50,7 @@ void Menus::addMenus(const PanelSet& panels)
     view << panels.menuEntries(PanelCommand::Kind::Navigate);
     view << QStringList{"scenarioText", ""};
     view << panels.menuEntries(PanelCommand::Kind::Toggle);
-    view << QStringList{"lamportClocks", "vectorClocks", "", "beside", "present", "resetLayout", "",
-                        "themes",        "languages"};
+    view << QStringList{"lamportClocks", "vectorClocks", "", "present", "", "themes", "languages"};
     addMenu(tr("&View"), view);
     addMenu(tr("&Help"), {"contents", "keys", "", "firstNode", "newLesson", "", "about"});
 }

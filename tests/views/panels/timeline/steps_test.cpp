@@ -102,7 +102,7 @@ TEST_F(StepsInTheWindow, AClickOnARefusalSelectsItsStepAndSaysWhy)
     const auto why = QString::fromStdString(render::reasonOf(*run.trace(), send)->text);
     goTo(send);
     const auto before = xOf(send);
-    const auto label = labelOf(HitTarget::Kind::Message, send);
+    const auto label = labelOf(HitTarget::Kind::Event, (*run.trace())[send].cause);
     EXPECT_TRUE(canvas.tooltipOf(canvas.subjectAt(label)).contains("refused: " + why));
     QTest::mouseClick(&canvas, Qt::LeftButton, {}, label);
     settle();
@@ -143,9 +143,17 @@ TEST_F(StepsInTheWindow, PansAndUnfolds)
     canvas.goToEnd();
     settle();
     const auto hidden = canvas.subjectAt(labelOf(HitTarget::Kind::Fold));
+    const auto showsHiddenMessage = [&] {
+        return std::ranges::any_of(canvas.renderedTimeline()->drawing.items, [&](const auto& item) {
+            return item.hitTarget.kind == HitTarget::Kind::Message
+                && item.hitTarget.event > hidden.event && item.hitTarget.event < hidden.last
+                && (*run.trace())[item.hitTarget.event].cause > hidden.event;
+        });
+    };
+    EXPECT_FALSE(showsHiddenMessage());
     QTest::mouseClick(&canvas, Qt::LeftButton, {}, labelOf(HitTarget::Kind::Fold));
     settle();
-    EXPECT_TRUE(canvas.scale().steps->hasOwnPosition(EventId(hidden.event.value + 2)));
+    EXPECT_TRUE(showsHiddenMessage());
 }
 
 TEST_F(StepsInTheWindow, ALessonShowsWhatItsExportShows)
@@ -167,6 +175,8 @@ TEST_F(StepsInTheWindow, ALessonShowsWhatItsExportShows)
     button("filter").click();
     EXPECT_TRUE(filter->isVisible());
     timeline.setLesson(false);
+    button("time").click();
+    settle();
     EXPECT_TRUE(timeline.findChild<Minimap*>()->isVisible() && button("overview").isVisible());
 }
 
@@ -185,12 +195,12 @@ TEST_F(StepsInTheWindow, GlidesToTheNextStepAndThenDrawsNothing)
 {
     timeline.resize(600, 420);
     timeline.setLesson(true);
-    goTo(EventId(refusal().value - 1));
+    goTo(EventId((*run.trace())[refusal()].cause.value - 1));
     const auto before = canvas.renderedTimeline();
     goTo(refusal());
     SlideAnimation glide;
     glide.start(before, *canvas.renderedTimeline());
-    EXPECT_GT(glide.offset(), 0) << "the new label needs room";
+    EXPECT_GT(glide.offset(), 0) << "the new box needs room";
     EXPECT_TRUE(waitUntil([&] { return glide.offset() == 0; }));
     QTest::qWait(50);
     PaintCounter counter;

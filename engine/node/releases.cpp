@@ -84,6 +84,7 @@ constexpr StepChange allStepChanges[] = {
     {"two_phase_commit", "0.7", Undo::Code, "toleratesSlowNodes"},
     {"two_phase_commit", "0.8", Undo::Code, "keepsRefusals"},
     {"two_phase_commit", "0.8", Undo::Code, "shedsOnEvidence", "", true},
+    {"two_phase_commit", "0.8", Undo::Code, "drainsDecisions"},
 };
 
 /// An empty or unknown release comes after all others.

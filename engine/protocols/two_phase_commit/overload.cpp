@@ -43,7 +43,13 @@ void TwoPhaseCommit::recordTimeouts(TransactionId id, bool isAbort)
             continue;
         }
         const auto undecided = undecidedAt(node);
-        if (isVoting && undecided == 1 && m_limits.limitOf(node) == 1U) {
+        // Repeated decisions of earlier transactions can fill the queue behind the work.
+        const auto isEarlier = [&, participant = node](const auto& each) {
+            return each.first != id && involves(each.second.operations, participant, *m_placement);
+        };
+        if (isVoting && undecided == 1 && m_limits.limitOf(node) == 1U
+            && (!node::hasChange(parameters().release, "drainsDecisions")
+                || std::ranges::none_of(m_transactions, isEarlier))) {
             // The work has passed the participant's queue, so no limit can make this vote timely.
             m_limits.of.erase(node);
             m_distant.insert(node);

@@ -57,6 +57,11 @@ run 12s
     };
     EXPECT_GT(rateWith(""), 20); // Four steps of 10 ms allow 25.
     EXPECT_LT(rateWith("release=0.6"), 5);
+    // With these seeds, a queue of repeated aborts made the participant seem distant.
+    for (const std::string seed : {"seed=3", "seed=5", "seed=9"}) {
+        EXPECT_GT(rateWith(seed), 20) << seed;
+        EXPECT_LT(rateWith(seed + " release=0.7"), 5) << seed;
+    }
 }
 
 TEST(CommitSlowNode, JitterAndDistanceAreNoOverload)

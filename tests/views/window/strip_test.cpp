@@ -6,7 +6,6 @@
 #include "views/panels/editor/scenario_document.h"
 #include "views/panels/strip/fault_strip.h"
 #include "views/panels/timeline/strips.h"
-#include "views/panels/timeline/timeline.h"
 #include "views/panels/topology/board_view.h"
 #include "views/panels/topology/topology.h"
 
@@ -109,7 +108,7 @@ TEST_F(Strip, ReplacesTheMinimapAndADragMovesNoLane)
     settle();
     EXPECT_EQ(canvas().height(), room.height());
     window().stage().maximizePanel(PanelId::Timeline);
-    window().findChild<panels::timeline::Timeline*>()->findChild<QToolButton*>("time")->click();
+    window().findChild<QToolButton*>("time")->click();
     EXPECT_TRUE(window().findChild<panels::timeline::Minimap*>()->isVisible());
     EXPECT_FALSE(window().findChild<panels::timeline::BranchBar*>()->isVisible())
         << "an edit leaves no branch";

@@ -55,8 +55,10 @@ void FaultStripPanel::beginRun()
     m_userChoice.reset();
     m_hasContent = m_shared.run.showsRealNodes();
     if (trace) {
+        // Logs and histories have no scenario that would declare their load and their faults.
         const auto parsed = scenario::parser::parseScenario(trace->about().scenario);
-        m_hasContent = m_hasContent || (parsed && !session::scheduleOf(*parsed).faults.empty());
+        m_hasContent = m_hasContent || trace->about().scenario.empty()
+            || (parsed && !session::scheduleOf(*parsed).faults.empty());
     }
     searchNewEvents();
 }

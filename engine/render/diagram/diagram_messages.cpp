@@ -137,7 +137,8 @@ std::string DiagramBuilder::nameOfMessage(EventId id, const MessageLabel& label,
     }
     // A lesson's boxes have only roles and reasons, which do not say what is sent.
     constexpr std::size_t maxTexts = 2;
-    const bool addsNews = m_vocabulary.staging && isNewest(source) && step->texts.size() < maxTexts
+    const bool addsNews = stagingOf(m_vocabulary) != Staging{} && isNewest(source)
+        && step->texts.size() < maxTexts
         && !(label.voice == Voice::Refusal && step->color == ColorRole::Bad)
         && step->texts.back().text != label.text;
     return addsNews ? label.text : std::string();

@@ -200,7 +200,7 @@ std::string lineOf(const trace::Trace& trace, EventId id)
 StepLabel labelOfStep(const trace::Trace& trace, EventId step, const StepContext& context,
                       const Vocabulary& vocabulary)
 {
-    const bool hasDetails = !vocabulary.staging && !context.isBackground;
+    const bool hasDetails = stagingOf(vocabulary) == Staging{} && !context.isBackground;
     auto label = hasDetails ? milestoneOf(trace, step, context, vocabulary) : StepLabel{};
     if (label.texts.empty()) {
         label = roleLabelOf(trace, step, context, vocabulary);

@@ -58,7 +58,8 @@ private:
         const auto lanes = static_cast<double>(std::max<std::size_t>(m_diagram.lanes.size(), 1));
         const double margins = laneMargins + rows.height();
         const double spacing = height > 0 ? std::clamp((height - margins) / lanes, 24.0, 66.0)
-            : lanes > 8 || m_isLong       ? 34
+            : m_isLong                    ? 30
+            : lanes > 8                   ? 34
                                           : 48;
         m_geometry = diagramGeometryFor(m_diagram.lanes.size(),
                                         margins - DiagramGeometry::footerHeight + spacing / 2,

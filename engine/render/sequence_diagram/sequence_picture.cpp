@@ -55,7 +55,7 @@ public:
 
         const std::vector events(m_events.begin(), m_events.end());
         LogChangeCache changes;
-        if (states != nullptr && !vocabulary.staging) {
+        if (states != nullptr && stagingOf(vocabulary) == Staging{}) {
             std::vector<EventId> steps;
             std::ranges::copy_if(events, std::back_inserter(steps),
                                  [this](EventId id) { return trace::isStep(m_trace[id]); });

@@ -35,7 +35,7 @@ std::vector<EventId> messagesBefore(const TimelineFrame& frame, EventId first)
 void readLogChanges(const TimelineFrame& frame, const BackgroundTraffic& background,
                     std::span<const EventId> events)
 {
-    if (!frame.options.states || frame.options.vocabulary.staging) {
+    if (!frame.options.states || frame.staging != Staging{}) {
         return;
     }
     std::vector<EventId> steps;

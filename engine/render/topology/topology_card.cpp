@@ -442,7 +442,7 @@ private:
     /// Returns what the node's oldest open round is missing. A lesson shows only its own facts.
     [[nodiscard]] RoundShortfall shortfall() const
     {
-        if (m_context.trace == nullptr || m_down || m_vocabulary.staging
+        if (m_context.trace == nullptr || m_down || m_staging != Staging{}
             || !m_context.options.coveredFields.empty()) {
             return {};
         }

@@ -132,13 +132,13 @@ TEST(StageLines, HideWhatTheyName)
 {
     StagedStory all(stagedStory("stage nodes"));
     EXPECT_THAT(all.drawnAt(1), testing::IsSupersetOf({"n3", "c1", "leader", "term 1"}));
-    EXPECT_THAT(all.drawnAt(1), Contains(HasSubstr("append")));
+    EXPECT_THAT(all.drawnAt(1), Contains(HasSubstr("AppendEntries")));
     for (const auto& [line, gone] : {std::pair("hide nodes n3", "n3"),
                                      {"hide clients", "c1"},
                                      {"hide roles leader", "leader"},
                                      {"hide fields", "term"},
-                                     {"hide messages AppendEntries", "append"},
-                                     {"hide labels", "append"},
+                                     {"hide messages AppendEntries", "AppendEntries"},
+                                     {"hide labels", "AppendEntries"},
                                      {"hide messages put", "put"}}) {
         const auto drawn = StagedStory(stagedStory(std::string("stage nodes\n") + line)).drawnAt(1);
         EXPECT_THAT(drawn, Not(Contains(HasSubstr(gone)))) << line;

@@ -119,8 +119,8 @@ void stepsOfRaft(benchmark::State& state)
 {
     constexpr std::uint64_t frames = 500;
     const auto events = static_cast<std::uint64_t>(state.range(0));
-    const auto recording = test::recordText(
-        fmt::format("cluster raft nodes=5\nload clients=2 rate=100\nrun {}ms\n", events / 2));
+    const auto recording = test::recordText(fmt::format(
+        "cluster raft nodes=5 clients=2\nload clients=2 rate=100\nrun {}ms\n", events / 2));
     if (recording.trace->size() < events) {
         state.SkipWithError("the run is too short");
         return;

@@ -43,7 +43,7 @@ bool crossesRect(Point from, Point to, const Rect& rect)
 bool lieOnOneLine(Point from, Point to, Point otherFrom, Point otherTo)
 {
     constexpr double minLength = 18;
-    constexpr double maxDistance = 2;
+    constexpr double maxDistance = 2.4;
     const double length =
         std::sqrt((to.x - from.x) * (to.x - from.x) + (to.y - from.y) * (to.y - from.y));
     if (length < minLength) {
@@ -256,11 +256,18 @@ ArrowPath ArrowRouter::straightened(const Request& request, const ArrowPath& pat
 ArrowPath ArrowRouter::loop(const Request& request) const
 {
     const double rise = std::min(m_lanes.boxHeight / 2 + 2 * gapMargin, m_lanes.spacing / 2);
-    const double y = request.from.y + (request.fromLane == 0 ? rise : -rise);
-    return {request.from,
-            {request.from.x + 4, y},
-            {std::max(request.to.x - 6, request.from.x + 4), y},
-            request.to};
+    ArrowPath path;
+    for (const double shift : {0.0, 3.0, -3.0, 6.0, 9.0}) {
+        const double y = request.from.y + (request.fromLane == 0 ? 1 : -1) * (rise + shift);
+        path = {request.from,
+                {request.from.x + 4, y},
+                {std::max(request.to.x - 6, request.from.x + 4), y},
+                request.to};
+        if (!overlaps(path)) {
+            break;
+        }
+    }
+    return path;
 }
 
 std::optional<ArrowPath> ArrowRouter::bentPath(const Request& request) const

@@ -235,12 +235,17 @@ private:
                 path = {request.from, request.to};
             }
         }
+        // Only an end that may move can move out of the way of other arrows.
+        const bool mayMove = arrow.target
+            ? m_diagram.steps[*arrow.target].density != StepDensity::Background
+            : maxPush > 0;
+        const double maxDetour = mayMove ? maxPushingLength : 0;
         // Behind all steps, each lane has a gap.
         const double limit = m_maxRight + 12 * static_cast<double>(m_lanes.count + 1);
         for (request.to.x = head.x; !path;
              request.to.x = withinRow(request.to.x + 2 * pushStep, width)) {
             path = m_router.bentPath(request);
-            if (path && request.to.x < head.x + maxPush && m_router.overlaps(*path)) {
+            if (path && request.to.x < head.x + maxDetour && m_router.overlaps(*path)) {
                 path.reset();
                 continue;
             }

@@ -27,8 +27,15 @@ public:
                        height <= 0 || roundRowsWithin(lanes, height).hasTwoLines};
         layOut(rows, height, wrapWidth);
         rows.count = usedRoundRows(m_layout);
-        m_isLong = wrapWidth > 0 && m_layout.end > 3 * rowWidth();
         layOut(rows, height, wrapWidth);
+        // A wrapped figure gets closer lanes until its rows fit on a page, below its text.
+        constexpr double pageHeight = 900;
+        constexpr double minSpacing = 27;
+        while (wrapWidth > 0 && m_spacing > minSpacing
+               && std::ceil(lastStepEnd() / rowWidth()) * m_geometry.height > pageHeight) {
+            m_spacing -= 7;
+            layOut(rows, height, wrapWidth);
+        }
     }
 
     [[nodiscard]] double neededWidth() const { return m_left + m_layout.extent + 4; }
@@ -57,14 +64,13 @@ private:
     {
         const auto lanes = static_cast<double>(std::max<std::size_t>(m_diagram.lanes.size(), 1));
         const double margins = laneMargins + rows.height();
-        const double spacing = height > 0 ? std::clamp((height - margins) / lanes, 24.0, 66.0)
-            : m_isLong                    ? 30
-            : lanes > 8                   ? 34
-                                          : 48;
+        const double spacing =
+            height > 0 ? std::clamp((height - margins) / lanes, 24.0, 66.0) : m_spacing;
         m_geometry = diagramGeometryFor(m_diagram.lanes.size(),
                                         margins - DiagramGeometry::footerHeight + spacing / 2,
                                         spacing, std::max(height, margins + spacing * lanes), rows);
         m_geometry.fontSize = std::min(m_geometry.fontSize, 11.5);
+        m_geometry.spacingFactor = height > 0 ? 1 : m_spacing / 48; // The arrows keep their slope.
         m_geometry.rowWidth = wrapWidth > 0 ? wrapWidth - m_left : 0;
         m_layout = layOutDiagram(m_diagram.picture, m_geometry, m_measure);
     }
@@ -132,7 +138,7 @@ private:
     const SequenceDiagram& m_diagram;
     const TextMeasure& m_measure;
     double m_left = 40; ///< where the lanes begin
-    bool m_isLong = false; ///< if true, the lanes are closer, so that the rows fit on a page
+    double m_spacing = m_diagram.lanes.size() > 8 ? 34 : 48; ///< unless the height is given
     DiagramGeometry m_geometry;
     DiagramLayout m_layout;
 };

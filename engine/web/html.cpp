@@ -75,12 +75,45 @@ std::string hrefOf(std::string_view path)
     return out;
 }
 
-std::string compressToBase64(std::string_view bytes)
+namespace {
+
+std::vector<Bytef> compressed(std::string_view bytes)
 {
     const std::vector<Bytef> plain(bytes.begin(), bytes.end());
     auto size = compressBound(plain.size());
     std::vector<Bytef> small(size);
     check(compress(small.data(), &size, plain.data(), plain.size()) == Z_OK, "room to compress");
+    small.resize(size);
+    return small;
+}
+
+} // namespace
+
+std::string compressToBase85(std::string_view bytes)
+{
+    const auto small = compressed(bytes);
+    std::string out;
+    for (std::size_t at = 0; at < small.size(); at += 4) {
+        const auto count = std::min<std::size_t>(small.size() - at, 4);
+        std::uint32_t group = 0;
+        for (std::size_t i = 0; i < 4; ++i) {
+            group = group << 8U | (i < count ? small[at + i] : 0U);
+        }
+        std::string digits(5, ' ');
+        for (auto digit = digits.rbegin(); digit != digits.rend(); ++digit, group /= 85) {
+            *digit = static_cast<char>('(' + group % 85);
+        }
+        out.append(digits, 0, count + 1);
+    }
+    std::ranges::replace(out, '<', '!');
+    std::ranges::replace(out, '\\', '#');
+    return out;
+}
+
+std::string compressToBase64(std::string_view bytes)
+{
+    const auto small = compressed(bytes);
+    const auto size = small.size();
     constexpr std::string_view digits =
         "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
     std::string out;

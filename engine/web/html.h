@@ -22,6 +22,10 @@ std::string hrefOf(std::string_view path);
 /// Compresses bytes with zlib and encodes them in base64, for the player to unpack.
 std::string compressToBase64(std::string_view bytes);
 
+/// Like compressToBase64(), but 6 % shorter. Four bytes become five digits from '(' to '|', in
+/// which '!' stands for '<' and '#' for the backslash, so that a script's string can hold them.
+std::string compressToBase85(std::string_view bytes);
+
 /// Returns a script of resources/web as an element. With `isEarly`, the script runs without waiting
 /// for the rest of the page.
 Result<std::string> scriptElement(const std::filesystem::path& resources, const std::string& name,

@@ -53,7 +53,7 @@ Result<std::string> engineScript(const std::filesystem::path& resources, std::st
                         protocol));
     }
     return Result<std::string>(boost::system::in_place_value,
-                               "var lightconeEngine = \"" + compressToBase64(code.str()) + "\";\n");
+                               "var lightconeEngine = \"" + compressToBase85(code.str()) + "\";\n");
 }
 
 std::string playerConfigOf(const ExportSource& source, const SiteNavigation& neighbours)

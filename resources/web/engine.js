@@ -30,17 +30,33 @@ function importsFor(/** @type {WebAssembly.Module} */ module) {
     return imports;
 }
 
-/** @param {string} packed zlib in base64 */
-function inflate(packed) {
-    const text = atob(packed);
-    const bytes = new Uint8Array(text.length).map((zero, i) => text.charCodeAt(i));
+/** @param {string} text */
+const fromBase64 = (text) => Uint8Array.from(atob(text), (each) => each.charCodeAt(0));
+
+/** @param {string} packed as compressToBase85() writes it */
+function fromBase85(packed) {
+    const text = packed.replaceAll("!", "<").replaceAll("#", "\\");
+    const groups = Math.ceil(text.length / 5);
+    const view = new DataView(new ArrayBuffer(4 * groups));
+    for (let group = 0; group < groups; ++group) {
+        let value = 0;
+        for (let i = 5 * group; i < 5 * group + 5; ++i) {
+            value = 85 * value + (i < text.length ? text.charCodeAt(i) - 40 : 84);
+        }
+        view.setUint32(4 * group, value);
+    }
+    return new Uint8Array(view.buffer, 0, text.length - groups);
+}
+
+/** @param {BufferSource} bytes in zlib's format */
+function inflate(bytes) {
     const Inflater = Reflect.get(self, "DecompressionStream");
     return new Response(new Response(bytes).body?.pipeThrough(new Inflater("deflate")));
 }
 
-/** @param {string} packed zlib in base64 */
+/** @param {string} packed zlib in base 85 */
 async function load(packed) {
-    const module = await WebAssembly.compile(await inflate(packed).arrayBuffer());
+    const module = await WebAssembly.compile(await inflate(fromBase85(packed)).arrayBuffer());
     engine = (await WebAssembly.instantiate(module, importsFor(module))).exports;
     engine._initialize();
 }
@@ -65,7 +81,7 @@ self.onmessage = async (/** @type {MessageEvent<Work>} */ {data}) => {
             await load(data.packed);
         }
         if (data.opening) {
-            data.calls.unshift(["openPage", await inflate(data.opening).text(), 0]);
+            data.calls.unshift(["openPage", await inflate(fromBase64(data.opening)).text(), 0]);
         }
         began = performance.now();
         for (const call of data.calls) {

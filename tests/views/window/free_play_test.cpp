@@ -101,7 +101,7 @@ TEST_F(FreePlay, ALaptopShowsStageTimelineAndEventsTogether)
     QCoreApplication::processEvents();
     EXPECT_EQ(window().size(), QSize(1280, 800));
     EXPECT_GE(stage->width(), 900);
-    EXPECT_GE(stage->height(), 330);
+    EXPECT_GE(window().findChild<panels::timeline::Canvas*>()->height(), window().height() / 2);
     EXPECT_FALSE(window().findChild<panels::library::LibraryView*>()->isVisible());
     for (const QWidget* each :
          std::initializer_list<QWidget*>{window().findChild<panels::timeline::Canvas*>(),

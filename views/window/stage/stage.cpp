@@ -287,7 +287,7 @@ void Stage::applySizes()
 
     constexpr int scale = 100; // above any minimum size, which would distort the shares
     const int forStrip = showsStrip() ? 6 : 0; // it has two rows that the overview would need
-    const int usual = m_lesson || m_split ? usualUpperShare : freeUpperShare;
+    const int usual = m_lesson ? usualUpperShare : freeUpperShare;
     const int upper = chosen(m_sizes.upper, chosen(m_suggestedShare, usual) + forStrip);
     m_rows->setSizes({upper * scale, (100 - upper) * scale});
     const int side = chosen(m_sizes.side, usualSideShare);

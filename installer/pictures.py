@@ -365,11 +365,11 @@ def film() -> None:
 
 
 # Positions in a window of 1280 by 800 pixels. The list of episodes is scrolled to its end.
-FIRST_NODE = (560, 95)
+FIRST_NODE = (560, 75)
 SHOW_MESSAGES = (102, 506)
 RERUN_WITHOUT_FAULT = (102, 533)
 SECOND_FAULT = (790, 737)
-OVERVIEW = (1012, 396)
+OVERVIEW = (1012, 335)
 
 # In a picture of 1280 by 900 pixels, which has twice as many in each direction.
 BOARD = "960x680+1586+186"

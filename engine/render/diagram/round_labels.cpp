@@ -100,7 +100,7 @@ RoundShortfall shortfallOf(const trace::RunInfo& about, const Round& round, Even
 {
     const auto count = round.countAt(at);
     if (round.quorum == 0) {
-        return {vocabulary.translate("waits for a quorum")};
+        return {vocabulary.translate("needs quorum")};
     }
     if (count >= round.quorum) {
         return {};

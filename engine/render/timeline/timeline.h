@@ -124,7 +124,7 @@ enum class ClockKind : std::uint8_t {
 
 struct Perspective;
 
-struct TimelineOptions
+struct TimelineOptions // NOLINT(clang-analyzer-optin.performance.Padding): one for each picture
 {
     std::vector<NodeId> lanes{}; ///< from top to bottom; see allLanes()
     ClientLaneMode clients = ClientLaneMode::Together; ///< applies if `lanes` leaves out clients

@@ -25,7 +25,7 @@ inline TextItem pillText(const TextMeasure& measure, const MessageLabel& label, 
     TextItem item{
         {},           whole ? label.text : shortForm(label.text), label.color, 11, Typeface::UiBold,
         Align::Centre};
-    return fitText(measure, std::move(item), whole ? 230 : 150);
+    return fitText(measure, std::move(item), whole ? 230 : 190);
 }
 
 } // namespace lightcone::render

@@ -1,8 +1,10 @@
 #include "engine/lessons/attempt_formatter.h"
 
+#include "engine/faults/actions/stored_act.h"
 #include "engine/faults/actions/verbs.h"
 #include "engine/render/drawing/staging.h"
 #include "engine/scenario/parser/line_kind.h"
+#include "engine/session/stepping/choice_names.h"
 
 #include <algorithm>
 #include <cmath>
@@ -19,6 +21,32 @@ std::string formatChoice(const AttemptFormatter& formatter,
     return translateAndFill(
         formatter.vocabulary, "{control}: {choice}",
         {formatter.translate(control.label), formatter.translate(choice.label)});
+}
+
+/// Returns the name of each line that chooses a message or a timer, and an empty text for the other
+/// lines. The lines are matched with the last acts of the trace.
+std::vector<std::string> choiceNamesOf(const std::vector<std::string>& lines,
+                                       const trace::Trace& trace, const render::Vocabulary& words)
+{
+    std::vector<std::string> names(lines.size());
+    EventId event(trace.size());
+    for (auto i = lines.size(); i > 0; --i) {
+        const auto act = faults::actions::parseAct(lines[i - 1]);
+        if (!act
+            || !(std::holds_alternative<faults::actions::MessageAction>(*act)
+                 || std::holds_alternative<faults::actions::TimerAction>(*act))) {
+            continue;
+        }
+        while (event
+               && (trace[event].kind != trace::Kind::Act
+                   || faults::actions::parseActEvent(trace[event]) != act)) {
+            --event.value;
+        }
+        names[i - 1] = session::nameOfChoice(
+            trace, {event ? session::choiceLineOf(trace, event) : lines[i - 1]}, words);
+        event.value -= event ? 1 : 0;
+    }
+    return names;
 }
 
 /// The first of these lines.
@@ -172,6 +200,8 @@ std::string AttemptFormatter::statusText() const
 std::vector<std::string> AttemptFormatter::solutionSteps() const
 {
     const auto& task = offers.tasks.at(attempt.task.value());
+    const auto choices = trace != nullptr ? choiceNamesOf(task.solution, *trace, vocabulary)
+                                          : std::vector<std::string>(task.solution.size());
     std::vector<std::string> steps;
     for (auto rest = std::span(task.solution); !rest.empty();) {
         const auto button = std::ranges::find_if(task.buttons, [&](const auto& each) {
@@ -179,8 +209,12 @@ std::vector<std::string> AttemptFormatter::solutionSteps() const
                 && std::ranges::mismatch(each.lines, rest).in1 == each.lines.end();
         });
         const bool isButton = button != task.buttons.end();
-        if (isButton || !scenario::parser::isLineOf<scenario::parser::Expect>(rest.front())) {
-            steps.push_back(isButton ? translate(button->label) : solutionStep(*this, rest));
+        const auto& choice = choices[task.solution.size() - rest.size()];
+        if (isButton) {
+            steps.push_back(translate(button->label));
+        } else if (!scenario::parser::isLineOf<scenario::parser::Expect>(rest.front())
+                   && !session::finishesSync(rest.front())) { // manual stepping does that
+            steps.push_back(choice.empty() ? solutionStep(*this, rest) : choice);
         }
         rest = rest.subspan(isButton ? button->lines.size() : 1);
     }

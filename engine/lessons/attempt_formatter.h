@@ -41,6 +41,8 @@ struct AttemptFormatter
     const AttemptState& attempt;
     Translate translate; ///< for the lesson's texts
     render::Vocabulary vocabulary;
+    /// The shown run. If it is the solution's, steps get the words of the list of choices.
+    const trace::Trace* trace = nullptr;
 
     /// Returns why the open task is not solved: a headline, and perhaps a second line.
     [[nodiscard]] std::string statusText() const;

@@ -37,7 +37,9 @@ public:
         , m_host(host)
         , m_attempt(machine.attempt())
         , m_formatter{machine.offers(), m_attempt, machine.translations().translate,
-                      host.vocabulary}
+                      host.vocabulary,
+                      machine.snapshot().branches.empty() ? nullptr
+                                                          : machine.snapshot().branch().trace.get()}
     {
     }
 

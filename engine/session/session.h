@@ -71,6 +71,9 @@ struct Branch
     /// Set for a saved branch that has not been shown yet. Its trace then has the notes, but no
     /// events, and `events` is 0. See withEvents().
     std::shared_ptr<const UnsimulatedRun> unsimulated{};
+
+    /// The branch's own acts that continue the choice of an earlier act, in order.
+    std::vector<EventId> joinedActs{};
 };
 
 /// What is known about a saved branch before it is simulated.
@@ -90,6 +93,7 @@ struct HistoryStep
 {
     std::string name{}; ///< the name of an edit, or the lines of acts; empty if unknown
     bool isEdit = false;
+    std::vector<std::string> lines{}; ///< the acts, if the step is no edit
 };
 
 /// What an edit has done beside the change that the user asked for.
@@ -271,6 +275,10 @@ public:
     virtual void play(Pace) = 0;
     virtual void pause() = 0;
 
+    /// Shows all that real nodes have recorded during a pause, and stays paused. Unlike the other
+    /// functions, this one waits for the engine, so the next snapshot has the events.
+    virtual void catchUp() { }
+
     /// Begins or ends manual stepping. A simulation completes its current step at once, and each
     /// later act with the act itself, so that one undo() reverts both.
     virtual void setStepping(Stepping) { }
@@ -349,8 +357,10 @@ public:
     /// Writes the current branch to a .lightcone file, on the calling thread.
     virtual Result<void> save(const std::string& path, const Progress&) = 0;
 
-    /// Calls act() for each line, all on one branch. One undo() reverts all the lines.
-    virtual Result<void> actTogether(const std::vector<std::string>& lines, EventId at)
+    /// Calls act() for each line, all on one branch. One undo() reverts all the lines. A new branch
+    /// gets `branchName`, or else the first line as its name.
+    virtual Result<void> actTogether(const std::vector<std::string>& lines, EventId at,
+                                     const std::string& /*branchName*/)
     {
         for (const auto& line : lines) {
             if (auto done = act(line, at); !done) {

@@ -256,23 +256,6 @@
     </message>
 </context>
 <context>
-    <name>lightcone::common::run::ChoiceList</name>
-    <message numerus="yes">
-        <source>%n messages that would be lost</source>
-        <translation>
-            <numerusform>%n message that would be lost</numerusform>
-            <numerusform>%n messages that would be lost</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n routine messages</source>
-        <translation>
-            <numerusform>%n routine message</numerusform>
-            <numerusform>%n routine messages</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>lightcone::panels::causes::ValueHistoryLabel</name>
     <message numerus="yes">
         <source>… %n more steps …</source>
@@ -283,24 +266,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::panels::stepping::ChoiceDetails</name>
-    <message numerus="yes">
-        <source>and %n more</source>
-        <translation>
-            <numerusform>and %n more</numerusform>
-            <numerusform>and %n more</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n further steps follow.</source>
-        <translation>
-            <numerusform>%n further step follows.</numerusform>
-            <numerusform>%n further steps follow.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>lightcone::panels::stepping::SteppingView</name>
+    <name>lightcone::panels::stepping::ChoiceListView</name>
     <message numerus="yes">
         <source>Show %n more</source>
         <translation>

@@ -1385,6 +1385,10 @@
         <source>held</source>
         <translation>被扣留</translation>
     </message>
+    <message>
+        <source>in flight</source>
+        <translation>传输中</translation>
+    </message>
 </context>
 <context>
     <name>lightcone::panels::inspector::PendingEventsView</name>
@@ -1435,10 +1439,6 @@
     <message>
         <source>Do this next</source>
         <translation>作为下一个事件执行</translation>
-    </message>
-    <message>
-        <source>Deliver now</source>
-        <translation>立即送达</translation>
     </message>
     <message>
         <source>Fire now</source>
@@ -1590,6 +1590,10 @@
     <message>
         <source>%1 · entry %2</source>
         <translation>%1 · 条目 %2</translation>
+    </message>
+    <message>
+        <source>in flight</source>
+        <translation>传输中</translation>
     </message>
 </context>
 <context>
@@ -3315,18 +3319,6 @@
         <translation>切断 %1</translation>
     </message>
     <message>
-        <source>Delay…</source>
-        <translation>延迟…</translation>
-    </message>
-    <message>
-        <source>Delay the message</source>
-        <translation>延迟这条消息</translation>
-    </message>
-    <message>
-        <source>Delay, such as 20ms or 1.5s:</source>
-        <translation>延迟时长，例如 20ms 或 1.5s：</translation>
-    </message>
-    <message>
         <source>Go to the send event</source>
         <translation>转到发送事件</translation>
     </message>
@@ -3433,6 +3425,14 @@
     <message>
         <source>held</source>
         <translation>被扣留</translation>
+    </message>
+    <message>
+        <source>Board</source>
+        <translation>数据板</translation>
+    </message>
+    <message>
+        <source>Shows the board instead of the nodes</source>
+        <translation>显示数据板，而不是节点</translation>
     </message>
 </context>
 <context>
@@ -4532,6 +4532,18 @@
     <message>
         <source>Show or hide disk syncs</source>
         <translation>显示或隐藏磁盘同步</translation>
+    </message>
+    <message>
+        <source>Take the choice with that number</source>
+        <translation>执行带该编号的选择</translation>
+    </message>
+    <message>
+        <source>Step back, or take the selected choice</source>
+        <translation>后退一步，或执行选中的选择</translation>
+    </message>
+    <message>
+        <source>Deliver or drop the selected group</source>
+        <translation>投递或丢弃选中的一组消息</translation>
     </message>
 </context>
 <context>
@@ -5698,6 +5710,18 @@
         <source>Event number (1 to %1):</source>
         <translation>事件编号（1 到 %1）：</translation>
     </message>
+    <message>
+        <source>Copy the explanation as text</source>
+        <translation>将解释复制为文本</translation>
+    </message>
+    <message>
+        <source>Open Details or What happened first.</source>
+        <translation>请先打开“详情”或“发生了什么”。</translation>
+    </message>
+    <message>
+        <source>Copied the explanation to the clipboard.</source>
+        <translation>已将解释复制到剪贴板。</translation>
+    </message>
 </context>
 <context>
     <name>lightcone::window::NodesPanel</name>
@@ -5907,6 +5931,90 @@
     <message>
         <source>Panels</source>
         <translation>面板</translation>
+    </message>
+    <message>
+        <source>breakpoint, watchpoint, stop when</source>
+        <translation>断点, 观察点, breakpoint, watchpoint</translation>
+    </message>
+    <message>
+        <source>single step, debugger, step by step</source>
+        <translation>单步, 调试器, single step, debugger</translation>
+    </message>
+    <message>
+        <source>continue, resume</source>
+        <translation>继续, continue, resume</translation>
+    </message>
+    <message>
+        <source>next, step over, step forward</source>
+        <translation>下一步, 前进, next, step over</translation>
+    </message>
+    <message>
+        <source>previous, reverse, rewind</source>
+        <translation>上一步, 回退, previous, rewind</translation>
+    </message>
+    <message>
+        <source>kill, stop a node, restart</source>
+        <translation>杀死, 宕机, 重启, kill, restart</translation>
+    </message>
+    <message>
+        <source>freeze, suspend, garbage collection</source>
+        <translation>冻结, 挂起, 垃圾回收, freeze, suspend</translation>
+    </message>
+    <message>
+        <source>split brain, netsplit, disconnect</source>
+        <translation>脑裂, 断开, split brain, disconnect</translation>
+    </message>
+    <message>
+        <source>latency, delay, packet loss</source>
+        <translation>延迟, 丢包, latency, packet loss</translation>
+    </message>
+    <message>
+        <source>heal, recover</source>
+        <translation>恢复, heal, recover</translation>
+    </message>
+    <message>
+        <source>load, workload</source>
+        <translation>负载, 压测, load, workload</translation>
+    </message>
+    <message>
+        <source>new branch</source>
+        <translation>新分支, branch</translation>
+    </message>
+    <message>
+        <source>diff</source>
+        <translation>差异, diff</translation>
+    </message>
+    <message>
+        <source>fuzz, model checking, counterexample</source>
+        <translation>模糊测试, 模型检查, 反例, fuzz</translation>
+    </message>
+    <message>
+        <source>minimise, reduce</source>
+        <translation>最小化, 精简, reduce</translation>
+    </message>
+    <message>
+        <source>search, grep</source>
+        <translation>搜索, search, grep</translation>
+    </message>
+    <message>
+        <source>lecture, projector, slides</source>
+        <translation>讲课, 投影, 幻灯片, slides</translation>
+    </message>
+    <message>
+        <source>screenshot, image</source>
+        <translation>截图, screenshot</translation>
+    </message>
+    <message>
+        <source>comment, annotate, bookmark</source>
+        <translation>注释, 批注, 书签, bookmark</translation>
+    </message>
+    <message>
+        <source>zoom in, font size</source>
+        <translation>放大, 字号, zoom in</translation>
+    </message>
+    <message>
+        <source>shortcuts, hotkeys</source>
+        <translation>快捷键, 热键, shortcuts</translation>
     </message>
 </context>
 <context>
@@ -6139,10 +6247,6 @@
         <translation>注入的缺陷(&amp;I)</translation>
     </message>
     <message>
-        <source>Traffic</source>
-        <translation>流量</translation>
-    </message>
-    <message>
         <source>&amp;Seed</source>
         <translation>种子(&amp;S)</translation>
     </message>
@@ -6233,6 +6337,10 @@
     <message>
         <source>S&amp;end a first request: %1</source>
         <translation>发送第一个请求(&amp;E)：%1</translation>
+    </message>
+    <message>
+        <source>In a scenario: %1</source>
+        <translation>在场景中：%1</translation>
     </message>
 </context>
 <context>
@@ -7888,6 +7996,10 @@
         <source>AT THE END</source>
         <translation>结束时</translation>
     </message>
+    <message>
+        <source>AT THE PAUSE</source>
+        <translation>暂停时</translation>
+    </message>
 </context>
 <context>
     <name>lightcone::panels::episodes::EpisodeRow</name>
@@ -8137,57 +8249,6 @@
     </message>
 </context>
 <context>
-    <name>lightcone::common::run::ChoiceList</name>
-    <message>
-        <source>start</source>
-        <translation>启动</translation>
-    </message>
-    <message>
-        <source>disk sync</source>
-        <translation>磁盘同步</translation>
-    </message>
-    <message>
-        <source>%1 timer</source>
-        <translation>%1定时器</translation>
-    </message>
-    <message>
-        <source>client timer</source>
-        <translation>客户端定时器</translation>
-    </message>
-    <message>
-        <source>next request of the load</source>
-        <translation>负载的下一个请求</translation>
-    </message>
-    <message>
-        <source>held</source>
-        <translation>被扣留</translation>
-    </message>
-    <message>
-        <source>link cut</source>
-        <translation>链路已切断</translation>
-    </message>
-    <message>
-        <source>%1 is down</source>
-        <translation>%1 未运行</translation>
-    </message>
-    <message>
-        <source>%1 is paused</source>
-        <translation>%1 被暂停</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n messages that would be lost</source>
-        <translation>
-            <numerusform>%n 条将丢失的消息</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n routine messages</source>
-        <translation>
-            <numerusform>%n 条例行消息</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>lightcone::panels::causes::PerspectiveLabel</name>
     <message>
         <source>There is no other node.</source>
@@ -8350,30 +8411,6 @@
         <translation>丢弃这条消息 (D)</translation>
     </message>
     <message>
-        <source>Duplicate</source>
-        <translation>复制一份</translation>
-    </message>
-    <message>
-        <source>Adds a copy of the message (U)</source>
-        <translation>复制这条消息 (U)</translation>
-    </message>
-    <message>
-        <source>Delay</source>
-        <translation>延迟</translation>
-    </message>
-    <message>
-        <source>Makes the message due later (L: by 100 ms)</source>
-        <translation>推迟这条消息（L：推迟 100 ms）</translation>
-    </message>
-    <message>
-        <source>Hold</source>
-        <translation>扣留</translation>
-    </message>
-    <message>
-        <source>Keeps the message in flight until you deliver it, also during playback (H)</source>
-        <translation>让这条消息停留在传输中，直到你投递它；播放时也是如此 (H)</translation>
-    </message>
-    <message>
         <source>Send to…</source>
         <translation>发给…</translation>
     </message>
@@ -8385,33 +8422,9 @@
         <source>Makes this the next step (Enter)</source>
         <translation>让它成为下一步 (Enter)</translation>
     </message>
-    <message numerus="yes">
-        <source>and %n more</source>
-        <translation>
-            <numerusform>另有 %n 项</numerusform>
-        </translation>
-    </message>
     <message>
-        <source>Then: %1</source>
-        <translation>结果：%1</translation>
-    </message>
-    <message>
-        <source>This would violate “%1”.</source>
-        <translation>这会违反“%1”。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n further steps follow.</source>
-        <translation>
-            <numerusform>随后还有 %n 步。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Changes: %1</source>
-        <translation>改变：%1</translation>
-    </message>
-    <message>
-        <source>Sends: %1</source>
-        <translation>发送：%1</translation>
+        <source>Duplicate (U), delay (L) or hold (H) the message</source>
+        <translation>复制 (U)、延迟 (L) 或扣留 (H) 这条消息</translation>
     </message>
 </context>
 <context>
@@ -8424,60 +8437,16 @@
         <source>This step would violate an invariant</source>
         <translation>这一步会违反不变式</translation>
     </message>
-    <message>
-        <source>Hide</source>
-        <translation>收起</translation>
-    </message>
-    <message>
-        <source>Show</source>
-        <translation>展开</translation>
-    </message>
 </context>
 <context>
     <name>lightcone::panels::stepping::SteppingView</name>
-    <message>
-        <source>Deliver all</source>
-        <translation>全部投递</translation>
-    </message>
     <message>
         <source>Delivers all messages that are in flight now (A)</source>
         <translation>投递当前所有传输中的消息 (A)</translation>
     </message>
     <message>
-        <source>Other requests</source>
-        <translation>其他请求</translation>
-    </message>
-    <message>
-        <source>All requests and receivers (R)</source>
-        <translation>所有请求和接收节点 (R)</translation>
-    </message>
-    <message>
-        <source>Show disk syncs</source>
-        <translation>显示磁盘同步</translation>
-    </message>
-    <message>
         <source>Next steps</source>
         <translation>下一步</translation>
-    </message>
-    <message>
-        <source>No message is in flight and no timer is set.</source>
-        <translation>没有传输中的消息，也没有已设置的定时器。</translation>
-    </message>
-    <message>
-        <source>LAST STEP</source>
-        <translation>最后一步</translation>
-    </message>
-    <message>
-        <source>Makes each disk sync a step of its own, for example to crash a node before its write is durable (S)</source>
-        <translation>让每次磁盘同步单独成为一步，例如在写入持久化之前让节点崩溃 (S)</translation>
-    </message>
-    <message>
-        <source>WHAT HAPPENS NEXT?</source>
-        <translation>接下来发生什么？</translation>
-    </message>
-    <message>
-        <source>INSTEAD, ON A NEW BRANCH</source>
-        <translation>改为发生（新分支）</translation>
     </message>
     <message>
         <source>Nothing has happened yet</source>
@@ -8487,15 +8456,25 @@
         <source>Rule: %1</source>
         <translation>规则：%1</translation>
     </message>
-    <message numerus="yes">
-        <source>Show %n more</source>
-        <translation>
-            <numerusform>再显示 %n 项</numerusform>
-        </translation>
+    <message>
+        <source>Deliver everything</source>
+        <translation>投递所有消息</translation>
     </message>
     <message>
-        <source>This violates “%1”.</source>
-        <translation>这违反了“%1”。</translation>
+        <source>START</source>
+        <translation>起点</translation>
+    </message>
+    <message>
+        <source>CHOICE %1</source>
+        <translation>第 %1 次选择</translation>
+    </message>
+    <message>
+        <source>%1, IN THE PAST</source>
+        <translation>%1（过去）</translation>
+    </message>
+    <message>
+        <source>Another choice than before begins a new branch.</source>
+        <translation>做出与之前不同的选择会开始一个新分支。</translation>
     </message>
 </context>
 <context>
@@ -8522,6 +8501,59 @@
     <message>
         <source>Next</source>
         <translation>下一步</translation>
+    </message>
+    <message>
+        <source>Disk syncs as choices</source>
+        <translation>把磁盘同步作为选择</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::panels::stepping::ChoiceListView</name>
+    <message numerus="yes">
+        <source>Show %n more</source>
+        <translation>
+            <numerusform>再显示 %n 项</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No message is in flight and no timer is set.</source>
+        <translation>没有传输中的消息，也没有已设置的定时器。</translation>
+    </message>
+    <message>
+        <source>Routine messages</source>
+        <translation>例行消息</translation>
+    </message>
+    <message>
+        <source>Hide</source>
+        <translation>收起</translation>
+    </message>
+    <message>
+        <source>Show</source>
+        <translation>展开</translation>
+    </message>
+    <message>
+        <source>Other requests</source>
+        <translation>其他请求</translation>
+    </message>
+    <message>
+        <source>All requests and receivers (R)</source>
+        <translation>所有请求和接收节点 (R)</translation>
+    </message>
+    <message>
+        <source>Deliver all</source>
+        <translation>全部投递</translation>
+    </message>
+    <message>
+        <source>Delivers the messages of this group (Shift+Enter)</source>
+        <translation>投递这一组消息 (Shift+Enter)</translation>
+    </message>
+    <message>
+        <source>Drop all</source>
+        <translation>全部丢弃</translation>
+    </message>
+    <message>
+        <source>Loses the messages of this group (Shift+D)</source>
+        <translation>丢弃这一组消息 (Shift+D)</translation>
     </message>
 </context>
 </TS>

@@ -128,10 +128,14 @@ void DesktopApp::makeWindow()
         m_replacement.start(0);
     });
     connect(m_window.get(), &MainWindow::textSizeChosen, this, [this](int steps) {
+        if (m_window->isPresenting()) {
+            return; // A presentation has the largest size that fits.
+        }
         const auto next = m_magnifier.nearestFactor(requestedScale() + steps * UiScaler::step);
         m_settings.setTextScale(steps == 0 ? 1 : next / m_portal.textScale());
         applyScale();
     });
+    connect(m_window.get(), &MainWindow::presentingChanged, this, &DesktopApp::applyScale);
     m_window->installEventFilter(this);
     auto* files = m_window->findChild<FileCommands*>();
     m_autosave.watch(*files);
@@ -141,7 +145,9 @@ void DesktopApp::makeWindow()
 
 double DesktopApp::requestedScale() const
 {
-    return m_magnifier.nearestFactor(m_portal.textScale() * m_settings.textScale());
+    return m_window && m_window->isPresenting()
+        ? m_magnifier.presentationFactor()
+        : m_magnifier.nearestFactor(m_portal.textScale() * m_settings.textScale());
 }
 
 void DesktopApp::applyScale()

@@ -33,6 +33,7 @@
 #include <QDragEnterEvent>
 #include <QMenuBar>
 #include <QMimeData>
+#include <QScreen>
 #include <QStackedWidget>
 #include <QTimer>
 
@@ -90,6 +91,7 @@ MainWindow::~MainWindow()
 
 void MainWindow::restoreFrom(MainWindow& old, bool isRescaled)
 {
+    const bool presents = old.m_presents;
     old.rememberLayout();
     m_cluster = old.m_cluster;
     m_commands->files().restoreFrom(old.m_commands->files());
@@ -102,6 +104,11 @@ void MainWindow::restoreFrom(MainWindow& old, bool isRescaled)
     m_panels->filter().setQuery(old.m_panels->filter().query());
     showTitle();
     m_commands->refresh();
+    if (presents && isRescaled) {
+        m_isEnlargedToPresent = true;
+        setGeometry(screen()->geometry()); // in case no window manager makes it full screen
+    }
+    setPresenting(presents);
     show();
     m_panels->lesson().restoreFrom(old.m_panels->lesson());
     if (old.m_panels->timeline().canvas().showsOverview()) {
@@ -111,6 +118,8 @@ void MainWindow::restoreFrom(MainWindow& old, bool isRescaled)
     experiments().restoreFrom(old.experiments());
     if (old.startPage().isShown()) {
         startPage().show();
+    } else {
+        m_stage->focusPanel(PanelId::Stepping);
     }
 }
 
@@ -343,6 +352,9 @@ void MainWindow::setPresenting(bool on)
     if (on == m_presents) {
         return;
     }
+    if (on && isVisible()) {
+        rememberLayout();
+    }
     m_presents = on;
     m_actions["present"]->setChecked(on);
     m_stage->setPresenting(on);
@@ -351,7 +363,10 @@ void MainWindow::setPresenting(bool on)
     }
     setWindowState(on ? m_statesBefore | Qt::WindowFullScreen : m_statesBefore);
     menuBar()->setVisible(!on);
-    m_panels->lesson().setLargeText(on);
+    m_panels->lesson().setPresenting(on);
+    m_panels->timeline().setPresented(on);
+    m_stage->focusPanel(PanelId::Stepping);
+    emit presentingChanged();
 }
 
 void MainWindow::showPage(QWidget* page)
@@ -393,8 +408,10 @@ void MainWindow::closePage()
 
 void MainWindow::rememberLayout()
 {
-    setPresenting(false);
-    m_shared.settings.setLayout(saveGeometry(), m_stage->saveState());
+    // The user's own geometry was stored when the presentation began.
+    const bool hasOwnGeometry = !m_presents && !m_isEnlargedToPresent;
+    m_shared.settings.setLayout(hasOwnGeometry ? saveGeometry() : m_shared.settings.geometry(),
+                                m_stage->saveState());
 }
 
 void MainWindow::closeEvent(QCloseEvent* event)

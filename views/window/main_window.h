@@ -49,6 +49,7 @@ public:
 
     /// Fills the screen with the picture, the lesson and the legend, in large text.
     void setPresenting(bool on);
+    [[nodiscard]] bool isPresenting() const { return m_presents; }
 
     /// Shows a page instead of the column and the stage, until the page is destroyed. The window
     /// owns the page, and destroys it when another page or run opens. Meanwhile the commands that
@@ -85,6 +86,7 @@ public:
     void resetTimelineView(); ///< chooses the timeline's initial view
 
 signals:
+    void presentingChanged();
     void languageChosen(const QString& language);
     void textSizeChosen(int steps); ///< the change in steps; 0 resets to the desktop's size
 
@@ -113,6 +115,7 @@ private:
     Menus* m_menus = nullptr;
     QPointer<QWidget> m_page;
     bool m_presents = false;
+    bool m_isEnlargedToPresent = false; ///< true if this window was created for a presentation
     Qt::WindowStates m_statesBefore; ///< the window state before the presentation
     QString m_lastProblem;
     std::size_t m_remarks = 0; ///< how many remarks have been shown

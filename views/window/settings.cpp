@@ -80,13 +80,17 @@ void Settings::setMode(common::theme::ThemeMode mode)
 pages::start::NewRunSettings Settings::newRun() const
 {
     return {m_settings.value(QStringLiteral("newRun/clusters")).toStringList(),
-            m_settings.value(QStringLiteral("newRun/rate")).toInt()};
+            m_settings.value(QStringLiteral("newRun/rate")).toInt(),
+            m_settings.value(QStringLiteral("newRun/sendsRequest"), true).toBool(),
+            m_settings.value(QStringLiteral("newRun/manual")).toBool()};
 }
 
 void Settings::setNewRun(const pages::start::NewRunSettings& remembered)
 {
     m_settings.setValue(QStringLiteral("newRun/clusters"), remembered.clusters);
     m_settings.setValue(QStringLiteral("newRun/rate"), remembered.rate);
+    m_settings.setValue(QStringLiteral("newRun/sendsRequest"), remembered.sendsRequest);
+    m_settings.setValue(QStringLiteral("newRun/manual"), remembered.startsManually);
 }
 
 double Settings::textScale() const

@@ -1,8 +1,11 @@
 #include "engine/describe/diff.h"
 #include "engine/render/algorithm/explanation.h"
 #include "engine/render/drawing/meaning.h"
+#include "engine/trace/duration_text.h"
 
 #include <algorithm>
+#include <cmath>
+#include <fmt/format.h>
 
 namespace lightcone::render {
 namespace {
@@ -30,11 +33,33 @@ std::string readablePath(const describe::Value& field, std::string_view path,
     return text;
 }
 
+/// Returns a measured number with at most three digits and decimals, and nullopt for any other
+/// value.
+std::optional<std::string> roundedText(const describe::Value& value)
+{
+    using describe::ShapeKind;
+    switch (value.exists() ? value.kind() : ShapeKind::Optional) {
+    case ShapeKind::Real:
+        return std::abs(value.asReal()) >= 100
+            ? fmt::format("{:.0f}", value.asReal())
+            : fmt::format("{:.3g}", std::round(value.asReal() * 1000) / 1000);
+    case ShapeKind::Duration:
+        return trace::durationText(value.asDuration());
+    case ShapeKind::Instant:
+        return value.asInstant() == Instant::max()
+            ? "∞"
+            : trace::durationText(value.asInstant().time_since_epoch());
+    default:
+        return std::nullopt;
+    }
+}
+
 std::string changeText(const describe::Change& change, const trace::RunInfo& about,
                        const Vocabulary& vocabulary)
 {
     const auto shown = [&](const describe::Value& value) {
-        const auto text = valueDisplayText(value, about, vocabulary);
+        const auto text =
+            roundedText(value.held()).value_or(valueDisplayText(value, about, vocabulary));
         return text.empty() ? vocabulary.translate("none") : text;
     };
     return !change.before.exists() ? "+ " + shown(change.after)

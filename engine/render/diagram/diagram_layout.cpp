@@ -383,7 +383,10 @@ private:
         for (std::size_t i = 0; i < choices.size(); ++i) {
             const auto& choice = choices[i];
             const bool isTight = needed[choice.lane] > m_geometry.choicesWidth;
-            auto chip = shapeOfChoice(choice, isTight ? choice.shortLabel : choice.label);
+            auto chip = shapeOfChoice(choice, choice.label);
+            if (isTight || (!chip.texts.empty() && chip.texts.front().item.text != choice.label)) {
+                chip = shapeOfChoice(choice, choice.shortLabel);
+            }
             chip.rect.x = next[choice.lane];
             if (chip.right() <= right - (isTight ? countWidth : 0)) {
                 next[choice.lane] = chip.right() + laneGap;
@@ -455,7 +458,11 @@ RoundRows roundRowsWithin(std::size_t lanes, double height)
     };
     const RoundRows tall{RoundRows::maxCount, true};
     const RoundRows flat{RoundRows::maxCount, false};
-    return spacingWith(tall) >= 36 ? tall : spacingWith(flat) >= 24 ? flat : RoundRows{};
+    const RoundRows single{1, false};
+    return spacingWith(tall) >= 36  ? tall
+        : spacingWith(flat) >= 24   ? flat
+        : spacingWith(single) >= 24 ? single
+                                    : RoundRows{};
 }
 
 std::size_t usedRoundRows(const DiagramLayout& layout)

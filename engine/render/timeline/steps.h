@@ -20,6 +20,7 @@ struct PendingMark
     ColorRole color = ColorRole::Calm;
     bool isFaint = false; ///< true for a heartbeat, or a message that would not arrive
     bool isSelected = false;
+    std::size_t number = 0; ///< the digit that takes the choice; 0 if there is none
 };
 
 /// Which steps a picture shows.

@@ -232,6 +232,11 @@ DiagramChoice choiceOf(const PendingMark& mark, std::size_t lane, const Timeline
         const auto sender = frame.about().nameOf(frame.trace[mark.message].node);
         choice.label = fillNumbered(words.translate("{2} from {1}"), {sender, choice.shortLabel});
         choice.shortLabel = fillNumbered(words.translate("from {1}"), {sender});
+        if (mark.number > 0) {
+            for (auto* text : {&choice.label, &choice.shortLabel}) {
+                text->insert(0, std::to_string(mark.number) + " · ");
+            }
+        }
     }
     return choice;
 }

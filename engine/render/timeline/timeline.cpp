@@ -36,6 +36,14 @@ void stageLanes(const trace::RunInfo& about, const TimelineOptions& options,
     });
 }
 
+std::size_t spacedLaneCount(const TimelineOptions& options)
+{
+    const auto clients = static_cast<std::size_t>(std::ranges::count_if(
+        options.lanes, [](NodeId lane) { return isClient(lane) || lane == clientsLane; }));
+    return options.lanes.size() - clients
+        + std::max(clients, options.steps ? options.reservedClientLanes : 0);
+}
+
 } // namespace
 
 bool hasWholeStage(const TimelineOptions& options)
@@ -178,7 +186,7 @@ RoundRows roundRowsFor(const trace::RunInfo& about, const TimelineOptions& optio
     const bool hasRounds = (members > 2 || !options.groups.empty())
         && trace::capabilitiesOf(about).seesCauses && trace::capabilitiesOf(about).seesRequests
         && stagingOf(options.vocabulary).shows("rounds");
-    return hasRounds ? roundRowsWithin(options.lanes.size(), height) : RoundRows{};
+    return hasRounds ? roundRowsWithin(spacedLaneCount(options), height) : RoundRows{};
 }
 
 LaneLayout layOutLanes(const trace::RunInfo& about, const TimelineOptions& options, double height)
@@ -188,7 +196,7 @@ LaneLayout layOutLanes(const trace::RunInfo& about, const TimelineOptions& optio
         options.steps ? laneMargins - DiagramGeometry::footerHeight + rows.height() : rulerHeight;
     const double room =
         std::max(0.0, height - top - (options.steps ? DiagramGeometry::footerHeight : footer));
-    const auto lanes = static_cast<double>(std::max<std::size_t>(options.lanes.size(), 1));
+    const auto lanes = static_cast<double>(std::max<std::size_t>(spacedLaneCount(options), 1));
     // With the whole stage, few lanes are further apart, and stand in the middle.
     const bool isCentred = hasWholeStage(options);
     const double spacing = std::clamp(room / lanes, minSpacing, isCentred ? 112 : widestSpacing);

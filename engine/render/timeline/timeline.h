@@ -159,6 +159,9 @@ struct TimelineOptions // NOLINT(clang-analyzer-optin.performance.Padding): one 
     bool showsNotes = true; ///< false to leave out the notes of nodes and of users
     /// Only on the "Steps" axis; nullopt chooses the rows that fit into the height.
     std::optional<RoundRows> roundRows{};
+    /// Only on the "Steps" axis: the lanes are spaced as if this many clients had lanes, so that
+    /// the first request of a client moves nothing.
+    std::size_t reservedClientLanes = 0;
 
     /// Returns the node's group, or nullptr if it is in no group.
     [[nodiscard]] const std::vector<NodeId>* groupOf(NodeId) const;

@@ -186,6 +186,18 @@ private:
         [[nodiscard]] bool isRoutine() const { return label.voice == node::Voice::Routine; }
     };
 
+    /// Returns the share of its link that a message has travelled. On a cut link, the message stays
+    /// near its sender, because it will not pass the cut.
+    [[nodiscard]] double positionOf(const trace::InFlightMessage& flight) const
+    {
+        constexpr double shareBeforeCut = 0.25;
+        const bool isCut =
+            std::ranges::any_of(m_canvas.context.state.links, [&](const trace::LinkState& link) {
+                return link.cut && link.from == flight.from && link.to == flight.to;
+            });
+        return shareOf(flight, m_moment.now) * (isCut ? shareBeforeCut : 1);
+    }
+
     /// Puts the messages of busy links into streams, and returns the others.
     std::vector<VisibleMessage> messagesOutsideStreams()
     {
@@ -209,8 +221,7 @@ private:
             if (busy) {
                 stream(flight);
             } else if (auto wire = m_canvas.pathBetween(flight.from, flight.to)) {
-                sights.push_back(
-                    {&flight, std::move(*wire), labelFor(flight), shareOf(flight, m_moment.now)});
+                sights.push_back({&flight, std::move(*wire), labelFor(flight), positionOf(flight)});
             }
         }
         return sights;
@@ -357,7 +368,7 @@ private:
         }
         const auto status = m_requestStatuses.statusOf(flight);
         known->second.add(
-            flight, shareOf(flight, m_moment.now),
+            flight, positionOf(flight),
             status ? *status : RequestStatus{RequestStatus::Kind::Waits, labelFor(flight).color});
     }
 

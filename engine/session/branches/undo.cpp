@@ -82,7 +82,8 @@ HistoryStep BranchTree::undoStep() const
     }
     HistoryStep step;
     for (auto number = firstActOfLastStep(track); number <= acts; ++number) {
-        step.name += (step.name.empty() ? "" : ", ") + track.source->undoableActLine(number);
+        step.lines.push_back(track.source->undoableActLine(number));
+        step.name += (step.name.empty() ? "" : ", ") + step.lines.back();
     }
     return step;
 }

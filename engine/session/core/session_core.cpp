@@ -83,6 +83,12 @@ SessionViewPtr SessionCore::takeView(std::optional<Status> instead)
         snapshot.branches.push_back({track.id, track.name, track.parent, track.forkedAt, view.trace,
                                      view.last.value, view.now, track.source->abilities(),
                                      track.scenarioRoot, view.states, view.unsimulated});
+        for (const auto number : track.joinedActs) {
+            if (number <= track.source->undoableActCount()) {
+                snapshot.branches.back().joinedActs.push_back(
+                    track.source->undoableActEvent(number));
+            }
+        }
     }
     if (!changed) {
         return nullptr;

@@ -62,6 +62,7 @@ public:
     void undo();
     void redo();
     void pause() { halt(Source::HaltReason::Pause); }
+    void catchUp() { halt(Source::HaltReason::CatchUp); }
     void start(PlaybackGoal);
 
     /// Executes an act at the end of the current branch, or on a new branch if `at` is earlier.

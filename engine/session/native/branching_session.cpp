@@ -151,6 +151,18 @@ void BranchingSession::pause()
     post([this] { m_core.pause(); });
 }
 
+void BranchingSession::catchUp()
+{
+    const auto caughtUp = std::make_shared<std::promise<void>>();
+    const auto done = caughtUp->get_future();
+    post([this, caughtUp] {
+        m_core.catchUp();
+        publish();
+        caughtUp->set_value();
+    });
+    done.wait();
+}
+
 void BranchingSession::step(std::uint64_t steps)
 {
     post([this, steps] { m_core.step(steps); });
@@ -193,10 +205,11 @@ void BranchingSession::answer(std::string choice)
 
 Result<void> BranchingSession::act(std::string_view line, EventId at)
 {
-    return actTogether({std::string(line)}, at);
+    return actTogether({std::string(line)}, at, {});
 }
 
-Result<void> BranchingSession::actTogether(const std::vector<std::string>& lines, EventId at)
+Result<void> BranchingSession::actTogether(const std::vector<std::string>& lines, EventId at,
+                                           const std::string& branchName)
 {
     std::vector<UserAct> group;
     for (const auto& line : lines) {
@@ -204,7 +217,7 @@ Result<void> BranchingSession::actTogether(const std::vector<std::string>& lines
         if (!name) {
             return name.error();
         }
-        group.push_back({line, std::move(*name)});
+        group.push_back({line, branchName.empty() ? std::move(*name) : branchName});
     }
     std::unique_lock lock(m_mutex);
     // While a run plays, its end is the one that the user saw last.

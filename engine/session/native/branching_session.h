@@ -52,7 +52,9 @@ public:
     void answer(std::string choice) final;
 
     Result<void> act(std::string_view line, EventId at) final;
-    Result<void> actTogether(const std::vector<std::string>& lines, EventId at) final;
+    Result<void> actTogether(const std::vector<std::string>& lines, EventId at,
+                             const std::string& branchName) final;
+    void catchUp() final;
     void fork(EventId at, std::string name) final;
     bool addBranch(const std::string& scenario, const std::string& name) final;
     std::uint64_t runVariant(ScenarioVariant) final;

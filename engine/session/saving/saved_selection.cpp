@@ -34,6 +34,9 @@ void readSelectedLevel(std::string_view line, SavedSelection& selection)
         selection.request = arguments;
     } else if (level == "step") {
         selection.hasStep = true;
+    } else if (level == "manual") {
+        selection.stepsManually = true;
+        selection.showsSyncs = first == "syncs";
     }
 }
 
@@ -73,6 +76,9 @@ std::string withSelection(std::string scenario, const SavedSelection& selection)
     }
     if (selection.hasStep) {
         add("step");
+    }
+    if (selection.stepsManually) {
+        add(selection.showsSyncs ? "manual syncs" : "manual");
     }
     return scenario;
 }

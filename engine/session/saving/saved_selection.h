@@ -22,6 +22,8 @@ struct SavedSelection
     std::string request{}; ///< "c2#4"
     /// True if the event of `#: open` is a selected step within the selection above.
     bool hasStep = false;
+    bool stepsManually = false;
+    bool showsSyncs = false; ///< true if manual stepping offers the disk syncs as choices
     friend bool operator==(const SavedSelection&, const SavedSelection&) = default;
 };
 

@@ -38,7 +38,7 @@ constexpr Duration sliceTime = std::chrono::milliseconds(8);
 struct UserAct
 {
     std::string line;
-    std::string name; ///< the result of SourceView::normalizeAct()
+    std::string name; ///< for a branch that the act begins
 };
 
 /// An immutable view of a source at one moment. It does not refer to its source, so other threads
@@ -94,7 +94,12 @@ class Source
 {
 public:
     /// Why the session stops the playback.
-    enum class HaltReason : std::uint8_t { Pause, Manual, OtherBranch };
+    enum class HaltReason : std::uint8_t {
+        Pause,
+        Manual,
+        OtherBranch,
+        CatchUp, ///< like Pause, but a source that records in real time shows its latest event
+    };
 
     struct Fork
     {
@@ -188,6 +193,8 @@ public:
 
     /// Returns the line of an undoable act, counted from 1; empty if unknown.
     [[nodiscard]] virtual std::string undoableActLine(std::size_t /*number*/) const { return {}; }
+    /// Returns the Act event of that act.
+    [[nodiscard]] virtual EventId undoableActEvent(std::size_t /*number*/) const { return {}; }
 
     /// Returns a source that ends before the last undoable act.
     [[nodiscard]] virtual SourcePtr beforeLastAct() const { return nullptr; }

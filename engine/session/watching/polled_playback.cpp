@@ -63,6 +63,14 @@ void PolledPlayback::start(Playback& playback)
     }
 }
 
+void PolledPlayback::halt(Source::HaltReason why)
+{
+    m_follows = why == Source::HaltReason::Manual;
+    if (why == Source::HaltReason::CatchUp) {
+        m_head = run().last();
+    }
+}
+
 Duration PolledPlayback::advance(Playback& playback)
 {
     if (m_follows || !playback.running()) {

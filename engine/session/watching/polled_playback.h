@@ -25,7 +25,7 @@ public:
     // See the functions of Source with the same names.
     void start(Playback&);
     Duration advance(Playback&);
-    void halt(Source::HaltReason why) { m_follows = why == Source::HaltReason::Manual; }
+    void halt(Source::HaltReason);
     [[nodiscard]] std::shared_ptr<SourceView> view(Instant ofWatch);
     void fillSnapshot(Snapshot&) const;
 

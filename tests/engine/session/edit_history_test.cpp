@@ -43,7 +43,8 @@ TEST_F(EditHistory, EditsAndActsAreNamedStepsInOneOrder)
     std::vector runs{shown()};
     moveCrash(600, {"Move the crash of n1"});
     runs.push_back(shown());
-    ASSERT_TRUE(run.session->actTogether({"pause n2", "pause n3"}, EventId(run.branch().events)));
+    ASSERT_TRUE(
+        run.session->actTogether({"pause n2", "pause n3"}, EventId(run.branch().events), {}));
     runs.push_back(shown());
     moveCrash(700, {"Move it again"});
     runs.push_back(shown());

@@ -4,7 +4,9 @@
 #include "engine/render/topology/offers.h"
 #include "engine/session/native/open.h"
 #include "engine/session/runner/simulation_states.h"
-#include "engine/session/stepping/choices.h"
+#include "engine/session/stepping/choice_names.h"
+#include "engine/session/stepping/stepper_state.h"
+#include "tests/resources/words.h"
 #include "tests/support/seeds.h"
 #include "tests/support/waiting.h"
 
@@ -47,7 +49,7 @@ public:
 
     void act(const std::string& line) const
     {
-        ASSERT_TRUE(m_session->actTogether({line}, end().event)) << line;
+        ASSERT_TRUE(m_session->actTogether({line}, end().event, {})) << line;
         ASSERT_EQ(snapshot().problem, "") << line;
     }
 
@@ -189,6 +191,97 @@ TEST_P(SteppingWalk, PreviewsEqualStepsAndNothingIsMissing)
             [&] { return (*saved)->snapshot().branch().events >= end.event.value; }));
         EXPECT_EQ(eventTextsOf(*(*saved)->snapshot().branch().trace, EventId(1), end.event),
                   eventTextsOf(*end.trace, EventId(1), end.event));
+    }
+}
+
+/// Returns the lines of a random command for a random entry, or of a crash or a restart.
+std::vector<std::string> randomCommand(Dice& dice, const SteppedRun& run, StepperState& state)
+{
+    if (dice.below(4) == 0) {
+        return {randomLine(dice, run.end(), choicesAt(run.end()))};
+    }
+    state.select(dice.below(state.list().entries.size()));
+    const std::array commands{StepCommand::DeliverGroup, StepCommand::DropGroup,
+                              StepCommand::DeliverAll, StepCommand::Delay};
+    const auto pick = dice.below(3 * commands.size());
+    const auto lines =
+        pick < commands.size() ? state.linesOf(commands.at(pick)) : std::vector<std::string>();
+    return lines.empty() ? state.linesOf(StepCommand::Take) : lines;
+}
+
+/// Each message is listed once, and groups deliver in the order of sending.
+void expectOrderedList(const ChoiceList& list, const BranchPoint& point)
+{
+    std::multiset<EventId> listed;
+    for (const auto& entry : list.entries) {
+        if (entry.isSingleMessage()) {
+            listed.insert(entry.choice.message);
+        }
+    }
+    EXPECT_THAT(listed, testing::ElementsAreArray(unfinishedMessagesOf(point)));
+    const auto numberOf = [](const std::string& line) {
+        return std::stoull(line.substr(line.find('#') + 1));
+    };
+    EXPECT_TRUE(std::ranges::is_sorted(list.deliverLines, {}, numberOf));
+    for (const auto& group : list.groups) {
+        EXPECT_TRUE(std::ranges::is_sorted(group.deliverLines, {}, numberOf));
+    }
+    EXPECT_TRUE(std::ranges::is_sorted(list.entries, {}, &ChoiceEntry::group));
+}
+
+/// The stops that the test has seen while it chose are the oracle for those that the trace gives.
+TEST_P(SteppingWalk, EachChoiceIsOneStopBackAndForward)
+{
+    for (std::uint64_t seed = 1; seed <= test::scaledSeeds(8); ++seed) {
+        SCOPED_TRACE(seed);
+        Dice dice(seed);
+        const auto stepping = seed % 2 == 0 ? Stepping::ShowsSyncs : Stepping::CompletesSyncs;
+        const SteppedRun run(fmt::format("cluster {} clients=3 seed={}", GetParam(), seed),
+                             stepping);
+        std::vector stops{run.end().event};
+        for (int step = 0; step < 40 && !HasFailure(); ++step) {
+            StepperState state(std::make_shared<SteppingMoment>(
+                steppingMomentAt(run.end(), stopRulesOf(run.snapshot(), stepping), {})));
+            EXPECT_EQ(state.moment()->choicesMade, stops.size() - 1);
+            expectOrderedList(state.list(), run.end());
+            ASSERT_TRUE(
+                run.session().actTogether(randomCommand(dice, run, state), stops.back(), {}));
+            stops.push_back(run.end().event);
+        }
+        const auto end = run.end();
+        const auto rules = stopRulesOf(run.snapshot(), stepping);
+        for (std::size_t i = 1; i < stops.size(); ++i) {
+            ASSERT_EQ(previousStop(*end.trace, stops[i], rules), stops[i - 1]);
+            ASSERT_EQ(nextStop(*end.trace, stops[i - 1], end.event, rules), stops[i]);
+        }
+    }
+}
+
+TEST_P(SteppingWalk, PreviewsAreRoundedAndTranslated)
+{
+    Dice dice(1);
+    const SteppedRun run(fmt::format("cluster {} clients=3", GetParam()), Stepping::CompletesSyncs);
+    const auto words = render::Vocabulary::forLanguage(
+        std::make_shared<const Phrases>(chinese(run.end().trace->about().card.id)));
+    const std::regex longFraction("\\.[0-9]{5}");
+    for (int step = 0; step < 60 && !HasFailure(); ++step) {
+        const auto point = run.end();
+        StepperState state(std::make_shared<SteppingMoment>(steppingMomentAt(point, {}, words)));
+        const auto lines = randomCommand(dice, run, state);
+        const auto preview =
+            summaryOf(previewOf(point, lines, Stepping::CompletesSyncs).value(), words);
+        auto texts = preview.details;
+        texts.insert(texts.end(), {preview.outcome, nameOfChoice(*point.trace, lines, words)});
+        for (const auto& group : state.list().groups) {
+            texts.push_back(group.title);
+        }
+        for (const auto& text : texts) {
+            EXPECT_FALSE(std::regex_search(text, longFraction)) << text;
+            EXPECT_THAT(text,
+                        testing::Not(testing::ContainsRegex(
+                            "^(Then|Changes|Sends|Deliver|Drop|Fire|Timers|Waiting)|pick #")));
+        }
+        ASSERT_TRUE(run.session().actTogether(lines, point.event, {}));
     }
 }
 

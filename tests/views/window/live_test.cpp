@@ -81,6 +81,50 @@ TEST_F(RealNodes, TheirHealthIsShownAndTheirRunIsWorthSaving)
     QLocale::setDefault(before);
 }
 
+TEST_F(RealNodes, APausedViewIsThePastButItsExportAndItsEndAreTheLatestEvent)
+{
+    window.show();
+    connectWindow();
+    ASSERT_TRUE(testing_support::waitUntil(
+        [&] { return run.episodeLog() && !run.episodeLog()->status.leaders.empty(); }));
+    const auto shows = [&](const char* text) {
+        return std::ranges::any_of(window.findChildren<QLabel*>(), [&](const QLabel* label) {
+            return label->isVisible() && label->text() == text;
+        });
+    };
+    window.actions()["stepBack"]->trigger();
+    ASSERT_TRUE(testing_support::waitUntil([&] { return shows("AT THE PAUSE"); }));
+    const auto cursorBefore = cursor.event();
+    for (const auto* command : {"export", "toEnd"}) {
+        ASSERT_TRUE(testing_support::waitUntil(
+            [&] { return run.trace()->size() > run.eventCount() + 20; }));
+        const auto recorded = run.trace()->size();
+        EXPECT_EQ(cursor.event(), cursorBefore);
+        window.actions()[command]->trigger();
+        EXPECT_GE(run.eventCount(), recorded) << command;
+    }
+    EXPECT_EQ(cursor.event().value, run.eventCount());
+    EXPECT_FALSE(shows("NOW"));
+}
+
+TEST_F(RealNodes, LinksHealWithoutAnErrorWhileANodeIsDown)
+{
+    connectWindow();
+    const auto countOf = [&](session::LiveNode::State state) {
+        return std::ranges::count(run.snapshot().nodes, state, &session::LiveNode::state);
+    };
+    ASSERT_TRUE(testing_support::waitUntil(
+        [&] { return countOf(session::LiveNode::State::Connected) == 3; }));
+    run.act("cut n1 n2");
+    cluster.stop(NodeId(3));
+    ASSERT_TRUE(testing_support::waitUntil([&] {
+        return countOf(session::LiveNode::State::Ended) == 1 && !run.snapshot().injected.empty();
+    }));
+    run.act("heal");
+    ASSERT_TRUE(testing_support::waitUntil([&] { return run.snapshot().injected.empty(); }));
+    EXPECT_EQ(run.snapshot().problem, "");
+}
+
 TEST_F(RealNodes, DeletedDataIsAnAlarm)
 {
     window.show(); // a hidden list of episodes is not filled

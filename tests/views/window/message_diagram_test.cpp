@@ -76,6 +76,28 @@ TEST_F(MessageDiagramWindow, TheStripAppearsOnRequestOrWithATimedFault)
     EXPECT_TRUE(showsStrip());
 }
 
+TEST_F(MessageDiagramWindow, TheFirstRequestsOfTwoClientsMoveNoBox)
+{
+    start("cluster raft nodes=5 clients=4\nat 500ms request put x 1 from c1\n"
+          "at 500ms request put y 1 from c2\n",
+          std::chrono::milliseconds(400));
+    const auto yOfLastNode = [this] {
+        for (const auto& item : canvas().renderedTimeline()->drawing.items) {
+            if (const auto* text = std::get_if<render::TextItem>(&item.shape);
+                text != nullptr && text->text == "n5") {
+                return text->at.y;
+            }
+        }
+        return -1.0;
+    };
+    const auto before = yOfLastNode();
+    runFor(std::chrono::milliseconds(200));
+    settle();
+    ASSERT_EQ(canvas().renderedTimeline()->lanes.size(), 7U);
+    EXPECT_GT(before, 0);
+    EXPECT_EQ(yOfLastNode(), before);
+}
+
 TEST_F(MessageDiagramWindow, TheStripAppearsWithALoad)
 {
     start("cluster raft nodes=3\nload rate=5/s\n", std::chrono::milliseconds(600));

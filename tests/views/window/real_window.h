@@ -12,6 +12,7 @@
 
 #include <gtest/gtest.h>
 
+#include <functional>
 #include <memory>
 #include <string>
 
@@ -33,8 +34,13 @@ public:
     RealWindow& operator=(const RealWindow&) = delete;
 
 protected:
-    RealWindow()
+    /// `amend` can replace the services of the window.
+    explicit RealWindow(const std::function<void(Services&)>& amend = {}) { restart(amend); }
+
+    /// Ends the program, and starts it again with the same settings.
+    void restart(const std::function<void(Services&)>& amend)
     {
+        desktop.reset();
         Services services;
         services.open = [](const std::string& path, const Progress& progress) {
             return session::openFile(path, {}, progress);
@@ -47,6 +53,9 @@ protected:
             services.protocols.push_back({id, id, {}, {}});
         }
         services.manual = QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources/manual");
+        if (amend) {
+            amend(services);
+        }
         CommandLine line;
         line.language = QStringLiteral("en");
         line.settings = folder.filePath(QStringLiteral("settings.ini"));

@@ -156,7 +156,7 @@ TEST_F(StartWindow, BreakItPlaysUpToTheBrokenPromise)
     }
 }
 
-TEST_F(StartWindow, PresentsOnlyThePicture)
+TEST_F(StartWindow, PresentsOnlyThePictures)
 {
     const auto shown = [&](PanelId id) {
         return window->stage().panel(id).content->isVisibleTo(window.get());
@@ -164,7 +164,7 @@ TEST_F(StartWindow, PresentsOnlyThePicture)
     window->setPresenting(true);
     EXPECT_TRUE(shown(PanelId::Cluster));
     EXPECT_FALSE(shown(PanelId::Episodes));
-    EXPECT_FALSE(shown(PanelId::Timeline));
+    EXPECT_TRUE(shown(PanelId::Timeline));
     EXPECT_TRUE(window->menuBar()->isHidden());
     window->setPresenting(false);
     EXPECT_TRUE(shown(PanelId::Episodes));

@@ -1,5 +1,7 @@
 // The textbook cases, built by clicks in manual stepping.
 
+#include "engine/core/dice.h"
+#include "tests/support/seeds.h"
 #include "tests/views/window/stepping_window.h"
 
 #include <QContextMenuEvent>
@@ -42,10 +44,10 @@ protected:
     void deliverUntil(Condition holds)
     {
         for (int round = 0; round < 30 && !holds() && !HasFatalFailure(); ++round) {
-            if (stepper().deliverableLines().empty()) {
+            if (!hasDeliverableMessage()) {
                 clickButton(child<panels::stepping::SteppingView>(), "Fire");
             } else {
-                clickButton(window(), "Deliver all");
+                press(Qt::Key_A);
             }
         }
         ASSERT_TRUE(holds()) << listedChoices();
@@ -157,8 +159,8 @@ TEST_F(ManualStepping, BuildsABlockedTwoPhaseCommit)
     actOnNode("tm1", "Crash");
     for (int round = 0; round < 3; ++round) {
         take("^inquiry timer, p1", "Fire");
-        while (!stepper().deliverableLines().empty() && !HasFatalFailure()) {
-            clickButton(window(), "Deliver all");
+        while (hasDeliverableMessage() && !HasFatalFailure()) {
+            press(Qt::Key_A);
         }
     }
     EXPECT_EQ(field("p1", "phase"), "inDoubt");
@@ -226,8 +228,8 @@ TEST_F(ManualStepping, HeartbeatsShareOneRow)
     beginStepping("raft nodes=5 preVote=false");
     fireElection("n1");
     deliverUntil([this] { return field("n1", "commitIndex") == "1"; });
-    while (!stepper().deliverableLines().empty() && !HasFatalFailure()) {
-        clickButton(window(), "Deliver all");
+    while (hasDeliverableMessage() && !HasFatalFailure()) {
+        press(Qt::Key_A);
     }
     take("^heartbeat timer, n1", "Fire");
     EXPECT_EQ(rowMatching("^heartbeat, n1 → n2"), nullptr);
@@ -274,6 +276,112 @@ TEST_F(ManualStepping, AnArrowInThePastBeginsABranch)
     ASSERT_EQ(run().snapshot().branches.size(), 2U);
     EXPECT_EQ(field("n1", "role"), "candidate");
     EXPECT_EQ((*run().trace())[lastEventOf(trace::Kind::Drop)].cause, vote);
+}
+
+TEST_F(ManualStepping, ARoundIsDeliveredOrDroppedAsOneChoice)
+{
+    beginStepping("raft nodes=5 preVote=false");
+    fireElection("n1");
+    EXPECT_THAT(visibleText(), HasSubstr("RequestVote, term 1"));
+    const auto before = run().cursor().event();
+    clickButton(window(), "Deliver all");
+    EXPECT_EQ(field("n5", "votedFor"), "n1");
+    EXPECT_EQ(window().actions()["undo"]->text(), "&Undo Deliver 4 messages");
+    press(Qt::Key_F8, Qt::ShiftModifier);
+    EXPECT_EQ(run().cursor().event(), before);
+    clickButton(window(), "Drop all");
+    EXPECT_FALSE(hasDeliverableMessage());
+    EXPECT_EQ(run().snapshot().branch().name, "Drop 4 messages");
+}
+
+TEST_F(ManualStepping, ADigitTakesItsChoice)
+{
+    beginStepping("raft nodes=3 preVote=false");
+    press(Qt::Key_3);
+    EXPECT_EQ(field("n3", "role"), "candidate");
+    press(Qt::Key_2);
+    EXPECT_EQ(field("n2", "votedFor"), "n3");
+    EXPECT_EQ(window().actions()["undo"]->text(),
+              "&Undo Deliver “RequestVote, term 1” from n3 to n2");
+}
+
+TEST_F(ManualStepping, MessagesForACrashedNodeAreListedAndDroppedTogether)
+{
+    beginStepping("raft nodes=3 preVote=false");
+    fireElection("n1");
+    fireElection("n3");
+    actOnNode("n2", "Crash");
+    EXPECT_THAT(visibleText(), HasSubstr("Waiting: n2 is down"));
+    selectRow("n1 → n2 · n2 is down");
+    press(Qt::Key_D, Qt::ShiftModifier);
+    EXPECT_THAT(listedChoices(), testing::Not(HasSubstr("→ n2")));
+    EXPECT_THAT(listedChoices(), HasSubstr("n1 → n3"));
+}
+
+TEST_F(ManualStepping, ASeededWalkSeesTheSameStatesBackAndForward)
+{
+    Dice dice(test::scaledSeeds(4));
+    beginStepping("two_phase_commit clients=3");
+    std::vector<std::pair<EventId, std::string>> seen;
+    const auto shown = [this] { return std::pair(run().state()->event, listedChoices()); };
+    for (int choice = 0; choice < 15 && !HasFailure(); ++choice) {
+        seen.push_back(shown());
+        for (auto down = dice.below(3); down > 0; --down) {
+            press(Qt::Key_Down);
+        }
+        press(dice.below(4) == 0 && hasDeliverableMessage() ? Qt::Key_A : Qt::Key_Return);
+    }
+    seen.push_back(shown());
+    for (auto i = seen.size() - 1; i > 0; --i) {
+        press(Qt::Key_PageUp);
+        ASSERT_EQ(shown(), seen[i - 1]);
+    }
+    for (std::size_t i = 1; i < seen.size(); ++i) {
+        press(Qt::Key_PageDown);
+        ASSERT_EQ(shown(), seen[i]);
+    }
+    EXPECT_EQ(run().snapshot().branches.size(), 1U);
+}
+
+TEST_F(ManualStepping, TheWindowShowsOnlyWhatSteppingNeeds)
+{
+    beginStepping("raft nodes=3 preVote=false");
+    fireElection("n1");
+    QStringList buttons;
+    for (const auto* button : window().findChildren<QAbstractButton*>()) {
+        if (button->isVisible() && !button->text().isEmpty()) {
+            buttons << button->text().trimmed();
+        }
+    }
+    EXPECT_THAT(buttons,
+                testing::IsSubsetOf({"Ctrl+K Commands…", "main ▾", "Deliver all", "Drop all",
+                                     "Deliver", "Drop", "•••", "Other requests", "?", "Step back",
+                                     "Play", "Step", "Speed"}));
+}
+
+TEST_F(ManualStepping, ANodesActionsAreBesideItAndPassADragOn)
+{
+    beginStepping("raft nodes=3 preVote=false");
+    auto& nodes = child<panels::topology::Topology>();
+    QTest::mouseClick(&nodes, Qt::LeftButton, {}, cardOf("n1"));
+    settle();
+    auto& bar = child<panels::topology::NodeActionBar>();
+    const auto own = *nodes.layout().find(idOf("n1"));
+    const QRectF card(own.x, own.y, own.width, own.height);
+    EXPECT_FALSE(card.intersects(bar.geometry()));
+    EXPECT_TRUE(card.adjusted(-8, -8, 8, 8).intersects(bar.geometry()));
+
+    // The line passes below n1, and so cuts n1 off.
+    auto* button = bar.findChild<QToolButton*>();
+    const auto start = button->mapTo(&nodes, button->rect().center());
+    const auto through = (cardOf("n1") * 2 + cardOf("n2") + cardOf("n3")) / 4;
+    const auto end = button->mapFrom(&nodes, start + (through - start) * 3);
+    QTest::mousePress(button, Qt::LeftButton);
+    QTest::mouseMove(button, end);
+    QTest::mouseRelease(button, Qt::LeftButton, {}, end);
+    settle();
+    EXPECT_EQ(run().state()->node(idOf("n1"))->life, trace::Life::Up);
+    EXPECT_TRUE(std::ranges::any_of(run().state()->links, &trace::LinkState::cut));
 }
 
 } // namespace

@@ -2,12 +2,14 @@
 
 #include "tests/views/window/real_window.h"
 #include "views/common/run/stepping/manual_stepper.h"
+#include "views/panels/stepping/choice_details.h"
 #include "views/panels/stepping/choice_row.h"
 #include "views/panels/stepping/stepping_view.h"
 #include "views/panels/timeline/timeline.h"
 #include "views/panels/topology/node_action_bar.h"
 #include "views/panels/topology/topology.h"
 
+#include <QLabel>
 #include <QMenu>
 #include <QMouseEvent>
 #include <QRegularExpression>
@@ -16,10 +18,12 @@
 
 namespace lightcone::window {
 
-/// The whole window in manual stepping. All helpers use only the mouse.
+/// The whole window in manual stepping. All helpers use only the mouse and keys.
 class SteppingWindow : public RealWindow
 {
 protected:
+    using RealWindow::RealWindow;
+
     /// Opens a scenario that has only a cluster line, and clicks *Manual stepping*.
     void beginStepping(const std::string& cluster)
     {
@@ -41,11 +45,12 @@ protected:
 
     void settle() const
     {
-        ASSERT_TRUE(testing_support::waitUntil([this] {
+        const auto& canvas = child<panels::timeline::Canvas>();
+        ASSERT_TRUE(testing_support::waitUntil([&] {
             return run().snapshot().commands >= run().session().commandsQueued()
                 && stepper().isUpToDate() && run().state()
                 && run().state()->event == run().cursor().event()
-                && child<panels::timeline::Canvas>().isUpToDate();
+                && (!canvas.isVisible() || canvas.isUpToDate());
         }));
         QCoreApplication::processEvents();
     }
@@ -87,7 +92,7 @@ protected:
     {
         selectRow(pattern);
         if (!HasFatalFailure()) {
-            clickButton(*rowMatching(pattern), button);
+            clickButton(child<panels::stepping::ChoiceDetails>(), button);
         }
     }
 
@@ -101,6 +106,32 @@ protected:
     {
         deliver(one, other);
         deliver(other, one);
+    }
+
+    /// Presses a key where the focus is, so that shortcuts apply.
+    void press(Qt::Key key, Qt::KeyboardModifiers modifiers = {})
+    {
+        if (!window().isActiveWindow()) {
+            window().activateWindow();
+            ASSERT_TRUE(QTest::qWaitForWindowActive(&window()));
+        }
+        QTest::keyClick(window().windowHandle(), key, modifiers);
+        settle();
+    }
+
+    [[nodiscard]] bool hasDeliverableMessage() const
+    {
+        return !stepper().state().list().deliverLines.empty();
+    }
+
+    /// Returns the texts of all visible labels.
+    [[nodiscard]] std::string visibleText() const
+    {
+        QString text;
+        for (const auto* label : window().findChildren<QLabel*>()) {
+            text += label->isVisible() ? label->text() + u'\n' : QString();
+        }
+        return text.toStdString();
     }
 
     [[nodiscard]] NodeId idOf(const char* name) const
@@ -152,7 +183,7 @@ protected:
     {
         std::string text;
         for (const auto& entry : stepper().entries()) {
-            text += (entry.label + ", " + entry.route + " " + entry.remark).toStdString() + "\n";
+            text += entry.label + ", " + entry.route + " " + entry.remark + "\n";
         }
         return text;
     }

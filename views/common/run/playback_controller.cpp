@@ -76,17 +76,17 @@ PlaybackController::PlaybackController(theme::Cursor& cursor, RunView& run, QObj
         pause();
     });
     connect(&run, &RunView::eventsAppended, this, [this] {
-        if (std::exchange(m_isStepping, false) && !m_steps->empty()) {
-            m_steps->rbegin()->second = EventId(m_run.eventCount());
-        }
         if (m_acted) {
             m_acted = false;
             m_replay.stop();
             m_cursor.setFollowsEnd(true);
         }
     });
+    connect(&run.stepper(), &ManualStepper::recordedChoiceTaken, this,
+            &PlaybackController::stepForward);
     connect(&run, &RunView::changed, this, [this] {
         followEnd();
+        continueStep();
         emit changed();
     });
 }
@@ -242,7 +242,7 @@ void PlaybackController::play()
     if (!m_run.isOpen()) {
         return;
     }
-    m_isStepping = false;
+    m_steppedFrom->reset();
     emit started();
     if (!atEnd() && paceAt(m_pace).kind != Pace::Kind::Unbounded) {
         m_cursor.setFollowsEnd(false);
@@ -263,6 +263,7 @@ void PlaybackController::play()
 void PlaybackController::pause()
 {
     m_replay.stop();
+    m_steppedFrom->reset();
     if (m_run.isOpen() && m_run.snapshot().running) {
         m_run.session().pause();
         m_run.pollSoon();
@@ -338,14 +339,49 @@ void PlaybackController::stepForward()
         m_run.selection().selectStep(own);
         emit changed();
     } else if (!atEnd()) {
-        const auto known = m_steps->find(event);
-        goTo(std::max(EventId(event.value + 1), known != m_steps->end() ? known->second : event));
+        const EventId last(m_run.eventCount());
+        const auto stop = nextStop(*m_run.trace(), event, last, m_run.stepper().stopRules());
+        stop == last&& isManual() ? goToEnd() : goTo(stop);
+    } else if (isManual()) {
+        m_run.stepper().chooseSelected();
     } else if (!m_run.isRecorded() && !m_run.snapshot().question) {
         m_cursor.setFollowsEnd(true);
-        (*m_steps)[event] = event;
-        m_isStepping = true;
+        *m_steppedFrom = m_run.abilities().changePace ? std::optional(event) : std::nullopt;
+        m_invisibleSteps = 0;
         m_run.session().step(1);
         m_run.pollSoon();
+    }
+}
+
+/// A step of the engine can be invisible, as a disk sync is. Then another one follows.
+void PlaybackController::continueStep()
+{
+    constexpr int maxInvisibleSteps = 100;
+    const auto& snapshot = m_run.snapshot();
+    const auto from = *m_steppedFrom;
+    if (!from || snapshot.running || snapshot.commands < m_run.session().commandsQueued()) {
+        return;
+    }
+    const auto stop =
+        previousStop(*m_run.trace(), EventId(m_run.eventCount()), m_run.stepper().stopRules());
+    const bool isVisible = m_run.eventCount() > from->value && stop >= *from;
+    if (isVisible || snapshot.finished || snapshot.question
+        || ++m_invisibleSteps > maxInvisibleSteps) {
+        m_steppedFrom->reset();
+    } else {
+        m_run.session().step(1);
+        m_run.pollSoon();
+    }
+}
+
+void PlaybackController::takeSelectedStep()
+{
+    auto& stepper = m_run.stepper();
+    const auto& state = stepper.state();
+    if (stepper.hasCurrentList() && state.selected() != state.list().proposed) {
+        stepper.chooseSelected();
+    } else {
+        stepForward();
     }
 }
 
@@ -355,14 +391,12 @@ void PlaybackController::stepBack()
         pause();
     }
     const auto event = m_cursor.event();
-    const auto later = m_steps->lower_bound(event);
     if (const auto own = m_run.selection().stepTarget(false)) {
         m_run.selection().selectStep(own);
         emit changed();
-    } else if (later != m_steps->begin() && std::prev(later)->second == event) {
-        goTo(std::prev(later)->first);
     } else if (event) {
-        goTo(EventId(event.value - 1));
+        const auto shown = std::min(event, EventId(m_run.eventCount()));
+        goTo(previousStop(*m_run.trace(), shown, m_run.stepper().stopRules()));
     }
 }
 
@@ -378,6 +412,12 @@ void PlaybackController::goToEnd()
     m_cursor.setFollowsEnd(true);
     followEnd();
     emit changed();
+}
+
+void PlaybackController::goToLatestEvent()
+{
+    m_run.catchUp();
+    goToEnd();
 }
 
 void PlaybackController::goToNextOfNode()

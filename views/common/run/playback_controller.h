@@ -68,10 +68,16 @@ public:
     void playPause();
     void play();
     void pause();
+    /// Each step moves to the next or the previous stop; see session::followsStop(). At the end of
+    /// a manually stepped run, stepForward() takes the selected choice.
     void stepForward();
     void stepBack();
+    /// Like stepForward(), but also takes a choice that the user has selected in the past.
+    void takeSelectedStep();
     void goToStart();
     void goToEnd();
+    /// Like goToEnd(), and includes what real nodes have recorded since a pause.
+    void goToLatestEvent();
     void goTo(EventId event);
 
     /// Goes to the next or previous event of the selected node.
@@ -87,6 +93,7 @@ signals:
 private:
     void changePace(int place, bool isProposed);
     void followEnd();
+    void continueStep();
     void tick();
     [[nodiscard]] EventId lastEventAtOrBefore(Instant instant) const;
 
@@ -94,11 +101,10 @@ private:
     RunView& m_run;
     int m_pace = defaultPace;
     bool m_acted = false; ///< true until the result of an action is shown
-    bool m_isStepping = false; ///< true until the newest step's events arrive
     bool m_isProposed = false; ///< true if proposePace() has set m_pace
-    /// Maps the event before each engine step to the step's last event. One step produces several
-    /// events, and stepping back must skip all of them.
-    TraceScoped<std::map<EventId, EventId>> m_steps{m_run};
+    /// Set while stepForward() waits for a visible event: the last event before the step.
+    TraceScoped<std::optional<EventId>> m_steppedFrom{m_run};
+    int m_invisibleSteps = 0;
     QTimer m_replay;
     QElapsedTimer m_since;
 };

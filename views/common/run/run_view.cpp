@@ -1,5 +1,6 @@
 #include "views/common/run/run_view.h"
 
+#include "engine/session/stepping/choice_names.h"
 #include "engine/trace/capabilities.h"
 #include "engine/trace/counterpart.h"
 #include "views/common/run/causes/perspective_model.h"
@@ -7,6 +8,7 @@
 #include "views/common/run/editing/past_fault_editor.h"
 #include "views/common/run/episode_worker.h"
 #include "views/common/run/error_text.h"
+#include "views/common/run/event_formatter.h"
 #include "views/common/run/selection.h"
 #include "views/common/run/staged_run.h"
 #include "views/common/run/stepping/manual_stepper.h"
@@ -476,12 +478,39 @@ Result<void> RunView::actTogether(const std::vector<std::string>& lines, EventId
         pollSoon();
         return {};
     }
-    auto done = m_session->actTogether(lines, at);
+    return actOnSession(lines, at);
+}
+
+Result<void> RunView::actOnSession(const std::vector<std::string>& lines, EventId at)
+{
+    auto done = m_session->actTogether(
+        lines, at, trace() ? session::nameOfChoice(*trace(), lines, vocabulary()) : "");
     if (done) {
         emit actAccepted();
     }
     pollSoon();
     return done;
+}
+
+render::Vocabulary RunView::vocabulary() const
+{
+    render::Vocabulary translated;
+    EventFormatter::translateVocabulary(translated, trace() ? trace()->about().card.id : "");
+    return translated.withStaging(staging());
+}
+
+bool RunView::isBehindRealNodes() const
+{
+    return showsRealNodes() && !snapshot().running;
+}
+
+void RunView::catchUp()
+{
+    if (isBehindRealNodes()) {
+        m_cursor.setFollowsEnd(false);
+        m_session->catchUp();
+        poll();
+    }
 }
 
 void RunView::act(const std::string& line)

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "engine/render/drawing/vocabulary.h"
 #include "engine/session/runner/linearizability.h"
 #include "engine/session/session.h"
 #include "views/common/theme/cursor.h"
@@ -200,6 +201,18 @@ public:
     /// *Why this value?*: the changes of one value, and what triggered them.
     [[nodiscard]] ValueHistoryModel& valueHistory() const { return *m_valueHistory; }
 
+    /// Returns the words of the run's protocol in the window's language, with a lesson's names.
+    [[nodiscard]] render::Vocabulary vocabulary() const;
+
+    /// Executes acts as one choice, and never as an edit of the past. A new branch is named after
+    /// the choice.
+    Result<void> actOnSession(const std::vector<std::string>& lines, EventId at);
+
+    /// Returns true if real nodes go on while the window shows them as they were at a pause.
+    [[nodiscard]] bool isBehindRealNodes() const;
+    /// Reads the events that real nodes have recorded since the pause. The cursor stays.
+    void catchUp();
+
     /// Checks for changes now instead of at the next tick.
     void pollSoon();
 
@@ -237,6 +250,10 @@ signals:
     void selectionChanged();
     /// The user has picked a request, which may be the one that was already selected.
     void requestPicked();
+    /// The user has asked for a request, which requestPicked() will announce.
+    void requestAsked();
+    /// The user has gone back from the selected request.
+    void requestLeft();
     /// staging() has changed.
     void stagingChanged();
     /// An action was accepted. eventsAppended() or branchChanged() announces its results.

@@ -118,6 +118,7 @@ void Selection::selectRange(Instant from, Instant to)
     if (!m_run.trace()) {
         return;
     }
+    m_beforeRange = range() ? m_beforeRange : cursorPosition();
     resetPath();
     const TimeRange clamped{std::clamp(std::min(from, to), Instant{}, m_run.now()),
                             std::clamp(std::max(from, to), Instant{}, m_run.now())};
@@ -134,6 +135,7 @@ void Selection::selectRange(Instant from, Instant to)
 
 void Selection::selectIncident(EventId id)
 {
+    m_beforeRange = range() ? m_beforeRange : cursorPosition();
     resetPath();
     m_incident = id;
     if (const auto* selected = incident()) {
@@ -146,10 +148,24 @@ void Selection::selectIncident(EventId id)
     emit m_run.selectionChanged();
 }
 
+Selection::CursorPosition Selection::cursorPosition() const
+{
+    const auto& cursor = m_run.cursor();
+    return {cursor.event(), cursor.instant(), cursor.followsEnd()};
+}
+
 void Selection::leaveLevel()
 {
-    if (const auto depth = path().size(); depth > 0) {
-        truncate(depth - 1);
+    const auto levels = path();
+    if (levels.empty()) {
+        return;
+    }
+    const auto origin = levels.back() == Level::Step ? CursorPosition()
+        : m_request || m_episode                     ? m_beforeFigure
+                                                     : m_beforeRange;
+    truncate(levels.size() - 1);
+    if (!origin.followsEnd && origin.event.value <= m_run.eventCount()) {
+        m_run.cursor().setEvent(origin.event, origin.instant);
     }
 }
 
@@ -159,6 +175,7 @@ void Selection::truncate(std::size_t depth)
         return;
     }
     auto& cursor = m_run.cursor();
+    const bool hadRequest = m_request != nullptr;
     if (depth == 0) {
         resetPath();
         cursor.setMessage({});
@@ -173,11 +190,16 @@ void Selection::truncate(std::size_t depth)
     cursor.setNode(m_request ? m_request->request.id.client : NodeId{});
     m_isIsolated = m_figure && m_figure->hasMessages() && containsCursor();
     emit m_run.selectionChanged();
+    if (hadRequest && !m_request) {
+        emit m_run.requestLeft();
+    }
 }
 
 void Selection::selectRequest(const explain::episodes::RequestSelector& requested)
 {
     if (m_run.trace()) {
+        m_beforeFigure = m_request || m_episode || m_isPicking ? m_beforeFigure : cursorPosition();
+        emit m_run.requestAsked();
         m_restored.reset();
         m_restoredStep = {};
         m_run.updateLinearizability();
@@ -189,6 +211,7 @@ void Selection::selectRequest(const explain::episodes::RequestSelector& requeste
 
 void Selection::selectEpisode(const explain::episodes::Episode& episode, EventId step)
 {
+    m_beforeFigure = m_request || m_episode ? m_beforeFigure : cursorPosition();
     resetFigure();
     m_episode = episode;
     m_figureAnchor = step;

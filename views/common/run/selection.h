@@ -54,7 +54,8 @@ public:
     /// Keeps the first `depth` levels, and moves the cursor back to where it was when the innermost
     /// remaining level was selected.
     void truncate(std::size_t depth);
-    /// Removes the innermost level from the path.
+    /// Removes the innermost level from the path. Leaving a request, an episode, a range or an
+    /// incident returns the cursor to where it was before that level was selected.
     void leaveLevel();
 
     /// Returns the time range of the selected range or incident.
@@ -112,6 +113,14 @@ public:
 private:
     friend class RunView;
 
+    struct CursorPosition
+    {
+        EventId event{};
+        Instant instant{};
+        bool followsEnd = true;
+    };
+
+    [[nodiscard]] CursorPosition cursorPosition() const;
     void resetPath();
     void resetFigure();
     [[nodiscard]] EventId anchor() const;
@@ -132,6 +141,8 @@ private:
     EventId m_restoredStep; ///< applied when the request has been found
     EventId m_rangeAnchor; ///< where the range or the incident put the cursor
     EventId m_figureAnchor; ///< where the request or the episode put the cursor
+    CursorPosition m_beforeRange;
+    CursorPosition m_beforeFigure;
     RequestPtr m_request;
     std::optional<explain::episodes::Episode> m_episode;
     bool m_isIsolated = false;

@@ -4,6 +4,7 @@
 #include "engine/explain/incidents/incident.h"
 #include "views/common/run/run_view.h"
 #include "views/common/run/selection.h"
+#include "views/common/run/stepping/manual_stepper.h"
 
 namespace lightcone::common::run {
 namespace {
@@ -36,12 +37,16 @@ session::SavedSelection Selection::saved() const
     }
     const auto levels = path();
     made.hasStep = levels.size() > 1 && levels.back() == Level::Step;
+    made.stepsManually = m_run.stepper().isActive();
+    made.showsSyncs = made.stepsManually && m_run.stepper().showsSyncs();
     return made;
 }
 
 void Selection::restore(const session::SavedSelection& saved)
 {
-    if (saved != session::SavedSelection()) {
+    if (saved
+        != session::SavedSelection{.stepsManually = saved.stepsManually,
+                                   .showsSyncs = saved.showsSyncs}) {
         m_restored = saved;
         m_run.pollSoon();
     }

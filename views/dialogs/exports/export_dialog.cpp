@@ -334,6 +334,7 @@ bool ExportDialog::confirmOverwrite(QWidget* parent, const QString& title, const
 
 void ExportDialog::write()
 {
+    m_run.catchUp();
     auto path = m_path->text().trimmed();
     if (path.startsWith(QStringLiteral("~/"))) {
         path.replace(0, 1, QDir::homePath());
@@ -359,6 +360,7 @@ void ExportDialog::write()
 
 void ExportDialog::copy()
 {
+    m_run.catchUp();
     startJob(withPreviewImage(makeJob(), m_theme), [this](const ExportOutput& product) {
         copyToClipboard(product);
         emit copied();

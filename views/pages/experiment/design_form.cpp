@@ -3,6 +3,7 @@
 #include "engine/scenario/parser/named_nodes.h"
 #include "views/common/run/error_text.h"
 #include "views/common/run/field_error.h"
+#include "views/common/run/setting_label.h"
 
 #include <QMenu>
 #include <QStandardItemModel>
@@ -119,7 +120,18 @@ void DesignForm::addRow(std::size_t which)
     box.setObjectName(QStringLiteral("setting"));
     fitToColumn(box, which == 0 ? tr("First setting") : tr("Second setting"));
     box.addItem(tr("nothing"));
-    for (bool hadWords = true; const auto& each : m_variables) {
+    const auto labelOf = [this](const search::experiment::Variable& each) {
+        const auto label = each.card.words.empty() ? common::run::settingLabelOf(
+                               q(each.card.name), q(each.text), q(m_context.language(each.text)))
+                                                   : q(m_context.language(each.card.words));
+        return label.left(1).toUpper() + label.mid(1);
+    };
+    // The settings that a card recommends come first.
+    auto variables = m_variables;
+    std::ranges::stable_sort(variables, {}, [&](const auto& each) {
+        return std::pair(each.card.words.empty(), labelOf(each).toCaseFolded());
+    });
+    for (bool hadWords = true; const auto& each : variables) {
         const auto& card = each.card;
         if (!each.isOffered
             && std::ranges::count(m_design.variations, card.name,
@@ -130,9 +142,9 @@ void DesignForm::addRow(std::size_t which)
         if (std::exchange(hadWords, !card.words.empty()) && card.words.empty()) {
             box.insertSeparator(box.count());
         }
-        box.addItem(q(card.words.empty() ? card.name : m_context.language(card.words)),
-                    q(card.name));
-        box.setItemData(box.count() - 1, plainTooltip(q(m_context.language(each.text))),
+        box.addItem(labelOf(each), q(card.name));
+        box.setItemData(box.count() - 1,
+                        plainTooltip(q(card.name + ": " + m_context.language(each.text))),
                         Qt::ToolTipRole);
     }
     values.setObjectName(QStringLiteral("values"));

@@ -3,6 +3,7 @@
 #include "engine/describe/text.h"
 #include "engine/modules/modules.h"
 #include "engine/node/card.h"
+#include "engine/scenario/parser/plan.h"
 #include "views/common/run/protocol_translations.h"
 #include "views/common/theme/text.h"
 #include "views/pages/start/new_run_dialog.h"
@@ -44,24 +45,43 @@ std::set<QString> settingsOfField(const MainField& field)
     return names;
 }
 
+Result<std::map<QString, QString>> readSettingValues(const QJsonValue& json,
+                                                     const ProtocolInfo& protocol)
+{
+    std::map<QString, QString> values;
+    const auto object = json.toObject();
+    for (const auto& name : object.keys()) {
+        if (findProtocolSetting(protocol, name) == nullptr) {
+            return fail("expected a parameter of the protocol, found '" + name.toStdString() + "'");
+        }
+        values[name] = object[name].toVariant().toString();
+    }
+    return values;
+}
+
 Result<MainField> readMainField(const QJsonObject& object, const ProtocolInfo& protocol)
 {
     MainField field{object["setting"].toString(), object["label"].toString()};
     for (const auto& each : object["options"].toArray()) {
         const auto entry = each.toObject();
-        auto& option = field.options.emplace_back(MainOption{entry["label"].toString()});
-        const auto values = entry["values"].toObject();
-        for (const auto& name : values.keys()) {
-            option.values[name] = values[name].toVariant().toString();
+        const auto values = readSettingValues(entry["values"], protocol);
+        const auto proposes = readSettingValues(entry["proposes"], protocol);
+        if (!values || !proposes) {
+            return values ? proposes.error() : values.error();
         }
+        auto& option = field.options.emplace_back(
+            MainOption{entry["label"].toString(),
+                       *values,
+                       {},
+                       *proposes,
+                       entry["afterFirstRequest"].toVariant().toStringList()});
         if (entry.contains("firstRequest")) {
             option.firstRequest = entry["firstRequest"].toString();
         }
     }
-    for (const auto& name : settingsOfField(field)) {
-        if (findProtocolSetting(protocol, name) == nullptr) {
-            return fail("expected a parameter of the protocol, found '" + name.toStdString() + "'");
-        }
+    if (findProtocolSetting(protocol, field.setting) == nullptr) {
+        return fail("expected a parameter of the protocol, found '" + field.setting.toStdString()
+                    + "'");
     }
     return field;
 }
@@ -85,6 +105,11 @@ Result<void> readMainForm(const QByteArray& json, ProtocolInfo& protocol)
         }
         fields.push_back(std::move(*field));
     }
+    const auto forSingleMessages = readSettingValues(form["forSingleMessages"], protocol);
+    if (!forSingleMessages) {
+        return forSingleMessages.error();
+    }
+    protocol.forSingleMessages = *forSingleMessages;
     protocol.mainFields = std::move(fields);
     protocol.firstRequest = form["firstRequest"].toString(protocol.firstRequest);
     protocol.onlyUnderLoad = form["onlyUnderLoad"].toVariant().toStringList();
@@ -193,6 +218,30 @@ QString NewRunDialog::firstRequest() const
     return currentProtocol().firstRequest;
 }
 
+QString NewRunDialog::proposalOfForm() const
+{
+    // An injected bug chooses its settings from the protocol's defaults.
+    const auto& protocol = currentProtocol();
+    auto values = hasTraffic() || m_injectedBug->currentIndex() > 0 ? std::map<QString, QString>()
+                                                                    : protocol.forSingleMessages;
+    for (const auto& field : protocol.mainFields) {
+        if (const auto* option = currentOption(field)) {
+            values.insert(option->proposes.begin(), option->proposes.end());
+        }
+    }
+    const auto isValid = [cluster = clusterLine() + u' ' + m_added](const QString& words) {
+        auto parsed = scenario::parser::parseScenario((cluster + words).toStdString());
+        return parsed && preparePlan(std::move(*parsed));
+    };
+    QString words;
+    for (const auto& [name, value] : values) {
+        // For example, proposed weights no longer fit if the user changes the number of nodes.
+        const auto more = words + u' ' + name + u'=' + value;
+        words = !m_typed.contains(rowOf(name)) && isValid(more) ? more : words;
+    }
+    return words.trimmed();
+}
+
 /// The scenario gets only the values that the run would not have anyway.
 void NewRunDialog::chooseOption(const MainField& field, const MainOption& option)
 {
@@ -288,15 +337,18 @@ void NewRunDialog::refreshMainFields()
 
 void NewRunDialog::showAllSettings(bool all)
 {
-    constexpr int unfoldedHeight = 720;
+    constexpr QSize unfoldedSize(1240, 620);
+    constexpr int foldedWidth = 720;
+    const auto room = screen()->availableGeometry();
     m_folded->setVisible(all);
     refreshMainFields();
     layout()->activate();
-    resize(width(), all ? unfoldedHeight : minimumSizeHint().height());
-    // The dialog grows downwards, and its buttons must stay on the screen.
-    const auto room = screen()->availableGeometry();
-    if (const int excess = frameGeometry().bottom() - room.bottom(); isVisible() && excess > 0) {
-        move(x(), std::max(room.top(), y() - excess));
+    resize(all ? unfoldedSize.boundedTo(room.size())
+               : QSize(foldedWidth, minimumSizeHint().height()));
+    if (isVisible()) { // Its buttons must stay on the screen.
+        const auto frame = frameGeometry().size();
+        move(std::max(room.left(), std::min(x(), room.right() - frame.width())),
+             std::max(room.top(), std::min(y(), room.bottom() - frame.height())));
     }
 }
 

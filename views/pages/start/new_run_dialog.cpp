@@ -5,6 +5,7 @@
 #include "engine/scenario/parser/new_run.h"
 #include "views/common/run/error_text.h"
 #include "views/common/run/protocol_translations.h"
+#include "views/common/run/setting_label.h"
 #include "views/common/theme/text.h"
 
 #include <QDialogButtonBox>
@@ -54,9 +55,13 @@ void translate(ProtocolInfo& protocol)
     };
     say(protocol.title);
     for (auto& setting : protocol.settings) {
+        const auto english = setting.meaning;
         say(setting.meaning);
         say(setting.allowed);
+        setting.label = common::run::settingLabelOf(setting.name, english, setting.meaning);
     }
+    std::ranges::stable_sort(protocol.settings, {},
+                             [](const auto& each) { return each.label.toCaseFolded(); });
     for (auto& mistake : protocol.injectedBugs) {
         say(mistake.meaning);
     }
@@ -163,8 +168,13 @@ NewRunDialog::NewRunDialog(std::vector<ProtocolInfo> protocols, QWidget* parent)
     auto* go = buttons->addButton(tr("&Run"), QDialogButtonBox::AcceptRole);
     go->setDefault(true);
     go->setEnabled(!m_protocols.empty());
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(Space::wide, Space::wide, Space::wide, Space::wide);
+    auto* rows = new QVBoxLayout(this);
+    rows->setContentsMargins(Space::wide, Space::wide, Space::wide, Space::wide);
+    auto* columns = new QHBoxLayout;
+    columns->setSpacing(Space::section);
+    rows->addLayout(columns, 1);
+    auto* column = new QVBoxLayout;
+    columns->addLayout(column, 2);
     column->setSpacing(Space::medium);
     column->addLayout(makeForm());
     m_needs->setObjectName("needs");
@@ -173,9 +183,9 @@ NewRunDialog::NewRunDialog(std::vector<ProtocolInfo> protocols, QWidget* parent)
     column->addWidget(m_needs);
     makeAdvancedFields();
     column->addWidget(m_unfold, 0, Qt::AlignLeft);
-    column->addWidget(m_folded, 1);
     column->addStretch();
-    column->addWidget(buttons);
+    columns->addWidget(m_folded, 3);
+    rows->addWidget(buttons);
     connect(m_protocol, &QComboBox::currentIndexChanged, this, &NewRunDialog::showProtocol);
     connect(m_injectedBug, &QComboBox::currentIndexChanged, this, &NewRunDialog::proposeDefaults);
     connect(m_settings, &QTableWidget::itemChanged, this, [this](const QTableWidgetItem* item) {
@@ -264,7 +274,9 @@ void NewRunDialog::makeSettings()
     m_settings->setEditTriggers(QAbstractItemView::AllEditTriggers);
     m_settings->setTabKeyNavigation(false);
     m_settings->horizontalHeader()->setSectionResizeMode(1, QHeaderView::Interactive);
-    m_settings->setColumnWidth(1, 170);
+    m_settings->setColumnWidth(1, 130);
+    m_settings->horizontalHeader()->setSectionResizeMode(0, QHeaderView::Interactive);
+    m_settings->setColumnWidth(0, 190);
     m_settings->setItemDelegateForColumn(1, new ChoiceDelegate(this));
 }
 
@@ -340,7 +352,9 @@ void NewRunDialog::showProtocol()
     m_settings->setRowCount(static_cast<int>(protocol.settings.size()));
     int row = 0;
     for (const auto& setting : protocol.settings) {
-        auto* name = new QTableWidgetItem(setting.name);
+        auto* name = new QTableWidgetItem(setting.label);
+        name->setData(Qt::UserRole, setting.name);
+        name->setToolTip(plainTooltip(tr("In a scenario: %1").arg(setting.name)));
         name->setFlags(Qt::ItemIsEnabled | Qt::ItemIsSelectable);
         auto* value = new QTableWidgetItem(setting.value);
         value->setData(Qt::UserRole, setting.choices);
@@ -382,7 +396,7 @@ void NewRunDialog::loadClusterLine(const QString& cluster)
             m_injectedBug->setCurrentIndex(std::max(m_injectedBug->findData(value), 0));
         }
         for (int row = 0; row < m_settings->rowCount(); ++row) {
-            if (m_settings->item(row, 0)->text() == q(setting.key)) {
+            if (row == rowOf(q(setting.key))) {
                 m_settings->item(row, 1)->setText(value);
                 m_typed.insert(row);
             }
@@ -394,6 +408,8 @@ void NewRunDialog::restoreSettings(const NewRunSettings& remembered)
 {
     m_earlier = remembered.clusters;
     (remembered.rate > 0 ? m_traffic : m_singleMessages)->setChecked(true);
+    m_sendsRequest->setChecked(remembered.sendsRequest);
+    m_manual->setChecked(remembered.startsManually);
     if (!m_earlier.isEmpty()) {
         selectProtocol(protocolOf(m_earlier.front()));
     }
@@ -409,7 +425,8 @@ NewRunSettings NewRunDialog::savedSettings() const
     clusters.removeIf(
         [this](const QString& line) { return protocolOf(line) == m_protocol->currentData(); });
     clusters.prepend(clusterLine());
-    return {clusters, m_traffic->isChecked() ? m_rate->value() : 0};
+    return {clusters, m_traffic->isChecked() ? m_rate->value() : 0, m_sendsRequest->isChecked(),
+            m_manual->isChecked()};
 }
 
 /// Shows the settings that the chosen mistake needs, and those that the card proposes. What the
@@ -424,8 +441,13 @@ void NewRunDialog::proposeDefaults()
                            : std::vector<scenario::parser::Setting>();
     m_added = q(toText(added));
     const auto& protocol = currentProtocol();
-    const auto proposal = proposalOf(clusterLine() + u' ' + m_added,
-                                     hasTraffic() ? QStringList() : protocol.onlyUnderLoad);
+    m_proposed = proposalOfForm();
+    auto proposal = proposalOf(clusterLine() + u' ' + m_added + u' ' + m_proposed,
+                               hasTraffic() ? QStringList() : protocol.onlyUnderLoad);
+    if (const auto ofForm =
+            scenario::parser::parseScenario("cluster any " + m_proposed.toStdString())) {
+        std::ranges::copy(ofForm->cluster.settings, std::back_inserter(proposal.parameters));
+    }
     const QSignalBlocker quiet(m_settings);
     for (int row = 0; row < m_settings->rowCount(); ++row) {
         const auto& setting = protocol.settings[static_cast<std::size_t>(row)];
@@ -469,10 +491,10 @@ void NewRunDialog::proposeDefaults()
 QString NewRunDialog::scenario() const
 {
     const auto proposal =
-        proposalOf(clusterLine() + u' ' + m_added,
+        proposalOf(clusterLine() + u' ' + m_added + u' ' + m_proposed,
                    hasTraffic() ? QStringList() : currentProtocol().onlyUnderLoad);
     const auto rate = static_cast<std::uint32_t>(m_rate->value());
-    QStringList words{clusterLine(false), q(toText(proposal.parameters)), m_added};
+    QStringList words{clusterLine(false), m_proposed, q(toText(proposal.parameters)), m_added};
     QStringList lines;
     if (m_regions->currentIndex() > 0) {
         lines << QStringLiteral("regions ") + m_regions->currentData().toString();
@@ -485,6 +507,13 @@ QString NewRunDialog::scenario() const
         words << QStringLiteral("clients=%1").arg(clientsForSingleMessages);
         if (m_sendsRequest->isChecked() && !startsManually() && !firstRequest().isEmpty()) {
             lines << QStringLiteral("at %1 request %2").arg(timeOfFirstRequest, firstRequest());
+            for (const auto& field : currentProtocol().mainFields) {
+                // These lines name nodes and shards, which other settings may not have.
+                if (const auto* option = currentOption(field);
+                    option != nullptr && typedSettings().size() <= std::ssize(option->values)) {
+                    lines << option->afterFirstRequest;
+                }
+            }
         }
     }
     words.removeAll(QString());
@@ -522,7 +551,8 @@ QStringList NewRunDialog::typedSettings() const
     }
     for (int row = 0; row < m_settings->rowCount(); ++row) {
         if (m_typed.contains(row)) {
-            add(m_settings->item(row, 0)->text(), m_settings->item(row, 1)->text());
+            add(m_settings->item(row, 0)->data(Qt::UserRole).toString(),
+                m_settings->item(row, 1)->text());
         }
     }
     return settings;

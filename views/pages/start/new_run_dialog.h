@@ -37,6 +37,7 @@ struct ProtocolSetting
     QString value; ///< the default
     QString allowed; ///< "1 to 50"; empty if any value is allowed
     QStringList choices{}; ///< all allowed values, if there are few
+    QString label{};
 };
 
 /// One entry of a list in the main form, such as "Single-value Paxos".
@@ -46,6 +47,9 @@ struct MainOption
     /// The values by setting. A setting that only another entry of the list names has its default.
     std::map<QString, QString> values{};
     std::optional<QString> firstRequest{}; ///< overrides ProtocolInfo::firstRequest
+    /// Further values that the entry needs to show its point. The user can change them.
+    std::map<QString, QString> proposes{};
+    QStringList afterFirstRequest{}; ///< scenario lines that follow the first request
 };
 
 /// A field of the main form, which is shown while the other settings are collapsed.
@@ -75,6 +79,7 @@ struct ProtocolInfo
     /// worth watching by themselves, as in an election.
     QString firstRequest{};
     QStringList onlyUnderLoad{}; ///< the settings whose proposed values only suit a run under load
+    std::map<QString, QString> forSingleMessages{}; ///< proposed unless the run has a load
 };
 
 /// Converts a card. Omits the settings that only restore the behaviour of earlier releases. The
@@ -91,6 +96,8 @@ struct NewRunSettings
 {
     QStringList clusters{}; ///< the newest cluster line of each protocol, most recent first
     int rate = 0; ///< the request rate of the traffic; 0 for watching single messages
+    bool sendsRequest = true;
+    bool startsManually = false;
 };
 
 /// Asks for a cluster, and describes it as a scenario.
@@ -142,6 +149,8 @@ private:
     void showProtocol();
     void loadClusterLine(const QString& cluster);
     void proposeDefaults();
+    /// Returns the settings that the main form proposes, as words of a cluster line.
+    [[nodiscard]] QString proposalOfForm() const;
     /// Shows the first invalid setting at its field. Returns false if no field has an error.
     bool showFirstError();
     /// Shows the message at the setting's field. Returns false if the dialog has no such field.
@@ -177,6 +186,7 @@ private:
     QWidget* m_wrongField = nullptr;
     bool m_hasOwnRate = false;
     QString m_added; ///< the settings that the injected bug adds
+    QString m_proposed; ///< see proposalOfForm()
 };
 
 } // namespace lightcone::pages::start

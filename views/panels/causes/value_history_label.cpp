@@ -62,7 +62,7 @@ void ValueHistoryLabel::followLink(const QString& link)
         return;
     case HistoryAction::Rule:
         if (selected != nullptr && argument < selected->links.size()) {
-            emit ruleRequested(selected->links[argument].rule);
+            emit ruleRequested(q(selected->links[argument].rule));
         }
         return;
     case HistoryAction::Earlier:
@@ -142,14 +142,14 @@ QString ValueHistoryLabel::chainOf(const Change& change) const
                 paragraphOf(spanOf(m_theme, tr("TRIGGERED BY"), ColorRole::Muted, FontSize::tiny));
         }
         auto text = actionLink(HistoryAction::GoTo, link.event.value,
-                               spanOf(m_theme, link.title, ColorRole::Text));
+                               spanOf(m_theme, q(link.title), ColorRole::Text));
         if (const auto trigger = triggerOf(link.event); !trigger.isEmpty()) {
             text += QStringLiteral("<br>") + note(trigger);
         }
-        if (i == 0 && !link.rule.isEmpty()) {
+        if (i == 0 && !link.rule.empty()) {
             text += QStringLiteral("<br>")
                 + actionLink(HistoryAction::Rule, i,
-                             note(tr("Rule: %1").arg(link.ruleText), ColorRole::Calm));
+                             note(tr("Rule: %1").arg(q(link.ruleText)), ColorRole::Calm));
         }
         html += twoEndsOf(text, i == 0 ? QString() : timeOf(link.event));
     }

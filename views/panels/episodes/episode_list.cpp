@@ -379,7 +379,9 @@ void EpisodeList::showCurrentStatus(const explain::episodes::EpisodeLog* episode
     }
     const bool isNow = m_run.abilities().grow
         && (m_run.cursor().followsEnd() || m_run.cursor().event().value == m_run.eventCount());
-    m_when->setText(isNow ? tr("NOW") : tr("AT THE END"));
+    m_when->setText(m_run.isBehindRealNodes() ? tr("AT THE PAUSE")
+                        : isNow               ? tr("NOW")
+                                              : tr("AT THE END"));
     m_currentStatus->setText(withNonBreakingDurations(sentences.join(u' ')));
     m_when->setVisible(!sentences.isEmpty());
     m_currentStatus->setVisible(!sentences.isEmpty());

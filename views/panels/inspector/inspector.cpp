@@ -481,8 +481,9 @@ void Inspector::refreshNext()
             : QString();
         const auto what =
             tr("%1 %2 → %3").arg(brief, q(about.nameOf(flight.from)), q(about.nameOf(flight.to)));
-        const auto when = flight.held ? tr("held")
-            : cut                     ? tr("cut")
+        const auto when = flight.held      ? tr("held")
+            : cut                          ? tr("cut")
+            : flight.due == Instant::max() ? tr("in flight")
             : flight.due >= state.now
             ? tr("in %1").arg(EventFormatter::durationText(flight.due - state.now))
             : tr("now");

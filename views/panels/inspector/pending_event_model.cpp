@@ -92,6 +92,9 @@ QString PendingEventModel::whenText(const session::Choice& next) const
     if (next.blocker == session::Choice::Blocker::LinkCut) {
         return tr("will be lost: the link is cut");
     }
+    if (next.due == Instant::max()) { // Real nodes do not say when a message will arrive.
+        return tr("in flight");
+    }
     return next.due > m_now ? tr("in %1").arg(EventFormatter::durationText(next.due - m_now))
                             : tr("now");
 }

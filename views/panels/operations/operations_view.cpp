@@ -205,9 +205,9 @@ void OperationsView::selectOperation(const QModelIndex& index)
     if (m_model.trace() == m_run.trace()) {
         const auto& row = m_model.rows().at(static_cast<std::size_t>(index.row()));
         const auto margin = row.latency / 10 + std::chrono::microseconds(10);
+        m_run.selection().selectRequest({row.request.begin});
         m_run.cursor().requestRange(row.request.submittedAt - margin,
                                     row.request.submittedAt + row.latency + margin);
-        m_run.selection().selectRequest({row.request.begin});
     }
 }
 

@@ -6,6 +6,7 @@
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QMenu>
+#include <QPainter>
 #include <QToolButton>
 #include <QVBoxLayout>
 
@@ -46,24 +47,22 @@ ChoiceDetails::ChoiceDetails(const common::theme::Theme& theme, common::run::Run
     m_preview->setWordWrap(true);
     m_preview->setMinimumWidth(1);
     auto* rows = new QVBoxLayout(this);
-    rows->setContentsMargins(0, 0, 0, Space::tight);
+    rows->setContentsMargins(Space::small, Space::tight + 2, Space::small, Space::tight);
     rows->setSpacing(Space::tight + 2);
     rows->addLayout(m_buttonRow);
     rows->addWidget(m_preview);
 }
 
-void ChoiceDetails::actOnMessage(faults::actions::Verb verb, const std::string& arguments)
+void ChoiceDetails::paintEvent(QPaintEvent* /*event*/)
 {
-    auto& stepper = m_run.stepper();
-    if (stepper.selected() >= stepper.entries().size()) {
-        return;
-    }
-    if (const auto& entry = stepper.entries()[stepper.selected()]; entry.isSingleMessage()) {
-        stepper.act({lineOf(verb, "#" + std::to_string(entry.choice.message.value) + arguments)});
-    }
+    QPainter painter(this);
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(m_theme.colorOf(render::ColorRole::Calm, 0.06));
+    painter.drawRoundedRect(rect(), Space::small, Space::small);
 }
 
-QString ChoiceDetails::verbOf(const common::run::ChoiceEntry& entry)
+QString ChoiceDetails::verbOf(const session::ChoiceEntry& entry)
 {
     using Kind = session::Choice::Kind;
     switch (entry.choice.kind) {
@@ -84,24 +83,16 @@ QString ChoiceDetails::verbOf(const common::run::ChoiceEntry& entry)
 void ChoiceDetails::addMessageCommands(std::vector<Command>& commands,
                                        const session::Choice& choice)
 {
-    using faults::actions::Verb;
-    const auto applying = [this](Verb verb) {
-        return [this, verb](QToolButton&) { actOnMessage(verb); };
-    };
-    commands.push_back({tr("Drop"), tr("Loses the message (D)"), applying(Verb::DropMessage)});
-    commands.push_back(
-        {tr("Duplicate"), tr("Adds a copy of the message (U)"), applying(Verb::DuplicateMessage)});
-    commands.push_back({tr("Delay"), tr("Makes the message due later (L: by 100 ms)"),
+    commands.push_back({tr("Drop"), tr("Loses the message (D)"), [this](QToolButton&) {
+                            m_run.stepper().execute(session::StepCommand::Drop);
+                        }});
+    commands.push_back({QStringLiteral("•••"),
+                        tr("Duplicate (U), delay (L) or hold (H) the message"),
                         [this, message = choice.message](QToolButton& button) {
                             if (m_run.stepper().hasCurrentList()) {
-                                ActMenus::addDelayCommands(popUpBelow(button), m_run, message);
+                                ActMenus::addMessageCommands(popUpBelow(button), m_run, message);
                             }
                         }});
-    commands.push_back(
-        {tr("Hold"),
-         tr("Keeps the message in flight until you deliver it, also during playback (H)"),
-         applying(Verb::HoldMessage),
-         m_run.abilities().simulate && choice.blocker != session::Choice::Blocker::Held});
 }
 
 /// Each receiver has a button if their names fit into the row. Otherwise a menu lists them.
@@ -138,7 +129,7 @@ void ChoiceDetails::addReceivers(std::vector<Command>& commands, const std::stri
     }
 }
 
-std::vector<ChoiceDetails::Command> ChoiceDetails::commandsOf(const common::run::ChoiceEntry& entry)
+std::vector<ChoiceDetails::Command> ChoiceDetails::commandsOf(const session::ChoiceEntry& entry)
 {
     std::vector<Command> commands{{verbOf(entry), tr("Makes this the next step (Enter)"),
                                    [this](QToolButton&) { m_run.stepper().chooseSelected(); },
@@ -151,52 +142,33 @@ std::vector<ChoiceDetails::Command> ChoiceDetails::commandsOf(const common::run:
     return commands;
 }
 
-QString ChoiceDetails::htmlOf(const common::run::PreviewSummary& preview) const
+QString ChoiceDetails::htmlOf(const session::PreviewSummary& preview) const
 {
-    constexpr qsizetype maxLines = 3;
-    constexpr qsizetype maxLength = 90;
-    const auto line = [this](const QString& text, render::ColorRole color, const QFont& font) {
+    constexpr qsizetype maxLength = 300;
+    const auto line = [&](const std::string& text, render::ColorRole color, const QFont& font) {
         return QStringLiteral("<div style=\"margin-bottom:2px;color:%1;font-family:'%2';"
                               "font-size:%3pt;font-weight:%4\">%5</div>")
             .arg(m_theme.colorOf(color).name(), font.families().first(),
                  QString::number(font.pointSizeF()), QString::number(font.weight()),
-                 text.toHtmlEscaped());
+                 q(text).left(maxLength).toHtmlEscaped());
     };
     using common::theme::FontSize;
     using render::ColorRole;
-    const auto small = m_theme.font(render::Typeface::Ui, FontSize::small);
-    const auto list = [&](const QString& pattern, const QStringList& items) {
-        QStringList shown;
-        for (const auto& item : items.first(std::min(items.size(), maxLines))) {
-            shown << (item.size() > maxLength ? item.left(maxLength) + u'…' : item);
-        }
-        if (items.size() > maxLines) {
-            shown << tr("and %n more", nullptr, static_cast<int>(items.size() - maxLines));
-        }
-        return items.isEmpty()
-            ? QString()
-            : line(pattern.arg(shown.join(QStringLiteral("; "))), ColorRole::Muted, small);
-    };
-    auto html = line(tr("Then: %1").arg(preview.headline.title), ColorRole::Text,
-                     m_theme.font(render::Typeface::Ui, FontSize::body));
-    for (const auto& name : preview.violations) {
-        html += line(tr("This would violate “%1”.").arg(name), ColorRole::Bad,
-                     m_theme.font(render::Typeface::UiBold, FontSize::body));
+    auto html =
+        line(preview.outcome, ColorRole::Text, m_theme.font(render::Typeface::Ui, FontSize::body));
+    for (const auto& text : preview.violations) {
+        html += line(text, ColorRole::Bad, m_theme.font(render::Typeface::UiBold, FontSize::body));
     }
-    if (preview.furtherSteps > 0) {
-        html += line(tr("%n further steps follow.", nullptr, preview.furtherSteps),
-                     ColorRole::Muted, small);
-    } else if (!preview.reason.isEmpty()) {
-        html += line(preview.reason.left(2 * maxLength), ColorRole::Muted, small);
+    for (const auto& text : preview.details) {
+        html += line(text, ColorRole::Muted, m_theme.font(render::Typeface::Ui, FontSize::small));
     }
-    return html + (preview.furtherSteps > 0 ? QString() : list(tr("Changes: %1"), preview.changes))
-        + list(tr("Sends: %1"), preview.sends);
+    return html;
 }
 
 void ChoiceDetails::refresh()
 {
-    const auto& stepper = m_run.stepper();
-    m_commands = commandsOf(stepper.entries().at(stepper.selected()));
+    const auto& state = m_run.stepper().state();
+    m_commands = commandsOf(state.list().entries.at(state.selected()));
     while (m_buttons.size() < m_commands.size()) {
         const auto index = m_buttons.size();
         auto* button = m_buttons.emplace_back(new QToolButton(this));
@@ -216,7 +188,7 @@ void ChoiceDetails::refresh()
             m_buttons[i]->setEnabled(m_commands[i].isEnabled);
         }
     }
-    const auto* preview = stepper.previewOf(stepper.selected());
+    const auto* preview = state.previewOf(state.selected());
     m_preview->setText(preview != nullptr ? htmlOf(*preview) : QString());
     m_preview->setVisible(preview != nullptr);
 }

@@ -1,6 +1,5 @@
 #pragma once
 
-#include "engine/faults/actions/verbs.h"
 #include "views/common/run/stepping/manual_stepper.h"
 #include "views/common/theme/theme.h"
 
@@ -27,8 +26,8 @@ public:
     /// Shows the stepper's selected entry, which must exist.
     void refresh();
 
-    /// Applies a verb such as DropMessage to the selected entry, if that is a single message.
-    void actOnMessage(faults::actions::Verb verb, const std::string& arguments = {});
+protected:
+    void paintEvent(QPaintEvent* event) override;
 
 private:
     struct Command
@@ -39,11 +38,11 @@ private:
         bool isEnabled = true;
     };
 
-    [[nodiscard]] std::vector<Command> commandsOf(const common::run::ChoiceEntry& entry);
+    [[nodiscard]] std::vector<Command> commandsOf(const session::ChoiceEntry& entry);
     void addMessageCommands(std::vector<Command>& commands, const session::Choice& choice);
     void addReceivers(std::vector<Command>& commands, const std::string& request);
-    [[nodiscard]] static QString verbOf(const common::run::ChoiceEntry& entry);
-    [[nodiscard]] QString htmlOf(const common::run::PreviewSummary& preview) const;
+    [[nodiscard]] static QString verbOf(const session::ChoiceEntry& entry);
+    [[nodiscard]] QString htmlOf(const session::PreviewSummary& preview) const;
 
     const common::theme::Theme& m_theme;
     common::run::RunView& m_run;

@@ -2,99 +2,93 @@
 
 #include "views/common/theme/text.h"
 
-#include <QHBoxLayout>
-#include <QLabel>
 #include <QMouseEvent>
 #include <QPainter>
-#include <QToolButton>
-#include <QVBoxLayout>
 
 namespace lightcone::panels::stepping {
 
+using common::theme::FontSize;
 using common::theme::Space;
+using render::ColorRole;
+using render::Typeface;
 
-ChoiceRow::ChoiceRow(const common::theme::Theme& theme, QWidget* parent)
+ChoiceRow::ChoiceRow(const common::theme::Theme& theme, std::size_t index,
+                     session::ChoiceEntry entry, bool isChip, QWidget* parent)
     : QFrame(parent)
     , m_theme(theme)
-    , m_head(new QWidget(this))
-    , m_label(new QLabel(m_head))
-    , m_warning(new QLabel(tr("violation"), m_head))
-    , m_route(new QLabel(m_head))
-    , m_fold(new QToolButton(m_head))
+    , m_index(index)
+    , m_entry(std::move(entry))
+    , m_isChip(isChip)
 {
-    m_label->setTextFormat(Qt::RichText);
-    m_label->setTextInteractionFlags(Qt::NoTextInteraction);
-    m_label->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    m_warning->setProperty("kind", "bad");
-    m_warning->setToolTip(tr("This step would violate an invariant"));
-    m_route->setTextFormat(Qt::PlainText);
-    m_route->setProperty("kind", "small");
-    m_fold->setProperty("link", true);
-    m_fold->setProperty("flush", true);
-    m_fold->setFocusPolicy(Qt::NoFocus);
-    connect(m_fold, &QToolButton::clicked, this, &ChoiceRow::foldToggled);
-
-    auto* head = new QHBoxLayout(m_head);
-    head->setContentsMargins(0, 0, 0, 0);
-    head->setSpacing(Space::small);
-    head->addWidget(m_label, 1);
-    head->addWidget(m_warning);
-    head->addWidget(m_route);
-    head->addWidget(m_fold);
-    auto* rows = new QVBoxLayout(this);
-    rows->setContentsMargins(Space::small, Space::tight, Space::small, Space::tight);
-    rows->setSpacing(Space::tight);
-    rows->addWidget(m_head);
+    const auto remark = m_entry.remark.empty() ? "" : " · " + m_entry.remark;
+    setAccessibleName(
+        q(m_entry.label + (m_entry.route.empty() ? "" : ", ") + m_entry.route + remark));
+    setToolTip(plainTooltip(accessibleName()));
+    setCursor(Qt::PointingHandCursor);
+    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
 }
 
-void ChoiceRow::setEntry(std::size_t index, const common::run::ChoiceEntry& entry, Look look)
+void ChoiceRow::setState(bool isSelected, bool violates)
 {
-    constexpr int maxRouteWidth = 150;
-    m_index = index;
-    m_isSelected = look.isSelected;
-    m_text = entry.label;
-    m_label->setProperty("color", m_theme.colorOf(entry.color).name());
-    const auto route =
-        entry.remark.isEmpty() ? entry.route : entry.route + QStringLiteral(" · ") + entry.remark;
-    m_route->setText(m_route->fontMetrics().elidedText(route, Qt::ElideMiddle, maxRouteWidth));
-    m_warning->setVisible(look.violates);
-    m_fold->setVisible(entry.isGroup);
-    m_fold->setText(look.isUnfolded ? tr("Hide") : tr("Show"));
-    m_head->layout()->setContentsMargins(entry.group ? Space::medium : 0, 0, 0, 0);
-    setAccessibleName(entry.label + QStringLiteral(", ") + route);
-    m_head->setToolTip(plainTooltip(accessibleName()));
-    setCursor(look.isSelected ? Qt::ArrowCursor : Qt::PointingHandCursor);
-    elideLabel();
+    m_isSelected = isSelected;
+    m_violates = violates;
+    setAccessibleDescription(violates ? tr("This step would violate an invariant") : QString());
     update();
 }
 
-void ChoiceRow::elideLabel()
+std::vector<ChoiceRow::TextPart> ChoiceRow::textParts() const
 {
-    layout()->activate();
-    m_head->layout()->activate();
-    auto font = m_label->font();
-    font.setWeight(m_isSelected ? QFont::DemiBold : QFont::Normal);
-    const auto shown = QFontMetrics(font).elidedText(m_text, Qt::ElideRight, m_label->width());
-    m_label->setText(
-        QStringLiteral("<span style=\"color:%1;font-weight:%2;white-space:pre\">%3</span>")
-            .arg(m_label->property("color").toString(), QString::number(font.weight()),
-                 shown.toHtmlEscaped()));
+    const auto plain = m_theme.font(Typeface::Ui, FontSize::body);
+    std::vector<TextPart> parts;
+    if (m_entry.number > 0 || !m_isChip) {
+        parts.push_back({m_entry.number > 0 ? QString::number(m_entry.number) : QStringLiteral("·"),
+                         m_theme.font(Typeface::Data, FontSize::small), ColorRole::Faint});
+    }
+    parts.push_back(
+        {q(m_entry.head),
+         m_isSelected && !m_isChip ? m_theme.font(Typeface::UiBold, FontSize::body) : plain,
+         m_violates                   ? ColorRole::Bad
+             : m_entry.remark.empty() ? ColorRole::Text
+                                      : ColorRole::Muted});
+    if (m_violates && !m_isChip) {
+        parts.push_back({tr("violation"), plain, ColorRole::Bad});
+    }
+    if (!m_entry.detail.empty()) {
+        parts.push_back({q(m_entry.detail), plain, m_entry.color});
+    }
+    return parts;
 }
 
-void ChoiceRow::resizeEvent(QResizeEvent* event)
+QSize ChoiceRow::sizeHint() const
 {
-    QFrame::resizeEvent(event);
-    elideLabel();
+    int width = Space::small + 2;
+    for (const auto& part : textParts()) {
+        width += QFontMetrics(part.font).horizontalAdvance(part.text) + Space::tight + 2;
+    }
+    return {width,
+            QFontMetrics(m_theme.font(Typeface::Ui, FontSize::body)).height() + Space::small};
 }
 
 void ChoiceRow::paintEvent(QPaintEvent* /*event*/)
 {
-    if (m_isSelected) {
-        QPainter painter(this);
-        painter.setRenderHint(QPainter::Antialiasing);
-        painter.setPen(Qt::NoPen);
-        painter.setBrush(m_theme.colorOf(render::ColorRole::Calm, 0.12));
-        painter.drawRoundedRect(rect(), Space::small, Space::small);
+    constexpr double radius = 6;
+    QPainter painter(this);
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(m_isChip
+                       ? QPen(m_theme.colorOf(m_isSelected ? ColorRole::Calm : ColorRole::Line))
+                       : QPen(Qt::NoPen));
+    painter.setBrush(m_isSelected ? QBrush(m_theme.colorOf(ColorRole::Calm, 0.12)) : QBrush());
+    painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), radius, radius);
+
+    auto room = rect().adjusted(m_isChip ? Space::tight + 2 : Space::small, 0, -Space::tight, 0);
+    for (const auto& part : textParts()) {
+        const QFontMetrics metrics(part.font);
+        painter.setFont(part.font);
+        painter.setPen(m_theme.colorOf(part.color));
+        painter.drawText(room, Qt::AlignVCenter | Qt::TextSingleLine,
+                         metrics.elidedText(part.text, Qt::ElideRight, room.width()));
+        room.setLeft(room.left() + metrics.horizontalAdvance(part.text)
+                     + (m_isChip ? Space::tight + 1 : Space::small + 2));
     }
 }
 

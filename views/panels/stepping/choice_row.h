@@ -1,55 +1,52 @@
 #pragma once
 
-#include "views/common/run/stepping/choice_list.h"
+#include "engine/session/stepping/choice_list.h"
 #include "views/common/theme/theme.h"
 
 #include <QFrame>
 
-class QLabel;
-class QToolButton;
-
 namespace lightcone::panels::stepping {
 
-/// One possible next event. The selected row also holds the ChoiceDetails.
+/// One possible next event: a row of the list, or a chip in the row of the timers or requests.
 class ChoiceRow final : public QFrame
 {
     Q_OBJECT
 
 public:
-    ChoiceRow(const common::theme::Theme& theme, QWidget* parent);
+    ChoiceRow(const common::theme::Theme& theme, std::size_t index, session::ChoiceEntry entry,
+              bool isChip, QWidget* parent);
 
-    struct Look
-    {
-        bool isSelected = false;
-        bool isUnfolded = false; ///< for a group: true if its members have rows too
-        bool violates = false; ///< true if the choice would violate an invariant
-    };
-    void setEntry(std::size_t index, const common::run::ChoiceEntry& entry, Look look);
     [[nodiscard]] std::size_t index() const { return m_index; }
+    [[nodiscard]] QSize sizeHint() const override;
+
+    /// `violates` is true if the choice would violate an invariant.
+    void setState(bool isSelected, bool violates);
 
 signals:
     void clicked();
     void doubleClicked();
-    void foldToggled();
 
 protected:
     void paintEvent(QPaintEvent* event) override;
-    void resizeEvent(QResizeEvent* event) override;
     void mousePressEvent(QMouseEvent* event) override;
     void mouseDoubleClickEvent(QMouseEvent* event) override;
 
 private:
-    void elideLabel();
+    struct TextPart
+    {
+        QString text;
+        QFont font;
+        render::ColorRole color;
+    };
+
+    [[nodiscard]] std::vector<TextPart> textParts() const;
 
     const common::theme::Theme& m_theme;
-    QWidget* m_head;
-    QLabel* m_label;
-    QLabel* m_warning;
-    QLabel* m_route;
-    QToolButton* m_fold;
-    QString m_text;
-    std::size_t m_index = 0;
+    std::size_t m_index;
+    session::ChoiceEntry m_entry;
+    bool m_isChip;
     bool m_isSelected = false;
+    bool m_violates = false;
 };
 
 } // namespace lightcone::panels::stepping

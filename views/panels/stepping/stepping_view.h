@@ -5,20 +5,14 @@
 
 #include <QWidget>
 
-#include <vector>
-
-class QCheckBox;
 class QLabel;
-class QScrollArea;
 class QToolButton;
-class QVBoxLayout;
 
 namespace lightcone::panels::stepping {
 
-class ChoiceDetails;
-class ChoiceRow;
+class ChoiceListView;
 
-/// The list of manual stepping: the last step, and all that can happen next.
+/// The panel of manual stepping: the last step, and all that can happen next.
 class SteppingView final : public QWidget
 {
     Q_OBJECT
@@ -30,39 +24,26 @@ public:
     /// Executes the command of a key. Returns false if the key has none.
     bool handleKey(const QKeyEvent& event);
 
+    /// A presentation has the last step above all pictures instead.
+    void showLastStep(bool shown);
+
 signals:
     void ruleRequested(const QString& name);
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
 
 private:
-    [[nodiscard]] QLayout* makeHeading();
-    [[nodiscard]] QLayout* makeFooter();
-    [[nodiscard]] ChoiceRow* makeRow();
-    [[nodiscard]] bool& isUnfolded(std::size_t group);
-    [[nodiscard]] std::vector<std::size_t> listedEntries();
     void refresh();
     void refreshLastStep();
-    void refreshRows();
-    void moveSelection(int by);
 
     const common::theme::Theme& m_theme;
     common::run::RunView& m_run;
-    QLabel* m_lastStep;
-    QLabel* m_nextTitle;
+    QLabel* m_count;
     QToolButton* m_deliverAll;
-    QScrollArea* m_scroll;
-    QVBoxLayout* m_rowLayout = nullptr;
-    QToolButton* m_more = nullptr;
-    QLabel* m_nothing = nullptr;
-    QToolButton* m_requests;
-    QCheckBox* m_syncs;
-    ChoiceDetails* m_details;
-    std::vector<ChoiceRow*> m_rows;
-    std::size_t m_maxRows;
-    bool m_showsHeartbeats = false;
-    bool m_showsLost = false;
+    QLabel* m_lastStep;
+    ChoiceListView* m_list;
 };
 
 } // namespace lightcone::panels::stepping

@@ -10,6 +10,7 @@
 #include "views/common/run/queries/example_queries.h"
 #include "views/common/run/queries/query_completer.h"
 #include "views/common/run/selection.h"
+#include "views/common/run/stepping/manual_stepper.h"
 #include "views/common/theme/text.h"
 #include "views/panels/timeline/sequence_diagram_view.h"
 #include "views/panels/timeline/watch_row.h"
@@ -232,6 +233,19 @@ void Timeline::setLesson(bool lesson)
     updateVisibleParts();
 }
 
+void Timeline::setPresented(bool presented)
+{
+    if (std::exchange(m_isPresented, presented) != presented) {
+        updateVisibleParts();
+    }
+}
+
+/// Manual stepping needs no other view of the run. Keys and the command palette still offer them.
+bool Timeline::showsOnlyStepping() const
+{
+    return m_run.stepper().isActive() && m_canvas->showsSteps() && !m_canvas->showsOverview();
+}
+
 bool Timeline::showsCone() const
 {
     return !m_canvas->showsOverview() && (m_openFilter->isChecked() || m_cursor.showsCone());
@@ -251,10 +265,10 @@ void Timeline::updateVisibleParts()
     m_head->setMinimumHeight(m_openFilter->sizeHint().height()); // a new button moves nothing
     m_filter->setVisible(m_openFilter->isChecked());
     m_cone->setVisible(showsCone());
-    m_strips->setVisible(!m_lesson && !m_run.selection().isIsolated());
-    const int side = m_lesson ? 4 : common::theme::Space::wide;
-    layout()->setContentsMargins(side, common::theme::Space::small, side,
-                                 common::theme::Space::small);
+    m_strips->setVisible(!m_lesson && !m_isPresented && !m_run.selection().isIsolated());
+    const int side = m_lesson || m_isPresented ? 4 : common::theme::Space::wide;
+    const int vertical = m_isPresented ? 0 : common::theme::Space::small;
+    layout()->setContentsMargins(side, vertical, side, vertical);
     showCounts();
 }
 
@@ -274,7 +288,7 @@ QLayout* Timeline::makeAxisButtons()
                     : timeless ? tr("The log has no timestamps, so all steps are equally wide")
                                : tr("Uses a linear time axis"));
             button->setChecked(m_canvas->showsSteps() == steps);
-            button->setVisible(!m_canvas->showsOverview()
+            button->setVisible(!m_canvas->showsOverview() && !showsOnlyStepping()
                                && !(isSelectionIsolated() && m_canvas->showsSteps()));
         };
         refresh();
@@ -300,7 +314,7 @@ QLayout* Timeline::makeOverviewButtons()
                                     : tr("The messages around the cursor (O)"));
         const auto refresh = [this, button, overview] {
             button->setChecked(m_canvas->showsOverview() == overview);
-            button->setVisible(!m_lesson);
+            button->setVisible(!m_lesson && !showsOnlyStepping());
         };
         refresh();
         connect(button, &QToolButton::clicked, this, [this, overview, refresh] {
@@ -529,7 +543,8 @@ void Timeline::showCounts()
     }
     m_counts->setToolTip({});
     const auto& shown = m_canvas->renderedTimeline();
-    if (!shown || !m_run.isOpen() || ((m_lesson || shown->isOverview) && !shown->found)) {
+    if (!shown || !m_run.isOpen()
+        || ((m_lesson || shown->isOverview || showsOnlyStepping()) && !shown->found)) {
         m_counts->clear();
         return;
     }

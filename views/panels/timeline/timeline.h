@@ -32,6 +32,8 @@ public:
     /// Sets the lesson mode, which shows steps without narration and minimap, and hides the filter
     /// behind a button.
     void setLesson(bool lesson);
+    /// A presentation gives all the height to the lanes.
+    void setPresented(bool presented);
 
     /// Shows the whole run without arrows.
     void showOverview();
@@ -66,6 +68,7 @@ private:
     QLayout* makeOverviewButtons();
     QLayout* makeClocksButton();
     [[nodiscard]] bool isSelectionIsolated() const;
+    [[nodiscard]] bool showsOnlyStepping() const;
     [[nodiscard]] bool showsCone() const;
     void updateVisibleParts();
     void applyFilter();
@@ -83,6 +86,7 @@ private:
     QToolButton* m_openFilter;
     QLabel* m_title;
     QWidget* m_strips; ///< watched conditions, minimap and branches
+    bool m_isPresented = false;
     bool m_lesson = false;
     QVBoxLayout* m_watches = new QVBoxLayout;
     QString m_applied;

@@ -86,7 +86,7 @@ void Topology::positionNodeBar()
         m_nodeBar->hide();
         return;
     }
-    m_nodeBar->showBelow(node, shownName(node), *m_drawing, *m_layout, entries);
+    m_nodeBar->showBeside(node, *m_drawing, *m_layout, entries);
 }
 
 QMenu* Topology::regionMenu(const trace::Region& region, QWidget* parent)

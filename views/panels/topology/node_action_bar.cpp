@@ -3,22 +3,82 @@
 #include "views/common/theme/text.h"
 #include "views/common/theme/theme.h"
 
-#include <QLabel>
+#include <QApplication>
+#include <QMouseEvent>
+#include <QPolygonF>
 #include <QToolButton>
 
 #include <algorithm>
+#include <limits>
 #include <span>
 #include <utility>
 
 namespace lightcone::panels::topology {
 
-using common::theme::Space;
+namespace {
+
+QRectF toQRect(const render::Rect& rect)
+{
+    return {rect.x, rect.y, rect.width, rect.height};
+}
+
+struct BarPlacement
+{
+    QRectF rect;
+    double covered = std::numeric_limits<double>::max(); ///< the area of cards below the bar
+};
+
+/// Tries the sides of the card, the outer side first, because the links run between the cards.
+BarPlacement freestRectBeside(const QRectF& card, QSizeF size, const QRectF& room,
+                              const render::TopologyLayout& layout)
+{
+    constexpr double gap = 3;
+    const double above = card.top() - gap - size.height();
+    const double below = card.bottom() + gap;
+    const double middle = card.center().y() - size.height() / 2;
+    std::vector<QPointF> corners{{card.right() + gap, middle},
+                                 {card.left() - gap - size.width(), middle}};
+    for (const double y : {below, above}) {
+        for (const double x :
+             {card.center().x() - size.width() / 2, card.left(), card.right() - size.width()}) {
+            corners.emplace_back(x, y);
+        }
+    }
+    std::ranges::stable_sort(corners, std::greater(), [&](QPointF corner) {
+        return QLineF(QRectF(corner, size).center(), room.center()).length();
+    });
+    std::vector<QRectF> taken;
+    QPolygonF centres;
+    for (const auto& [node, rect] : layout.nodes) {
+        taken.push_back(toQRect(rect));
+        centres << taken.back().center();
+    }
+    taken.push_back(centres.boundingRect()); // The messages travel there.
+    taken.push_back(card); // It counts twice.
+    for (const auto& [client, rect] : layout.clients) {
+        taken.push_back(toQRect(rect));
+    }
+    BarPlacement best;
+    for (const auto corner : corners) {
+        BarPlacement tried{{{std::max(0.0, std::min(corner.x(), room.width() - size.width())),
+                             std::max(0.0, std::min(corner.y(), room.height() - size.height()))},
+                            size},
+                           0};
+        for (const auto& rect : taken) {
+            const auto common = tried.rect.intersected(rect);
+            tried.covered += common.width() * common.height();
+        }
+        best = tried.covered < best.covered ? tried : best;
+    }
+    return best;
+}
+
+} // namespace
 
 NodeActionBar::NodeActionBar(QWidget* parent)
     : QFrame(parent)
-    , m_name(new QLabel(this))
 {
-    m_name->setTextFormat(Qt::PlainText);
+    installEventFilter(this);
     setObjectName(QStringLiteral("nodeBar"));
     setAccessibleName(tr("Actions for the selected node"));
     setCursor(Qt::ArrowCursor);
@@ -37,6 +97,7 @@ void NodeActionBar::rebuildButtons()
         button->setText(escapeMnemonics(text));
         button->setToolTip(plainTooltip(tip));
         button->setFocusPolicy(Qt::NoFocus); // Return opens the menu, which has the same
+        button->installEventFilter(this);
         m_buttons.push_back(button);
         button->show();
         return button;
@@ -57,51 +118,84 @@ int NodeActionBar::rowHeight() const
     return fontMetrics().height() + 6;
 }
 
-int NodeActionBar::overhang() const
+int NodeActionBar::widthOf(std::size_t count) const
 {
-    constexpr int freeMargin = 14;
-    return rowHeight() - freeMargin;
+    int width = m_buttons.back()->sizeHint().width();
+    for (const auto* button : std::span(m_buttons).first(count)) {
+        width += button->sizeHint().width();
+    }
+    return width;
 }
 
-int NodeActionBar::arrange(int maxWidth)
+void NodeActionBar::arrange(std::size_t count)
 {
-    int x = Space::tight;
-    const auto place = [&](QWidget& widget) {
-        widget.setGeometry(x, 0, widget.sizeHint().width(), rowHeight());
-        x += widget.width();
-    };
-    place(*m_name);
-    auto* more = m_buttons.back();
-    for (auto* button : m_buttons) {
-        const bool fits =
-            button == more || x + button->sizeHint().width() + more->sizeHint().width() <= maxWidth;
-        button->setVisible(fits);
-        if (fits) {
-            place(*button);
+    int x = 0;
+    for (std::size_t i = 0; i < m_buttons.size(); ++i) {
+        auto* button = m_buttons[i];
+        const bool isShown = i < count || button == m_buttons.back();
+        button->setVisible(isShown);
+        if (isShown) {
+            button->setGeometry(x, 0, button->sizeHint().width(), rowHeight());
+            x += button->width();
         }
     }
-    return x;
 }
 
-void NodeActionBar::showBelow(NodeId node, const QString& name, const render::Drawing& drawing,
-                              const render::TopologyLayout& layout,
-                              const std::vector<Entry>& entries)
+void NodeActionBar::showBeside(NodeId node, const render::Drawing& drawing,
+                               const render::TopologyLayout& layout,
+                               const std::vector<Entry>& entries)
 {
+    if (m_passesDrag) {
+        return; // The pressed button must keep the mouse.
+    }
     if (std::exchange(m_entries, entries) != entries) {
-        m_name->setText(fontMetrics().elidedText(name, Qt::ElideMiddle, 110));
         rebuildButtons();
     }
-    const double wide = arrange(static_cast<int>(drawing.width) - 2 * Space::small);
-    const double high = rowHeight();
-    const render::Rect room{0, 0, drawing.width, drawing.height};
-    render::Rect bar{(room.width - wide) / 2, room.height + overhang() - high, wide, high};
-    // Zoomed or dragged cards can reach into the margin. If no row is free, the menu remains.
-    const auto isCovered = [&bar](const auto& each) { return bar.overlaps(each.second); };
-    while (bar.y >= 0 && std::ranges::any_of(layout.nodes, isCovered)) {
-        bar.y -= 1;
+    const QRectF room(0, 0, drawing.width, drawing.height);
+    const auto card = toQRect(*layout.find(node));
+    // Takes the longest row that covers no card, or else the short row that covers the least.
+    auto count = m_buttons.size() - 1;
+    auto best = freestRectBeside(card, QSizeF(widthOf(count), rowHeight()), room, layout);
+    while (best.covered > 0 && count > 1) {
+        best = freestRectBeside(card, QSizeF(widthOf(--count), rowHeight()), room, layout);
     }
-    setGeometry(QRectF(bar.x, bar.y, bar.width, bar.height).toRect());
-    setVisible(bar.y >= 0 && room.overlaps(*layout.find(node)));
+    arrange(count);
+    setGeometry(best.rect.toRect());
+    setVisible(room.intersects(card));
+}
+
+bool NodeActionBar::eventFilter(QObject* watched, QEvent* event)
+{
+    const auto type = event->type();
+    if (type != QEvent::MouseButtonPress && type != QEvent::MouseMove
+        && type != QEvent::MouseButtonRelease) {
+        return false;
+    }
+    const auto& mouse = *static_cast<QMouseEvent*>(event);
+    const auto pass = [&](QEvent::Type passed, QPointF at) {
+        QMouseEvent copy(passed, parentWidget()->mapFromGlobal(at), at,
+                         passed == QEvent::MouseMove ? Qt::NoButton : Qt::LeftButton,
+                         mouse.buttons(), mouse.modifiers());
+        QCoreApplication::sendEvent(parentWidget(), &copy);
+    };
+    if (type == QEvent::MouseButtonPress) {
+        m_pressed = mouse.globalPosition();
+        m_passesDrag = false;
+    } else if (!m_passesDrag && mouse.buttons().testFlag(Qt::LeftButton)
+               && (mouse.globalPosition() - m_pressed).manhattanLength()
+                   > QApplication::startDragDistance()) {
+        if (auto* button = qobject_cast<QToolButton*>(watched)) {
+            button->setDown(false);
+        }
+        m_passesDrag = true;
+        pass(QEvent::MouseButtonPress, m_pressed);
+    }
+    if (!m_passesDrag) {
+        return false;
+    }
+    m_passesDrag = type != QEvent::MouseButtonRelease;
+    pass(type, mouse.globalPosition());
+    return true;
 }
 
 } // namespace lightcone::panels::topology

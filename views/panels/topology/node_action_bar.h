@@ -7,11 +7,10 @@
 
 #include <vector>
 
-class QLabel;
-
 namespace lightcone::panels::topology {
 
-/// A row of buttons below the picture of the nodes, with the actions for the selected node.
+/// A row of buttons beside the selected node's card, with the actions for that node. A drag that
+/// begins on the bar belongs to the picture below it.
 class NodeActionBar final : public QFrame
 {
     Q_OBJECT
@@ -27,29 +26,30 @@ public:
 
     explicit NodeActionBar(QWidget* parent);
 
-    /// Returns the height that the bar needs below the picture, in addition to the picture's lower
-    /// margin.
-    [[nodiscard]] int overhang() const;
-
     /// Shows the bar for a node, which must have a card in the layout. Entries that do not fit are
     /// only in the menu.
-    void showBelow(NodeId, const QString& name, const render::Drawing&,
-                   const render::TopologyLayout&, const std::vector<Entry>& entries);
+    void showBeside(NodeId, const render::Drawing&, const render::TopologyLayout&,
+                    const std::vector<Entry>& entries);
 
 signals:
     void actChosen(const QString& line);
     /// `at` is in screen coordinates.
     void menuRequested(QPoint at);
 
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
 private:
     void rebuildButtons();
     [[nodiscard]] int rowHeight() const;
-    /// Returns the width of the row.
-    int arrange(int maxWidth);
+    /// `count` is the number of entries that are shown before the button of the menu.
+    [[nodiscard]] int widthOf(std::size_t count) const;
+    void arrange(std::size_t count);
 
     std::vector<Entry> m_entries;
-    QLabel* m_name;
     std::vector<QWidget*> m_buttons;
+    QPointF m_pressed; ///< in screen coordinates
+    bool m_passesDrag = false;
 };
 
 } // namespace lightcone::panels::topology

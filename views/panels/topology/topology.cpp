@@ -28,7 +28,6 @@
 
 namespace lightcone::panels::topology {
 
-using common::run::EventFormatter;
 using render::HitTarget;
 
 Topology::Topology(const common::theme::Theme& theme, common::theme::Cursor& cursor,
@@ -92,6 +91,15 @@ Topology::Topology(const common::theme::Theme& theme, common::theme::Cursor& cur
     }
     connect(&cursor, &common::theme::Cursor::changed, this, &Topology::refresh);
     connect(&cursor, &common::theme::Cursor::changed, this, &Topology::announceSelection);
+    m_boardSwitch = new QToolButton(this);
+    m_boardSwitch->setText(tr("Board"));
+    m_boardSwitch->setToolTip(tr("Shows the board instead of the nodes"));
+    m_boardSwitch->setCheckable(true);
+    m_boardSwitch->setFocusPolicy(Qt::TabFocus);
+    m_boardSwitch->setCursor(Qt::ArrowCursor);
+    m_boardSwitch->adjustSize();
+    m_boardSwitch->hide();
+    connect(m_boardSwitch, &QToolButton::toggled, this, &Topology::refresh);
     makeNodeBar();
     applyTheme();
 }
@@ -121,10 +129,8 @@ render::TopologyOptions Topology::options() const
     options.width = m_area.width;
     options.height = m_area.height;
     options.selected = m_cursor.node();
-    const auto& stepper = m_run.stepper();
-    const auto message = stepper.selected() < stepper.entries().size()
-        ? stepper.entries()[stepper.selected()].choice.message
-        : m_cursor.message();
+    const auto* selected = m_run.stepper().state().selectedEntry();
+    const auto message = selected != nullptr ? selected->choice.message : m_cursor.message();
     options.hovered = m_hovered->kind == HitTarget::Kind::None && message
         ? HitTarget{HitTarget::Kind::Flight, message}
         : *m_hovered;
@@ -137,9 +143,7 @@ render::TopologyOptions Topology::options() const
     options.hidesUnusedClients = !m_run.staging();
     options.scale = m_scale;
     options.zoom = m_zoom;
-    EventFormatter::translateVocabulary(
-        options.vocabulary, m_run.trace() ? m_run.trace()->about().card.id : std::string());
-    options.vocabulary = options.vocabulary.withStaging(m_run.staging());
+    options.vocabulary = m_run.vocabulary();
     options.gauges = m_run.staged().gauges();
     // The state may belong to an older event, so time is limited to the cursor's instant.
     options.now = m_cursor.instant();
@@ -204,14 +208,19 @@ void Topology::refresh()
         return hideNodes();
     }
     const auto& about = m_run.trace()->about();
-    const int high = height() - m_nodeBar->overhang();
-    auto places = render::layOutPictures(about, width(), high, m_run.staging().get());
-    const render::Rect all{0, 0, static_cast<double>(width()), static_cast<double>(high)};
-    if (m_parts == VisibleParts::Nodes && places.nodes.width > 0) {
+    auto places = render::layOutPictures(about, width(), height(), m_run.staging().get());
+    const render::Rect all{0, 0, static_cast<double>(width()), static_cast<double>(height())};
+    const auto parts = shownParts();
+    m_boardSwitch->setVisible(parts != m_parts && places.board.width > 0);
+    if (parts == VisibleParts::Nodes && places.nodes.width > 0) {
         places = {all, {}};
-    } else if (m_parts == VisibleParts::Board && places.board.width > 0) {
+    } else if (parts == VisibleParts::Board && places.board.width > 0) {
         places.board = all.grown(-common::theme::Space::small); // it covers the nodes
+        m_board->raise();
     }
+    m_boardSwitch->raise();
+    m_boardSwitch->move(width() - m_boardSwitch->width() - common::theme::Space::wide,
+                        height() - m_boardSwitch->height() - common::theme::Space::medium);
     m_area = places.nodes;
     const auto requested = options();
     const auto& place = places.board;
@@ -362,6 +371,20 @@ void Topology::setScale(double scale)
     }
 }
 
+void Topology::setPresented(bool presented)
+{
+    m_isPresented = presented;
+    refresh();
+}
+
+Topology::VisibleParts Topology::shownParts() const
+{
+    if (m_parts != VisibleParts::Both || !m_isPresented || m_run.staged().hasStage()) {
+        return m_parts;
+    }
+    return m_boardSwitch->isChecked() ? VisibleParts::Board : VisibleParts::Nodes;
+}
+
 void Topology::showParts(VisibleParts parts)
 {
     if (std::exchange(m_parts, parts) != parts) {
@@ -372,7 +395,7 @@ void Topology::showParts(VisibleParts parts)
 
 void Topology::setZoom(const render::Zoom& zoom)
 {
-    if (!(zoom == m_zoom) && (m_parts != VisibleParts::Board || m_board->isHidden())) {
+    if (!(zoom == m_zoom) && (shownParts() != VisibleParts::Board || m_board->isHidden())) {
         m_zoom = zoom;
         refresh();
     }

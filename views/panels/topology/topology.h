@@ -65,6 +65,9 @@ public:
     /// Whether the nodes and the board share the widget, or one of them fills it.
     enum class VisibleParts : std::uint8_t { Both, Nodes, Board };
     void showParts(VisibleParts parts);
+    /// A presentation shows either the nodes or the board, with a switch between them, unless a
+    /// lesson's stage selects the pictures.
+    void setPresented(bool presented);
 
     /// Shows or hides the legend, which explains all symbols.
     void showLegend(bool shown);
@@ -116,6 +119,7 @@ private:
     void paintPartitionHint(QPainter& painter) const;
     void announceSelection();
     void applyTheme();
+    [[nodiscard]] VisibleParts shownParts() const;
     [[nodiscard]] bool offersFaults() const;
     void makeNodeBar();
     void positionNodeBar();
@@ -151,6 +155,8 @@ private:
     std::vector<std::string> m_hiddenFields;
     double m_scale = 0;
     VisibleParts m_parts = VisibleParts::Both;
+    QToolButton* m_boardSwitch = nullptr;
+    bool m_isPresented = false;
     render::Zoom m_zoom;
     render::Rect m_area; ///< the area of the nodes; the board has the rest
     BoardView* m_board;

@@ -135,7 +135,7 @@ void Topology::mouseReleaseEvent(QMouseEvent* event)
         } else if (subject.kind == HitTarget::Kind::Flight
                    || subject.kind == HitTarget::Kind::Message) {
             m_cursor.setMessage(subject.event);
-            m_run.stepper().selectMessage(subject.event);
+            m_run.stepper().select(m_run.stepper().state().entryOfMessage(subject.event));
         } else if (subject.kind == HitTarget::Kind::None) {
             m_cursor.setNode({});
         }

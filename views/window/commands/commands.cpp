@@ -167,6 +167,33 @@ void WindowCommands::showReadOnlyReason(const QString& why)
     }
 }
 
+/// Returns the names that other tools have for a command.
+QStringList WindowCommands::synonymsOf(const QString& id)
+{
+    const QHash<QString, QString> synonyms{{"until", tr("breakpoint, watchpoint, stop when")},
+                                           {"byHand", tr("single step, debugger, step by step")},
+                                           {"play", tr("continue, resume")},
+                                           {"step", tr("next, step over, step forward")},
+                                           {"stepBack", tr("previous, reverse, rewind")},
+                                           {"crash", tr("kill, stop a node, restart")},
+                                           {"pauseNode", tr("freeze, suspend, garbage collection")},
+                                           {"partition", tr("split brain, netsplit, disconnect")},
+                                           {"slowLink", tr("latency, delay, packet loss")},
+                                           {"repair", tr("heal, recover")},
+                                           {"traffic", tr("load, workload")},
+                                           {"fork", tr("new branch")},
+                                           {"compare", tr("diff")},
+                                           {"find", tr("fuzz, model checking, counterexample")},
+                                           {"shrink", tr("minimise, reduce")},
+                                           {"filter", tr("search, grep")},
+                                           {"present", tr("lecture, projector, slides")},
+                                           {"copyFigure", tr("screenshot, image")},
+                                           {"note", tr("comment, annotate, bookmark")},
+                                           {"largerText", tr("zoom in, font size")},
+                                           {"keys", tr("shortcuts, hotkeys")}};
+    return synonyms.value(id).split(QStringLiteral(", "), Qt::SkipEmptyParts);
+}
+
 std::vector<PaletteCommand> WindowCommands::paletteEntries()
 {
     std::vector<PaletteCommand> commands;
@@ -182,6 +209,7 @@ std::vector<PaletteCommand> WindowCommands::paletteEntries()
                                             action->trigger();
                                         }
                                     }});
+                commands.back().synonyms = synonymsOf(action->objectName());
             }
         }
     }
@@ -234,6 +262,7 @@ void WindowCommands::addEntriesOfRun(std::vector<PaletteCommand>& commands)
     for (const auto id : m_panels.stage().offeredPanels()) {
         commands.push_back({m_panels.stage().panel(id).title, tr("Panels"), {}, [this, id] {
                                 m_panels.stage().reveal(id);
+                                m_panels.stage().focusPanel(id);
                             }});
     }
 }

@@ -59,6 +59,7 @@ public:
 private:
     void addSourceCommands();
     void addRunCommands();
+    [[nodiscard]] static QStringList synonymsOf(const QString& id);
     void addEntriesOfRun(std::vector<PaletteCommand>& commands);
     void showReadOnlyReason(const QString& why);
     void showNoticeUntilChange(const QString& sentence);

@@ -48,6 +48,7 @@ QString ExportCommands::allChartsTitle()
 
 dialogs::exports::ExportDialog& ExportCommands::askExport()
 {
+    m_shared.run.catchUp();
     const dialogs::exports::ExportOfferFactory make(m_shared.theme, m_shared.run);
     std::vector offers{make.allEpisodesOffer(), make.eventsOffer()};
     if (auto selected = make.selectionOffer()) {

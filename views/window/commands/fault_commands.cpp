@@ -3,6 +3,7 @@
 #include "engine/lessons/repair.h"
 #include "engine/render/topology/offers.h"
 #include "engine/scenario/parser/scenario.h"
+#include "engine/session/stepping/choice_names.h"
 #include "engine/trace/capabilities.h"
 #include "engine/trace/event_text.h"
 #include "views/common/run/editing/past_fault_editor.h"
@@ -255,9 +256,15 @@ void FaultCommands::refreshHistory()
     };
     const auto& edits = run.pastFaults();
     const bool acts = run.acceptsActs();
-    const auto undoName = edits.canCancel() ? edits.name() : q(run.snapshot().undoStep.name);
+    const auto nameOf = [&run](const session::HistoryStep& step) {
+        const auto choice = step.lines.empty() || !run.trace()
+            ? std::string()
+            : session::nameOfChoice(*run.trace(), step.lines, run.vocabulary());
+        return q(choice.empty() ? step.name : choice);
+    };
+    const auto undoName = edits.canCancel() ? edits.name() : nameOf(run.snapshot().undoStep);
     m_actions["undo"]->setText(label(undoName, tr("&Undo %1"), tr("&Undo")));
-    m_actions["redo"]->setText(label(q(run.snapshot().redoStep.name), tr("&Redo %1"), tr("&Redo")));
+    m_actions["redo"]->setText(label(nameOf(run.snapshot().redoStep), tr("&Redo %1"), tr("&Redo")));
     m_actions["undo"]->setEnabled(acts && (edits.canCancel() || run.session().canUndo()));
     m_actions["redo"]->setEnabled(acts && run.session().canRedo());
 }

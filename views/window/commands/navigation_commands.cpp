@@ -6,15 +6,49 @@
 #include "views/common/run/selection.h"
 #include "views/window/lesson/lesson_stage.h"
 #include "views/window/panels/panel_set.h"
+#include "views/window/parts/notice_bar.h"
 #include "views/window/stage/filter_bar.h"
 
+#include <QClipboard>
+#include <QGuiApplication>
 #include <QInputDialog>
+#include <QLabel>
+#include <QTextDocument>
+#include <QTextDocumentFragment>
 #include <QToolButton>
 
 #include <algorithm>
 #include <limits>
 
 namespace lightcone::window {
+namespace {
+
+constexpr std::array explainingPanels{PanelId::Details, PanelId::Causes, PanelId::Episodes};
+
+/// Returns the texts of the panel's labels in reading order. Labels of one row share a line.
+QString plainTextOf(const QWidget& panel)
+{
+    auto labels = panel.findChildren<QLabel*>();
+    labels.removeIf(
+        [](const QLabel* label) { return !label->isVisible() || label->text().isEmpty(); });
+    const auto topOf = [&panel](const QLabel* label) { return label->mapTo(&panel, QPoint()).y(); };
+    std::ranges::stable_sort(labels, {}, topOf);
+    QString text;
+    for (const QLabel* previous = nullptr; const auto* label : std::as_const(labels)) {
+        const bool isRich = label->textFormat() == Qt::RichText
+            || (label->textFormat() == Qt::AutoText && Qt::mightBeRichText(label->text()));
+        if (previous != nullptr) {
+            text += topOf(label) < topOf(previous) + previous->fontMetrics().height() / 2 ? u' '
+                                                                                          : u'\n';
+        }
+        text +=
+            isRich ? QTextDocumentFragment::fromHtml(label->text()).toPlainText() : label->text();
+        previous = label;
+    }
+    return text.replace(QChar::Nbsp, u' ');
+}
+
+} // namespace
 
 NavigationCommands::NavigationCommands(const WindowContext& shared, ActionRegistry& actions,
                                        PanelSet& panels, QWidget& window)
@@ -44,6 +78,13 @@ NavigationCommands::NavigationCommands(const WindowContext& shared, ActionRegist
         }
         m_panels.filter().focusField();
     });
+    auto* copy = m_actions.add("copyExplanation", tr("Copy the explanation as text"),
+                               {Qt::CTRL | Qt::ALT | Qt::Key_C}, [this] { copyExplanation(); });
+    for (const auto id : explainingPanels) {
+        auto* content = panels.stage().panel(id).content;
+        content->addAction(copy);
+        content->setContextMenuPolicy(Qt::ActionsContextMenu);
+    }
     connect(&panels.stage(), &Stage::backRequested, this, &NavigationCommands::leaveSelection);
 }
 
@@ -73,6 +114,23 @@ void NavigationCommands::leaveSelection()
     auto& selection = run.selection();
     const bool isNarrating = m_panels.lesson().player().isNarrating();
     isNarrating ? selection.clear() : selection.leaveLevel(); // a lesson owns the cursor
+}
+
+void NavigationCommands::copyExplanation()
+{
+    const auto& stage = m_panels.stage();
+    const auto* shown =
+        std::ranges::find_if(explainingPanels, [&](PanelId id) { return stage.isShown(id); });
+    if (shown == explainingPanels.end()) {
+        m_panels.notice().showInfo(tr("Open Details or What happened first."));
+        return;
+    }
+    // A wide window shows two of these panels.
+    const auto* pointed = std::ranges::find_if(
+        explainingPanels, [&](PanelId id) { return stage.panel(id).content->underMouse(); });
+    QGuiApplication::clipboard()->setText(
+        plainTextOf(*stage.panel(pointed != explainingPanels.end() ? *pointed : *shown).content));
+    m_panels.notice().showInfo(tr("Copied the explanation to the clipboard."));
 }
 
 void NavigationCommands::askGoTo()

@@ -24,6 +24,7 @@ public:
 private:
     void leaveSelection();
     void askGoTo();
+    void copyExplanation();
 
     WindowContext m_shared;
     ActionRegistry& m_actions;

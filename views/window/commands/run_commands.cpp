@@ -122,7 +122,7 @@ void RunCommands::runToEnd()
 {
     auto& run = m_shared.run;
     auto& lesson = m_panels.lesson().player();
-    m_shared.playback.goToEnd();
+    m_shared.playback.goToLatestEvent();
     if (!run.trace() || run.isRecorded() || !run.abilities().changePace
         || m_shared.playback.isManual()
         || (lesson.isNarrating() && m_files.isLesson(m_files.path()))) {

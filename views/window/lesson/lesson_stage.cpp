@@ -2,6 +2,7 @@
 
 #include "views/common/run/event_formatter.h"
 #include "views/common/run/staged_run.h"
+#include "views/common/run/stepping/manual_stepper.h"
 #include "views/pages/lesson/style_property.h"
 #include "views/window/lesson/lesson_shelf.h"
 #include "views/window/lesson/stage_footer.h"
@@ -20,9 +21,6 @@ using pages::lesson::LessonPlayer;
 
 namespace {
 
-constexpr int legendWidth = 400;
-constexpr double legendScale = 1.2;
-constexpr int narrowestStage = 940; ///< the legend must leave that much to a lesson
 constexpr int largeColumn = 400; ///< from this width, texts are larger
 
 render::Highlight highlightOf(const scenario::pacing::Focus& focus)
@@ -43,8 +41,6 @@ LessonStage::LessonStage(const WindowContext& shared, panels::topology::Topology
     , m_strip(
           new pages::lesson::NarrationBar(shared.theme, shared.cursor, shared.run, m_player, this))
     , m_panel(new pages::lesson::LessonColumn(shared.theme, shared.run, m_player, this))
-
-    , m_legend(new panels::topology::Legend(shared.theme, this))
     , m_skipped(new QLabel(this))
 {
     m_player.setAutomatic(shared.settings.autoplay());
@@ -57,9 +53,6 @@ LessonStage::LessonStage(const WindowContext& shared, panels::topology::Topology
     picture->setContentsMargins(0, 0, 0, 0);
     picture->setSpacing(0);
     picture->addWidget(&topology, 1);
-    picture->addWidget(m_legend);
-    m_legend->setFixedWidth(legendWidth);
-    m_legend->hide();
 
     m_skipped->setProperty("kind", "lessonSkipped");
     m_skipped->setAttribute(Qt::WA_TransparentForMouseEvents);
@@ -103,8 +96,6 @@ void LessonStage::connectLesson()
             m_player.explore();
         }
     });
-    connect(&m_shared.run, &common::run::RunView::opened, this, &LessonStage::showLegend);
-    connect(&m_shared.run, &common::run::RunView::stagingChanged, this, &LessonStage::showLegend);
     connect(&m_player, &LessonPlayer::changed, this, &LessonStage::refresh);
     connect(&m_player, &LessonPlayer::ticked, this, &LessonStage::positionSkipLabel);
     for (const auto signal : {&LessonPlayer::changed, &LessonPlayer::ticked}) {
@@ -120,9 +111,14 @@ void LessonStage::addPageKeys()
         connect(m_pageKeys.emplace_back(new QShortcut(key, &m_stage)), &QShortcut::activated, this,
                 action);
     };
-    add(Qt::Key_PageDown,
-        [this] { m_narrating ? m_panel->goForward() : m_shared.playback.stepForward(); });
-    add(Qt::Key_PageUp, [this] { m_narrating ? m_player.goBack() : m_shared.playback.stepBack(); });
+    const auto isReading = [this] { return m_narrating && !m_shared.playback.isManual(); };
+    add(Qt::Key_PageDown, [this, isReading] {
+        isReading() ? m_panel->goForward() : m_shared.playback.takeSelectedStep();
+    });
+    add(Qt::Key_PageUp,
+        [this, isReading] { isReading() ? m_player.goBack() : m_shared.playback.stepBack(); });
+    connect(&m_shared.run.stepper(), &common::run::ManualStepper::modeChanged, this,
+            &LessonStage::updateColumnWidth);
     updateColumnWidth();
 }
 
@@ -135,23 +131,12 @@ void LessonStage::restoreFrom(const LessonStage& old)
     }
 }
 
-void LessonStage::setLargeText(bool large)
+void LessonStage::setPresenting(bool presenting)
 {
     m_topology.showLegend(false);
-    m_large = large;
+    m_presenting = presenting;
+    m_topology.setPresented(presenting);
     updateColumnWidth();
-    showLegend();
-}
-
-void LessonStage::showLegend()
-{
-    const auto& trace = m_shared.run.trace();
-    const bool shown =
-        m_large && trace && (!m_narrating || width() - legendWidth >= narrowestStage);
-    m_legend->setVisible(shown);
-    if (shown) {
-        m_legend->setProtocol(trace->about(), legendScale, m_shared.run.staging());
-    }
 }
 
 void LessonStage::setPath(const QString& path)
@@ -241,30 +226,17 @@ void LessonStage::refresh()
         splitter->updateGeometry(); // or its layout remembers their width
     }
     updateColumnWidth();
-    showLegend();
-}
-
-void LessonStage::resizeEvent(QResizeEvent* event)
-{
-    QWidget::resizeEvent(event);
-    if (m_large) {
-        showLegend();
-    }
 }
 
 void LessonStage::updateColumnWidth()
 {
-    const int usual = Stage::columnWidthFor(window()->width());
-    const int width = m_large ? usual * 5 / 4 : usual;
-
+    const int width = Stage::columnWidthFor(window()->width());
     m_panel->setFixedWidth(width);
     m_panel->setVisible(m_narrating);
     pages::lesson::setStyleProperty(*m_panel, "type",
-                                    QString::fromLatin1(m_large                    ? "huge"
-                                                            : width >= largeColumn ? "large"
-                                                                                   : ""));
+                                    QString::fromLatin1(width >= largeColumn ? "large" : ""));
     for (auto* key : m_pageKeys) {
-        key->setEnabled(m_narrating || m_large);
+        key->setEnabled(m_narrating || m_presenting || m_shared.playback.isManual());
     }
 }
 

@@ -3,7 +3,6 @@
 #include "views/pages/lesson/lesson_column.h"
 #include "views/pages/lesson/lesson_player.h"
 #include "views/pages/lesson/narration_bar.h"
-#include "views/panels/topology/legend.h"
 #include "views/panels/topology/topology.h"
 #include "views/window/parts/notice_bar.h"
 #include "views/window/stage/stage.h"
@@ -37,8 +36,8 @@ public:
     /// Continues the lesson where a replaced window left off.
     void restoreFrom(const LessonStage& old);
 
-    /// Enlarges the texts for a presentation. Closes the picture's own legend.
-    void setLargeText(bool large);
+    /// A presentation enables the keys of a remote control also outside of a lesson.
+    void setPresenting(bool presenting);
 
     /// Reads the open scenario's title, its position in the learning path, and its translation.
     void setPath(const QString& path);
@@ -62,13 +61,9 @@ signals:
     void lessonRequested(const QString& path);
     void twinRequested();
 
-protected:
-    void resizeEvent(QResizeEvent* event) override;
-
 private:
     void refresh();
     void updateHighlight();
-    void showLegend();
     void connectLesson();
     void addPageKeys();
     void positionSkipLabel();
@@ -83,11 +78,10 @@ private:
     pages::lesson::LessonColumn* m_panel;
 
     std::vector<QShortcut*> m_pageKeys;
-    panels::topology::Legend* m_legend; ///< beside the picture in a presentation
     QLabel* m_skipped; ///< "160 ms later", over the picture
     QString m_path;
     bool m_narrating = false;
-    bool m_large = false;
+    bool m_presenting = false;
 };
 
 } // namespace lightcone::window

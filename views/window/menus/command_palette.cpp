@@ -74,7 +74,15 @@ private:
 };
 
 /// The best first.
-enum class MatchRank : std::uint8_t { WholeName, Topic, PartOfName, Lesson, Letters, Mention };
+enum class MatchRank : std::uint8_t {
+    WholeName,
+    Topic,
+    PartOfName,
+    Synonym,
+    Lesson,
+    Letters,
+    Mention
+};
 
 /// Smaller is better.
 std::optional<std::pair<MatchRank, int>> matchOf(const QString& typed,
@@ -89,6 +97,13 @@ std::optional<std::pair<MatchRank, int>> matchOf(const QString& typed,
     auto score = fuzzyScore(typed, command.text);
     if (!score) {
         score = fuzzyScore(typed, command.group + QLatin1Char(' ') + command.text);
+    }
+    const bool isSynonym =
+        typed.size() > 1 && std::ranges::any_of(command.synonyms, [&](const QString& each) {
+            return each.startsWith(typed, Qt::CaseInsensitive);
+        });
+    if (isSynonym && !command.text.contains(typed, Qt::CaseInsensitive)) {
+        return std::pair(MatchRank::Synonym, 0);
     }
     if (!score) {
         return std::nullopt;

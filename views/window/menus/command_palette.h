@@ -24,6 +24,7 @@ struct PaletteCommand
 
     /// For a lesson: returns common::run::searchRank() for the typed text.
     std::function<int(const QString&)> rank{};
+    QStringList synonyms{}; ///< other names that find the command
 };
 
 /// Returns how well the typed letters match a text, in order and with gaps, or nullopt if they do

@@ -14,6 +14,7 @@
 #include "views/window/panels/panel_set.h"
 #include "views/window/parts/notice_bar.h"
 #include "views/window/stage/maximize_buttons.h"
+#include "views/window/stage/presentation_bar.h"
 #include "views/window/stage/run_controls.h"
 
 #include <filesystem>
@@ -26,6 +27,7 @@ ClusterPanel::ClusterPanel(PanelSet& panels, panels::topology::Topology& topolog
     , m_lesson(new LessonStage(m_shared, topology, panels.notice(), m_stage))
 {
     new MaximizeButtons(m_shared.theme, m_stage, topology);
+    m_stage.setPresentationBar(*new PresentationBar(m_shared, &m_stage));
     setTab({.id = PanelId::Cluster,
             .area = PanelArea::Upper,
             .title = tr("Topology"),

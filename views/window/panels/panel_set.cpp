@@ -47,7 +47,13 @@ void PanelSet::addCommands(PanelCommand::Kind kind)
 {
     for (const auto* panel : m_panels) {
         if (const auto& command = panel->command(); command && command->kind == kind) {
-            m_actions.add(command->id, command->text, command->keys, command->run)
+            const auto run = [this, panel, kind, command = command->run] {
+                command();
+                if (const auto& tab = panel->tab(); tab && kind != PanelCommand::Kind::Toggle) {
+                    m_stage.focusPanel(tab->id);
+                }
+            };
+            m_actions.add(command->id, command->text, command->keys, run)
                 ->setCheckable(kind == PanelCommand::Kind::Toggle);
         }
     }

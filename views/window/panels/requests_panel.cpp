@@ -1,5 +1,6 @@
 #include "views/window/panels/requests_panel.h"
 
+#include "views/common/run/selection.h"
 #include "views/panels/timeline/timeline.h"
 #include "views/window/commands/commands.h"
 #include "views/window/commands/opening/file_commands.h"
@@ -36,6 +37,9 @@ void RequestsPanel::connectTo(WindowCommands& commands)
             m_panels.timeline().setFocus();
         }
     });
+    connect(&m_shared.run, &common::run::RunView::requestAsked, this, &RequestsPanel::storeOrigin);
+    connect(&m_shared.run, &common::run::RunView::requestLeft, this,
+            &RequestsPanel::returnToOrigin);
     auto* filter = &m_panels.filter();
     connect(filter, &FilterBar::queryChanged, this,
             [this](const QString& query) { m_view->filterBy(query); });
@@ -45,6 +49,30 @@ void RequestsPanel::connectTo(WindowCommands& commands)
             filter->setQuery({});
         }
     });
+}
+
+void RequestsPanel::storeOrigin()
+{
+    if (!m_shared.run.selection().request()) {
+        auto fronts = m_stage.offeredPanels();
+        std::erase_if(fronts, [this](PanelId id) { return !m_stage.isInFront(id); });
+        m_origin = {std::move(fronts), m_window.focusWidget(),
+                    m_panels.timeline().canvas().showsOverview()};
+    }
+}
+
+void RequestsPanel::returnToOrigin()
+{
+    const auto origin = std::exchange(m_origin, {});
+    for (const auto id : origin.fronts) {
+        m_stage.bringForward(id);
+    }
+    if (origin.showsOverview && !m_shared.run.selection().range()) {
+        m_panels.timeline().showOverview();
+    }
+    if (origin.focus && origin.focus->isVisible()) {
+        origin.focus->setFocus();
+    }
 }
 
 void RequestsPanel::showSlowest(double percentile)

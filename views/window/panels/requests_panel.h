@@ -3,6 +3,8 @@
 #include "views/panels/operations/operations_view.h"
 #include "views/window/panels/window_panel.h"
 
+#include <QPointer>
+
 namespace lightcone::window {
 
 /// The table of the clients' operations.
@@ -19,9 +21,20 @@ public:
     void showSlowest(double percentile);
 
 private:
+    /// What the window showed before a request was opened.
+    struct Origin
+    {
+        std::vector<PanelId> fronts{};
+        QPointer<QWidget> focus{};
+        bool showsOverview = false;
+    };
+
+    void storeOrigin();
+    void returnToOrigin();
     void reveal();
 
     panels::operations::OperationsView* m_view;
+    Origin m_origin;
 };
 
 } // namespace lightcone::window

@@ -21,6 +21,12 @@ SteppingPanel::SteppingPanel(PanelSet& panels, ClusterPanel& cluster)
             .title = tr("Next"),
             .content = m_view,
             .offered = m_shared.run.stepper().isActive()});
+    setCommand({.kind = PanelCommand::Kind::Toggle,
+                .id = "showSyncs",
+                .text = tr("Disk syncs as choices"),
+                .run = [this] {
+                    m_shared.run.stepper().setShowsSyncs(m_actions["showSyncs"]->isChecked());
+                }});
 }
 
 void SteppingPanel::connectTo(WindowCommands& /*commands*/)
@@ -29,7 +35,10 @@ void SteppingPanel::connectTo(WindowCommands& /*commands*/)
             &SteppingPanel::followMode);
     connect(m_view, &panels::stepping::SteppingView::ruleRequested, &m_cluster,
             &ClusterPanel::showAlgorithm);
+    connect(&m_stage, &Stage::arranged, this,
+            [this] { m_view->showLastStep(!m_stage.showsPresentationBar()); });
     m_stage.installEventFilter(this);
+    followMode();
 }
 
 bool SteppingPanel::isUpToDate() const
@@ -40,6 +49,8 @@ bool SteppingPanel::isUpToDate() const
 void SteppingPanel::followMode()
 {
     const bool isActive = m_shared.run.stepper().isActive();
+    m_actions["showSyncs"]->setEnabled(isActive);
+    m_actions["showSyncs"]->setChecked(m_shared.run.stepper().showsSyncs());
     if (isActive == m_stage.panel(PanelId::Stepping).offered) {
         return;
     }

@@ -1,6 +1,7 @@
 #include "views/window/parts/request_outcome_label.h"
 
 #include "engine/analysis/requests/request_model.h"
+#include "engine/trace/event_text.h"
 #include "views/common/run/event_formatter.h"
 #include "views/common/theme/text.h"
 
@@ -54,12 +55,13 @@ void RequestOutcomeLabel::readNewEvents()
     }
     const auto& trace = *m_run.trace();
     const analysis::requests::RequestModel model(trace, EventId(m_run.eventCount()));
-    while (!m_tracked->reply && m_tracked->read.value < m_run.eventCount()) {
+    while (m_tracked->read.value < m_run.eventCount()) {
         m_tracked->read = EventId(m_tracked->read.value + 1);
         const auto& event = trace[m_tracked->read];
-        if (!m_tracked->act
+        // A later request replaces the tracked one, whichever control has sent it.
+        if (event.kind == Kind::Act
             && model.actAt(m_tracked->read).verb == faults::actions::Verb::Request) {
-            m_tracked->act = m_tracked->read;
+            *m_tracked = {.read = m_tracked->read, .act = m_tracked->read};
         } else if (m_tracked->act && event.kind == Kind::Request && event.cause == m_tracked->act) {
             m_tracked->request = m_tracked->read;
         } else if (m_tracked->request && event.kind == Kind::Reply
@@ -93,7 +95,8 @@ void RequestOutcomeLabel::showOutcome(const QString& text, render::ColorRole col
         return;
     }
     setText(fontMetrics().elidedText(text, Qt::ElideRight, parentWidget()->width()));
-    setToolTip(plainTooltip(m_requestText + u'\n' + text));
+    setToolTip(plainTooltip(
+        m_tracked->act ? q(trace::textOf((*m_run.trace())[m_tracked->act])) + u'\n' + text : text));
     setAccessibleName(text);
     if (m_tracked->reply) {
         QAccessibleEvent alert(this, QAccessible::Alert);

@@ -11,6 +11,7 @@ namespace lightcone::window {
 namespace {
 
 constexpr QSizeF minScreenSize(960, 540);
+constexpr QSizeF minPresentationSize(840, 500);
 
 /// QHighDpiScaling::setGlobalFactor(double), which applies QT_SCALE_FACTOR. Qt has no public way to
 /// change that factor, and its private headers would tie the program to one build of Qt. The symbol
@@ -21,18 +22,30 @@ auto globalFactorSetter()
         dlsym(RTLD_DEFAULT, "_ZN15QHighDpiScaling15setGlobalFactorEd"));
 }
 
+/// Returns the largest multiple of the step that leaves the screen this size; at least 1.
+double maxFactorFor(QSizeF minSize, double currentFactor)
+{
+    const auto* screen = QGuiApplication::primaryScreen();
+    if (screen == nullptr || globalFactorSetter() == nullptr) {
+        return currentFactor;
+    }
+    const auto room =
+        QSizeF(screen->size() + QSize(1, 1)) * currentFactor; // Qt has rounded the size
+    const auto max = std::min(room.width() / minSize.width(), room.height() / minSize.height());
+    return std::max(1.0, std::floor(max / UiScaler::step) * UiScaler::step);
+}
+
 } // namespace
 
 double UiScaler::nearestFactor(double requested) const
 {
-    const auto* screen = QGuiApplication::primaryScreen();
-    if (screen == nullptr || globalFactorSetter() == nullptr) {
-        return m_factor;
-    }
-    const auto room = QSizeF(screen->size() + QSize(1, 1)) * m_factor; // Qt has rounded the size
-    const auto max =
-        std::min(room.width() / minScreenSize.width(), room.height() / minScreenSize.height());
-    return std::max(1.0, std::min(std::round(requested / step), std::floor(max / step)) * step);
+    return std::clamp(std::round(requested / step) * step, 1.0,
+                      maxFactorFor(minScreenSize, m_factor));
+}
+
+double UiScaler::presentationFactor() const
+{
+    return maxFactorFor(minPresentationSize, m_factor);
 }
 
 void UiScaler::setFactor(double factor)

@@ -19,6 +19,9 @@ public:
     /// leaves the window enough space on the screen.
     [[nodiscard]] double nearestFactor(double requested) const;
 
+    /// Returns the largest factor that leaves the screen enough space for a presentation.
+    [[nodiscard]] double presentationFactor() const;
+
     /// Existing windows must be recreated afterwards.
     void setFactor(double factor);
 

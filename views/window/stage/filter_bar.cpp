@@ -4,6 +4,7 @@
 #include "views/common/run/error_text.h"
 #include "views/common/run/queries/example_queries.h"
 #include "views/common/run/queries/query_completer.h"
+#include "views/common/run/stepping/manual_stepper.h"
 #include "views/common/theme/text.h"
 #include "views/pages/lesson/style_property.h"
 
@@ -68,10 +69,13 @@ FilterBar::FilterBar(const common::theme::Theme& theme, common::run::RunView& ru
     connect(&cursor, &common::theme::Cursor::changed, this, showCone);
     connect(&run, &common::run::RunView::opened, this, &FilterBar::resetForRun);
     const auto showButton = [this] {
-        m_button->setVisible(!m_run.staging() || m_button->isChecked());
+        m_button->setVisible((!m_run.staging() && !m_run.stepper().isActive())
+                             || m_button->isChecked());
     };
     connect(&run, &common::run::RunView::stagingChanged, this, showButton);
     connect(m_button, &QToolButton::toggled, this, showButton);
+    connect(&run.stepper(), &common::run::ManualStepper::modeChanged, this, showButton);
+    showButton();
     showCone();
     resetForRun();
 }

@@ -76,6 +76,8 @@ public:
     /// Moves these panels into the pane. `front` is one of them, or nullptr.
     void setPanels(const std::vector<const StagePanel*>& panels, const StagePanel* front);
     void showTabs(bool shown);
+    /// Hides the tabs and the tools until the next setPanels().
+    void hideHead() { m_head->hide(); }
     /// Updates the tab's title for one of the pane's panels.
     void updateTabTitle(const StagePanel& panel);
 

@@ -55,8 +55,13 @@ RunControls::RunControls(const WindowContext& shared, const ActionRegistry& acti
     m_messageRow->setLayout(makeMessageRow());
     m_messageRow->layout()->setContentsMargins(0, 0, 0, 0);
     acting->addWidget(m_messageRow);
-    acting->addLayout(makeActRow());
-    acting->addWidget(new RateSlider(shared, m_acting));
+    m_actRow = new QWidget(m_acting);
+    auto* acts = new QVBoxLayout(m_actRow);
+    acts->setContentsMargins(0, 0, 0, 0);
+    acts->setSpacing(controlGap);
+    acts->addLayout(makeActRow());
+    acts->addWidget(new RateSlider(shared, m_actRow));
+    acting->addWidget(m_actRow);
     m_requestRow = new QWidget(m_acting);
     m_requestRow->setLayout(makeRequestRow());
     m_requestRow->layout()->setContentsMargins(0, 0, 0, 0);
@@ -130,9 +135,11 @@ QLayout* RunControls::makeMessageRow()
     row->addWidget(makeButton(m_actions["byHand"], Qt::ToolButtonTextOnly), 7);
     for (const auto* id : {"traffic", "byHand"}) {
         connect(m_actions[id], &QAction::changed, this, [this] {
-            m_messageRow->setVisible(
-                m_actions["byHand"]->isEnabled()
-                && (m_actions["byHand"]->isChecked() || !m_actions["traffic"]->isChecked()));
+            // While stepping, the list has the requests, and the menus have the rest.
+            const bool isStepping = m_actions["byHand"]->isChecked();
+            m_actRow->setVisible(!isStepping);
+            m_messageRow->setVisible(m_actions["byHand"]->isEnabled() && !isStepping
+                                     && !m_actions["traffic"]->isChecked());
         });
     }
     return row;

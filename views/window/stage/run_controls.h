@@ -47,7 +47,8 @@ private:
     WindowContext m_shared;
     const ActionRegistry& m_actions;
     QWidget* m_acting; ///< the controls that are hidden for a read-only run
-    QWidget* m_messageRow = nullptr; ///< for runs without traffic, and for manual stepping
+    QWidget* m_messageRow = nullptr; ///< for runs without traffic
+    QWidget* m_actRow = nullptr;
     QToolButton* m_sendSample = nullptr;
     QWidget* m_requestRow = nullptr;
     QLineEdit* m_request = nullptr;

@@ -87,7 +87,7 @@ RunStatus::RunStatus(const WindowContext& shared, QWidget* parent)
     rows->addWidget(new InjectedFaultsButton(shared.run, this), 0, Qt::AlignLeft);
 
     connect(m_toEnd, &QToolButton::clicked, &shared.playback,
-            &common::run::PlaybackController::goToEnd);
+            &common::run::PlaybackController::goToLatestEvent);
     connect(&shared.playback, &common::run::PlaybackController::changed, this, &RunStatus::refresh);
     connect(&shared.cursor, &common::theme::Cursor::changed, this, &RunStatus::refresh);
     refresh();
@@ -113,8 +113,10 @@ void RunStatus::refresh()
     const auto& run = m_shared.run;
     const bool open = run.isOpen() && run.trace();
     showActivity();
-    m_position->setVisible(open);
-    m_toEnd->setVisible(open && !m_shared.cursor.followsEnd() && !m_shared.playback.atEnd());
+    m_position->setVisible(open && !m_shared.playback.isManual());
+    m_toEnd->setVisible(open
+                        && (run.isBehindRealNodes()
+                            || (!m_shared.cursor.followsEnd() && !m_shared.playback.atEnd())));
     // A simulation's heading says enough. Real nodes need the warning, and their what-ifs the
     // reassurance.
     m_origin->setVisible(

@@ -6,6 +6,7 @@
 #include "views/common/run/event_formatter.h"
 #include "views/common/run/local_time.h"
 #include "views/common/run/run_view.h"
+#include "views/common/run/stepping/manual_stepper.h"
 #include "views/common/theme/text.h"
 
 #include <QAction>
@@ -32,9 +33,6 @@ SelectionBreadcrumb::SelectionBreadcrumb(const common::theme::Theme& theme,
     button->setToolTip(tr("Clears the selection (Esc)"));
     button->setProperty("link", true);
     button->setFocusPolicy(Qt::TabFocus);
-    auto policy = button->sizePolicy();
-    policy.setRetainSizeWhenHidden(true);
-    button->setSizePolicy(policy);
     m_back = button;
 
     auto* row = new QHBoxLayout(this);
@@ -52,6 +50,8 @@ SelectionBreadcrumb::SelectionBreadcrumb(const common::theme::Theme& theme,
     connect(&run, &common::run::RunView::selectionChanged, this, &SelectionBreadcrumb::refresh);
     connect(&run.cursor(), &common::theme::Cursor::changed, this, &SelectionBreadcrumb::refresh);
     connect(&theme, &common::theme::Theme::changed, this, &SelectionBreadcrumb::refresh);
+    connect(&run.stepper(), &common::run::ManualStepper::modeChanged, this,
+            &SelectionBreadcrumb::refresh);
     refresh();
 }
 
@@ -97,7 +97,14 @@ void SelectionBreadcrumb::refresh()
         label = labelOf(levels[depth]).toHtmlEscaped().replace(u' ', QChar(QChar::Nbsp));
     }
     m_path->setText(html + QStringLiteral("<b>%1</b>").arg(label));
-    m_back->setVisible(!levels.empty());
+    // The list of choices says where the cursor is.
+    const bool isOnlyStep = levels.empty() || levels.front() == common::run::Selection::Level::Step;
+    const bool isNeeded = !isOnlyStep || !m_run.stepper().isActive();
+    auto policy = m_back->sizePolicy();
+    policy.setRetainSizeWhenHidden(isNeeded);
+    m_back->setSizePolicy(policy);
+    m_back->setVisible(isNeeded && !levels.empty());
+    m_path->setVisible(isNeeded);
 }
 
 } // namespace lightcone::window

@@ -18,10 +18,11 @@ using common::theme::Space;
 
 namespace {
 
-constexpr int narrowestColumn = 280;
+constexpr int narrowestColumn = 260;
 constexpr int usualAside = 380;
 constexpr int usualUpperShare = 46;
 constexpr int freeUpperShare = 36; ///< leaves half of a laptop's window for the message diagram
+constexpr int presentedUpperShare = 45;
 constexpr int usualSideShare = 42;
 constexpr int widestSaved = 4000;
 
@@ -130,6 +131,7 @@ void Stage::setColumnWidgets(QWidget& head, QWidget& path, QWidget& foot)
     rows->insertWidget(0, &head);
     rows->insertWidget(1, &path);
     rows->addWidget(&foot);
+    m_columnControls = {&head, &path, &foot};
 }
 
 void Stage::setLessonColumn(QWidget& column)
@@ -140,6 +142,13 @@ void Stage::setLessonColumn(QWidget& column)
 void Stage::addHeader(QWidget& header)
 {
     static_cast<QBoxLayout*>(layout())->insertWidget(0, &header);
+}
+
+void Stage::setPresentationBar(QWidget& bar)
+{
+    m_presentationBar = &bar;
+    addHeader(bar);
+    bar.hide();
 }
 
 void Stage::addFooter(QWidget& footer)
@@ -200,7 +209,9 @@ const StagePanel* Stage::frontOf(PaneSlot place) const
 {
     const StagePanel* front = nullptr;
     for (const auto& each : m_panels) {
-        if (each.offered && paneSlotOf(each.id) == place
+        const bool isPresented = each.id == PanelId::Stepping || each.id == PanelId::Cluster
+            || each.id == PanelId::Timeline;
+        if (each.offered && paneSlotOf(each.id) == place && (isPresented || !m_presenting)
             && (front == nullptr || each.raised > front->raised)) {
             front = &each;
         }
@@ -211,8 +222,11 @@ const StagePanel* Stage::frontOf(PaneSlot place) const
 bool Stage::isPaneVisible(PaneSlot place) const
 {
     const bool upper = !m_lesson || m_lessonUpper;
-    if (m_presenting) {
-        return place == (upper ? PaneSlot::Upper : PaneSlot::Lower);
+    if (m_presenting && !m_maximized) {
+        return place == PaneSlot::Upper ? upper
+            : place == PaneSlot::Lower
+            ? !m_lesson || m_lessonLower
+            : panel(PanelId::Stepping).offered && place == paneSlotOf(PanelId::Stepping);
     }
     if (m_maximized) {
         return place == *m_maximized;
@@ -250,6 +264,15 @@ void Stage::arrange()
         }
         pane(place).setPanels(held, frontOf(place));
         pane(place).maximizeButton().setChecked(m_maximized == place);
+        if (m_presenting) {
+            pane(place).hideHead();
+        }
+    }
+    for (auto* each : m_columnControls) {
+        each->setVisible(!m_presenting);
+    }
+    if (m_presentationBar != nullptr) {
+        m_presentationBar->setVisible(showsPresentationBar());
     }
     pane(PaneSlot::Lower).showTabs(!m_lesson || !isInFront(PanelId::Timeline));
     const int twoLines = 2 * fontMetrics().lineSpacing() + 2 * Space::small + 2;
@@ -279,16 +302,21 @@ void Stage::arrange()
 void Stage::applySizes()
 {
     const auto chosen = [](int size, int usual) { return size > 0 ? size : usual; };
-    const int column = chosen(m_sizes.column, columnWidthFor(width()));
+    const int column = m_presenting ? narrowestColumn + Space::section
+                                    : chosen(m_sizes.column, columnWidthFor(width()));
     const int aside = chosen(m_sizes.aside, usualAside);
     const int beside = (isPaneVisible(PaneSlot::Column) ? column + Space::tight : 0)
         + (isPaneVisible(PaneSlot::Aside) ? aside + Space::tight : 0);
     m_columns->setSizes({column, std::max(width() - beside, 1), aside});
 
     constexpr int scale = 100; // above any minimum size, which would distort the shares
-    const int forStrip = showsStrip() ? 6 : 0; // it has two rows that the overview would need
+    // The overview gives two of its rows to the strip. Messages, lists and charts need their
+    // height.
+    const int forStrip = showsStrip() && !m_showsMessages && isInFront(PanelId::Timeline) ? 6 : 0;
     const int usual = m_lesson ? usualUpperShare : freeUpperShare;
-    const int upper = chosen(m_sizes.upper, chosen(m_suggestedShare, usual) + forStrip);
+    const int upper = m_presenting
+        ? presentedUpperShare
+        : chosen(m_sizes.upper, chosen(m_suggestedShare, usual) + forStrip);
     m_rows->setSizes({upper * scale, (100 - upper) * scale});
     const int side = chosen(m_sizes.side, usualSideShare);
     m_halves->setSizes({(100 - side) * scale, side * scale});
@@ -333,6 +361,22 @@ void Stage::reveal(PanelId id)
     }
     at(id).offered = true;
     bringForward(id);
+}
+
+void Stage::focusPanel(PanelId id)
+{
+    auto* content = panel(id).content;
+    const auto* focused = window()->focusWidget();
+    if (!isShown(id) || content == focused || content->isAncestorOf(focused)) {
+        return;
+    }
+    auto candidates = content->findChildren<QWidget*>();
+    candidates.prepend(content);
+    const auto first = std::ranges::find_if(candidates, [](const QWidget* each) {
+        return each->isVisible() && each->isEnabled()
+            && (each->focusProxy() != nullptr || (each->focusPolicy() & Qt::TabFocus) != 0);
+    });
+    (first != candidates.end() ? *first : content)->setFocus(Qt::ShortcutFocusReason);
 }
 
 void Stage::revealBeside(PanelId id)
@@ -419,6 +463,13 @@ void Stage::setPresenting(bool presenting)
     m_presenting = presenting;
     m_maximized.reset();
     arrange();
+}
+
+void Stage::setShowsMessages(bool shows)
+{
+    if (std::exchange(m_showsMessages, shows) != shows) {
+        applySizes();
+    }
 }
 
 void Stage::setStripWanted(bool wanted)

@@ -60,6 +60,8 @@ public:
 
     /// Gives a panel a tab, and brings the panel into view.
     void reveal(PanelId id);
+    /// Gives the keyboard focus to a panel that is shown, unless the panel has it already.
+    void focusPanel(PanelId id);
     /// Like reveal(), but shows the panel beside the timeline until another run opens.
     void revealBeside(PanelId id);
     /// Brings a panel to the front of its pane, and changes nothing else.
@@ -82,6 +84,11 @@ public:
     /// timeline.
     void showPictures(bool upper, bool lower);
     void setPresenting(bool presenting);
+    /// Sets the row that a presentation shows above the pictures of a free run.
+    void setPresentationBar(QWidget& bar);
+    [[nodiscard]] bool showsPresentationBar() const { return m_presenting && !m_lesson; }
+    /// Sets whether the timeline shows messages, which need more height than the overview.
+    void setShowsMessages(bool shows);
     void setStripWanted(bool wanted);
     /// Whether the fault strip is shown. Lessons, presentations and a maximised pane hide it.
     [[nodiscard]] bool showsStrip() const
@@ -156,6 +163,8 @@ private:
     QSplitter* m_halves = nullptr; ///< splits the timeline from the pane beside it
     QBoxLayout* m_narration = nullptr;
     QWidget* m_narrationBand = nullptr;
+    QWidget* m_presentationBar = nullptr;
+    std::vector<QWidget*> m_columnControls; ///< the widgets above and below the column's tabs
 
     SplitterSizes m_sizes;
     int m_suggestedShare = 0;
@@ -171,6 +180,7 @@ private:
     bool m_lessonUpper = true;
     bool m_lessonLower = true;
     bool m_presenting = false;
+    bool m_showsMessages = true;
 };
 
 } // namespace lightcone::window

@@ -1,4 +1,5 @@
 #include "engine/describe/described.h"
+#include "engine/faults/actions/verbs.h"
 #include "engine/real/cluster/source/node_connection.h"
 #include "engine/scenario/parser/binding.h"
 #include "engine/scenario/parser/load.h"
@@ -187,13 +188,18 @@ void LiveSource::injectFault(NodeCommand command, const std::string& line)
     } else if (std::holds_alternative<faults::network::ClearRules>(command.fault)) {
         m_rules.clear();
     }
+    const auto act = faults::actions::parseAct(line);
+    const bool isRepair = act && roleOf(verbOf(*act)) == faults::actions::VerbRole::EndsFault;
     std::string unreached;
     for (const auto target : command.targets) {
         auto* connection = connectionOf(target);
+        // Injected faults end with their process, so such a node needs no repair.
+        const bool hasExited =
+            connection != nullptr && connection->status().state == session::LiveNode::State::Ended;
         if (connection != nullptr && connection->inject({++m_ids, command.fault, line})) {
             m_pending[m_ids] = {line, target, {}};
             m_merge.addHint(target, {mirror::NodeHint::Kind::OwnAct, line}, realTime());
-        } else if (!command.anyone) {
+        } else if (!command.anyone && !(isRepair && hasExited)) {
             unreached += (unreached.empty() ? "" : ", ") + m_plan->about.nameOf(target);
         }
     }

@@ -363,6 +363,9 @@ void LiveSource::halt(const session::Playback&, HaltReason why)
         m_merge.add(mirror::UserActed{"load stop"});
     }
     m_follows = why == HaltReason::Manual || (why == HaltReason::OtherBranch && m_follows);
+    if (why == HaltReason::CatchUp) {
+        m_head = world().last();
+    }
     m_walker.reset();
 }
 

@@ -406,15 +406,15 @@ void describeRaftMessages(node::Card& card)
 {
     using node::Voice;
     card.pictures.messages = {
-        {"RequestPreVote", "", "could I win?"},
+        {"RequestPreVote", "", "PreVote"},
         {"PreVote", "granted", "you could", Voice::Consent},
         {"PreVote", "", "", Voice::Refusal},
-        {"RequestVote", "term", "asks for votes, term {term}"},
+        {"RequestVote", "term", "RequestVote, term {term}"},
         {"Vote", "granted", "yes", Voice::Consent},
         {"Vote", "", "", Voice::Refusal},
         {"Heartbeat", "", "heartbeat", Voice::Routine},
         {"HeartbeatAnswer", "", "", Voice::Routine},
-        {"AppendEntries", "entries", "append {entries}"},
+        {"AppendEntries", "entries", "AppendEntries {entries}"},
         {"Appended", "success", "ok, up to {index}", Voice::Consent},
         {"Appended", "index", "", Voice::Refusal},
         {"TimeoutNow", "", "take over"},

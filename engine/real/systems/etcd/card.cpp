@@ -32,13 +32,13 @@ std::vector<node::WordsCard> etcdMessageLabels()
 {
     using node::Voice;
     return {
-        {"RequestPreVote", "", "could I win?"},
+        {"RequestPreVote", "", "PreVote"},
         {"PreVote", "granted", "you could", Voice::Consent},
         {"PreVote", "", "", Voice::Refusal},
-        {"RequestVote", "", "asks for votes, term {term}"},
+        {"RequestVote", "", "RequestVote, term {term}"},
         {"Vote", "granted", "yes", Voice::Consent},
         {"Vote", "", "", Voice::Refusal},
-        {"AppendEntries", "entries", "append {entries}"},
+        {"AppendEntries", "entries", "AppendEntries {entries}"},
         {"AppendEntries", "", "committed up to {leaderCommit}", Voice::Routine},
         {"Appended", "success and !index", "current term {term}", Voice::Refusal},
         {"Appended", "success", "ok, up to {index}", Voice::Consent},

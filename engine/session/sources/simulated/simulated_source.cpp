@@ -206,6 +206,12 @@ std::string SimulatedSource::undoableActLine(std::size_t number) const
     return (*run().interventions())[m_inherited.acts + number - 1].text;
 }
 
+EventId SimulatedSource::undoableActEvent(std::size_t number) const
+{
+    const auto& when = (*run().interventions())[m_inherited.acts + number - 1].line.when;
+    return when ? EventId(when->event.value + 1) : EventId();
+}
+
 SourcePtr SimulatedSource::beforeLastAct() const
 {
     const auto view = m_simulation->view();

@@ -58,6 +58,7 @@ public:
                                     const std::string& parent) const override;
     [[nodiscard]] std::size_t undoableActCount() const override;
     [[nodiscard]] std::string undoableActLine(std::size_t number) const override;
+    [[nodiscard]] EventId undoableActEvent(std::size_t number) const override;
     [[nodiscard]] SourcePtr beforeLastAct() const override;
     [[nodiscard]] Rerun rerun() const override;
 

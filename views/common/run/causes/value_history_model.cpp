@@ -95,7 +95,7 @@ ValueHistoryModel::Change ValueHistoryModel::explain(const Search& search,
     const auto& events = explained.chain.events;
     for (std::size_t i = 0; i < events.size(); ++i) {
         if (i < firstLinks || i + lastLinks >= events.size()) {
-            explained.links.push_back(headlineOf(context, events[i]));
+            explained.links.push_back(session::headlineOfStep(context, events[i]));
         }
     }
     return explained;
@@ -128,7 +128,11 @@ bool ValueHistoryModel::work(Job& job)
         auto& all = *m_history;
         for (const auto& each : found) {
             for (auto& link : all.changes.emplace_back(each).links) {
-                completeHeadline(link, *m_search->trace, m_search->vocabulary);
+                if (link.title.empty()) {
+                    link.title = EventFormatter::plainSentence(&m_search->vocabulary,
+                                                               *m_search->trace, link.event)
+                                     .toStdString();
+                }
             }
         }
         all.remaining = remaining;

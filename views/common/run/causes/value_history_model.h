@@ -1,7 +1,7 @@
 #pragma once
 
 #include "engine/render/causes/value_history.h"
-#include "views/common/run/stepping/step_summary.h"
+#include "engine/session/stepping/step_summary.h"
 #include "views/common/run/trace_scoped.h"
 #include "views/common/run/worker.h"
 
@@ -25,7 +25,7 @@ public:
         render::ValueChange change{};
         render::TriggerChain chain{};
         /// The headlines of the chain's events. A long chain has only its first and last ones.
-        std::vector<EventHeadline> links{};
+        std::vector<session::StepHeadline> links{};
     };
 
     struct History

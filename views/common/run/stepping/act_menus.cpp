@@ -100,18 +100,6 @@ void ActMenus::addMessageCommands(QMenu& menu, RunView& run, EventId message)
     addDelayQuestion(menu, run, message, at);
 }
 
-void ActMenus::addDelayCommands(QMenu& menu, RunView& run, EventId message)
-{
-    const auto at = momentOf(run, message);
-    const auto delay = lineOf(faults::actions::Verb::DelayMessage, messageArgument(message));
-    for (const auto& each : messageActionsOf(run, message)) {
-        if (each.line.starts_with(delay)) {
-            addAct(menu, run, q(each.label), each.line, at);
-        }
-    }
-    addDelayQuestion(menu, run, message, at);
-}
-
 void ActMenus::sendRequest(RunView& run, const std::string& request, NodeId to)
 {
     const trace::ClusterState unknown;

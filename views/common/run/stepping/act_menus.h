@@ -21,9 +21,6 @@ public:
     /// or is lost, which begins a new branch.
     static void addMessageCommands(QMenu&, RunView&, EventId message);
 
-    /// Adds only the commands that delay a message.
-    static void addDelayCommands(QMenu&, RunView&, EventId message);
-
     /// Adds each request that the run's mode accepts, with a choice of its receiver.
     static void addRequestCommands(QMenu&, RunView&);
 

@@ -1,13 +1,11 @@
 #pragma once
 
-#include "views/common/run/stepping/choice_list.h"
-#include "views/common/run/stepping/step_summary.h"
+#include "engine/session/stepping/stepper_state.h"
 #include "views/common/run/trace_scoped.h"
 #include "views/common/run/worker.h"
 
 #include <QObject>
 
-#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -15,8 +13,9 @@
 
 namespace lightcone::common::run {
 
-/// Manual stepping, as all views share it: what can happen after the cursor, which of these choices
-/// is selected, and what each would do. A worker computes the list and the previews.
+/// Manual stepping, as all views share it. This class keeps a session::StepperState for the
+/// cursor's moment, lets a worker compute the list and the previews, and passes choices to the
+/// session.
 class ManualStepper final : public QObject
 {
     Q_OBJECT
@@ -45,26 +44,25 @@ public:
     /// Whether the cursor is at the end of the branch. Anywhere else, a choice begins a new branch.
     [[nodiscard]] bool isAtEnd() const;
 
-    [[nodiscard]] const std::vector<ChoiceEntry>& entries() const;
-    [[nodiscard]] const EventHeadline& lastStep() const { return m_list->lastStep; }
+    [[nodiscard]] const session::StepperState& state() const { return m_shown->state; }
+    [[nodiscard]] const std::vector<session::ChoiceEntry>& entries() const
+    {
+        return state().list().entries;
+    }
+    [[nodiscard]] session::StopRules stopRules() const;
 
-    /// The index of the selected entry. Each new list begins with its first entry selected.
-    [[nodiscard]] std::size_t selected() const { return m_list->selected; }
-    void select(std::size_t index);
-    void selectMessage(EventId message);
+    /// Does nothing for nullopt.
+    void select(std::optional<std::size_t> index);
 
-    /// Returns nullptr until the entry's preview is ready, and if the run is not a simulation.
-    [[nodiscard]] const PreviewSummary* previewOf(std::size_t index) const;
-
+    /// Selects an entry, and takes it.
     void choose(std::size_t index);
 
-    /// Chooses the selected entry. If the list is not current, chooses the first entry of the next
-    /// list, so that no press of a key is lost.
-    void chooseSelected();
+    /// Executes a command for the selected entry, as one step of the Undo history.
+    void execute(session::StepCommand);
 
-    /// Delivers all messages in flight that can arrive, as one step of the Undo history.
-    void deliverAll();
-    [[nodiscard]] std::vector<std::string> deliverableLines() const;
+    /// Chooses the selected entry. If the list is not current, chooses the proposed entry of the
+    /// next list, so that no press of a key is lost.
+    void chooseSelected();
 
     /// Executes acts at the moment of the list.
     void act(const std::vector<std::string>& lines);
@@ -75,14 +73,14 @@ public:
 signals:
     /// isActive() or showsSyncs() has changed.
     void modeChanged();
-    /// entries(), lastStep() or selected() has changed.
+    /// The list or its selected entry has changed.
     void listChanged();
-    /// A further previewOf() is ready.
+    /// A further preview is ready.
     void previewAdded();
+    /// The user has repeated the choice that the branch makes next, which needs no new branch.
+    void recordedChoiceTaken();
 
 private:
-    using Entries = std::shared_ptr<const std::vector<ChoiceEntry>>;
-
     struct Moment
     {
         EventId event{};
@@ -93,20 +91,17 @@ private:
 
     struct ShownList
     {
-        Moment moment{};
-        Entries entries{};
-        EventHeadline lastStep{};
-        std::size_t selected = 0;
-        std::map<std::size_t, std::optional<PreviewSummary>> previews{};
+        std::optional<Moment> moment{};
+        session::StepperState state{};
     };
 
     struct Job
     {
         session::BranchPoint point{};
         Moment moment{};
-        session::Stepping stepping{};
+        session::StopRules rules{};
         render::Vocabulary vocabulary{};
-        Entries entries{}; ///< nullptr until the job has computed the list
+        std::shared_ptr<const session::SteppingMoment> listed{}; ///< nullptr until it is computed
         std::vector<std::size_t> previews{}; ///< the entries that need a preview, the next one last
     };
 
@@ -117,14 +112,12 @@ private:
     void followRun();
     void chooseIfWaiting();
     bool work(Job& job);
-    void addPreview(std::size_t index, std::optional<PreviewSummary> summary,
-                    const trace::TracePtr& trace, const render::Vocabulary& vocabulary);
 
     RunView& m_run;
     bool m_isActive = false;
     bool m_showsSyncs = false;
     int m_waitingChoices = 0; ///< how often chooseSelected() has found no current list
-    TraceScoped<ShownList> m_list{m_run};
+    TraceScoped<ShownList> m_shown{m_run};
     TraceScoped<std::optional<Moment>> m_requested{m_run};
     std::unique_ptr<Worker<Job>> m_worker; ///< last, because its thread calls this object
 };

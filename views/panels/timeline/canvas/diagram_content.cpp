@@ -3,7 +3,6 @@
 #include "engine/explain/episodes/overview.h"
 #include "views/common/run/causes/perspective_model.h"
 #include "views/common/run/causes/value_history_model.h"
-#include "views/common/run/event_formatter.h"
 #include "views/common/run/selection.h"
 #include "views/common/run/stepping/manual_stepper.h"
 
@@ -46,10 +45,7 @@ void DiagramContent::setPreview(trace::TracePtr trace,
 
 render::Vocabulary DiagramContent::vocabulary() const
 {
-    render::Vocabulary translated{};
-    common::run::EventFormatter::translateVocabulary(
-        translated, m_run.trace() ? m_run.trace()->about().card.id : std::string());
-    return translated.withStaging(m_run.staging());
+    return m_run.vocabulary();
 }
 
 render::TimelineOptions DiagramContent::timelineOptions() const
@@ -117,8 +113,10 @@ render::SvgOptions DiagramContent::svgOptions() const
 render::ScreenFigure DiagramContent::screenFigure() const
 {
     auto request = renderRequest();
-    return {request.trace,           request.last,   request.scale,
-            std::move(request.view), shownOptions(), std::move(request.hidden)};
+    auto options = shownOptions();
+    options.reservedClientLanes = request.options.reservedClientLanes;
+    return {request.trace,           request.last,       request.scale,
+            std::move(request.view), std::move(options), std::move(request.hidden)};
 }
 
 RenderRequest DiagramContent::renderRequest() const
@@ -128,13 +126,20 @@ RenderRequest DiagramContent::renderRequest() const
     request.last = EventId(m_run.eventCount());
     request.scale = m_viewport.scale();
     request.options = timelineOptions();
+    constexpr double minHeightToReserve = 300;
+    if (request.trace && m_run.abilities().simulate && !m_run.staging()
+        && request.scale.height >= minHeightToReserve) {
+        constexpr std::size_t concurrentClients = 2; // as in a duel; more would crowd the nodes
+        request.options.reservedClientLanes =
+            std::min(request.trace->about().clients.size(), concurrentClients);
+    }
     request.view = m_stepViewport.view();
     if (request.view.last.value >= m_run.eventCount() && !m_mode.isLesson()) {
         request.view.now = m_run.now();
     }
     if (const auto& stepper = m_run.stepper(); stepper.isActive() && stepper.isAtEnd()) {
         request.view.pending = !stepper.isListing()
-            ? common::run::ChoiceList::marksOf(stepper.entries(), stepper.selected())
+            ? pendingMarksOf(stepper.state().list(), stepper.state().selected())
             : std::vector<render::PendingMark>();
     }
     if (m_mode.showsOverview()) {

@@ -13,6 +13,7 @@
 #include "views/common/run/error_text.h"
 #include "views/common/run/files/file_set.h"
 #include "views/common/run/selection.h"
+#include "views/common/run/stepping/manual_stepper.h"
 #include "views/common/theme/text.h"
 #include "views/dialogs/exports/ask_save_path.h"
 #include "views/dialogs/exports/export_dialog.h"
@@ -200,7 +201,12 @@ void FileCommands::open(const QString& requested)
 void FileCommands::announceOpened(const std::string& sessionText)
 {
     emit opened();
-    m_shared.run.selection().restore(session::readSelection(sessionText));
+    const auto selection = session::readSelection(sessionText);
+    if (selection.stepsManually && m_shared.run.acceptsActs()) {
+        m_shared.run.stepper().setShowsSyncs(selection.showsSyncs);
+        m_shared.playback.setManual(true);
+    }
+    m_shared.run.selection().restore(selection);
     if (const auto typed = session::readTypedText(sessionText); !typed.empty()) {
         emit typedTextRestored(q(typed));
     }

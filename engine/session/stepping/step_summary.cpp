@@ -1,0 +1,285 @@
+#include "engine/session/stepping/step_summary.h"
+
+#include "engine/analysis/rounds/round_messages.h"
+#include "engine/describe/utf8.h"
+#include "engine/render/algorithm/rule_template.h"
+#include "engine/render/diagram/round_labels.h"
+#include "engine/render/drawing/label.h"
+#include "engine/render/drawing/sentence.h"
+#include "engine/session/stepping/choice_names.h"
+#include "engine/trace/event_text.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+namespace lightcone::session {
+namespace {
+
+using ExplanationSection = render::ExplanationText::Section;
+
+/// Returns the title of an event that is not a node's step.
+std::string titleOfEvent(const trace::Trace& trace, EventId id,
+                         const render::Vocabulary& vocabulary)
+{
+    using trace::Kind;
+    const auto& event = trace[id];
+    const auto name = [&](NodeId node) {
+        return node ? render::displayNameOf(trace.about(), node, vocabulary) : std::string();
+    };
+    const auto sentence = [&](std::string_view pattern, bool namesMessage = false) {
+        return render::fillNumbered(vocabulary.translate(pattern),
+                                    {name(event.node), name(event.peer),
+                                     namesMessage ? labelOfMessage(trace, id, vocabulary) : ""});
+    };
+    switch (event.kind) {
+    case Kind::Crash:
+        return render::fillPlaceholders(vocabulary.crashed, {name(event.node)});
+    case Kind::Pause:
+        return render::fillPlaceholders(vocabulary.paused, {name(event.node)});
+    case Kind::Resume:
+        return render::fillPlaceholders(vocabulary.resumed, {name(event.node)});
+    case Kind::Sync:
+        return sentence("{1} syncs its writes to disk");
+    case Kind::Request:
+        return sentence("{1} requests “{3}”", true);
+    case Kind::Deliver:
+    case Kind::Reply:
+        return event.payload ? sentence("{1} receives “{3}”", true)
+                             : sentence("{1} receives no response");
+    case Kind::Send:
+        return sentence("{1} sends “{3}” to {2}", true);
+    case Kind::Drop:
+        return sentence("“{3}” from {1} to {2} is lost", true);
+    case Kind::Duplicate:
+        return sentence("“{3}” from {1} to {2} is duplicated", true);
+    case Kind::Note:
+        return render::noteWithNodeName(trace.about(), event.node, textOf(event),
+                                        vocabulary.translate(textOf(event)));
+    default:
+        break;
+    }
+    // A fault can have many events, such as one for each link of a partition.
+    const auto act = event.kind != Kind::Act && event.cause ? event.cause : id;
+    const auto line = textOf(trace[act]);
+    const auto choice = nameOfChoice(trace, {line}, vocabulary);
+    return choice.empty() ? line : choice;
+}
+
+EventId latestNotableEvent(const trace::Trace& trace, EventId last)
+{
+    using trace::Kind;
+    constexpr std::uint64_t maxSearched = 1000;
+    for (auto id = last; id && last.value - id.value < maxSearched; --id.value) {
+        const auto& event = trace[id];
+        const bool isEffect = event.kind == Kind::Send || event.kind == Kind::Write
+            || event.kind == Kind::Sync || event.kind == Kind::Violation
+            || event.kind == Kind::Expect || event.kind == Kind::Say || event.kind == Kind::Ask
+            || (event.kind == Kind::Note && !isClient(event.node));
+        // An act with effects is told by its effects.
+        if (!isEffect && (event.kind != Kind::Act || id == last)) {
+            return id;
+        }
+    }
+    return {};
+}
+
+/// Returns a sentence for each invariant that the events violate.
+std::vector<std::string> violationsIn(const trace::Trace& trace, EventId first, EventId last,
+                                      std::string_view pattern,
+                                      const render::Vocabulary& vocabulary)
+{
+    std::vector<std::string> sentences;
+    const auto& invariants = trace.about().card.invariants;
+    trace::forEach(trace, first, last, [&](EventId, const trace::Event& event) {
+        if (event.kind == trace::Kind::Violation && event.tag < invariants.size()) {
+            sentences.push_back(render::fillNumbered(
+                vocabulary.translate(pattern), {vocabulary.translate(invariants[event.tag].name)}));
+        }
+    });
+    return sentences;
+}
+
+std::string openRoundAt(const trace::Trace& trace, EventId at, const render::Vocabulary& vocabulary)
+{
+    auto rounds = analysis::rounds::markedRoundsBetween(trace, at, at);
+    std::erase_if(rounds, [at](const auto& round) {
+        return round.outcomeAt(at) != analysis::rounds::RoundOutcome::Open;
+    });
+    if (rounds.empty()) {
+        return {};
+    }
+    const std::array begin{rounds.back().begin};
+    const analysis::rounds::RoundMessages messages(trace, begin, at, [](EventId) { return false; });
+    for (auto i = messages.rounds().size(); i > 0; --i) {
+        if (const auto& round = messages.rounds()[i - 1]; round.begin == begin.front()) {
+            const auto title =
+                render::roundTitleOf(trace, round, messages.firstRequestOf(i - 1), vocabulary);
+            return (title.empty() ? "" : title + ": ")
+                + render::roundResultOf(trace, round, at, vocabulary);
+        }
+    }
+    return {};
+}
+
+/// Messages from one node with the same label share a line.
+std::vector<std::string> sendsOf(const Preview& preview, const render::Vocabulary& vocabulary)
+{
+    struct SimilarSends
+    {
+        NodeId from;
+        std::string label;
+        std::vector<std::string> receivers;
+    };
+    const auto& trace = *preview.trace;
+    const auto name = [&](NodeId node) {
+        return render::displayNameOf(trace.about(), node, vocabulary);
+    };
+    std::vector<SimilarSends> groups;
+    trace::forEach(trace, preview.first, EventId(trace.size()),
+                   [&](EventId id, const trace::Event& event) {
+                       if (event.kind != trace::Kind::Send) {
+                           return;
+                       }
+                       auto label = render::labelOf(trace, id, vocabulary).text;
+                       const auto same = std::ranges::find_if(groups, [&](const auto& each) {
+                           return each.from == event.node && each.label == label;
+                       });
+                       if (same != groups.end()) {
+                           same->receivers.push_back(name(event.peer));
+                       } else {
+                           groups.push_back({event.node, std::move(label), {name(event.peer)}});
+                       }
+                   });
+    std::vector<std::string> lines;
+    lines.reserve(groups.size());
+    for (const auto& [from, label, receivers] : groups) {
+        lines.push_back(fmt::format("{} → {}: {}", name(from), fmt::join(receivers, ", "), label));
+    }
+    return lines;
+}
+
+/// Adds the first few items as one line of the summary.
+void addItems(PreviewSummary& summary, std::string_view pattern, std::vector<std::string> items,
+              const render::Vocabulary& vocabulary)
+{
+    constexpr std::size_t maxItems = 3;
+    constexpr std::size_t maxLength = 90;
+    if (items.size() > maxItems) {
+        items[maxItems] = "+" + std::to_string(items.size() - maxItems);
+        items.resize(maxItems + 1);
+    }
+    for (auto& item : items) {
+        if (item.size() > maxLength) {
+            item = std::string(describe::utf8Prefix(item, maxLength)) + "…";
+        }
+    }
+    if (!items.empty()) {
+        summary.details.push_back(render::fillNumbered(vocabulary.translate(pattern),
+                                                       {fmt::to_string(fmt::join(items, "; "))}));
+    }
+}
+
+/// Returns true if a change has a meaning in the protocol. Details, and the parts of a structure
+/// without a facet, are bookkeeping, such as the counters of retries.
+bool isOfProtocol(const describe::Value& state, const render::ExplanationText::Line& change)
+{
+    const auto name = change.head.substr(0, change.head.find('.'));
+    return std::ranges::any_of(state.shape()->fields, [&](const auto& field) {
+        return field.name == name && field.facet != describe::Facet::Detail
+            && (field.facet != describe::Facet::None || change.part == ExplanationSection::Changed);
+    });
+}
+
+void addStepDetails(PreviewSummary& summary, const render::ExplanationContext& context,
+                    EventId step, const render::ExplanationText& text)
+{
+    const auto reason = std::ranges::find(text.lines, ExplanationSection::Summary,
+                                          &render::ExplanationText::Line::part);
+    if (reason != text.lines.end() && !reason->text.empty()) {
+        summary.details.push_back(reason->text);
+    }
+    const auto cluster = context.states->at(step);
+    const auto* node = cluster.node(context.trace[step].node);
+    std::vector<std::string> changes;
+    for (const auto& line : text.lines) {
+        const bool isChange =
+            line.part == ExplanationSection::Changed || line.part == ExplanationSection::Structures;
+        if (isChange && !line.text.empty() && node != nullptr && node->state.exists()
+            && isOfProtocol(node->state, line)) {
+            changes.push_back(line.head + " " + line.text);
+        }
+    }
+    addItems(summary, "Changes: {1}", std::move(changes), context.vocabulary);
+}
+
+} // namespace
+
+StepHeadline headlineOfStep(const render::ExplanationContext& context, EventId step)
+{
+    if (!trace::isStep(context.trace[step])) {
+        return {step};
+    }
+    const auto text = summarizeStep(context, step);
+    const auto rule = std::ranges::find(text.lines, ExplanationSection::Rule,
+                                        &render::ExplanationText::Line::part);
+    return rule != text.lines.end() ? StepHeadline{step, text.title, rule->rule, rule->head}
+                                    : StepHeadline{step, text.title};
+}
+
+StepHeadline latestHeadline(const render::ExplanationContext& context)
+{
+    const auto& trace = context.trace;
+    const auto event = latestNotableEvent(trace, context.last);
+    if (!event) {
+        return {};
+    }
+    auto headline = headlineOfStep(context, event);
+    if (!trace::isStep(trace[event])) {
+        headline.title = titleOfEvent(trace, event, context.vocabulary);
+    }
+    const auto violations = violationsIn(trace, headline.event, context.last,
+                                         "This violates “{1}”.", context.vocabulary);
+    headline.violation = violations.empty() ? std::string() : violations.front();
+    headline.openRound = openRoundAt(trace, context.last, context.vocabulary);
+    return headline;
+}
+
+PreviewSummary summaryOf(const Preview& preview, const render::Vocabulary& vocabulary)
+{
+    const auto& trace = *preview.trace;
+    const EventId last(trace.size());
+    std::vector<EventId> steps;
+    EventId notable; // names the outcome if no node takes a step
+    trace::forEach(trace, preview.first, last, [&](EventId id, const trace::Event& event) {
+        if (trace::isStep(event)) {
+            steps.push_back(id);
+        } else if (event.kind != trace::Kind::Act
+                   && (!notable || event.kind == trace::Kind::Reply)) {
+            notable = id;
+        }
+    });
+    PreviewSummary summary{.violations = violationsIn(trace, preview.first, last,
+                                                      "This would violate “{1}”.", vocabulary)};
+    std::string title;
+    if (!steps.empty()) {
+        const render::ExplanationContext context{trace, preview.states.get(), last, vocabulary};
+        const auto text = explainStep(context, steps.front());
+        title = text.title;
+        if (steps.size() == 1) {
+            addStepDetails(summary, context, steps.front(), text);
+        } else {
+            summary.details.push_back(vocabulary.counted(
+                steps.size() - 1, "1 further step follows.", "{} further steps follow."));
+        }
+    } else if (notable) {
+        title = titleOfEvent(trace, notable, vocabulary);
+    }
+    summary.outcome = title.empty()
+        ? vocabulary.translate("Then: only time passes")
+        : render::fillNumbered(vocabulary.translate("Then: {1}"), {title});
+    addItems(summary, "Sends: {1}", sendsOf(preview, vocabulary), vocabulary);
+    return summary;
+}
+
+} // namespace lightcone::session

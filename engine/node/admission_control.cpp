@@ -42,8 +42,116 @@ constexpr bool isSlowerThan(const LatencySample& sample, const LatencySample& ea
     return sample.latency > earlier.latency + earlier.latency / 4;
 }
 
-/// Tells a queue from a slow service. A service that becomes slower delays all later requests by
-/// the same time. In a growing queue, each request waits longer than the request before it.
+/// Measures how fast the latency grows, and what the growth depends on.
+///
+/// The latency of a service can rise as steadily as that of a queue. But random arrivals test the
+/// two cases, and delay no request. A queue needs longer for an interval with more arrivals. A
+/// service without a queue needs the same time for any number of arrivals.
+class LatencyTrend
+{
+public:
+    /// The cause is unknown if the replies are too few or too noisy, or the arrivals are even.
+    enum class Cause : std::uint8_t { Unknown, Queue, Service };
+
+    void add(const LatencySample& sample)
+    {
+        // The intervals grow with the backlog, so that batches and jitter do not dominate them.
+        if (!m_samples.empty()
+            && sample.number - m_samples.back().number < sample.backlog / perRoundTrip) {
+            return;
+        }
+        m_samples.push_back(sample);
+        // Far quicker replies describe the time before the growth.
+        while (std::ssize(m_samples) > 8 * perRoundTrip
+               || (std::ssize(m_samples) > perRoundTrip + 1
+                   && m_samples.front().latency < sample.latency / perRoundTrip)) {
+            m_samples.erase(m_samples.begin());
+        }
+    }
+
+    /// Returns how much longer each request takes than the request before it, in the flattest
+    /// quarter of the last round trip. So steps with a constant latency between them are no growth.
+    [[nodiscard]] Duration steadyGrowth() const { return minGrowthIn(perRoundTrip, 4); }
+
+    /// Returns the growth in the last quarter of a round trip.
+    [[nodiscard]] Duration recentGrowth() const { return minGrowthIn(perRoundTrip / 4, 1); }
+
+    /// Returns the growth over several round trips, which varies less.
+    [[nodiscard]] Duration longTermGrowth() const { return minGrowthIn(4 * perRoundTrip, 1); }
+
+    [[nodiscard]] Cause cause() const
+    {
+        // Other work, such as retries, can take most of a queue's time.
+        if (compareQueueShare(1.0 / 8) > 0) {
+            return Cause::Queue;
+        }
+        return compareQueueShare(1.0 / 2) < 0 ? Cause::Service : Cause::Unknown;
+    }
+
+private:
+    static constexpr std::int64_t perRoundTrip = 2 * repliesInRow; ///< intervals in one latency
+
+    /// Divides the newest intervals into parts, and returns the smallest growth of a part.
+    [[nodiscard]] Duration minGrowthIn(std::int64_t intervals, std::int64_t parts) const
+    {
+        if (m_samples.size() <= repliesInRow) {
+            return {};
+        }
+        intervals = std::min(intervals, std::ssize(m_samples) - 1);
+        const auto first = m_samples.end() - intervals - 1;
+        auto growth = Duration::max();
+        for (std::int64_t part = 0; part < parts; ++part) {
+            const auto& from = first[intervals * part / parts];
+            const auto& to = first[intervals * (part + 1) / parts];
+            growth = std::min(growth, (to.latency - from.latency) / (to.number - from.number));
+        }
+        return growth;
+    }
+
+    /// Estimates which share of the time between replies depends on the number of requests: 1 for a
+    /// pure queue, 0 without a queue. The result has the sign of the estimate minus `share`, and is
+    /// 0 within the random error. A single outlier, such as a step, is always within that error.
+    [[nodiscard]] double compareQueueShare(double share) const
+    {
+        if (std::ssize(m_samples) <= perRoundTrip
+            || m_samples.back().admittedAt == m_samples.front().admittedAt
+            || m_samples.back().repliedAt() == m_samples.front().repliedAt()) {
+            return 0;
+        }
+        const auto& first = m_samples.front();
+        const auto& last = m_samples.back();
+        const auto requestsIn = [&](Duration interval, Duration total) {
+            return static_cast<double>(last.number - first.number)
+                * static_cast<double>(interval.count()) / static_cast<double>(total.count());
+        };
+        double variation = 0;
+        double sum = 0;
+        double sumOfSquares = 0;
+        for (std::size_t i = 1; i < m_samples.size(); ++i) {
+            const auto& from = m_samples[i - 1];
+            const auto& to = m_samples[i];
+            const auto expected =
+                requestsIn(to.admittedAt - from.admittedAt, last.admittedAt - first.admittedAt);
+            const auto extraArrivals = static_cast<double>(to.number - from.number) - expected;
+            const auto extraWork =
+                requestsIn(to.repliedAt() - from.repliedAt(), last.repliedAt() - first.repliedAt())
+                - expected;
+            const auto term = extraArrivals * (extraWork - share * extraArrivals);
+            sum += term;
+            sumOfSquares += term * term;
+            variation += extraArrivals * extraArrivals;
+        }
+        // Even arrivals differ from their average only by the rounding of a count.
+        const bool areArrivalsEven = variation < static_cast<double>(m_samples.size()) / 4;
+        constexpr double standardErrors = 2.5;
+        const bool isNoise = sum * sum <= standardErrors * standardErrors * sumOfSquares;
+        return areArrivalsEven || isNoise ? 0 : sum;
+    }
+
+    std::vector<LatencySample> m_samples; ///< the ends of consecutive intervals
+};
+
+/// Tells a queue that makes requests miss their deadlines from a slow service.
 ///
 /// The detector reads only replies to requests that are newer than all answered requests. A request
 /// that others have overtaken waits for something other than a common queue, such as a dead peer.
@@ -56,7 +164,8 @@ public:
             m_roundStarts.fill(sample);
         }
         m_newest = sample;
-        trackRises(sample);
+        m_trend.add(sample);
+        m_baseline = std::min(m_baseline, sample.latency);
         trackReplyRate(timeLimit);
         const auto& start = m_roundStarts.front();
         if (sample.admittedAt >= start.repliedAt()
@@ -74,9 +183,12 @@ public:
     /// counts the requests after the newest answered one, including a new request.
     [[nodiscard]] bool seesQueue(Instant now, std::int64_t queued, Duration timeLimit) const
     {
-        const auto isSlower = [&](const auto& start) { return isSlowerThan(m_newest, start); };
+        const auto isSlowing = [&](const auto& start) {
+            return isSlowerThan(m_newest, start)
+                && m_trend.steadyGrowth() > maxGrowth(queued, timeLimit);
+        };
         return isReplying(now)
-            && (keepsGrowing(queued, timeLimit) || isBurstTooLarge(queued, timeLimit, isSlower)
+            && (keepsGrowing(queued, timeLimit) || isBurstTooLarge(queued, timeLimit, isSlowing)
                 || staysLate(queued, timeLimit));
     }
 
@@ -89,26 +201,19 @@ public:
     }
 
     /// Takes the newest latency for the latency of the service itself.
-    void acceptLatency() { m_rises.assign(1, m_newest); }
+    void acceptLatency()
+    {
+        m_baseline = m_newest.latency;
+        m_trend = {};
+    }
 
+    [[nodiscard]] const LatencyTrend& trend() const { return m_trend; }
     [[nodiscard]] const LatencySample& newest() const { return m_newest; }
 
     /// Returns the latency without a queue, as far as it is known.
-    [[nodiscard]] Duration baseline() const { return m_rises.front().latency; }
+    [[nodiscard]] Duration baseline() const { return m_baseline; }
 
 private:
-    void trackRises(const LatencySample& sample)
-    {
-        while (m_rises.size() > 1 && sample.latency <= m_rises[m_rises.size() - 2].latency) {
-            m_rises.pop_back();
-        }
-        if (m_rises.empty() || sample.latency < m_rises.front().latency) {
-            m_rises.assign(1, sample);
-        } else if (isSlowerThan(sample, m_rises.back())) {
-            m_rises.push_back(sample);
-        }
-    }
-
     /// An idle link passes its first bytes at once, so only several replies show a rate.
     void trackReplyRate(Duration timeLimit)
     {
@@ -127,36 +232,26 @@ private:
         }
     }
 
-    /// Returns true if the latency has risen in several intervals in a row, at a rate that reaches
-    /// the deadline within a few round trips. One change of the service cannot cause all these
-    /// rises: it hits the requests in flight in part, and these have arrived within one former
-    /// latency.
+    /// Returns the growth of the latency per request at which a new request is just in time.
+    [[nodiscard]] Duration maxGrowth(std::int64_t queued, Duration timeLimit) const
+    {
+        return (timeLimit - m_newest.latency) / queued;
+    }
+
+    /// Returns true if the latency grows towards the deadline. A proven queue is limited a few
+    /// round trips early, because retries slow down a long queue. Other growth may end at any time,
+    /// so a new request must miss its deadline even at half of that growth.
     [[nodiscard]] bool keepsGrowing(std::int64_t queued, Duration timeLimit) const
     {
-        constexpr std::size_t minRises = 4; // the baseline, both parts of a change, and growth
-        if (m_rises.size() < minRises || m_rises.back().number == m_newest.number) {
-            return false;
-        }
-        const auto growthBetween = [](const LatencySample& from, const LatencySample& to) {
-            return (to.latency - from.latency) / (to.number - from.number);
-        };
-        const auto& middle = m_rises[m_rises.size() - 2];
-        auto first = m_rises.size() - 3;
-        while (middle.admittedAt - m_rises[first].admittedAt < m_rises[first - 1].latency
-               || !hasEnoughRepliesSince(m_rises[first])) {
-            if (--first == 0) {
-                return false;
-            }
-        }
-        const auto growth =
-            std::min({growthBetween(m_rises[first - 1], m_rises[first]),
-                      growthBetween(m_rises[first], middle), growthBetween(middle, m_newest)});
-        // A queue grows evenly. The jitter before and after a change is far smaller than the
-        // change.
-        const bool isEven = std::min(growth, growthBetween(m_rises.back(), m_newest))
-            > growthBetween(m_rises[first], m_rises.back()) / 4;
         constexpr std::int64_t roundTrips = 3;
-        return isEven && growth > (timeLimit - m_newest.latency) / (roundTrips * queued);
+        const auto growth = m_trend.steadyGrowth();
+        const auto average = m_trend.longTermGrowth();
+        const auto max = maxGrowth(queued, timeLimit);
+        if (growth > Duration::zero() && growth / 2 > max) {
+            return m_trend.cause() != LatencyTrend::Cause::Service;
+        }
+        return growth > std::max(average / 4, Duration::zero()) && average > max / roundTrips
+            && m_trend.cause() == LatencyTrend::Cause::Queue;
     }
 
     /// A node that has stopped replying has an outage, and no overload.
@@ -179,14 +274,16 @@ private:
         // The rate comes from a few replies, so the backlog must be well above its random error.
         return std::cmp_greater(queued, 4 * repliesInRow) && !m_firstLate
             && std::ranges::min(m_minReplyGaps) > timeLimit / queued
-            && std::ranges::any_of(m_roundStarts, hasGrownSince);
+            && std::ranges::any_of(m_roundStarts, hasGrownSince)
+            && m_trend.cause() != LatencyTrend::Cause::Service;
     }
 
     /// Returns true if replies keep missing their deadlines, and do not catch up as after an
     /// outage.
     [[nodiscard]] bool staysLate(std::int64_t queued, Duration timeLimit) const
     {
-        return m_rises.size() > 1 && m_firstLate && hasEnoughRepliesSince(*m_firstLate)
+        return m_firstLate && m_newest.latency > m_baseline + m_baseline / 4
+            && hasEnoughRepliesSince(*m_firstLate)
             && (m_newest.repliedAt() - m_firstLate->repliedAt())
                 / (m_newest.number - m_firstLate->number)
             > timeLimit / queued;
@@ -198,9 +295,8 @@ private:
     }
 
     LatencySample m_newest;
-    /// The quickest reply, and then each reply that was slower than the element before. As in
-    /// CoDel, a rise counts only while no later reply has been as quick as before the rise.
-    std::vector<LatencySample> m_rises;
+    LatencyTrend m_trend;
+    Duration m_baseline = Duration::max(); ///< the lowest latency since acceptLatency()
     std::array<LatencySample, 2> m_roundStarts{}; ///< of this round trip and the one before
     std::optional<LatencySample> m_firstLate; ///< of the consecutive replies after their deadlines
     /// The shortest time between replies in this period and the one before. A period is a deadline.
@@ -214,13 +310,15 @@ class BacklogLimit
 {
 public:
     /// The limit begins after the request `last`, and halves that request's backlog for a trial.
-    BacklogLimit(const LatencySample& newest, const LatencySample& last, Instant expiresAt)
-        : m_evidence(newest)
-        , m_reference{last.number, last.backlog, last.admittedAt, newest.latency}
+    BacklogLimit(const QueueDetector& detector, const LatencySample& last, Instant expiresAt)
+        : m_evidence(detector.newest())
+        , m_growth(detector.trend().recentGrowth())
+        , m_isProven(detector.trend().cause() == LatencyTrend::Cause::Queue)
+        , m_reference{last.number, last.backlog, last.admittedAt, m_evidence.latency}
         , m_trialLimit(halfOf(last.backlog))
         , m_expiresAt(expiresAt)
     {
-        m_serviceTimes.fill(newest.latency / newest.backlog);
+        m_serviceTimes.fill(m_evidence.latency / m_evidence.backlog);
     }
 
     /// Returns true if a request at the end of this backlog is expected to take at most `target`.
@@ -236,7 +334,11 @@ public:
     {
         m_serviceTimes[m_samples++ % m_serviceTimes.size()] = sample.latency / sample.backlog;
         const auto before = m_reference.latency;
-        if (sample.number <= m_reference.number || sample.backlog > halfOf(m_reference.backlog)
+        const bool isHalved = sample.backlog <= halfOf(m_reference.backlog);
+        if (m_trialLimit && sample.number > m_reference.number && !isHalved) {
+            return; // A probe has exceeded the limit. It must not restart the trial.
+        }
+        if (sample.number <= m_reference.number || !isHalved
             || sample.latency > before + before / 8) {
             m_reference.backlog = std::max(m_reference.backlog, sample.backlog);
             m_reference.latency = std::max(before, sample.latency);
@@ -253,16 +355,25 @@ public:
                    && (sample.latency <= timeLimit || sample.backlog == 1)) {
             ++m_unimproved; // While requests miss their deadlines, a lower limit costs nothing.
         }
+        // The retries of earlier requests can slow down a proven queue for a whole trial.
+        if (m_trialLimit && isUseless() && std::exchange(m_isProven, false)) {
+            m_reference.backlog = std::exchange(*m_trialLimit, halfOf(*m_trialLimit));
+            m_unimproved = 0;
+        }
     }
 
     /// Returns true if requests took as long in half of the backlog, also in the second round trip.
     [[nodiscard]] bool isUseless() const { return m_unimproved > repliesInRow; }
 
-    /// Returns true if requests are quicker and in time before the limit could have an effect.
-    [[nodiscard]] bool isRefutedBy(const LatencySample& sample, Duration timeLimit) const
+    /// Returns true if the requests from before the limit are in time, and their latency has fallen
+    /// or has stopped growing. The limit cannot have caused that, so the trial need not go on.
+    [[nodiscard]] bool isRefutedBy(const QueueDetector& detector, Duration timeLimit) const
     {
+        const auto& sample = detector.newest();
+        const bool hasSettled = !m_isProven && m_growth > Duration::zero()
+            && detector.trend().recentGrowth() < m_growth / 4;
         return m_trialLimit && sample.number <= m_reference.number && sample.latency <= timeLimit
-            && isSlowerThan(m_evidence, sample);
+            && (isSlowerThan(m_evidence, sample) || hasSettled);
     }
 
     /// Returns the silence after which one request passes. That adds little to a working queue.
@@ -281,6 +392,8 @@ private:
     std::array<Duration, repliesInRow> m_serviceTimes{};
     std::size_t m_samples = 0;
     LatencySample m_evidence; ///< the reply that started the limit
+    Duration m_growth; ///< of the latency, when the limit started
+    bool m_isProven; ///< the arrivals have shown a queue, and no trial has contradicted that
     LatencySample m_reference; ///< the longest backlog and latency since the limit last helped
     std::optional<std::int64_t> m_trialLimit; ///< set until the limit has helped once
     std::size_t m_unimproved = 0;
@@ -350,7 +463,7 @@ public:
         sample.backlog = std::min(sample.backlog, ++m_replies - sample.repliesBefore + stillAhead);
         if (!isOvertaken(sample)) {
             m_detector.add(sample, timeLimit);
-            if (m_limit && m_limit->isRefutedBy(sample, timeLimit)) {
+            if (m_limit && m_limit->isRefutedBy(m_detector, timeLimit)) {
                 m_limit.reset();
             }
         }
@@ -383,7 +496,7 @@ private:
         }
         m_limit.reset();
         if (m_detector.seesQueue(now, queued() + 1, arrival.timeLimit)) {
-            m_limit.emplace(m_detector.newest(), LatencySample{m_lastNumber + 1, backlog() + 1},
+            m_limit.emplace(m_detector, LatencySample{m_lastNumber + 1, backlog() + 1},
                             now + arrival.timeLimit);
         }
     }

@@ -45,7 +45,9 @@ protected:
                  replies.erase(replies.begin())) {
                 control.recordReply(now, replies.begin()->second, Answer::Done);
             }
-            if (!dice.chance(perSecond / 2000)) {
+            const bool isDue =
+                now.time_since_epoch() % (Duration(1s) / static_cast<int>(perSecond)) == 0s;
+            if (areArrivalsEven ? !isDue : !dice.chance(perSecond / 2000)) {
                 continue;
             }
             const auto arrival = arrivalOf(++clients);
@@ -67,6 +69,7 @@ protected:
         delay = [this, from, to] { return dice.between(from, to); };
     }
 
+    bool areArrivalsEven = false;
     Duration serviceTime{};
     Duration timeLimit = 5s;
     /// Returns nullopt for a request that gets no reply.
@@ -154,14 +157,54 @@ TEST_F(AdmittingService, ShedsNothingWhileMostRequestsWaitForADeadPeer)
     }
 }
 
+TEST_F(AdmittingService, TellsALatencyThatRisesInManyStepsFromAQueue)
+{
+    for (const double rate : {20, 100, 400}) {
+        for (const Duration step : {1000ms, 250ms, 1ms}) {
+            for (const int perMille : {100, 300, 600, 2000}) {
+                setDelay(1ms, 1ms);
+                run(10s, rate);
+                delay = [&, begun = now] {
+                    return std::min<Duration>((now - begun) / step * step * perMille / 1000, 4s);
+                };
+                // The steepest rise can look like a queue, until the replies show its end.
+                EXPECT_LE(run(50s, rate).shed, perMille < 1000 ? 0 : 3 * rate)
+                    << rate << " " << toText(step) << " " << perMille;
+            }
+        }
+    }
+}
+
+TEST_F(AdmittingService, EndsATrialWhenTheLatencyStopsGrowing)
+{
+    // With even arrivals, nothing tells this latency from that of a queue at three times its load.
+    areArrivalsEven = true;
+    run(5s, 100);
+    delay = [&, begun = now] { return std::min<Duration>(2 * (now - begun), 3s); };
+    const auto shed = run(20s, 100).shed;
+    EXPECT_GT(shed, 0);
+    EXPECT_LT(shed, 150);
+}
+
 TEST_F(AdmittingService, EndsATrialThatMakesNoRequestFaster)
 {
+    areArrivalsEven = true;
     run(5s, 100);
     // The latency grows as in a queue, but whatever the load is.
     const auto begun = now;
     delay = [&] { return std::min<Duration>(2 * (now - begun), 4s); };
     EXPECT_GT(run(20s, 100).shed, 0);
     EXPECT_EQ(run(30s, 100).shed, 0);
+}
+
+TEST_F(AdmittingService, StaysUsefulUnderAnOverloadOfEvenArrivals)
+{
+    areArrivalsEven = true;
+    serviceTime = 20ms;
+    for (const double rate : {80, 100, 500}) {
+        run(20s, 25);
+        EXPECT_GT(run(60s, rate).succeeded, 2700) << rate;
+    }
 }
 
 TEST_F(AdmittingService, RecoversIfTheProtocolHasDroppedItsRequests)

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <vector>
 
 namespace lightcone::sim {
 namespace {
@@ -85,7 +86,7 @@ constexpr UnsaturatedCluster unsaturatedClusters[] = {
 
 /// Any 4 consecutive seeds have all conditions, with a long and a short deadline in turn.
 std::string unsaturatedScenario(const UnsaturatedCluster& cluster, std::uint64_t seed,
-                                std::string_view settings = {})
+                                std::string_view settings)
 {
     Dice dice(seed);
     const auto latency = 20 + dice.below(30);
@@ -103,42 +104,125 @@ std::string unsaturatedScenario(const UnsaturatedCluster& cluster, std::uint64_t
                        conditions.at(seed % conditions.size()));
 }
 
-class WithoutSaturation : public ::testing::TestWithParam<UnsaturatedCluster>
+/// Compares each seed with a run that has these settings, and no admission control.
+template <class Cluster>
+void expectNoHarm(std::string scenarioOf(const Cluster&, std::uint64_t, std::string_view),
+                  const Cluster& cluster, std::string_view settings)
 {
-protected:
-    /// Compares each seed with a run that has these settings, and no admission control.
-    static void expectNoHarm(std::string_view settings)
-    {
-        std::uint64_t first = 1;
-        auto last = test::scaledSeeds(16);
-        if (const auto* only = std::getenv("LIGHTCONE_SEED")) {
-            first = last = std::strtoull(only, nullptr, 10);
-        }
-        for (auto seed = first; seed <= last; ++seed) {
-            const auto text = unsaturatedScenario(GetParam(), seed);
-            SuccessSink with;
-            SuccessSink without;
-            runInto(with, text);
-            runInto(without, unsaturatedScenario(GetParam(), seed, settings), false);
-            EXPECT_FALSE(without.latencies.empty()) << text;
-            EXPECT_GE(100 * with.latencies.size(), 99 * without.latencies.size()) << text;
-            EXPECT_LE(with.p95().count(), without.p95().count() * 11 / 10) << text;
-        }
+    std::uint64_t first = 1;
+    auto last = test::scaledSeeds(16);
+    if (const auto* only = std::getenv("LIGHTCONE_SEED")) {
+        first = last = std::strtoull(only, nullptr, 10);
     }
-};
+    for (auto seed = first; seed <= last; ++seed) {
+        const auto text = scenarioOf(cluster, seed, "");
+        SuccessSink with;
+        SuccessSink without;
+        runInto(with, text);
+        runInto(without, scenarioOf(cluster, seed, settings), false);
+        EXPECT_FALSE(without.latencies.empty()) << text;
+        EXPECT_GE(100 * with.latencies.size(), 99 * without.latencies.size()) << text;
+        EXPECT_LE(with.p95().count(), without.p95().count() * 11 / 10) << text;
+    }
+}
+
+using WithoutSaturation = ::testing::TestWithParam<UnsaturatedCluster>;
 
 TEST_P(WithoutSaturation, AdmissionControlDoesNoHarm)
 {
-    expectNoHarm("");
+    expectNoHarm(unsaturatedScenario, GetParam(), "");
 }
 
 // Release 0.6 is the last one whose protocols have no limits for slow nodes.
 TEST_P(WithoutSaturation, TheLimitsOfTheProtocolDoNoHarm)
 {
-    expectNoHarm("release=0.6");
+    expectNoHarm(unsaturatedScenario, GetParam(), "release=0.6");
 }
 
 INSTANTIATE_TEST_SUITE_P(Protocols, WithoutSaturation, ::testing::ValuesIn(unsaturatedClusters),
+                         [](const auto& each) { return std::string(each.param.name); });
+
+/// A cluster whose timeouts allow requests of several seconds.
+struct PatientCluster
+{
+    std::string_view name;
+    std::string cluster;
+    std::string_view load;
+    std::vector<std::string_view> links; ///< the links whose latency rises
+    std::uint64_t hops; ///< how often a request crosses these links, one after the other
+};
+
+std::vector<PatientCluster> patientClusters()
+{
+    const std::vector<std::string_view> replicas{"n1 n2", "n1 n3", "n2 n3"};
+    const std::string elections = " electionTimeoutLow=8s electionTimeoutHigh=9s";
+    const std::string replication = "replication suspectAfter=9s lease=8s dropAfter=9s "
+                                    "giveUpAfter=5s hintAfter=4s strategy=";
+    return {
+        {"raft", "raft nodes=3" + elections, "mix=put:1", replicas, 2},
+        {"paxos", "paxos nodes=3 window=1000 retry=4s" + elections, "mix=put:1", replicas, 2},
+        {"commit",
+         "two_phase_commit workTimeout=4s voteTimeout=4s retry=4s inquiry=4s",
+         "keys=200000",
+         {"tm1 p1", "tm1 p2", "tm1 p3"},
+         6},
+        {"saga",
+         std::string(twoSagaTypes) + " timeout=4s",
+         R"(mix="{start two}:1")",
+         {"orchestrator b"},
+         2},
+        {"primary", replication + "primaryBackup", "mix=put:1", replicas, 2},
+        {"chain", replication + "chain", "mix=put:1", replicas, 4},
+        {"quorum", replication + "quorum", "mix=put:1 keys=2000", replicas, 4},
+        {"partitioning", "partitioning retry=4s", "keys=200", {"s1", "s2", "s3"}, 2},
+        {"balancer",
+         "load_balancer concurrency=1000 maxInFlight=1000 upstreamTimeout=4s "
+         "timeout=4500ms deadline=5s unhealthyAfter=0",
+         "keys=200",
+         {"b1", "b2", "b3"},
+         2},
+    };
+}
+
+/// Requests slow down to 2 to 3.5 s within 2 to 8 s. Their deadline is 5 s, and a shed request gets
+/// no second attempt. Any 4 consecutive seeds have few steps, many steps, a ramp, and even
+/// arrivals.
+std::string risingLatencyScenario(const PatientCluster& cluster, std::uint64_t seed,
+                                  std::string_view settings)
+{
+    Dice dice(seed);
+    constexpr std::array<std::uint64_t, 4> stepCounts{5, 20, 100, 10};
+    const auto steps = stepCounts.at(seed % stepCounts.size());
+    const auto finalMicroseconds = (2'000'000 + dice.below(1'500'000)) / cluster.hops;
+    const auto riseMilliseconds = 2000 + dice.below(6000);
+    auto text = fmt::format("cluster {} clients=400 clientTimeout=5s seed={} {}\n"
+                            "at 10s load loop=open rate={}/s arrivals={} {}\n",
+                            cluster.cluster, seed, settings, 20 + dice.below(60),
+                            seed % stepCounts.size() == 3 ? "even" : "poisson", cluster.load);
+    for (std::uint64_t step = 1; step <= steps; ++step) {
+        const auto latency = finalMicroseconds * step / steps;
+        for (const auto link : cluster.links) {
+            text += fmt::format("at {}ms link {} latency={}us..{}us\n",
+                                11'000 + riseMilliseconds * step / steps, link, latency,
+                                latency + latency / 20);
+        }
+    }
+    return text + "at 24s load stop\nrun 5s\n";
+}
+
+using WithRisingLatency = ::testing::TestWithParam<PatientCluster>;
+
+TEST_P(WithRisingLatency, AdmissionControlDoesNoHarm)
+{
+    expectNoHarm(risingLatencyScenario, GetParam(), "");
+}
+
+TEST_P(WithRisingLatency, TheLimitsOfTheProtocolDoNoHarm)
+{
+    expectNoHarm(risingLatencyScenario, GetParam(), "release=0.6");
+}
+
+INSTANTIATE_TEST_SUITE_P(Protocols, WithRisingLatency, ::testing::ValuesIn(patientClusters()),
                          [](const auto& each) { return std::string(each.param.name); });
 
 void expectNoShedding(const std::string& cluster, const std::string& lines)
@@ -169,6 +253,16 @@ TEST(SimulatedAdmission, AServiceThatMovesAwayHasNoQueue)
                      "\nlink orchestrator b latency=150ms\n"
                      "load loop=open rate=20/s mix=\"{start two}:1\"\n"
                      "at 3s link orchestrator b latency=1400ms\nat 20s load stop\nrun 6s\n");
+}
+
+TEST(SimulatedAdmission, AServiceThatMovesAwayInStepsHasNoQueue)
+{
+    std::string lines = "\nload loop=open rate=40/s mix=\"{start two}:1\"\n";
+    for (int step = 1; step <= 5; ++step) {
+        lines += fmt::format("at {}s link orchestrator b latency={}ms\n", 1 + step, 300 * step);
+    }
+    expectNoShedding(fmt::format("cluster {} clients=300 timeout=4s seed=2", twoSagaTypes),
+                     lines + "at 12s load stop\nrun 6s\n");
 }
 
 TEST(SimulatedAdmission, LateHealthChecksAreNoQueue)

@@ -41,6 +41,8 @@ constexpr StepChange allStepChanges[] = {
     {"partitioning", "0.7", Undo::Code, "toleratesSlowNodes"},
     {"partitioning", "0.8", Undo::Code, "shedsOnEvidence", "", true},
     {"partitioning", "0.8", Undo::Code, "refillsAverages"},
+    // Its release raises the behaviour only once.
+    {"partitioning", "0.8", Undo::Code, "storesRefusedOrders", "", true},
 
     {"paxos", "0.3", Undo::Impossible, "", "reads=lease"},
     {"paxos", "0.3", Undo::Settings, "catchUpWindow=0 preVote=false", "mode=multi"},

@@ -1,5 +1,6 @@
 #include "engine/protocols/partitioning/operator_handler.h"
 
+#include "engine/node/releases.h"
 #include "engine/protocols/partitioning/map_service.h"
 #include "engine/protocols/partitioning/rebalancer.h"
 
@@ -18,7 +19,11 @@ bool OperatorHandler::repeatResponse(RequestId id, Out& out) const
     }
     if (known->second.sequence == id.sequence) {
         out.applies("repeatsResult");
-        out.reply(id, known->second.answer);
+        if (known->second.answer.version == 0) {
+            out.refuse(id, "it was refused already");
+        } else {
+            out.reply(id, known->second.answer);
+        }
     }
     return true;
 }
@@ -29,21 +34,33 @@ void OperatorHandler::commitAndReply(RequestId id, const Planned& planned, Out& 
     out.reply(id, planned);
 }
 
-bool OperatorHandler::requireStore(RequestId id, NodeId node, Out& out) const
+/// The cause of a refusal can pass, so without a record a late copy of the request would be
+/// executed. The record is a response with version 0, which no map has.
+void OperatorHandler::commitAndRefuse(RequestId id, std::string why, Out& out)
+{
+    if (node::hasChange(parameters().release, "storesRefusedOrders")) {
+        commit(Answer{id, Planned{}}, out);
+    }
+    out.refuse(id, std::move(why));
+}
+
+bool OperatorHandler::requireStore(RequestId id, NodeId node, Out& out)
 {
     const auto stores = storeIds(parameters());
     if (std::ranges::find(stores, node) == stores.end()) {
         out.applies("refusesNode", node);
-        out.refuse(id,
-                   fmt::format("expected a storage node, from {} to {}", nameOf(stores.front()),
-                               nameOf(stores.back())));
+        commitAndRefuse(id,
+                        fmt::format("expected a storage node, from {} to {}",
+                                    nameOf(stores.front()), nameOf(stores.back())),
+                        out);
         return false;
     }
     const auto known = m_directory.stores.find(node);
     if (known != m_directory.stores.end() && known->second.membership == Membership::Lost) {
         out.infers(id, "", subjects::lease(node));
         out.applies("refusesNode", node);
-        out.refuse(id, fmt::format("{} is lost, and what it had was given away", nameOf(node)));
+        commitAndRefuse(id, fmt::format("{} is lost, and what it had was given away", nameOf(node)),
+                        out);
         return false;
     }
     return true;
@@ -108,7 +125,7 @@ void OperatorHandler::handleRequest(const Moment& moment, RequestId id, const Ad
     const auto known = m_directory.stores.find(order.node);
     if (known != m_directory.stores.end() && known->second.membership == Membership::Active) {
         out.applies("refusesNode", order.node);
-        out.refuse(id, fmt::format("{} takes part already", nameOf(order.node)));
+        commitAndRefuse(id, fmt::format("{} takes part already", nameOf(order.node)), out);
         return;
     }
     // A node that was being drained may still serve under its lease.
@@ -125,12 +142,13 @@ void OperatorHandler::handleRequest(const Moment&, RequestId id, const Drain& or
     const auto known = m_directory.stores.find(order.node);
     if (known == m_directory.stores.end() || known->second.membership == Membership::Draining) {
         out.applies("refusesNode", order.node);
-        out.refuse(id, fmt::format("{} takes no part, or is drained already", nameOf(order.node)));
+        commitAndRefuse(
+            id, fmt::format("{} takes no part, or is drained already", nameOf(order.node)), out);
         return;
     }
     if (activeStores(order.node) == 0) {
         out.applies("refusesNode", order.node);
-        out.refuse(id, fmt::format("{} is the last storage node", nameOf(order.node)));
+        commitAndRefuse(id, fmt::format("{} is the last storage node", nameOf(order.node)), out);
         return;
     }
     changeMembership(id, order.node, {known->second.weight, Membership::Draining}, out);
@@ -140,10 +158,11 @@ void OperatorHandler::handleRequest(const Moment&, RequestId id, const Lose& ord
 {
     if (parameters().lease == Duration(0)) {
         out.applies("refusesLoss", order.node);
-        out.refuse(id,
-                   fmt::format("without leases (lease=0) nobody can know that {} has stopped "
-                               "serving: start it again",
-                               nameOf(order.node)));
+        commitAndRefuse(id,
+                        fmt::format("without leases (lease=0) nobody can know that {} has stopped "
+                                    "serving: start it again",
+                                    nameOf(order.node)),
+                        out);
         return;
     }
     if (!requireStore(id, order.node, out)) {
@@ -152,10 +171,11 @@ void OperatorHandler::handleRequest(const Moment&, RequestId id, const Lose& ord
     const auto known = m_directory.stores.find(order.node);
     if (known == m_directory.stores.end() || activeStores(order.node) == 0) {
         out.applies("refusesNode", order.node);
-        out.refuse(id,
-                   fmt::format("{} {}", nameOf(order.node),
-                               known == m_directory.stores.end() ? "has nothing to lose"
-                                                                 : "is the last storage node"));
+        commitAndRefuse(id,
+                        fmt::format("{} {}", nameOf(order.node),
+                                    known == m_directory.stores.end() ? "has nothing to lose"
+                                                                      : "is the last storage node"),
+                        out);
         return;
     }
     out.learns(subjects::lease(order.node), "lost");
@@ -181,9 +201,10 @@ void OperatorHandler::handleRequest(const Moment&, RequestId id, const Move& ord
     const auto* place = m_directory.findShard(order.shard);
     if (place == nullptr) {
         out.applies("refusesShard");
-        out.refuse(
+        commitAndRefuse(
             id,
-            fmt::format("there is no shard {}: the newest is {}", order.shard, m_directory.newest));
+            fmt::format("there is no shard {}: the newest is {}", order.shard, m_directory.newest),
+            out);
         return;
     }
     if (!requireStore(id, order.to, out)) {
@@ -192,7 +213,7 @@ void OperatorHandler::handleRequest(const Moment&, RequestId id, const Move& ord
     const auto store = m_directory.stores.find(order.to);
     if (store == m_directory.stores.end() || store->second.membership != Membership::Active) {
         out.applies("refusesNode", order.to);
-        out.refuse(id, fmt::format("{} takes no shards: add it first", nameOf(order.to)));
+        commitAndRefuse(id, fmt::format("{} takes no shards: add it first", nameOf(order.to)), out);
         return;
     }
     const auto was = planner().destinationOf(*place);
@@ -209,23 +230,26 @@ void OperatorHandler::handleRequest(const Moment&, RequestId id, const Split& or
     const auto* place = m_directory.findShard(order.shard);
     if (parameters().strategy != Strategy::Range || place == nullptr) {
         out.applies("refusesShard");
-        out.refuse(id,
-                   place == nullptr ? fmt::format("there is no shard {}: the newest is {}",
-                                                  order.shard, m_directory.newest)
-                                    : "only ranges are split (strategy=range)");
+        commitAndRefuse(id,
+                        place == nullptr ? fmt::format("there is no shard {}: the newest is {}",
+                                                       order.shard, m_directory.newest)
+                                         : "only ranges are split (strategy=range)",
+                        out);
         return;
     }
     if (order.at && (*order.at <= place->begin || !place->span().contains(*order.at))) {
         out.applies("refusesShard");
-        out.refuse(id,
-                   fmt::format("expected a row inside of {}, found '{}'", textOf(place->span()),
-                               *order.at));
+        commitAndRefuse(id,
+                        fmt::format("expected a row inside of {}, found '{}'",
+                                    textOf(place->span()), *order.at),
+                        out);
         return;
     }
     if (const auto* change = m_directory.changeOf(order.shard)) {
         out.infers(id, "", subjects::change(change->number));
         out.applies("refusesShard");
-        out.refuse(id, fmt::format("shard {} is being changed, ask again later", order.shard));
+        commitAndRefuse(id, fmt::format("shard {} is being changed, ask again later", order.shard),
+                        out);
         return;
     }
     Change split;
@@ -245,15 +269,16 @@ void OperatorHandler::handleRequest(const Moment&, RequestId id, const Merge& or
     const auto* place = m_directory.findShard(order.shard);
     if (parameters().strategy != Strategy::Range) {
         out.applies("refusesShard");
-        out.refuse(id, "only ranges are merged (strategy=range)");
+        commitAndRefuse(id, "only ranges are merged (strategy=range)", out);
     } else if (place == nullptr) {
         out.applies("refusesShard");
-        out.refuse(
+        commitAndRefuse(
             id,
-            fmt::format("there is no shard {}: the newest is {}", order.shard, m_directory.newest));
+            fmt::format("there is no shard {}: the newest is {}", order.shard, m_directory.newest),
+            out);
     } else if (place->end.empty()) {
         out.applies("refusesShard");
-        out.refuse(id, fmt::format("shard {} has none to its right", order.shard));
+        commitAndRefuse(id, fmt::format("shard {} has none to its right", order.shard), out);
     } else {
         out.applies("plansMerge");
         commit(WishJoin{order.shard, true}, out);

@@ -23,10 +23,11 @@ public:
 
 private:
     void commitAndReply(RequestId, const Planned&, Out&);
+    void commitAndRefuse(RequestId, std::string why, Out&);
     void changeMembership(RequestId, NodeId, Store, Out&);
     void recordPlannedMoves(const std::vector<Wish>&, Out&);
     void planMoves(RequestId, const std::vector<Wish>&, Out&);
-    [[nodiscard]] bool requireStore(RequestId, NodeId, Out&) const;
+    [[nodiscard]] bool requireStore(RequestId, NodeId, Out&);
     [[nodiscard]] std::size_t activeStores(NodeId without = {}) const;
     [[nodiscard]] Planner planner() const { return Planner(m_node); }
 

@@ -7,6 +7,21 @@
 // The requests of clients and operators.
 namespace lightcone::protocols::two_phase_commit {
 
+namespace {
+
+/// Handles a request that arrives after a newer one of its client. A refusal would be false if an
+/// earlier copy has taken effect, or may still do so.
+void dropOvertaken(RequestId id, bool keepsRefusals, TwoPhaseCommit::Out& out)
+{
+    if (keepsRefusals) {
+        out.ignoresBecause("the client has gone on to another request since");
+    } else {
+        out.refuse(id, "the client has gone on to another request since");
+    }
+}
+
+} // namespace
+
 void TwoPhaseCommit::handleRequest(const Moment& moment, RequestId id, const Transact& transact,
                                    Out& out)
 {
@@ -77,11 +92,7 @@ bool TwoPhaseCommit::handleDuplicate(RequestId id, Out& out)
     const auto known = m_sessions.find(id.client);
     if (known != m_sessions.end() && known->second.sequence > id.sequence) {
         out.applies("refusesOvertaken");
-        if (keepsRefusals()) { // An earlier copy may have committed, or may still commit.
-            out.ignoresBecause("the client has gone on to another request since");
-        } else {
-            out.refuse(id, "the client has gone on to another request since");
-        }
+        dropOvertaken(id, keepsRefusals(), out);
         return true;
     }
     if (known != m_sessions.end() && known->second.sequence == id.sequence
@@ -181,7 +192,7 @@ void TwoPhaseCommit::handleRequest(const Moment& moment, RequestId id, const Heu
             out.reply(id, Resolved{known->second.transaction, *known->second.outcome});
         } else {
             out.applies("refusesOvertaken");
-            out.refuse(id, "the client has gone on to another request since");
+            dropOvertaken(id, keepsRefusals(), out);
         }
         return;
     }

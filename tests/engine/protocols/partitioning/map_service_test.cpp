@@ -137,6 +137,40 @@ TEST_P(AnyStrategy, ANodeThatJoinsGetsItsShare)
     EXPECT_EQ(cluster.problem(), "");
 }
 
+/// Lets client 1's `drain` be refused, and client 2 add the node. Returns the refused request.
+RequestId refusedDrain(Process& map, NodeId node)
+{
+    const auto id = map.ask(Drain{node}, 1);
+    EXPECT_THAT(map.refusal(id), HasSubstr("takes no part"));
+    EXPECT_TRUE(map.answer<Planned>(map.ask(Add{node}, 2)));
+    return id;
+}
+
+TEST(Operator, ARefusalIsFinal)
+{
+    const NodeId s4(7);
+    Process map(3, twoRanges());
+    const auto id = refusedDrain(map, s4);
+    for (int boot = 0; boot < 2; ++boot) {
+        map.askAgain(id, Drain{s4});
+        EXPECT_EQ(map.refusal(id), "it was refused already");
+        EXPECT_EQ(map.machine().directory().stores.at(s4).membership, Membership::Active);
+        map.start();
+    }
+    EXPECT_TRUE(map.answer<Planned>(map.ask(Drain{s4}, 1)));
+}
+
+TEST(Operator, AnEarlierReleaseForgetsARefusal)
+{
+    const NodeId s4(7);
+    auto parameters = twoRanges();
+    parameters.release = "0.7";
+    Process map(3, parameters);
+    const auto id = refusedDrain(map, s4);
+    map.askAgain(id, Drain{s4});
+    EXPECT_TRUE(map.answer<Planned>(id));
+}
+
 TEST(Operator, ImpossibleRequestsGetAReason)
 {
     Cluster cluster(twoRanges());

@@ -78,7 +78,7 @@ TEST(TwoPhaseCommitLateMessages, ACopyOfAnOperatorsRequestDecidesNothingMore)
     const auto second = p1.ask(Heuristic{0, Outcome::Committed});
     EXPECT_EQ(p1.answer<Resolved>(second)->transaction, 2U);
     p1.askAgain(first, Heuristic{0, Outcome::Aborted});
-    EXPECT_EQ(p1.refusal(first), "the client has gone on to another request since");
+    EXPECT_TRUE(p1.replies().empty()) << "a refusal would deny the first decision";
 }
 
 TEST(TwoPhaseCommitLateMessages, ARetryOfAGuessAfterACrashDecidesNothingMore)

@@ -144,10 +144,35 @@ std::size_t findDecidingLine(const CodeStatement& block, std::size_t markLine)
     return decidingLineIn(block, static_cast<std::size_t>(inner - block.body.begin()));
 }
 
+/// Returns the line that a comment selects for the rule in the function around `markLine`, or 0.
+std::size_t commentedLineOf(std::string_view source, std::size_t markLine, std::string_view rule)
+{
+    constexpr std::string_view prefix = "// Rule:";
+    const auto item = ' ' + std::string(rule) + ',';
+    std::size_t found = 0;
+    for (std::size_t number = 1; !source.empty(); ++number) {
+        const auto line = source.substr(0, source.find('\n'));
+        source.remove_prefix(std::min(line.size() + 1, source.size()));
+        if (line.starts_with('}')) { // the end of a function
+            if (number > markLine) {
+                break;
+            }
+            found = 0;
+        } else if (const auto at = line.find(prefix); at != std::string_view::npos
+                   && (std::string(line.substr(at)) + ',').find(item) != std::string::npos) {
+            found = number + (line.find_first_not_of(' ') == at ? 1 : 0);
+        }
+    }
+    return found;
+}
+
 } // namespace
 
-std::size_t decidingLineOf(std::string_view source, std::size_t markLine)
+std::size_t decidingLineOf(std::string_view source, std::size_t markLine, std::string_view rule)
 {
+    if (const auto line = commentedLineOf(source, markLine, rule); line != 0) {
+        return line;
+    }
     const auto line = findDecidingLine(parseStatements(source), markLine);
     return line != 0 ? line : markLine;
 }

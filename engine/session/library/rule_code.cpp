@@ -43,7 +43,7 @@ std::vector<RuleSourceLocation> codeOfRule(const std::filesystem::path& folder,
             const auto before = std::string_view(text).substr(0, at);
             const auto line = static_cast<std::size_t>(std::ranges::count(before, '\n')) + 1;
             if (before.find("applies(", before.rfind(';') + 1) != std::string_view::npos) {
-                calls.push_back({name, text, decidingLineOf(text, line)});
+                calls.push_back({name, text, decidingLineOf(text, line, rule)});
             } else if (!name.starts_with("card")) {
                 others.push_back({name, text, line});
             }

@@ -293,6 +293,7 @@ void Agent::onAttemptFailed(const Moment& moment, std::uint64_t serial, std::str
         out.applies("awaitsOther", open.underWay.back().number);
         return; // Another attempt is still running.
     }
+    // Without the budget, retries would multiply the load just when the backends are overloaded.
     if (open.attempts >= parameters().attempts) {
         out.applies("givesUp", open.attempts);
         failRequest(serial, why, out);

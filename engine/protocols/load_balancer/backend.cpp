@@ -53,7 +53,7 @@ void Backend::onMessage(const Moment& moment, NodeId from, const Forward& forwar
         markBusy(job, out);
         m_waiting.push_back(job);
         out.applies("queues", m_waiting.size());
-    } else {
+    } else { // Rule: shedsLoad
         out.applies("shedsLoad", m_waiting.size());
         ++m_failed;
         out.refusesBecause("its queue is full");

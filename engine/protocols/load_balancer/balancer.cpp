@@ -31,7 +31,7 @@ void Balancer::start(const Moment& moment, const Durable& disk, Out& out)
     m_boot = disk.boot + 1;
     out.write(Booted{m_boot});
     m_round = Health(m_node).firstProbeRound();
-    m_configuration = disk.configuration;
+    m_configuration = disk.configuration; // Rule: startsBalancer
     // Backends may have been added or removed since the configuration was stored.
     const auto& stored = disk.configuration;
     m_configuration.weights = m_topology.weights;
@@ -62,6 +62,7 @@ void Balancer::start(const Moment& moment, const Durable& disk, Out& out)
 
 void Balancer::onMessage(const Moment& moment, NodeId from, const Ask& ask, Out& out)
 {
+    // A duplicate could go to a second backend, which would execute the request again.
     const bool known = std::any_of(m_forwarded.begin(), m_forwarded.end(), [&](const auto& each) {
         const auto& job = each.second;
         return job.request == ask.request && job.attempt == ask.attempt && job.agent == from;
@@ -81,6 +82,7 @@ void Balancer::onMessage(const Moment& moment, NodeId from, const Ask& ask, Out&
         out.send(from, Relay{ask.request, ask.attempt, Outcome::Unavailable, NodeId{}});
         return;
     }
+    // Without the boot number, a response from before a crash could complete another request.
     const Ticket ticket = m_boot << bootBits | ++m_serial;
     auto& upstream = m_backends[backend];
     m_forwarded[ticket] = {from, ask.request, ask.attempt, backend, moment.now, upstream.turn};

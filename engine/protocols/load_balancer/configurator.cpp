@@ -70,7 +70,7 @@ void Configurator::handleRequest(const Moment& moment, RequestId id, const Drain
     }
     out.applies("drains", drain.backend);
     auto changed = m_configuration;
-    if (changed.drained.insert(drain.backend).second) {
+    if (changed.drained.insert(drain.backend).second) { // Rule: drains
         changed.version = nextVersion();
         applyConfiguration(moment, std::move(changed), out);
     }
@@ -86,7 +86,7 @@ void Configurator::handleRequest(const Moment& moment, RequestId id, const Undra
     }
     out.applies("undrains", undrain.backend);
     auto changed = m_configuration;
-    if (changed.drained.erase(undrain.backend) > 0) {
+    if (changed.drained.erase(undrain.backend) > 0) { // Rule: undrains
         changed.version = nextVersion();
         applyConfiguration(moment, std::move(changed), out);
     }
@@ -142,6 +142,7 @@ void Configurator::onMessage(const Moment& moment, NodeId from, const Configure&
         out.ignoresBecause("the settings do not fit its backends");
         return;
     }
+    // A late message with an older version would undo a drain, or restore old weights.
     if (reported.configuration.version > m_configuration.version) {
         m_weightsToCome.clear();
         out.disarm(Timer::Weigh);

@@ -39,7 +39,7 @@ void Health::sendProbes(const Moment& moment, Out& out)
     }
     ++m_round;
     m_probedAt = limitsBackends() ? moment.now : Instant{};
-    out.broadcast(m_topology.backends, Probe{m_round});
+    out.broadcast(m_topology.backends, Probe{m_round}); // Rule: probes
     Configurator(m_node).sendConfiguration(out);
     out.arm(Timer::Probe, parameters().probeEvery);
 }
@@ -196,8 +196,10 @@ void Health::considerEjection(const Moment& moment, const Errand& failed, Out& o
     const auto backend = failed.backend;
     auto& upstream = m_backends[backend];
     const auto after = parameters().ejectAfter;
+    // Without a cap, a fault that all backends share would eject them all, and fail each request.
     const auto ejected = std::count_if(m_backends.begin(), m_backends.end(),
                                        [](const auto& each) { return each.second.ejected; });
+    // Rule: ejects
     if (after == 0 || upstream.failuresInRow < after
         || static_cast<std::size_t>(ejected) >= m_node.maxEjected()
         || hasBug(Mistake::ShallowHealthChecks)) {

@@ -233,7 +233,7 @@ void MapService::commitHandOver(Epoch number, std::uint64_t keys, Out& out)
         return;
     }
     const auto change = found->second;
-    commit(HandOver{number, keys}, out);
+    commit(HandOver{number, keys}, out); // Rule: publishesOwner
     out.applies("publishesOwner", change.shard, change.to, m_directory.version);
     out.note("version {}: shard {} is {}'s", m_directory.version, change.shard, nameOf(change.to));
     if (change.kind == ChangeKind::Move) {
@@ -270,7 +270,7 @@ void MapService::onMessage(const Moment& moment, NodeId, const Reshaped& news, O
         endCancelledMove(moment, change, out);
         return;
     }
-    commit(EndChange{news.number, news.done, news.at}, out);
+    commit(EndChange{news.number, news.done, news.at}, out); // Rule: publishesShape
     out.applies("publishesShape", change.shard, m_directory.places.size());
     m_known.erase(change.shard);
     m_known.erase(change.other);
@@ -299,6 +299,8 @@ void MapService::reassignLostShards(const Moment& moment, Out& out)
     const auto stores = m_directory.stores;
     for (const auto& [node, store] : stores) {
         const auto lease = m_leases.find(node);
+        // A lost node may only be cut off, and serves until its lease ends. An earlier grant would
+        // give its shards two owners.
         const bool over = lease == m_leases.end() || lease->second <= moment.now;
         if (store.membership == Membership::Lost && over) {
             reassignLostShards(node, out);

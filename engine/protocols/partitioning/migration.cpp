@@ -87,6 +87,8 @@ void Migration::onMessage(const Moment&, NodeId from, const Migrate& order, Out&
 
 void Migration::beginAttempt(ShardId id, Epoch number, NodeId to, Out& out)
 {
+    // A crash loses the list of keys that have changed since they were sent. Without a new number,
+    // the target would keep the earlier pieces, and miss those changes.
     commit(BeginAttempt{m_holdings.attempts + 1}, out);
     Outgoing going;
     going.number = number;
@@ -120,6 +122,8 @@ void Migration::nextPiece(ShardId id, Out& out)
         if (!hasBug(Mistake::OldOwnerServes)
             && m_holdings.shards.at(id).standing == Standing::Owned) {
             out.applies("freezes", id, going.to);
+            // The freeze is on disk before the last piece leaves. Otherwise this node could serve
+            // the shard again after a crash, beside the new owner.
             commit(Freeze{id, going.number, going.to}, out);
         }
         // Large values can need several pieces, while the shard is frozen.
@@ -212,6 +216,7 @@ void Migration::recordDirtyKey(ShardId id, const std::string& key)
 void Migration::onMessage(const Moment& moment, NodeId from, const Copy& piece, Out& out)
 {
     const auto held = m_holdings.shards.find(piece.shard);
+    // A late copy would replace the shard, and lose the writes since its adoption.
     if (held != m_holdings.shards.end() && held->second.epoch >= piece.number) {
         out.applies("reportsChange");
         sendAdopted(from, piece.shard, piece.number, out);
@@ -350,7 +355,7 @@ void Migration::onMessage(const Moment& moment, NodeId from, const Grant& grant,
     stopSending(grant.shard, out);
     out.disarm(Timer::Discard, grant.shard);
     out.learns(subjects::change(grant.number), "");
-    commit(TakeOver{grant}, out);
+    commit(TakeOver{grant}, out); // Rule: takesOver
     out.applies("takesOver", m_holdings.shards.at(grant.shard).entries.size());
     out.note("takes shard {} over with {} keys: its owner is lost", grant.shard,
              m_holdings.shards.at(grant.shard).entries.size());
@@ -374,6 +379,7 @@ void Migration::cancelMove(const Released& order, Out& out)
         out.ignoresBecause("the order is outdated");
         return;
     }
+    // The last piece may be in flight. Cancelling now could give the shard two owners.
     if (found->second.standing != Standing::Owned
         || (isGoing && going->second.phase == Phase::HandingOver)) {
         out.refusesBecause("the new owner may serve the shard already");

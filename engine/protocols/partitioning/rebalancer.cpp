@@ -122,7 +122,7 @@ void Rebalancer::considerSplit(const Moment& moment, const Place& place, Out& ou
     const auto& bounds = parameters();
     const bool large = bounds.splitKeys != 0 && known->second.keys > bounds.splitKeys;
     const bool hot = planner().isHot(place.shard, known->second.rate);
-    if (!large && !hot) {
+    if (!large && !hot) { // Rule: splitsLarge
         return;
     }
     out.note("shard {} has {} keys and is asked {} times a second: too {}", place.shard,

@@ -260,7 +260,7 @@ void Router::onMessage(const Moment& moment, NodeId, const NewMap& map, Out& out
         out.note("has the map of version {}", map.version);
         m_version = map.version;
     }
-    if (!newer && !learned) {
+    if (!newer && !learned) { // Rule: takesMap
         out.applies("keepsMap");
         out.ignoresBecause("its own map is as new");
         return;

@@ -81,6 +81,8 @@ bool StorageNode::serves(const Moment& moment, ShardId id, Epoch epoch,
     if (hasBug(Mistake::NoVersionCheck)) {
         return shard.hasData() && shard.view().contains(point);
     }
+    // The router's map may be outdated. Without these checks, a former owner would serve stale
+    // reads, and accept writes that the new owner never gets.
     return shard.standing == Standing::Owned && shard.epoch == epoch && shard.view().contains(point)
         && mayServe(moment);
 }
@@ -259,7 +261,7 @@ void StorageNode::sendMoved(const Moment& moment, NodeId router, RequestId reque
     } else if (mayServe(moment)) {
         out.applies("refusesOtherVersion");
         out.refusesBecause("the router has another version of the map");
-    } else {
+    } else { // Rule: refusesWithoutLease
         out.applies("refusesWithoutLease");
         out.refusesBecause("it has no lease");
     }
@@ -349,6 +351,8 @@ void StorageNode::onMessage(const Moment& moment, NodeId, const Heard& heard, Ou
         out.ends(subjects::lease(self()));
     }
     out.applies("renewsLease");
+    // The lease counts from the report. If it counted from now, a delayed response would let this
+    // node serve after the map service has given its shards away.
     m_leaseUntil = std::max(m_leaseUntil, sent->second + parameters().lease);
     m_reports.erase(m_reports.begin(), std::next(sent));
 }
@@ -409,7 +413,7 @@ void StorageNode::onMessage(const Moment&, NodeId from, const SplitShard& order,
     }
     m_asked.erase(order.shard);
     out.learns(subjects::change(order.number), "");
-    commit(std::move(cut), out);
+    commit(std::move(cut), out); // Rule: splits
     if (at.empty()) {
         out.applies("keepsShape", order.shard);
         out.refusesBecause("the shard has a single row");

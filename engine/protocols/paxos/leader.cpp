@@ -69,6 +69,7 @@ void Paxos::proposeOpenSlots(const Moment& moment, Slot last, Out& out)
             continue;
         }
         const auto found = m_found.find(slot);
+        // Rule: fillsGap, finishesSlot
         auto entry = found == m_found.end() ? Entry{0, {}, NoOp{}} : found->second;
         out.note("finishes slot {} with {}", slot,
                  found == m_found.end() ? std::string("a no-op")

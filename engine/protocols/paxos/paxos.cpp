@@ -26,7 +26,7 @@ void Paxos::onStart(const Moment& moment, const Durable& disk, Out& out)
         m_lastApplied = m_snapshot->last;
     }
     m_nextSlot = m_chosenIndex + 1;
-    m_role = idleRole();
+    m_role = idleRole(); // Rule: starts
     out.applies("starts", m_ballot);
     markLeaderless("start", out);
     applyChosen(moment, out);

@@ -64,7 +64,7 @@ void Paxos::countPreVote(const Moment& moment, NodeId acceptor, Out& out)
         out.ignoresBecause("it no longer asks");
         return;
     }
-    m_leaderless->insert(acceptor);
+    m_leaderless->insert(acceptor); // Rule: countsPreVote
     if (out.isMarking() && acceptor != self()) {
         out.applies("countsPreVote", acceptor, m_leaderless->size());
         out.countsReply(rounds::preVotes, acceptor);

@@ -91,7 +91,7 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Promise& message,
         return;
     }
     mergePromisedValues(message.first, message.entries);
-    m_votes.insert(from);
+    m_votes.insert(from); // Rule: countsPromise
     out.applies("countsPromise", m_ballot, m_votes.size());
     out.countsReply(rounds::promises(m_ballot), from);
     beginPhase2IfQuorum(moment, out);
@@ -213,7 +213,7 @@ void Paxos::proposeDecree(const Moment& moment, Out& out)
             retryBallot(moment, out);
             return;
         }
-        proposal = Entry{0, own->request, own->command};
+        proposal = Entry{0, own->request, own->command}; // Rule: proposesOwn
         if (!hasBug(Mistake::IgnoresAccepted)) {
             out.applies("proposesOwn", m_ballot);
         }

@@ -40,7 +40,7 @@ bool Paxos::requireLeader(const Moment& moment, RequestId id, Out& out) const
     } else {
         out.applies("redirects", m_leader);
     }
-    out.redirect(id, recent ? m_leader : NodeId{});
+    out.redirect(id, recent ? m_leader : NodeId{}); // Rule: redirects
     return false;
 }
 

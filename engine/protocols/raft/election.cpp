@@ -88,7 +88,7 @@ void Raft::becomeCandidate(const Moment& moment, bool transfer, Out& out)
 
 void Raft::becomeLeader(const Moment& moment, Out& out)
 {
-    m_role = Role::Leader;
+    m_role = Role::Leader; // Rule: leads
     m_leader = self();
     out.ends(subjects::leader);
     out.applies("leads", m_term);
@@ -194,12 +194,13 @@ void Raft::countVotes(const Moment& moment, Out& out)
 void Raft::onMessage(const Moment& moment, NodeId from, const RequestPreVote& message, Out& out)
 {
     // §9.6: the conditions of a real vote, without its effects.
+    // Rule: grantsPreVote
     const bool granted = message.term > m_term && !hasRecentLeader(moment)
         && isUpToDate(message.lastLogTerm, message.lastLogIndex);
     if (message.term <= m_term) {
         out.applies("deniesPastTerm", m_term);
         out.refusesBecause("it is in term {} already", m_term);
-    } else if (hasRecentLeader(moment)) {
+    } else if (hasRecentLeader(moment)) { // Rule: deniesAsLeader, deniesWithLeader
         if (isLeader()) {
             out.applies("deniesAsLeader", m_term);
             out.refusesBecause("it leads itself");
@@ -289,7 +290,7 @@ void Raft::onMessage(const Moment& moment, NodeId from, const RequestVote& messa
         out.note("rejects n{}: has voted for n{} in term {}", from.value, m_votedFor.value, m_term);
         out.applies("refusesSecondVote", m_votedFor, m_term);
         out.refusesBecause("it has voted for n{}", m_votedFor.value);
-    } else {
+    } else { // Rule: refusesOldTerm
         out.applies("refusesOldTerm", m_term);
         out.refusesBecause("it is in term {} already", m_term);
     }

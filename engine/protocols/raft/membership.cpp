@@ -314,7 +314,7 @@ void Raft::abortMemberChange(const Moment& moment, std::string why, Out& out)
     if (m_change->request) {
         out.refuse(m_change->request, std::move(why));
     }
-    m_change.reset();
+    m_change.reset(); // Rule: abandonsChange
     auto next = configuration();
     next.learners = without(std::move(next.learners), learners);
     appendConfiguration(moment, std::move(next), out);

@@ -48,7 +48,7 @@ void Raft::onStart(const Moment& moment, const Durable& disk, Out& out)
         // Without this line a lease (§6.4.1) would not survive a restart.
         m_heardLeaderAt = moment.now;
     }
-    m_role = idleRole();
+    m_role = idleRole(); // Rule: starts
     out.applies("starts", m_term, lastIndex());
     markStart(out);
     resetElectionTimer(moment, out);

@@ -31,7 +31,7 @@ void Raft::handleRead(const Moment& moment, RequestId id, const kv::Get& get, Ou
     if (m_reads.empty() || m_reads.back().round <= m_round) {
         markRound(rounds::confirmation(m_round + 1), out);
     }
-    m_reads.push_back({id, get.key, readIndex, m_round + 1});
+    m_reads.push_back({id, get.key, readIndex, m_round + 1}); // Rule: holdsRead
     if (out.isMarking()) {
         out.applies("holdsRead");
         markMajority(id, Awaited::Confirmation, out);

@@ -214,7 +214,7 @@ void Raft::onAppendAccepted(const Moment& moment, NodeId from, Index index, Out&
     if (advanced) {
         progress.heardAt = moment.now;
     }
-    match = std::max(match, index);
+    match = std::max(match, index); // Rule: notesMatch
     next = std::max(next, match + 1);
     out.applies("notesMatch", match);
     if (advanced && index > m_commitIndex) {
@@ -276,7 +276,7 @@ void Raft::onAppendRejected(const Moment& moment, NodeId from, const Appended& m
         progress.waiting = false;
         out.applies("stepsBack", next);
         sendEntries(moment, from, out);
-    } else {
+    } else { // Rule: keepsCourse
         out.applies("keepsCourse");
     }
 }
@@ -339,7 +339,7 @@ void Raft::onMessage(const Moment& moment, NodeId, const Replicate&, Out& out)
     // Messages that leave at once must not overtake messages that still wait for the disk. So
     // batching begins only when an entry of this term is durable.
     if (isLeader() && termIsDurable()) {
-        broadcastEntries(moment, out);
+        broadcastEntries(moment, out); // Rule: sendsGroup
     }
 }
 

@@ -28,7 +28,7 @@ bool Raft::requireLeader(const Moment& moment, RequestId id, Out& out) const
     if (!m_leader || !recent) {
         out.applies("knowsNoLeader");
     }
-    out.redirect(id, recent ? m_leader : NodeId{});
+    out.redirect(id, recent ? m_leader : NodeId{}); // Rule: redirects
     return false;
 }
 
@@ -49,7 +49,7 @@ void Raft::propose(const Moment& moment, RequestId id, Command&& command, Out& o
     }
     // Any other retry is appended again. The client's session ensures that the command takes effect
     // only once (§6.3).
-    appendEntry(moment, Entry{m_term, id, std::move(command)}, out);
+    appendEntry(moment, Entry{m_term, id, std::move(command)}, out); // Rule: appendsCommand
     if (out.isMarking()) {
         out.applies("appendsCommand", lastIndex());
         markMajority(id, Awaited::Commit, out);

@@ -169,7 +169,7 @@ void Raft::installSnapshot(const Moment& moment, const InstallSnapshot& message,
     // Figure 5.3: later entries stay only if this log contains the snapshot's last entry.
     out.applies("installsSnapshot");
     m_receiving.reset();
-    m_store = std::move(store);
+    m_store = std::move(store); // Rule: installsSnapshot
     m_snapshot = std::make_shared<const Snapshot>(
         Snapshot{message.lastIndex, message.lastTerm, message.configuration, m_store});
     discardForSnapshot({m_log, m_logStart, m_discardedTerm}, message.lastIndex, message.lastTerm);
@@ -221,7 +221,7 @@ void Raft::onMessage(const Moment& moment, NodeId from, const SnapshotStored& me
         }
         progress.snapshotOffset = message.offset;
         sendSnapshotChunk(moment, from, out);
-    } else {
+    } else { // Rule: keepsCourse
         out.applies("keepsCourse");
     }
     if (newRound && isLeader()) {

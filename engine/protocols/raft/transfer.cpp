@@ -94,7 +94,7 @@ void Raft::endTransfer(const Moment& moment, Out& out)
     }
     // If TimeoutNow was sent, the successor may still take over. The outcome is unknown, so the
     // request gets no reply.
-    m_transfer.reset();
+    m_transfer.reset(); // Rule: endsHandover
     if (isLeader()) {
         continueMemberChange(moment, out);
     }
@@ -108,6 +108,7 @@ void Raft::forgetTransfer(Out& out)
     }
     out.applies("endsHandover", m_transfer->to);
     out.givesUp(m_transfer->request);
+    // Rule: endsHandover
     out.refuse(m_transfer->request, fmt::format("n{} did not take over", m_transfer->to.value));
     m_transfer.reset();
     out.disarm(Timer::Transfer);

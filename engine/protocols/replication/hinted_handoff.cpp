@@ -34,7 +34,7 @@ void HintedHandoff::storeHint(const HintKey& hint, const Siblings& versions, Out
     auto merged = held == m_hints.end() ? Siblings{} : held->second;
     if (mergeInto(merged, versions, parameters().versions)) {
         out.note("holds {} for n{}", hint.key, hint.owner.value);
-        setHint(hint, merged, out);
+        setHint(hint, merged, out); // Rule: holdsHint
     }
 }
 

@@ -146,6 +146,8 @@ void Membership::onMessage(const Moment& moment, NodeId from, const Lease& lease
     }
     if (lease.at && isMember(self())) {
         out.applies("takesLease");
+        // The lease counts from this node's report. If it counted from now, a delayed response
+        // would let this node serve after the monitor has replaced it.
         const auto until = *lease.at + parameters().lease;
         if (!holdsLease(moment) && until > moment.now) {
             out.ends(subject::lease(self()));
@@ -208,6 +210,8 @@ void Membership::onMessage(const Moment&, NodeId from, const Seal& seal, Out& ou
     }
     if (seal.epoch > m_promised) {
         m_promised = seal.epoch;
+        // If a crash lost the promise, this backup could acknowledge further writes of the old
+        // primary. The new primary is chosen without them, so they would be lost.
         out.write(Promise{seal.epoch});
         out.note("takes nothing more from views before {}", seal.epoch);
     }

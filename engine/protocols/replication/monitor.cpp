@@ -36,6 +36,8 @@ Epoch Monitor::nextEpoch() const
 
 bool Monitor::hasFailed(const Moment& moment, NodeId node) const
 {
+    // A member has failed only once its lease has ended. Otherwise an old primary or tail could
+    // still serve reads after its successor has committed newer writes.
     const auto lease = hasBug(Mistake::NoFencing) ? Duration{} : longestLease(parameters());
     const auto leased = m_watch->leasedAt.find(node);
     return leased == m_watch->leasedAt.end()
@@ -82,6 +84,7 @@ void Monitor::onMessage(const Moment& moment, NodeId from, const Alive& alive, O
         out.note("counts lost writes that may have been acknowledged: {}", lost);
     }
     const auto& sealing = m_watch->sealing;
+    // A member that is being replaced gets no lease, or it would serve beside its successor.
     const bool leased = isMember(from) && (!sealing || sealing->asked.contains(from));
     if (leased) {
         out.applies("grantsLease", m_epoch);
@@ -196,6 +199,7 @@ void Monitor::admitSuccessors(const Moment& moment, NodeId from, const View& req
     out.note("hears that n{} has lost data: takes back {}", from.value, namesOf(requested.members));
     out.applies("admitsHeirs");
     View next{nextEpoch(), m_members};
+    // Rule: admitsHeirs
     next.members.insert(next.members.end(), requested.members.begin(), requested.members.end());
     out.learns(subject::view(next.epoch), "", subject::stall);
     commitView(moment, std::move(next), out);
@@ -272,7 +276,7 @@ void Monitor::checkMembers(const Moment& moment, Out& out)
                 out.applies("removesMember", node);
             }
         }
-        commitView(moment, View{nextEpoch(), std::move(there)}, out);
+        commitView(moment, View{nextEpoch(), std::move(there)}, out); // Rule: removesMember
     }
 }
 
@@ -298,7 +302,7 @@ void Monitor::onMessage(const Moment& moment, NodeId from, const Sealed& sealed,
         return;
     }
     auto& sealing = *m_watch->sealing;
-    sealing.answers[from] = sealed.last;
+    sealing.answers[from] = sealed.last; // Rule: countsSealed
     out.applies("countsSealed", sealing.answers.size(), sealing.asked.size());
     if (sealing.answers.size() == sealing.asked.size()) {
         finishSealing(moment, out);
@@ -349,6 +353,7 @@ void Monitor::finishSealing(const Moment& moment, Out& out)
     }
     const auto shorter = [](const auto& a, const auto& b) { return a.second < b.second; };
     const auto& answers = sealing.answers;
+    // A backup with a shorter log may lack writes that semiSync has acknowledged.
     const auto longest = std::max_element(answers.begin(), answers.end(), shorter);
     const auto chosen = hasBug(Mistake::PromotesLaggard)
         ? std::min_element(answers.begin(), answers.end(), shorter)
@@ -478,7 +483,7 @@ void Monitor::dropDeafMember(const Moment& moment, Out& out)
         Sealing parting;
         parting.asked = NodeSet(m_members.begin(), m_members.end());
         parting.asked.erase(member);
-        m_watch->sealing = std::move(parting);
+        m_watch->sealing = std::move(parting); // Rule: dropsDeaf
         m_idleSince.clear();
         if (isChain()) {
             m_barredUntil[member] = m_epoch + viewsUntilDeaf;

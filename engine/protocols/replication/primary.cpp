@@ -56,6 +56,7 @@ void Primary::appendWrite(const Moment& moment, RequestId id, Command command, O
         WaitMarks(m_node).markWait(moment, id, earlier, out);
         return;
     }
+    // Rule: ordersWrite
     LogStorage(m_node).append(lastIndex() + 1,
                               Log{Entry{m_epoch, moment.now, id, std::move(command)}},
                               node::Sync::Forced, out);

@@ -395,6 +395,8 @@ Version QuorumCoordinator::newVersion(const Coordination& operation, Out& out)
     }
     version.request = operation.request;
     version.value = operation.value;
+    // Without this record, a restarted node could give another value the same dot. A replica would
+    // take one of the two values for a duplicate, and drop it.
     out.write(Issue{operation.key, version.dot.number});
     recordWriters({version});
     return version;

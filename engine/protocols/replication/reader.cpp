@@ -42,7 +42,7 @@ void Reader::handleRead(const Moment& moment, RequestId id, const std::string& k
             markUnserved(moment, id, out);
             out.applies("waitsAfterTakeover");
             out.redirect(id, NodeId{});
-        } else {
+        } else { // Rule: refusesWithoutLease
             out.refusesBecause("it has no lease");
             markUnserved(moment, id, out);
             out.applies("refusesWithoutLease");

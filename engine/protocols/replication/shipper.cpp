@@ -173,7 +173,7 @@ void Shipper::onMessage(const Moment& moment, NodeId from, const Ack& ack, Out& 
     }
     auto& follower = found->second;
     const auto before = follower.match;
-    follower.match = std::max(follower.match, ack.match);
+    follower.match = std::max(follower.match, ack.match); // Rule: notesCopy
     follower.next = std::max(follower.next, follower.match + 1);
     out.applies("notesCopy", follower.match);
     if (follower.match > before) {

@@ -89,7 +89,7 @@ void Saga::tryExecute(const Moment& moment, Attempt attempt, Out& out)
         out.note("saga {}: {} is not done: {}", call.saga, step.name, outcome.reason);
         const bool retriable =
             step.kind == StepKind::Retriable && !hasBug(Mistake::CompensatesAfterPivot);
-        if (retriable || attempt.tries <= m_plan->policyOf(step).retries) {
+        if (retriable || attempt.tries <= m_plan->policyOf(step).retries) { // Rule: givesUpOwnStep
             out.applies(retriable ? "insists" : "pausesStep", call.saga, call.step + 1,
                         attempt.tries);
             retryLater(moment, attempt, attempt.tries, out);

@@ -28,6 +28,8 @@ void Saga::beginSaga(const Moment& moment, RequestId request, const SagaPlan& pl
     m_focus = m_newest;
     if (!hasBug(Mistake::NoSagaLog)) {
         out.applies("begins", run.saga);
+        // Without this record, a crash would leave steps that no node completes or compensates, and
+        // the client's retry would start a second saga.
         out.write(SagaBegins{run});
     }
     out.note("begins saga {}: {}", run.saga, run.type);
@@ -187,7 +189,7 @@ void Saga::sendConfirms(const Moment& moment, const Run& run, Out& out, bool isR
 void Saga::onMessage(const Moment&, NodeId from, const Confirmed& message, Out& out)
 {
     auto* run = findRun(m_runs, message.saga);
-    if (run == nullptr || run->unsettled.erase(from) == 0) {
+    if (run == nullptr || run->unsettled.erase(from) == 0) { // Rule: countsSettled
         recordDuplicate(from, out);
         out.ignoresBecause("it no longer waits for this answer");
         return;
@@ -228,6 +230,7 @@ void Saga::onMessage(const Moment& moment, NodeId from, const Failed& message, O
         if (!itself) {
             out.applies("turnsBack");
         }
+        // Rule: turnsBack
         beginCompensation(moment, *run, run->at + (itself ? 1 : 0), itself, why, out);
     } else if (run->steps[run->at].state == StepState::Asked && message.tryNumber == run->tries
                && run->failedTry < run->tries) {

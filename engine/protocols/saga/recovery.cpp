@@ -24,6 +24,8 @@ void Saga::beginCompensation(const Moment& moment, Run& run, std::uint32_t end, 
 std::optional<std::uint32_t> Saga::nextToCompensate(const Run& run) const
 {
     const auto& plan = planOf(run);
+    // A step without a response may have run, or may still run. Skipping that step would leave its
+    // effect in a saga that ends as compensated.
     const auto needsUndo = [&](std::uint32_t step) {
         const auto state = run.steps[step].state;
         return (state == StepState::Done && plan.steps[step].undo.has_value())

@@ -225,7 +225,7 @@ void Saga::handleRequest(const Moment& moment, RequestId id, const Cancel& cance
         out.refuse(id, fmt::format("saga {} is past its point of no return", cancel.saga));
         return;
     }
-    acceptRequest(id, run->saga, out);
+    acceptRequest(id, run->saga, out); // Rule: cancels
     const std::string reason = "a client cancels it";
     markReportedFailure(out, run->saga, "cancelled");
     out.applies("cancels", run->saga);

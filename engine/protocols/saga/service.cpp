@@ -52,6 +52,7 @@ std::optional<StepCall> Saga::callOf(SagaId saga, const std::string& type, const
 {
     const auto* plan = m_plan->script.find(type);
     const auto index = plan != nullptr ? plan->indexOf(step) : std::nullopt;
+    // An ended saga's entries are pruned, so a late request would execute its step again.
     if (!index || isOver(saga) || m_plan->nodeOf(plan->steps[*index]) != self()) {
         return std::nullopt;
     }
@@ -137,7 +138,7 @@ void Saga::onMessage(const Moment&, NodeId from, const Confirm& message, Out& ou
     if (news) {
         // If a crash loses this write, a later message repairs that: its `below` says which sagas
         // have ended.
-        serviceState().makePermanent(message.saga);
+        serviceState().makePermanent(message.saga); // Rule: settles
         out.write(Settles{message.saga}, node::Sync::Lazy);
         out.note("the changes of saga {} stay", message.saga);
     }
@@ -165,6 +166,8 @@ Outcome Saga::executeStep(const Moment& moment, const StepCall& call, Out& out)
     using Kind = Outcome::Kind;
     Outcome outcome;
     const auto& step = call.stepPlan();
+    // Without the stored entry, a retry would execute the step twice. A request that arrives after
+    // its compensation would have an effect that nothing compensates.
     const auto* before = entry(call.saga, call.step);
     const bool again =
         before != nullptr && before->state == EntryState::Done && hasBug(Mistake::NotIdempotent);
@@ -182,6 +185,7 @@ Outcome Saga::executeStep(const Moment& moment, const StepCall& call, Out& out)
         out.applies("failsOnRequest", call.saga, call.step + 1);
     }
     // A step after the pivot must not be declined.
+    // Rule: failsStep
     if ((outcome.isOnRequest && step.kind == StepKind::Retriable)
         || strikes(step.action.fails, call.tryNumber, moment.dice)) {
         if (!outcome.isOnRequest) {
@@ -214,6 +218,8 @@ Outcome Saga::executeStep(const Moment& moment, const StepCall& call, Out& out)
     if (declined) {
         out.applies("declines", call.saga, call.step + 1);
         outcome.kind = Kind::Refused;
+        // The refusal is stored, because a declined step is not compensated. A late copy of the
+        // request could otherwise succeed, and its effect would stay.
         outcome.commit = commitOf(call, Effect::None, EntryState::Refused);
         outcome.commit->entry.reason = *declined;
         outcome.reason = *declined;
@@ -268,7 +274,7 @@ Outcome Saga::compensateStep(const Moment& moment, const StepCall& call, bool by
         outcome.reason = "it fails this time";
         return outcome;
     }
-    auto undone = runCompensation(call, *before, out);
+    auto undone = runCompensation(call, *before, out); // Rule: compensates
     if (undone.commit && !again) {
         out.applies("compensates", call.saga, call.step + 1);
     }

@@ -171,7 +171,7 @@ std::size_t LocalTransactionExecutor::addFileEntry(const std::string& key, bool 
             value = amount;
         }
     }
-    insertMark(record, place, {m_step.saga, m_step.step, overwrites, amount});
+    insertMark(record, place, {m_step.saga, m_step.step, overwrites, amount}); // Rule: filesChange
     return place;
 }
 

@@ -58,7 +58,7 @@ void TwoPhaseCommit::replyAsCoordinator(NodeId from, TransactionId id, Out& out)
     const auto found = m_transactions.find(id);
     auto outcome = presumedOutcome();
     if (found != m_transactions.end()) {
-        switch (found->second.phase) {
+        switch (found->second.phase) { // Rule: tellsDecision
         case Phase::Committing:
             outcome = Outcome::Committed;
             break;

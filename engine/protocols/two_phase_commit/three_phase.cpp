@@ -42,7 +42,7 @@ void TwoPhaseCommit::onMessage(const Moment& moment, NodeId from, const PreCommi
         return; // A recovered node does not count as operational. It will receive the decision.
     }
     if (branch.phase != Phase::PreCommitted) {
-        branch.phase = Phase::PreCommitted;
+        branch.phase = Phase::PreCommitted; // Rule: becomesCommittable
         branch.since = moment.now;
         m_terminations.erase(message.transaction);
         out.disarm(Timer::Reports, message.transaction);
@@ -289,7 +289,7 @@ void TwoPhaseCommit::adoptDecision(const Moment& moment, TransactionId id, Outco
         return;
     }
     out.applies("adoptsDecision", id);
-    if (outcome == Outcome::Aborted) {
+    if (outcome == Outcome::Aborted) { // Rule: adoptsDecision
         if (transaction->phase == Phase::Recovering) {
             markFailure(out, id, "undecided", crashOf());
         } else {

@@ -212,7 +212,7 @@ void TwoPhaseCommit::lockAndExecute(const Moment& moment, TransactionId id, Out&
         }
         markBlocked(requested, out);
         if (branch.phase != Phase::Blocked) {
-            branch.phase = Phase::Blocked;
+            branch.phase = Phase::Blocked; // Rule: waitsForLock
             branch.since = moment.now;
             std::string whom;
             for (const auto rootCause : lockTable().waitsFor(id)) {
@@ -233,7 +233,7 @@ void TwoPhaseCommit::lockAndExecute(const Moment& moment, TransactionId id, Out&
     } else {
         out.applies("works", id);
     }
-    executeOperations(branch);
+    executeOperations(branch); // Rule: works
     out.waits(subjectOf(id), "prepare", m_placement->coordinatorOf(id));
     out.send(m_placement->coordinatorOf(id), Worked{id, branch.step, m_boot, branch.answer});
 }

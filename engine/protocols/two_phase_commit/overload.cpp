@@ -43,13 +43,14 @@ void TwoPhaseCommit::recordTimeouts(TransactionId id, bool isAbort)
             continue;
         }
         const auto undecided = undecidedAt(node);
-        // Repeated decisions of earlier transactions can fill the queue behind the work.
+        // Repeated decisions of earlier transactions can fill the queue behind the work. A timeout
+        // is postponed if such a decision has just been acknowledged.
         const auto isEarlier = [&, participant = node](const auto& each) {
             return each.first != id && involves(each.second.operations, participant, *m_placement);
         };
         if (isVoting && undecided == 1 && m_limits.limitOf(node) == 1U
             && (!node::hasChange(parameters().release, "drainsDecisions")
-                || std::ranges::none_of(m_transactions, isEarlier))) {
+                || (isAbort && std::ranges::none_of(m_transactions, isEarlier)))) {
             // The work has passed the participant's queue, so no limit can make this vote timely.
             m_limits.of.erase(node);
             m_distant.insert(node);

@@ -73,8 +73,15 @@ public:
     /// quarter of the last round trip. So steps with a constant latency between them are no growth.
     [[nodiscard]] Duration steadyGrowth() const { return minGrowthIn(perRoundTrip, 4); }
 
-    /// Returns the growth in the last quarter of a round trip.
-    [[nodiscard]] Duration recentGrowth() const { return minGrowthIn(perRoundTrip / 4, 1); }
+    /// Returns true if the last quarter of a round trip has far less than the earlier growth. The
+    /// replies of a batch leave at once, and show nothing.
+    [[nodiscard]] bool hasSettledAfter(Duration growth) const
+    {
+        constexpr auto quarter = perRoundTrip / 4;
+        return growth > Duration::zero() && minGrowthIn(quarter, 1) < growth / 4
+            && m_samples.back().repliedAt() - m_samples.rbegin()[quarter].repliedAt()
+            > m_samples.back().latency / perRoundTrip;
+    }
 
     /// Returns the growth over several round trips, which varies less.
     [[nodiscard]] Duration longTermGrowth() const { return minGrowthIn(4 * perRoundTrip, 1); }
@@ -183,9 +190,10 @@ public:
     /// counts the requests after the newest answered one, including a new request.
     [[nodiscard]] bool seesQueue(Instant now, std::int64_t queued, Duration timeLimit) const
     {
+        // A burst arrives at over twice the highest rate of replies.
         const auto isSlowing = [&](const auto& start) {
             return isSlowerThan(m_newest, start)
-                && m_trend.steadyGrowth() > maxGrowth(queued, timeLimit);
+                && std::ranges::min(m_minReplyGaps) / 2 > (now - m_newest.admittedAt) / queued;
         };
         return isReplying(now)
             && (keepsGrowing(queued, timeLimit) || isBurstTooLarge(queued, timeLimit, isSlowing)
@@ -232,12 +240,6 @@ private:
         }
     }
 
-    /// Returns the growth of the latency per request at which a new request is just in time.
-    [[nodiscard]] Duration maxGrowth(std::int64_t queued, Duration timeLimit) const
-    {
-        return (timeLimit - m_newest.latency) / queued;
-    }
-
     /// Returns true if the latency grows towards the deadline. A proven queue is limited a few
     /// round trips early, because retries slow down a long queue. Other growth may end at any time,
     /// so a new request must miss its deadline even at half of that growth.
@@ -246,7 +248,7 @@ private:
         constexpr std::int64_t roundTrips = 3;
         const auto growth = m_trend.steadyGrowth();
         const auto average = m_trend.longTermGrowth();
-        const auto max = maxGrowth(queued, timeLimit);
+        const auto max = (timeLimit - m_newest.latency) / queued; // the growth that is just in time
         if (growth > Duration::zero() && growth / 2 > max) {
             return m_trend.cause() != LatencyTrend::Cause::Service;
         }
@@ -274,8 +276,7 @@ private:
         // The rate comes from a few replies, so the backlog must be well above its random error.
         return std::cmp_greater(queued, 4 * repliesInRow) && !m_firstLate
             && std::ranges::min(m_minReplyGaps) > timeLimit / queued
-            && std::ranges::any_of(m_roundStarts, hasGrownSince)
-            && m_trend.cause() != LatencyTrend::Cause::Service;
+            && std::ranges::any_of(m_roundStarts, hasGrownSince);
     }
 
     /// Returns true if replies keep missing their deadlines, and do not catch up as after an
@@ -312,7 +313,7 @@ public:
     /// The limit begins after the request `last`, and halves that request's backlog for a trial.
     BacklogLimit(const QueueDetector& detector, const LatencySample& last, Instant expiresAt)
         : m_evidence(detector.newest())
-        , m_growth(detector.trend().recentGrowth())
+        , m_growth(detector.trend().steadyGrowth())
         , m_isProven(detector.trend().cause() == LatencyTrend::Cause::Queue)
         , m_reference{last.number, last.backlog, last.admittedAt, m_evidence.latency}
         , m_trialLimit(halfOf(last.backlog))
@@ -370,8 +371,7 @@ public:
     [[nodiscard]] bool isRefutedBy(const QueueDetector& detector, Duration timeLimit) const
     {
         const auto& sample = detector.newest();
-        const bool hasSettled = !m_isProven && m_growth > Duration::zero()
-            && detector.trend().recentGrowth() < m_growth / 4;
+        const bool hasSettled = !m_isProven && detector.trend().hasSettledAfter(m_growth);
         return m_trialLimit && sample.number <= m_reference.number && sample.latency <= timeLimit
             && (isSlowerThan(m_evidence, sample) || hasSettled);
     }

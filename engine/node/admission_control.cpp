@@ -80,7 +80,7 @@ public:
         constexpr auto quarter = perRoundTrip / 4;
         return growth > Duration::zero() && minGrowthIn(quarter, 1) < growth / 4
             && m_samples.back().repliedAt() - m_samples.rbegin()[quarter].repliedAt()
-            > m_samples.back().latency / perRoundTrip;
+            > m_samples.back().latency / (2 * perRoundTrip);
     }
 
     /// Returns the growth over several round trips, which varies less.
@@ -313,7 +313,7 @@ public:
     /// The limit begins after the request `last`, and halves that request's backlog for a trial.
     BacklogLimit(const QueueDetector& detector, const LatencySample& last, Instant expiresAt)
         : m_evidence(detector.newest())
-        , m_growth(detector.trend().steadyGrowth())
+        , m_growth(detector.trend().longTermGrowth())
         , m_isProven(detector.trend().cause() == LatencyTrend::Cause::Queue)
         , m_reference{last.number, last.backlog, last.admittedAt, m_evidence.latency}
         , m_trialLimit(halfOf(last.backlog))

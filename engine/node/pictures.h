@@ -67,6 +67,15 @@ struct EpisodeCard
     std::vector<FieldCard> fields{}; ///< the paths, conditions and texts that define the episode
 };
 
+/// A kind of stall: an interval in which the protocol cannot serve some requests, for one reason.
+/// Examples are a missing majority, and writes that wait for a backup.
+struct StallCard
+{
+    std::string name; ///< "noMajority"
+    std::string when{}; ///< a condition on the parameters
+    std::vector<FieldCard> fields{}; ///< the conditions, waits and texts that define the stall
+};
+
 /// A request that the window offers as a button for the selected node.
 struct OfferCard
 {
@@ -225,6 +234,7 @@ struct Pictures
     /// blue"}. A request that has rows is offered only where one of its rows matches.
     std::vector<WordsCard> examples{};
     std::vector<RoundCard> rounds{};
+    std::vector<StallCard> stalls{}; ///< where several apply at once, the earlier row wins
 
     [[nodiscard]] bool empty() const
     {

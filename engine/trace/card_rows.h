@@ -8,7 +8,9 @@
 namespace lightcone::trace {
 
 /// Returns the field path that the row gives for `meaning`; empty if the row has no such field.
-inline std::string_view fieldPathOf(const node::EpisodeCard& row, std::string_view meaning)
+/// `Row` is a node::EpisodeCard or a node::StallCard.
+template <class Row>
+std::string_view fieldPathOf(const Row& row, std::string_view meaning)
 {
     const auto found = std::ranges::find(row.fields, meaning, &node::FieldCard::meaning);
     return found != row.fields.end() ? std::string_view(found->path) : std::string_view();

@@ -23,7 +23,7 @@ const std::vector<std::vector<std::string_view>> engineLayers{
     {"faults/network", "analysis/history"},
     {"faults/actions"},
     {"analysis/requests", "analysis/rounds"},
-    {"sim", "analysis/query", "analysis/checkers", "analysis/metrics", "render"},
+    {"sim", "analysis/query", "analysis/checkers", "analysis/metrics", "analysis/stalls", "render"},
     {"scenario/parser", "scenario/pacing"},
     {"scenario/interpreter"},
     {"session"},

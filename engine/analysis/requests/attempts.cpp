@@ -318,15 +318,15 @@ void PathBuilder::followUnmarked(PartialPath& partial, const RequestAttempt& eac
         if (silent) {
             asked = {silent};
         }
-        Stall stall{{.node = home, .needed = 1, .peers = {asked.begin(), asked.end()}},
-                    trace[arrival].at};
+        PeerWait peerWait{{.node = home, .needed = 1, .peers = {asked.begin(), asked.end()}},
+                          trace[arrival].at};
         for (const auto& member : trace.about().members) {
             if (asked.empty() && member.id != home && !member.spare) {
-                stall.wait.peers.push_back(member.id);
+                peerWait.wait.peers.push_back(member.id);
             }
         }
         PartialPath part{segment.from, segment.to};
-        attributeStall(part, stall);
+        attributePeerWait(part, peerWait);
         if (const auto cause = mainCauseOf(part.segments); hasRootCauses(cause)) {
             segment.kind = PathSegment::Kind::Silence;
             segment.cause = asked.empty() ? withoutWaits(cause) : cause;

@@ -91,9 +91,9 @@ CausePtr PathBuilder::whyWaiting(const NodeSubject& topic, Entries entries, Inst
     }
     addCrash(partial, topic.node, timeOf(*mark), EventId(mark->step));
     if (mark->kind == MarkKind::Waits) {
-        auto stall = stallOf(topic, entries);
-        stall.hasFailed = hasFailed;
-        attributeStall(partial, stall);
+        auto peerWait = peerWaitOf(topic, entries);
+        peerWait.hasFailed = hasFailed;
+        attributePeerWait(partial, peerWait);
     }
     attributeIdleWait(partial, topic, entries, {});
     addPauses(partial, topic.node);
@@ -170,7 +170,7 @@ CausePtr PathBuilder::computeCauseOfReason(const NodeSubject& topic, Entries ent
         const auto silence = std::clamp<Duration>(Duration(static_cast<std::int64_t>(mark.other)),
                                                   Duration(1), std::chrono::hours(24));
         PartialPath partial{at - silence, at};
-        attributeStall(
+        attributePeerWait(
             partial,
             {wait, partial.earliest, m_inputs.marks.waitInfoOf(mark).messages, topic, false, true});
         addPauses(partial, topic.node);

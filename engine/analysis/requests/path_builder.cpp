@@ -36,21 +36,21 @@ Wait PathBuilder::waitOf(const NodeSubject& topic, const Mark& mark) const
             EventId(mark.step)};
 }
 
-Stall PathBuilder::stallOf(const NodeSubject& topic, Entries entries) const
+PeerWait PathBuilder::peerWaitOf(const NodeSubject& topic, Entries entries) const
 {
     const auto& mark = markOf(entries[entries.back().wait - 1]);
-    Stall stall{waitOf(topic, mark), timeOf(mark), m_inputs.marks.waitInfoOf(mark).messages,
-                m_inputs.marks.otherOf(topic, mark)};
+    PeerWait peerWait{waitOf(topic, mark), timeOf(mark), m_inputs.marks.waitInfoOf(mark).messages,
+                      m_inputs.marks.otherOf(topic, mark)};
     constexpr std::size_t maximum = 1024;
     const auto later = entries.subspan(entries.back().wait);
     for (const auto& entry : later.first(std::min(later.size(), maximum))) {
         const auto& heard = m_inputs.trace.marks().peersOf(markOf(entry));
         if (markOf(entry).kind == MarkKind::Hears && !heard.empty()
-            && std::erase(stall.wait.peers, heard.front()) > 0 && stall.wait.needed > 1) {
-            --stall.wait.needed;
+            && std::erase(peerWait.wait.peers, heard.front()) > 0 && peerWait.wait.needed > 1) {
+            --peerWait.wait.needed;
         }
     }
-    return stall;
+    return peerWait;
 }
 
 /// A participant waits for the coordinator that waits for it. That explains nothing.
@@ -111,7 +111,7 @@ void PathBuilder::attributeWait(PartialPath& partial, const NodeSubject& topic, 
         followTriggers(partial, isForPeers ? m_inputs.marks.otherOf(topic, *mark) : topic, closing);
     }
     if (isForPeers && std::ranges::any_of(partial.segments, hasRootCauses, &PathSegment::cause)) {
-        addJointCauses(partial, stallOf(topic, entries));
+        addJointCauses(partial, peerWaitOf(topic, entries));
     }
     if (mark != nullptr && mark->kind == MarkKind::ContinuesAs) {
         const auto other = m_inputs.marks.otherOf(topic, *mark);
@@ -176,7 +176,7 @@ void PathBuilder::attributeIdleWait(PartialPath& partial, const NodeSubject& top
         }
         partial.add(partial.earliest, {PathSegment::Kind::Unknown, topic.node});
     } else if (mark->kind == MarkKind::Waits) {
-        attributeStall(partial, stallOf(topic, entries));
+        attributePeerWait(partial, peerWaitOf(topic, entries));
     } else if (mark->kind == MarkKind::WaitsBehind) {
         attributeWaitBehind(partial, topic, entries, closing);
     } else {
@@ -289,7 +289,7 @@ void PathBuilder::followTriggers(PartialPath& partial, const NodeSubject& topic,
 }
 
 /// The peer that answered late mattered only because others did not answer at all.
-void PathBuilder::addJointCauses(PartialPath& partial, const Stall& stall)
+void PathBuilder::addJointCauses(PartialPath& partial, const PeerWait& peerWait)
 {
     for (auto& segment : partial.segments) {
         if (!hasRootCauses(segment.cause)) {
@@ -297,15 +297,15 @@ void PathBuilder::addJointCauses(PartialPath& partial, const Stall& stall)
         }
         PartialPath others{segment.from, segment.to};
         const auto& rootCause = segment.cause->rootCauses.front();
-        const bool isOwn = rootCause.node == stall.wait.node && !rootCause.peer;
-        if (!isOwn && stall.wait.peers.size() > stall.wait.needed) {
-            attributeStall(others, stall);
+        const bool isOwn = rootCause.node == peerWait.wait.node && !rootCause.peer;
+        if (!isOwn && peerWait.wait.peers.size() > peerWait.wait.needed) {
+            attributePeerWait(others, peerWait);
         }
         const auto joint = mainCauseOf(others.segments);
         segment.cause =
             hasRootCauses(joint) && std::ranges::includes(joint->faults, segment.cause->faults)
             ? joint
-            : prependWait(stall.wait, segment.cause);
+            : prependWait(peerWait.wait, segment.cause);
     }
 }
 

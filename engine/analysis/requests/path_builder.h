@@ -44,7 +44,7 @@ struct PathInputs
 using ReasonCache = std::map<std::uint32_t, CausePtr>;
 
 /// A wait in which a node does not receive the messages that it needs from its peers.
-struct Stall
+struct PeerWait
 {
     Wait wait{};
     Instant since{};
@@ -75,8 +75,8 @@ public:
     CausePtr findCause(const NodeSubject&, EventId, Instant now);
 
     /// Fills the path with segments that say what kept the peers from responding. Defined in
-    /// stalls.cpp.
-    void attributeStall(PartialPath&, const Stall&);
+    /// peer_waits.cpp.
+    void attributePeerWait(PartialPath&, const PeerWait&);
 
     ReasonCache newReasons; ///< the causes that this builder has computed
 
@@ -103,14 +103,14 @@ private:
     void attributeWaitBehind(PartialPath&, const NodeSubject&, Entries, EventId closing);
     void attributeAcrossNodes(PartialPath&, const NodeSubject&, EventId closing);
     void followTriggers(PartialPath&, const NodeSubject&, EventId step);
-    void addJointCauses(PartialPath&, const Stall&);
+    void addJointCauses(PartialPath&, const PeerWait&);
     void attributeTransit(PartialPath&, EventId send, EventId delivery);
     void attributeCpuWait(PartialPath&, NodeId, EventId marked);
     void attributeDiskWait(PartialPath&, EventId send);
     void addPauses(PartialPath&, NodeId) const;
     void addCrash(PartialPath&, NodeId, Instant since, EventId after) const;
     [[nodiscard]] Wait waitOf(const NodeSubject&, const Mark&) const;
-    [[nodiscard]] Stall stallOf(const NodeSubject&, Entries) const;
+    [[nodiscard]] PeerWait peerWaitOf(const NodeSubject&, Entries) const;
     [[nodiscard]] bool isCircularWait(const NodeSubject&, Entries) const;
 
     // failure_reasons.cpp
@@ -123,12 +123,14 @@ private:
     CausePtr whyTriggered(const NodeSubject& theirs, EventId step);
     std::optional<CausePtr> whyFailed(NodeSubject, EventId step);
 
-    // stalls.cpp
-    void addBlocksOfNode(std::vector<PeerBlockage>&, const Stall&, NodeId peer, Instant to) const;
-    void addBlocksOfLink(std::vector<PeerBlockage>&, const Stall&, NodeId peer, Instant to) const;
-    void addBlocksOfWaits(std::vector<PeerBlockage>&, const Stall&, NodeId peer,
+    // peer_waits.cpp
+    void addBlocksOfNode(std::vector<PeerBlockage>&, const PeerWait&, NodeId peer,
+                         Instant to) const;
+    void addBlocksOfLink(std::vector<PeerBlockage>&, const PeerWait&, NodeId peer,
+                         Instant to) const;
+    void addBlocksOfWaits(std::vector<PeerBlockage>&, const PeerWait&, NodeId peer,
                           const PartialPath&);
-    static PathSegment blockingSegmentAt(const std::vector<PeerBlockage>&, const Stall&,
+    static PathSegment blockingSegmentAt(const std::vector<PeerBlockage>&, const PeerWait&,
                                          Instant at);
 
     [[nodiscard]] const Mark& markOf(const MarkIndex::Entry& entry) const

@@ -91,9 +91,10 @@ void RequestAnalysis::handleEnd(const Request& request)
 {
     const auto replacedBy = m_stale.end(request);
     const bool succeeded = request.outcome == Outcome::Succeeded;
+    m_latestPath.reset();
     if (!succeeded || replacedBy || request.latency() > slowThreshold()) {
         auto walker = makePathBuilder();
-        const auto path = pathOf(request, {}, walker);
+        const auto& path = m_latestPath.emplace(pathOf(request, {}, walker));
         m_reasonCache.merge(walker.newReasons);
         auto harm = impactOf(request, {}, path);
         harm.mayBeStale = replacedBy && !replacedBy->isCertain;
@@ -306,7 +307,7 @@ CausePtr RequestAnalysis::whySilent(NodeId receiver, std::vector<NodeId> senders
         }
     }
     PartialPath partial{from, to};
-    makePathBuilder().attributeStall(partial, {wait, from, {}, {}, true});
+    makePathBuilder().attributePeerWait(partial, {wait, from, {}, {}, true});
     const auto cause = mainCauseOf(partial.segments);
     return hasRootCauses(cause) ? cause : nullptr;
 }

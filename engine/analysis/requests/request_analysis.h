@@ -71,6 +71,12 @@ public:
 
     /// Returns the request's critical path. `now` matters only for a pending request.
     [[nodiscard]] CriticalPath pathOf(const Request&, Instant now) const;
+    /// Returns the path of the request that has ended last, if it was slow, stale or unsuccessful.
+    /// Otherwise returns nullptr.
+    [[nodiscard]] const CriticalPath* pathOfLatestEnd() const
+    {
+        return m_latestPath ? &*m_latestPath : nullptr;
+    }
     [[nodiscard]] RequestImpact impactOf(const Request&, Instant now) const;
     /// Returns the bottlenecks on the request's critical path; never nullptr.
     [[nodiscard]] std::shared_ptr<const RequestBottlenecks> bottlenecksOf(const Request&,
@@ -121,6 +127,7 @@ private:
     std::uint64_t m_staleCount = 0;
     mutable MarkIndex m_marks; ///< updated only when a path is needed
     ReasonCache m_reasonCache;
+    std::optional<CriticalPath> m_latestPath;
     RecentMedian<25> m_baseline;
     RecentMedian<25> m_early; ///< requests submitted before the first success
     std::optional<Instant> m_firstSuccess;

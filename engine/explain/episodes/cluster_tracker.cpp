@@ -60,6 +60,7 @@ ClusterTracker::ClusterTracker(const analysis::requests::RequestAnalysis& facts)
     : m_analysis(&facts)
     , m_trace(&facts.trace())
     , m_capabilities(trace::capabilitiesOf(about()))
+    , m_stalls(about(), facts.conditions())
 {
     for (const auto& member : about().members) {
         if (member.id && !isClient(member.id) && find(member.id) == nullptr) {
@@ -148,7 +149,7 @@ void ClusterTracker::handleEvent(EventId id, const trace::Event& event)
     if (!m_capabilities.seesStart && member->lane.life == trace::Life::NotStarted
         && trace::isOfUnrecordedNode(event)) {
         if (!std::exchange(member->isUnrecorded, true)) {
-            updateUnavailability(event.at);
+            updateStalls(event.at);
         }
     } else if (trace::isStep(event)) {
         member->isUnrecorded = false;
@@ -196,13 +197,11 @@ std::uint64_t ClusterTracker::cutLinkCount() const
 
 /// Groups between which no message can pass in either direction, the largest last. Of equal ones,
 /// that with the lowest member comes first.
-std::vector<std::vector<NodeId>> ClusterTracker::components(bool onlyUp) const
+std::vector<std::vector<NodeId>> ClusterTracker::components() const
 {
     std::vector<NodeId> left;
     for (const auto& member : m_members) {
-        if (!onlyUp || member.isUp() || (member.isUnrecorded && !member.contactLostNote)) {
-            left.push_back(member.id);
-        }
+        left.push_back(member.id);
     }
     if (!m_analysis->conditions().hasHad(analysis::requests::FaultCondition::Kind::Cut)
         || left.size() > maxPairedMembers) {
@@ -229,7 +228,7 @@ std::vector<std::vector<NodeId>> ClusterTracker::components(bool onlyUp) const
 
 std::vector<std::vector<NodeId>> ClusterTracker::partitionSides() const
 {
-    auto groups = components(false);
+    auto groups = components();
     std::size_t between = 0;
     for (const auto& group : groups) {
         between += group.size() * (m_members.size() - group.size());
@@ -315,79 +314,40 @@ analysis::requests::CausePtr ClusterTracker::whyLeaderless(NodeId node, EventId 
     return analysis::requests::hasRootCauses(cause) ? cause : nullptr;
 }
 
-TriggerWithCause ClusterTracker::currentUnavailability() const
+void ClusterTracker::updateStalls(Instant now)
 {
-    using ConditionKind = analysis::requests::FaultCondition::Kind;
-    using By = analysis::requests::RootCause::Kind;
-    const auto groups = quorum > 0 ? components(true) : std::vector<std::vector<NodeId>>();
-    const auto largest = groups.empty() ? std::vector<NodeId>() : groups.back();
-    const bool lacksQuorum = largest.size() < quorum;
-    if (!lacksQuorum && (!leader || hasShards || isLeader(leader))) {
-        return {};
-    }
-    const auto isInLargest = [&](NodeId node) { return std::ranges::count(largest, node) > 0; };
-    analysis::requests::CauseChain cause;
-    for (const auto& each : m_analysis->conditions().activeConditions()) {
-        const auto* member = find(each.node);
-        if (member == nullptr || (lacksQuorum ? isInLargest(each.node) : each.node != leader)) {
-            continue;
-        }
-        if (each.kind == ConditionKind::Down || each.kind == ConditionKind::Paused) {
-            cause.add({each.kind == ConditionKind::Down ? By::Down : By::Paused,
-                       each.node,
-                       {},
-                       each.fault,
-                       each.event});
-        } else if (each.kind == ConditionKind::Cut && !member->isStopped && isInLargest(each.peer)
-                   && !isInLargest(each.node)) {
-            cause.add({By::Cut, each.node, each.peer, each.fault, each.event});
+    analysis::stalls::ClusterState state{
+        .quorum = quorum, .leader = hasShards ? NodeId{} : leader, .isLeading = isLeader(leader)};
+    for (const auto& member : m_members) {
+        if (member.isUp() || (member.isUnrecorded && !member.contactLostNote)) {
+            state.running.push_back(member.id);
         }
     }
-    return {{.kind = lacksQuorum ? Trigger::Kind::NoQuorum : Trigger::Kind::NoLeader,
-             .count = lacksQuorum ? quorum : 0},
-            std::make_shared<const analysis::requests::CauseChain>(std::move(cause))};
-}
-
-void ClusterTracker::updateUnavailability(Instant now)
-{
-    auto found = currentUnavailability();
-    if (!m_unavailability.empty() && m_unavailability.back().trigger.to == Instant::max()) {
-        auto& newest = m_unavailability.back();
-        // What only adds to a shortage is not its cause.
-        if (newest.trigger.kind == found.trigger.kind
-            && std::ranges::includes(found.cause->faults, newest.cause->faults)) {
-            return;
-        }
-        newest.trigger.to = now;
-    }
-    if (found.cause) {
-        found.trigger.from = now;
-        found.trigger.to = Instant::max();
-        m_unavailability.push_back(std::move(found));
-    }
+    m_stalls.update(now, state);
 }
 
 TriggerWithCause ClusterTracker::causeOfUnavailability(Instant from, Instant to) const
 {
-    const auto first = std::ranges::lower_bound(m_unavailability, from, {},
-                                                [](const auto& each) { return each.trigger.to; });
-    for (const auto kind : {Trigger::Kind::NoQuorum, Trigger::Kind::NoLeader}) {
-        TriggerWithCause found;
+    using analysis::stalls::StallKind;
+    for (const auto kind : {StallKind::NoQuorum, StallKind::NoLeader}) {
+        const analysis::stalls::Stall* found = nullptr;
         Duration covered{};
         Duration longest(-1);
-        for (auto each = first; each != m_unavailability.end() && each->trigger.from <= to;
-             ++each) {
-            const auto part = std::min(to, each->trigger.to) - std::max(from, each->trigger.from);
-            if (each->trigger.kind == kind) {
+        for (const auto& each : m_stalls.during(from, to)) {
+            const auto part = std::min(to, each.stall.to) - std::max(from, each.stall.from);
+            if (each.stall.kind == kind && !each.isLeaderCutOff) {
                 covered += part;
-                found = part > longest ? *each : found;
+                found = part > longest ? &each.stall : found;
                 longest = std::max(part, longest);
             }
         }
-        if (found.cause && covered >= (to - from) / 3 * 2) {
-            found.trigger.from = from;
-            found.trigger.to = to;
-            return found;
+        if (found != nullptr && covered >= (to - from) / 3 * 2) {
+            return {{.kind = kind == StallKind::NoQuorum ? Trigger::Kind::NoQuorum
+                                                         : Trigger::Kind::NoLeader,
+                     .from = from,
+                     .to = to,
+                     .count = found->quorum},
+                    std::make_shared<const analysis::requests::CauseChain>(found->cause)};
         }
     }
     return {};

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "engine/analysis/requests/request_analysis.h"
+#include "engine/analysis/stalls/cluster_stalls.h"
 #include "engine/explain/episodes/episode.h"
 #include "engine/trace/capabilities.h"
 #include "engine/trace/trace.h"
@@ -115,16 +116,16 @@ public:
     [[nodiscard]] analysis::requests::CausePtr whyLeaderless(NodeId, EventId, Instant now) const;
 
     /// Call this whenever a node's life cycle state or role, a cut or the quorum changes.
-    void updateUnavailability(Instant now);
+    void updateStalls(Instant now);
+    [[nodiscard]] const analysis::stalls::ClusterStallLog& stalls() const { return m_stalls; }
 
     /// Returns the missing quorum or missing leader that covers two thirds of [from, to].
     [[nodiscard]] TriggerWithCause causeOfUnavailability(Instant from, Instant to) const;
 
 private:
     [[nodiscard]] std::optional<std::size_t> linkOf(NodeId from, NodeId to) const;
-    [[nodiscard]] std::vector<std::vector<NodeId>> components(bool onlyUp) const;
+    [[nodiscard]] std::vector<std::vector<NodeId>> components() const;
     [[nodiscard]] std::vector<analysis::requests::FaultCondition> cuts() const;
-    [[nodiscard]] TriggerWithCause currentUnavailability() const;
 
     const analysis::requests::RequestAnalysis* m_analysis;
     const trace::Trace* m_trace;
@@ -134,7 +135,7 @@ private:
     std::vector<ElectionRole> m_electionRoles; ///< indexed by role
     /// The latest Deliver event of each link. Empty if the source does not see every message.
     std::vector<EventId> m_lastDeliveries;
-    std::vector<TriggerWithCause> m_unavailability; ///< sorted by time
+    analysis::stalls::ClusterStallLog m_stalls;
 };
 
 } // namespace lightcone::explain::episodes

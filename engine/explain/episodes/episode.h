@@ -2,6 +2,7 @@
 
 #include "engine/analysis/requests/availability.h"
 #include "engine/analysis/requests/cause.h"
+#include "engine/analysis/stalls/stall.h"
 #include "engine/core/ids.h"
 #include "engine/core/time.h"
 #include "engine/explain/episodes/logged_episode.h"
@@ -299,6 +300,8 @@ struct EpisodeLog
     /// If nodes own keys: the keys of a node when it crashed, was paused or was isolated, by the
     /// fault's Episode::event. A fault has no entry if there were too many keys to count.
     std::map<EventId, KeyShare> keysAtFaults{};
+
+    std::vector<analysis::stalls::Stall> stalls{}; ///< sorted by their starts
 
     // For the overview.
     std::vector<Episode> nodeStates{}; ///< the latest state episodes of single nodes, not folded

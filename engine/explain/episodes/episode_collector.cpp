@@ -187,7 +187,7 @@ void addToDigest(Episode& digest, const Episode& episode)
 void EpisodeCollector::addNodeState(const Episode& episode)
 {
     constexpr std::size_t maxSpells = 256;
-    m_nodeStates.emplace_back(episode).reasons.clear();
+    m_nodeStates.push_back(episode);
     if (m_nodeStates.size() > maxSpells) {
         m_nodeStates.pop_front();
     }

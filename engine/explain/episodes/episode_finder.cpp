@@ -1,6 +1,7 @@
 #include "engine/explain/episodes/episode_finder.h"
 
 #include "engine/analysis/checkers/checks.h"
+#include "engine/analysis/stalls/stall_tracker.h"
 #include "engine/explain/episodes/card_episode_tracker.h"
 #include "engine/explain/episodes/composition.h"
 #include "engine/explain/episodes/elections.h"
@@ -35,6 +36,30 @@ void forAll(std::vector<Episode>& episodes, const std::function<void(Episode&)>&
     }
 }
 
+/// Returns the nodes' state episodes that a stall's row names, as parts of that stall.
+std::vector<analysis::stalls::Stall> stallsShownBy(const std::vector<Episode>& nodeStates,
+                                                   std::span<const analysis::stalls::StallRow> rows)
+{
+    std::vector<analysis::stalls::Stall> parts;
+    for (const auto& state : nodeStates) {
+        const auto row = std::ranges::find(rows, state.label, &analysis::stalls::StallRow::episode);
+        if (row == rows.end() || state.label.empty()) {
+            continue;
+        }
+        auto& part = parts.emplace_back(analysis::stalls::Stall{.row = row->row,
+                                                                .from = state.from,
+                                                                .to = state.to,
+                                                                .open = state.open,
+                                                                .nodes = state.nodes,
+                                                                .keys = state.keys,
+                                                                .isShownByStates = true});
+        for (const auto& reason : state.reasons) {
+            analysis::stalls::addRootCauses(part.cause, reason.cause);
+        }
+    }
+    return parts;
+}
+
 } // namespace
 
 /// Passes each event, change of a lane and sample to the trackers, in one order.
@@ -47,6 +72,7 @@ public:
         , m_isSummarised(trace::importReportOf(*m_trace).value_or(trace::ImportReport{}).summarised)
         , m_analysis(*m_trace)
         , m_cluster(m_analysis)
+        , m_stalls(m_analysis, m_cluster.stalls())
         , m_faults(m_cluster, m_analysis.conditions(), m_findings,
                    [this](const Episode& change) { handleFaultOrRecovery(change); })
         , m_elections(m_cluster, m_isSummarised ? m_electionsOfLanes : m_findings)
@@ -129,6 +155,7 @@ public:
             dropReplacedLeaders(log);
         }
         m_service.updateEpisodeLog(now, log);
+        log.stalls = m_stalls.stallsAt(now, stallsShownBy(spells, m_cluster.stalls().rows()));
         log.nodeStates = std::move(spells);
         m_symptoms.updateStatus(log.status);
         return log;
@@ -313,6 +340,9 @@ private:
         m_faults.handleEvent(id, event);
         const auto* request = m_analysis.observe(id, event);
         m_cluster.handleEvent(id, event);
+        if (request != nullptr && request->end == id) {
+            m_stalls.observeEnd(*request);
+        }
         m_service.handleEvent(id, event, request, m_rows.handleEvent(id, event, states.get()));
         if (event.kind == trace::Kind::Timer) {
             m_elections.handleTimer(id, event);
@@ -357,7 +387,9 @@ private:
             if (m_elections.handleLaneChange(before, lane) && states) {
                 m_replicas.handleFailover(lane.event, former, *states);
             }
-            m_cluster.updateUnavailability(m_now);
+        }
+        if (m_cluster.hasLeaders() || before.life != lane.life) {
+            m_cluster.updateStalls(m_now);
         }
     }
 
@@ -413,6 +445,7 @@ private:
     bool m_isSummarised;
     analysis::requests::RequestAnalysis m_analysis;
     ClusterTracker m_cluster;
+    analysis::stalls::StallTracker m_stalls;
     EpisodeCollector m_findings;
     EpisodeCollector m_electionsOfLanes; ///< are not told if the run is summarised
     FaultTracker m_faults;

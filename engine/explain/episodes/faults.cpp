@@ -388,7 +388,7 @@ void FaultTracker::handleContactChange(EventId id, const trace::Event& event)
                 member->id);
         finishCurrentEpisode();
     }
-    m_cluster->updateUnavailability(event.at);
+    m_cluster->updateStalls(event.at);
 }
 
 /// A closed connection is a fault of its own only if neither a crash nor a new one follows soon.
@@ -560,7 +560,7 @@ void FaultTracker::finishCurrentEpisode()
     auto episode = withFinalDetails(std::move(*m_current));
     m_current.reset();
     closeRepairedFaults(episode);
-    m_cluster->updateUnavailability(episode.from);
+    m_cluster->updateStalls(episode.from);
     const bool repairsNothing = episode.kind == EpisodeKind::Recovery && episode.faults.empty()
         && findDegradation(episode.type) != nullptr && !episode.is(EpisodeType::Rule);
     if (repairsNothing) {

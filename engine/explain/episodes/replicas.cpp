@@ -313,7 +313,7 @@ void ReplicaTracker::readQuorum(Instant at, const trace::MemberFields& fields)
     }
     if (minimum != 0 && minimum != m_cluster->quorum) {
         m_cluster->quorum = minimum;
-        m_cluster->updateUnavailability(at);
+        m_cluster->updateStalls(at);
     }
 }
 

@@ -331,7 +331,7 @@ void SymptomTracker::handleEvent(EventId id, const trace::Event& event)
         return;
     }
     const auto& symptom = note->symptom;
-    m_cluster->updateUnavailability(event.at);
+    m_cluster->updateStalls(event.at);
     std::erase_if(m_recent, [&](const Episode& each) {
         const bool isDone = !each.open && event.at - each.from > symptomsTogether;
         if (isDone) {

@@ -50,6 +50,39 @@ void describeEpisodes(node::Pictures& pictures)
           {"title", "{node} received a snapshot up to entry {lastIndex}"},
           {"many", "{node} received snapshots"}}},
     };
+    pictures.stalls = {
+        {"noMajority",
+         "spares=0",
+         {{"lacks", "quorum"},
+          {"label", "no majority"},
+          {"title", "No majority for {duration}"},
+          {"rule", "Raft needs {quorum} of {voters} nodes"}}},
+        // Spares can join, so the number of voters is not fixed.
+        {"noMajority",
+         "spares!=0",
+         {{"lacks", "quorum"},
+          {"label", "no majority"},
+          {"title", "No majority for {duration}"},
+          {"rule", "Raft needs a majority of its voters"}}},
+        {"election",
+         "",
+         {{"lacks", "leader"},
+          {"label", "election"},
+          {"title", "No working leader for {duration}"},
+          {"rule", "Every request needs a leader"}}},
+        {"leaderUnknown",
+         "",
+         {{"wait", "noLeader|deposed|heartbeat"},
+          {"label", "out of contact"},
+          {"title", "{node} had no contact with a leader for {duration}"},
+          {"rule", "A node can only redirect its clients to a leader"}}},
+        {"majorityWait",
+         "",
+         {{"wait", "commit|confirm|behind|majority"},
+          {"label", "waits for a majority"},
+          {"title", "{node} waited for a majority for {duration}"},
+          {"rule", "The leader responds only after a majority has replied"}}},
+    };
 }
 
 } // namespace lightcone::protocols::raft

@@ -97,6 +97,33 @@ void describeEpisodes(node::Pictures& pictures)
         {"tooFewLeft", "mode=orchestrated", {{"needs", "1"}, {"among", "member=orchestrator"}}},
         {"tooFewLeft", "", {{"needs", "1"}, {"among", "member=service"}}},
     };
+    pictures.stalls = {
+        {"noOrchestrator",
+         "mode=orchestrated",
+         {{"lacks", "member"},
+          {"among", "member=orchestrator"},
+          {"label", "no orchestrator"},
+          {"title", "No orchestrator for {duration}"},
+          {"rule", "The orchestrator drives every saga"}}},
+        {"compensationWait",
+         "",
+         {{"wait", "undo|undoHeard|handBack|withdraw"},
+          {"label", "compensation waits"},
+          {"title", "Sagas could not be compensated for {duration}"},
+          {"rule", "A saga ends only after {peers} has compensated or withdrawn its step"}}},
+        {"lockWait",
+         "",
+         {{"wait", "lock"},
+          {"label", "waits for locks"},
+          {"title", "Sagas waited for a semantic lock on {node} for {duration}"},
+          {"rule", "A saga keeps its semantic locks until it ends"}}},
+        {"stepWait",
+         "",
+         {{"wait", "step|handOn|timeOut"},
+          {"label", "step waits"},
+          {"title", "Sagas waited for the step of {peers} for {duration}"},
+          {"rule", "A saga retries a step until it succeeds, or before the pivot gives up"}}},
+    };
 }
 
 } // namespace lightcone::protocols::saga

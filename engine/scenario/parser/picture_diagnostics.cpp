@@ -117,6 +117,9 @@ public:
         for (const auto& row : pictures.episodes) {
             checkEpisode(row);
         }
+        for (const auto& row : pictures.stalls) {
+            checkStall(row);
+        }
         for (const auto& row : pictures.meanings) {
             m_where = "the meaning of '" + row.name + "'";
             checkPattern(row.name + " " + row.when);
@@ -486,6 +489,39 @@ private:
                         || meaning == "alarm" || meaning == "same")
                        && !roots.empty()) {
                 checkTextCard({"", "", withoutEpisodePlaceholders(value)}, roots);
+            }
+        }
+    }
+
+    void checkStall(const node::StallCard& row)
+    {
+        const auto meanings =
+            partsBetween("lacks among wait episode endedBy label title rule", " ");
+        std::vector<std::string> episodes;
+        std::ranges::transform(m_card.pictures.episodes, std::back_inserter(episodes),
+                               &node::EpisodeCard::name);
+        const auto checkNames = [this](const char* what, const std::string& names,
+                                       const std::vector<std::string>& known) {
+            for (const auto& name : partsBetween(names, "|")) {
+                if (std::ranges::count(known, name) == 0) {
+                    unknown(what, name, known);
+                }
+            }
+        };
+        m_where = "the stall '" + row.name + "'";
+        checkParameters(row.when);
+        for (const auto& [meaning, value] : row.fields) {
+            checkNames("meaning", meaning, meanings);
+            if (meaning == "lacks") {
+                checkNames("value", value, {"quorum", "member", "leader", "capacity"});
+            } else if (meaning == "among") {
+                checkNames("field", std::string(pathIn(value)), {"member"});
+            } else if (meaning == "wait") {
+                checkWaits(partsBetween(value, "|"));
+            } else if (meaning == "episode" || meaning == "endedBy") {
+                checkNames("episode", value, episodes);
+            } else if (meaning == "title" || meaning == "rule") {
+                checkPlaceholders(value, {"node", "peers", "duration", "quorum", "voters"});
             }
         }
     }

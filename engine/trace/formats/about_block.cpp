@@ -48,6 +48,7 @@ enum class AboutPart : std::uint8_t {
     Meter,
     Creator,
     Round,
+    Stall,
 };
 
 /// The lists of words, by their number in the file.
@@ -198,6 +199,9 @@ void writePictures(AboutWriter& out, const node::Pictures& pictures)
     }
     for (const auto& episode : pictures.episodes) {
         withFields(AboutPart::Episode, episode.name, episode);
+    }
+    for (const auto& stall : pictures.stalls) {
+        withFields(AboutPart::Stall, stall.name, stall);
     }
     for (const auto& offer : pictures.offers) {
         out.record(AboutPart::Offer, [&](ByteWriter& writer) {
@@ -477,6 +481,8 @@ private:
             pictures.boards.push_back({text(), text(), fields()});
         } else if (part == static_cast<std::uint64_t>(AboutPart::Episode)) {
             pictures.episodes.push_back({text(), text(), fields()});
+        } else if (part == static_cast<std::uint64_t>(AboutPart::Stall)) {
+            pictures.stalls.push_back({text(), text(), fields()});
         } else if (part == static_cast<std::uint64_t>(AboutPart::Offer)) {
             pictures.offers.push_back({text(), text(), text(), text()});
         } else if (part == static_cast<std::uint64_t>(AboutPart::Evidence)) {

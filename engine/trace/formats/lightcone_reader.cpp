@@ -182,6 +182,9 @@ public:
         }
         if (const auto* protocol = node::findProtocol(card.id)) {
             card.pictures.parseStepPlans = protocol->card().pictures.parseStepPlans;
+            if (card.pictures.stalls.empty() && !card.pictures.waits.empty()) {
+                card.pictures.stalls = protocol->card().pictures.stalls;
+            }
             if (card.pictures.meanings.empty()) {
                 card.pictures.meanings = protocol->card().pictures.meanings;
             }

@@ -64,13 +64,13 @@ struct PathBuilder::PeerBlockage
     }
 };
 
-void PathBuilder::addBlocksOfNode(std::vector<PeerBlockage>& blocks, const Stall& stall,
+void PathBuilder::addBlocksOfNode(std::vector<PeerBlockage>& blocks, const PeerWait& peerWait,
                                   NodeId peer, Instant to) const
 {
     using Is = FaultCondition::Kind;
     using By = RootCause::Kind;
-    const auto self = stall.wait.node;
-    const auto since = stall.since + Duration(1);
+    const auto self = peerWait.wait.node;
+    const auto since = peerWait.since + Duration(1);
     const auto add = [&](Is is, By by, EvidenceStrength strength, NodeId node, NodeId other = {}) {
         const auto all = m_inputs.conditions.during(since, to, is, node, other);
         for (const auto& each : all.last(std::min<std::size_t>(all.size(), 8))) {
@@ -81,16 +81,16 @@ void PathBuilder::addBlocksOfNode(std::vector<PeerBlockage>& blocks, const Stall
     add(Is::Down, By::Down, EvidenceStrength::Certain, peer);
     add(Is::Paused, By::Paused, EvidenceStrength::Certain, peer);
     // A cut need not drop anything: a proxy holds the bytes, or the peer has sent nothing yet.
-    if (stall.isPassive || !m_inputs.hasMarks) {
+    if (peerWait.isPassive || !m_inputs.hasMarks) {
         add(Is::Cut, By::Cut,
             m_inputs.hasMarks ? EvidenceStrength::Earlier : EvidenceStrength::Waiting, peer, self);
     }
-    if (!stall.isPassive && !m_inputs.hasMarks) {
+    if (!peerWait.isPassive && !m_inputs.hasMarks) {
         add(Is::Cut, By::Cut, EvidenceStrength::Waiting, self, peer);
         add(Is::ProtocolDefined, By::Operator, EvidenceStrength::Delayed, peer);
     }
     add(Is::Rejoining, By::Rejoining, EvidenceStrength::Dropped, peer);
-    if (!stall.hasFailed) {
+    if (!peerWait.hasFailed) {
         return;
     }
     for (const auto node : {self, peer}) {
@@ -99,39 +99,39 @@ void PathBuilder::addBlocksOfNode(std::vector<PeerBlockage>& blocks, const Stall
             const bool jumps = node == self && (each.from >= since || each.to <= to)
                 && std::chrono::abs(each.clock.offset) >= (to - since) / 4;
             if (rate >= 1.5 || jumps) {
-                blocks.emplace_back(peer, EvidenceStrength::Clock, stall.since, to,
+                blocks.emplace_back(peer, EvidenceStrength::Clock, peerWait.since, to,
                                     RootCause{By::Clock, node, {}, each.fault, each.event});
             }
         }
     }
 }
 
-void PathBuilder::addBlocksOfLink(std::vector<PeerBlockage>& blocks, const Stall& stall,
+void PathBuilder::addBlocksOfLink(std::vector<PeerBlockage>& blocks, const PeerWait& peerWait,
                                   NodeId peer, Instant to) const
 {
-    const auto self = stall.wait.node;
-    const auto notable = std::min((to - stall.since) / 5, 2 * lead);
+    const auto self = peerWait.wait.node;
+    const auto notable = std::min((to - peerWait.since) / 5, 2 * lead);
     const auto add = [&](const Disruption& disruption) {
         const auto& rootCause = disruption.rootCause;
         if (rootCause.onlyDelays()) {
             if (disruption.maxDelay >= notable) {
-                const bool isEnough = (stall.hasFailed || disruption.maxDelay > 10 * lead)
-                    && disruption.maxDelay >= (to - stall.since) / 2;
+                const bool isEnough = (peerWait.hasFailed || disruption.maxDelay > 10 * lead)
+                    && disruption.maxDelay >= (to - peerWait.since) / 2;
                 blocks.emplace_back(
                     peer, isEnough ? EvidenceStrength::Waiting : EvidenceStrength::Delayed,
                     disruption.firstSentAt, disruption.recoveredAt, rootCause);
             }
             return;
         }
-        if (disruption.lastSentAt >= stall.since) {
+        if (disruption.lastSentAt >= peerWait.since) {
             blocks.emplace_back(peer, EvidenceStrength::Dropped, disruption.firstSentAt,
                                 disruption.recoveredAt, rootCause);
-        } else if (disruption.recoveredAt > stall.since) {
+        } else if (disruption.recoveredAt > peerWait.since) {
             blocks.emplace_back(peer, EvidenceStrength::Earlier, disruption.firstSentAt,
                                 disruption.recoveredAt, rootCause);
         }
         for (const auto& cut : m_inputs.conditions.during(
-                 stall.since, to, FaultCondition::Kind::Cut, rootCause.node, rootCause.peer)) {
+                 peerWait.since, to, FaultCondition::Kind::Cut, rootCause.node, rootCause.peer)) {
             if (cut.fault == rootCause.fault) {
                 blocks.emplace_back(peer, EvidenceStrength::Certain, cut.from, cut.to, rootCause);
             }
@@ -139,31 +139,32 @@ void PathBuilder::addBlocksOfLink(std::vector<PeerBlockage>& blocks, const Stall
     };
     const auto addFrom = [&](NodeId sender, NodeId receiver) {
         std::ranges::for_each(
-            m_inputs.disruptions.onLink(sender, receiver, stall.messages, stall.since, to), add);
-        for (const auto& sync : m_inputs.disruptions.onDisk(sender, stall.since, to)) {
+            m_inputs.disruptions.onLink(sender, receiver, peerWait.messages, peerWait.since, to),
+            add);
+        for (const auto& sync : m_inputs.disruptions.onDisk(sender, peerWait.since, to)) {
             // A node that waits for one peer, as for its leader, may have nothing to send.
-            const bool mayOnlyListen = sender != peer && stall.wait.peers.size() == 1;
+            const bool mayOnlyListen = sender != peer && peerWait.wait.peers.size() == 1;
             if (!isMeasuredDisk(sync.rootCause)
                 || !(mayOnlyListen
-                     || m_inputs.disruptions.sentDuringSync(sync, receiver, stall.messages))) {
+                     || m_inputs.disruptions.sentDuringSync(sync, receiver, peerWait.messages))) {
                 add(sync);
             }
         }
     };
-    if (!stall.isPassive && peer != self) {
+    if (!peerWait.isPassive && peer != self) {
         addFrom(self, peer);
     }
     addFrom(peer, self);
 }
 
-void PathBuilder::addBlocksOfWaits(std::vector<PeerBlockage>& blocks, const Stall& stall,
+void PathBuilder::addBlocksOfWaits(std::vector<PeerBlockage>& blocks, const PeerWait& peerWait,
                                    NodeId peer, const PartialPath& partial)
 {
-    const auto topic = stall.peerTopic->onNode(peer);
+    const auto topic = peerWait.peerTopic->onNode(peer);
     if (isVisiting(topic) || m_inputs.marks.before(topic, partial.reached).empty()) {
         return;
     }
-    PartialPath theirs{std::max(stall.since, partial.earliest - DisruptionLog::maxDropEffect),
+    PartialPath theirs{std::max(peerWait.since, partial.earliest - DisruptionLog::maxDropEffect),
                        partial.reached};
     attributeTime(theirs, topic, {});
     // A real node that stands still is not seen. Its peers then wait for each other's disks, which
@@ -172,7 +173,7 @@ void PathBuilder::addBlocksOfWaits(std::vector<PeerBlockage>& blocks, const Stal
         return isMeasuredDisk(each) && each.node != peer;
     };
     for (auto& segment : theirs.segments) {
-        if (segment.cause && stall.wait.peers.size() > stall.wait.needed
+        if (segment.cause && peerWait.wait.peers.size() > peerWait.wait.needed
             && std::ranges::any_of(segment.cause->rootCauses, isOthersDisk)) {
             continue;
         }
@@ -191,9 +192,9 @@ void PathBuilder::addBlocksOfWaits(std::vector<PeerBlockage>& blocks, const Stal
 
 /// Without a cause if enough peers were free to answer.
 PathSegment PathBuilder::blockingSegmentAt(const std::vector<PeerBlockage>& blocks,
-                                           const Stall& stall, Instant at)
+                                           const PeerWait& peerWait, Instant at)
 {
-    const auto& wait = stall.wait;
+    const auto& wait = peerWait.wait;
     const auto tooMany =
         wait.peers.size() + 1 - std::clamp<std::size_t>(wait.needed, 1, wait.peers.size());
     std::vector<const PeerBlockage*> usable;
@@ -255,24 +256,24 @@ PathSegment PathBuilder::blockingSegmentAt(const std::vector<PeerBlockage>& bloc
     return segment;
 }
 
-void PathBuilder::attributeStall(PartialPath& partial, const Stall& stall)
+void PathBuilder::attributePeerWait(PartialPath& partial, const PeerWait& peerWait)
 {
     constexpr std::size_t maxSlices = 24;
-    if (partial.isDone() || stall.wait.peers.empty() || !takeStep()) {
+    if (partial.isDone() || peerWait.wait.peers.empty() || !takeStep()) {
         partial.add(partial.earliest,
                     {PathSegment::Kind::Silence,
-                     stall.wait.node,
+                     peerWait.wait.node,
                      {},
-                     stall.wait.step,
-                     prependWait(stall.wait, {})});
+                     peerWait.wait.step,
+                     prependWait(peerWait.wait, {})});
         return;
     }
     std::vector<PeerBlockage> blocks;
-    for (const auto peer : stall.wait.peers) {
-        addBlocksOfNode(blocks, stall, peer, partial.reached);
-        addBlocksOfLink(blocks, stall, peer, partial.reached);
-        if (stall.peerTopic) {
-            addBlocksOfWaits(blocks, stall, peer, partial);
+    for (const auto peer : peerWait.wait.peers) {
+        addBlocksOfNode(blocks, peerWait, peer, partial.reached);
+        addBlocksOfLink(blocks, peerWait, peer, partial.reached);
+        if (peerWait.peerTopic) {
+            addBlocksOfWaits(blocks, peerWait, peer, partial);
         }
     }
     std::set<Instant> edges{partial.earliest};
@@ -291,15 +292,16 @@ void PathBuilder::attributeStall(PartialPath& partial, const Stall& stall)
         if (*edge > partial.earliest && slices.reached - *edge < shortest) {
             continue;
         }
-        auto pathSegment = blockingSegmentAt(blocks, stall, *edge + (slices.reached - *edge) / 2);
+        auto pathSegment =
+            blockingSegmentAt(blocks, peerWait, *edge + (slices.reached - *edge) / 2);
         auto* later = slices.segments.empty() ? nullptr : &slices.segments.back();
         const bool isSame = later != nullptr && later->kind == pathSegment.kind
             && later->node == pathSegment.node
-            && (pathSegment.cause && later->cause
-                    ? std::ranges::is_permutation(pathSegment.cause->rootCauses,
-                                                  later->cause->rootCauses,
-                                                  &RootCause::hasSameSource)
-                    : !pathSegment.cause && (!later->cause || slices.reached - stall.since < lead));
+            && (pathSegment.cause && later->cause ? std::ranges::is_permutation(
+                    pathSegment.cause->rootCauses, later->cause->rootCauses,
+                    &RootCause::hasSameSource)
+                                                  : !pathSegment.cause
+                        && (!later->cause || slices.reached - peerWait.since < lead));
         if (isSame) {
             slices.reached = later->from = *edge;
         } else {
@@ -309,7 +311,7 @@ void PathBuilder::attributeStall(PartialPath& partial, const Stall& stall)
     const auto clock = std::ranges::find(blocks, EvidenceStrength::Clock, &PeerBlockage::strength);
     for (auto& segment : slices.segments) {
         segment.cause =
-            prependWait(stall.wait,
+            prependWait(peerWait.wait,
                         withIncidentalFaults(
                             segment.cause, clock != blocks.end() ? clock->segment.cause : nullptr));
     }

@@ -1,0 +1,254 @@
+#include "engine/analysis/stalls/request_stall.h"
+
+#include <algorithm>
+
+namespace lightcone::analysis::stalls {
+namespace {
+
+using requests::Bottleneck;
+using requests::CauseChain;
+using requests::Outcome;
+using requests::PathSegment;
+using requests::RootCause;
+
+/// A stall, and the time that one request lost in it.
+struct StallShare
+{
+    Stall stall{};
+    Duration time{};
+};
+
+bool isLackOfCapacity(const Bottleneck& bottleneck)
+{
+    using Kind = Bottleneck::Kind;
+    if (bottleneck.kind == Kind::RootCauses) {
+        return std::ranges::all_of(bottleneck.cause->rootCauses, [](const RootCause& each) {
+            return each.isOverload() || each.kind == RootCause::Kind::SlowCpu;
+        });
+    }
+    return bottleneck.kind == Kind::Cpu || bottleneck.kind == Kind::Uplink
+        || bottleneck.kind == Kind::Link || bottleneck.kind == Kind::Queue;
+}
+
+/// Returns the peers of the wait that a root cause names. If it names none, returns all peers.
+std::vector<NodeId> blockedPeersOf(const requests::Wait& wait, const CauseChain& cause)
+{
+    auto peers = wait.peers;
+    std::erase_if(peers, [&](NodeId peer) {
+        return std::ranges::none_of(cause.rootCauses, [&](const RootCause& each) {
+            return each.node == peer || each.peer == peer;
+        });
+    });
+    peers = peers.empty() ? wait.peers : peers;
+    std::ranges::sort(peers);
+    return peers;
+}
+
+/// Returns true if a client waited for a node that received nothing, or whose response was lost.
+bool isUnansweredAttempt(const CauseChain& cause)
+{
+    if (cause.waits.size() != 1 || !isClient(cause.waits.front().node)) {
+        return false;
+    }
+    return std::ranges::any_of(cause.rootCauses, [&](const RootCause& each) {
+        using Kind = RootCause::Kind;
+        return each.kind == Kind::Down || each.kind == Kind::Paused
+            ? std::ranges::count(cause.waits.front().peers, each.node) > 0
+            : (each.kind == Kind::Cut || each.kind == Kind::Lost)
+                && (isClient(each.node) || isClient(each.peer));
+    });
+}
+
+/// Returns the stall that a chain of waits shows in [from, to], according to the first row that
+/// names one of the waits.
+std::optional<Stall> stallOfChain(const CauseChain& cause, Instant from, Instant to,
+                                  std::span<const StallRow> rows)
+{
+    const auto make = [&](StallKind kind, std::uint32_t row, const requests::Wait& wait) {
+        Stall stall{kind, row, from, to};
+        stall.nodes = isClient(wait.node) ? std::vector<NodeId>() : std::vector{wait.node};
+        stall.awaited = blockedPeersOf(wait, cause);
+        addRootCauses(stall.cause, cause);
+        return stall;
+    };
+    for (const auto& row : rows) {
+        const auto wait =
+            std::ranges::find_first_of(cause.waits, row.waits, {}, &requests::Wait::row);
+        if (wait != cause.waits.end() && row.kind == StallKind::Capacity) {
+            return make(row.kind, 0, *wait);
+        }
+        if (wait != cause.waits.end()) {
+            return make(StallKind::Wait, row.row, *wait);
+        }
+    }
+    if (isUnansweredAttempt(cause)) {
+        return make(StallKind::NoResponse, 0, cause.waits.front());
+    }
+    return std::nullopt;
+}
+
+class RequestStallFinder
+{
+public:
+    RequestStallFinder(const requests::Request& request, const requests::CriticalPath& path,
+                       Instant now, const requests::RequestAnalysis& analysis,
+                       const ClusterStallLog& cluster)
+        : m_request(request)
+        , m_path(path)
+        , m_end(request.submittedAt + request.latency(now))
+        , m_analysis(analysis)
+        , m_cluster(cluster)
+    {
+    }
+
+    RequestStall find()
+    {
+        const auto [clusterStall, clusterTime] = longestClusterStall();
+        // The wait for a free client says nothing about the protocol.
+        const auto served = m_request.begin ? m_end - m_request.begun : Duration::zero();
+        const bool hasError = !m_request.isOpen() && m_request.outcome != Outcome::Succeeded;
+        const bool isSlow = served > m_analysis.slowThreshold();
+        const bool hasKnownCause =
+            clusterStall != nullptr && !clusterStall->stall.cause.rootCauses.empty();
+        // After a stall of the whole cluster, a request often waits on for its client's timeout.
+        std::ranges::for_each(m_path.segments, [this](const auto& each) { addSegment(each); });
+        if (hasKnownCause) {
+            std::erase_if(m_shares, [&](const StallShare& each) {
+                return std::ranges::includes(clusterStall->stall.cause.faults,
+                                             each.stall.cause.faults)
+                    && (each.stall.kind == StallKind::NoResponse || each.time <= clusterTime
+                        || m_request.outcome != Outcome::Unknown);
+            });
+        }
+        const auto largest = std::ranges::max_element(m_shares, {}, &StallShare::time);
+        const auto time = largest != m_shares.end() ? largest->time : Duration::zero();
+        if (clusterStall != nullptr
+            && (time == Duration::zero()
+                || (hasKnownCause ? clusterTime >= time
+                                  : largest->stall.row > clusterStall->stall.row))) {
+            return clusterStall;
+        }
+        if (!isSlow && !hasError) {
+            return {};
+        }
+        if (auto stall = capacityStall(served)) {
+            return std::move(*stall);
+        }
+        if (hasError && m_request.hasResponse() && m_path.failure) {
+            if (auto stall = stallOfFailure()) {
+                return std::move(*stall);
+            }
+        }
+        // As for mainCauseOf(), a third of the time explains a request.
+        const bool isExplained = time > served / 3 && (isSlow || !m_request.hasResponse());
+        return isExplained ? RequestStall(std::move(largest->stall)) : RequestStall();
+    }
+
+private:
+    [[nodiscard]] static bool isNamed(const ClusterStall& each)
+    {
+        return each.stall.row != 0 && each.isCertain;
+    }
+
+    [[nodiscard]] std::pair<const ClusterStall*, Duration> longestClusterStall() const
+    {
+        const ClusterStall* found = nullptr;
+        Duration longest{};
+        Duration sum{};
+        for (const auto& each : m_cluster.during(m_request.submittedAt, m_end)) {
+            const auto time =
+                std::min(each.stall.to, m_end) - std::max(each.stall.from, m_request.submittedAt);
+            // The successor of a silent leader may not be known yet.
+            if (each.stall.row != 0 && (each.isCertain || each.stall.open)) {
+                sum += time;
+                found = time > longest ? &each : found;
+                longest = std::max(longest, time);
+            }
+        }
+        return {found, sum};
+    }
+
+    /// Skips the time in which a fault stalled the whole cluster.
+    void addSegment(const PathSegment& segment)
+    {
+        if (!segment.cause || segment.kind == PathSegment::Kind::ClientQueue) {
+            return;
+        }
+        auto from = segment.from;
+        for (const auto& each : m_cluster.during(segment.from, segment.to)) {
+            if (isNamed(each) && !each.stall.cause.rootCauses.empty()) {
+                addInterval(*segment.cause, from, each.stall.from);
+                from = std::max(from, each.stall.to);
+            }
+        }
+        addInterval(*segment.cause, from, segment.to);
+    }
+
+    void addInterval(const CauseChain& cause, Instant from, Instant to)
+    {
+        auto stall = from < to ? stallOfChain(cause, from, to, m_cluster.rows()) : std::nullopt;
+        if (!stall) {
+            return;
+        }
+        if (const auto same = shareOf(*stall); same != m_shares.end()) {
+            same->stall.merge(*stall);
+            same->time += to - from;
+        } else {
+            m_shares.push_back({std::move(*stall), to - from});
+        }
+    }
+
+    [[nodiscard]] std::vector<StallShare>::iterator shareOf(const Stall& stall)
+    {
+        return std::ranges::find_if(
+            m_shares, [&](const StallShare& each) { return each.stall.hasSameReason(stall); });
+    }
+
+    /// A node may refuse a request at once, so the reason counts even without a wait.
+    [[nodiscard]] std::optional<Stall> stallOfFailure()
+    {
+        auto stall = stallOfChain(*m_path.failure, m_request.triedAt, m_end, m_cluster.rows());
+        if (const auto same = stall ? shareOf(*stall) : m_shares.end(); same != m_shares.end()) {
+            addRootCauses(same->stall.cause, stall->cause);
+            return same->stall;
+        }
+        return stall;
+    }
+
+    /// A busy resource also prolongs the protocol's waits, so it takes precedence over them.
+    [[nodiscard]] std::optional<Stall> capacityStall(Duration served) const
+    {
+        const auto bottlenecks = m_analysis.bottlenecksOf(m_request, m_end);
+        Duration queued{};
+        for (const auto& each : bottlenecks->waits) {
+            queued += isLackOfCapacity(each.bottleneck) ? each.time : Duration::zero();
+        }
+        const bool isShed = !m_request.isOpen() && isLackOfCapacity(bottlenecks->failure);
+        if (!isShed && (served <= m_analysis.slowThreshold() || queued <= served / 2)) {
+            return std::nullopt;
+        }
+        Stall stall{StallKind::Capacity, 0, m_request.begun, m_end};
+        if (const auto cause = isShed ? m_path.failure : requests::mainCauseOf(m_path.segments)) {
+            addRootCauses(stall.cause, *cause);
+        }
+        return stall;
+    }
+
+    const requests::Request& m_request;
+    const requests::CriticalPath& m_path;
+    Instant m_end;
+    const requests::RequestAnalysis& m_analysis;
+    const ClusterStallLog& m_cluster;
+    std::vector<StallShare> m_shares; ///< one for each reason
+};
+
+} // namespace
+
+RequestStall stallOfRequest(const requests::Request& request, const requests::CriticalPath& path,
+                            Instant now, const requests::RequestAnalysis& analysis,
+                            const ClusterStallLog& cluster)
+{
+    return RequestStallFinder(request, path, now, analysis, cluster).find();
+}
+
+} // namespace lightcone::analysis::stalls
